@@ -20,6 +20,8 @@ endif()
 # Compiles a dozen files of a folder at once: a third of the time of a build from nothing. `dev` does not, for there one
 # file is changed at a time. So what is local to a file has a name of its own within its folder.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 12)
+# Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
+add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 
 add_library(duet_warnings INTERFACE)
 target_compile_options(duet_warnings INTERFACE
