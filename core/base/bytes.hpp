@@ -20,6 +20,9 @@ using ByteView = std::span<const std::uint8_t>;
 /// Appends fields in order. Never fails; sizes are the caller's to check.
 class ByteWriter {
  public:
+  ByteWriter() = default;
+  /// Room for so many bytes is made at once.
+  explicit ByteWriter(std::size_t expected) { out_.reserve(expected); }
   template <class Unsigned>
   void put_le(Unsigned value) {
     for (std::size_t i = 0; i < sizeof(Unsigned); ++i) out_.push_back(static_cast<std::uint8_t>(value >> (8 * i)));

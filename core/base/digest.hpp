@@ -32,19 +32,25 @@ class QuickDigest {
   }
   void add(std::string_view text) {
     add(std::uint64_t{text.size()});
-    for (; text.size() > word_size; text.remove_prefix(word_size)) add(word(text.data(), word_size));
-    if (!text.empty()) add(word(text.data(), text.size()));
+    for (; text.size() >= word_size; text.remove_prefix(word_size)) add(word(text.data()));
+    if (!text.empty()) add(short_word(text));
   }
   [[nodiscard]] std::uint64_t value() const { return value_; }
 
  private:
   static constexpr std::uint64_t factor = 0x9E3779B97F4A7C15ULL;  // odd, its bits as if by chance: 2^64 / golden ratio
   static constexpr std::size_t word_size = sizeof(std::uint64_t);
-  /// At most eight bytes, the first one lowest.
-  static std::uint64_t word(const char* bytes, std::size_t size) {
+  /// Eight bytes, the first one lowest.
+  static std::uint64_t word(const char* bytes) {
     std::uint64_t word = 0;
-    std::memcpy(&word, bytes, size);
+    std::memcpy(&word, bytes, word_size);
     return std::endian::native == std::endian::little ? word : __builtin_bswap64(word);
+  }
+  /// The same of fewer; a copy of unknown length would be a call.
+  static std::uint64_t short_word(std::string_view bytes) {
+    std::uint64_t word = 0;
+    for (std::size_t i = bytes.size(); i > 0; --i) word = word << 8U | static_cast<unsigned char>(bytes[i - 1]);
+    return word;
   }
   std::uint64_t value_ = factor;
 };

@@ -38,7 +38,7 @@ Result<ByteView> open_envelope(Kind kind, ByteView bytes, std::size_t limit, std
 
 void write_envelope(Kind kind, std::size_t body_size, std::uint8_t* out) {
   DUET_INVARIANT(body_size <= std::numeric_limits<std::uint32_t>::max());
-  ByteWriter header;
+  ByteWriter header{envelope_size};
   header.put_le(static_cast<std::uint16_t>(kind));
   header.put_le(envelope_major);
   header.put_le(envelope_minor);

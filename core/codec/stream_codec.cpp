@@ -64,7 +64,7 @@ tl::unexpected<Error> refused(Errc code, std::string why) {
 Bytes encode(const StreamMessage& message) {
   Bytes out = v1::encode_stream_body(message.body, stream_header_size);
   DUET_INVARIANT(out.size() - stream_header_size <= std::numeric_limits<std::uint32_t>::max());
-  ByteWriter header;
+  ByteWriter header{stream_header_size};
   header.put(magic);
   header.put_le(stream_major);
   header.put_le(stream_minor);

@@ -31,7 +31,8 @@ NodeId NodeCore::Impl::favoured_now() {
   const auto other = peer();
   const auto joined = [this](NodeId id) { return state_.nodes[id].membership == Membership::joined; };
   if (!other || !joined(identity_.id) || !joined(*other)) return {};
-  return favoured(effective_, state_, identity_.id, *other).node;
+  if (plan_dirty_ || !favoured_by_plan_) favoured_by_plan_ = favoured(effective_, state_, identity_.id, *other).node;
+  return *favoured_by_plan_;
 }
 
 /// Taken from the last common state, before the loss makes it unknown. A cut may fall between the two deliveries of the

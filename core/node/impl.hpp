@@ -31,6 +31,7 @@
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/monitors.hpp"
 #include "core/replica/chain.hpp"
 
 namespace duet {
@@ -179,7 +180,7 @@ class NodeCore::Impl {
   void give_order(const PlannedOp& op);
   void maintain_executor();
   void maintain_monitors();
-  void maintain_watches();
+  void maintain_watches(const std::vector<MonitorDue>& monitors);
   void maintain_expiry();
   void trace_operations();
   [[nodiscard]] std::optional<RunAgent> make_job(const ObjectId& resource, Action action, Duration interval,
@@ -330,7 +331,8 @@ class NodeCore::Impl {
   ClusterOptions options_;   ///< of `effective_`
   Plan plan_;
   bool plan_dirty_ = true;
-  bool plan_is_new_ = true;  ///< made in this round: what is watched here is derived anew, too
+  std::optional<NodeId> favoured_by_plan_;  ///< each tick asks for it; it holds as long as the plan does
+  bool plan_is_new_ = true;                 ///< made in this round: what is watched here is derived anew, too
 
   // ---- moment
   Instant now_;

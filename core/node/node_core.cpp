@@ -145,7 +145,6 @@ void NodeCore::Impl::settle_once() {
   insist_on_evidence();  // after it: of two records at a time the newer one would be lost
   maintain_orders();
   maintain_monitors();
-  maintain_watches();
   plan_is_new_ = false;
   maintain_executor();
   maintain_clients();

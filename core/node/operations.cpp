@@ -35,11 +35,13 @@ void NodeCore::Impl::refresh_plan() {
       make_plan(PolicyInput{effective_, state_, may_decide(), unsafe_.empty() ? std::string{} : unsafe_.front().text});
   plan_dirty_ = false;
   plan_is_new_ = true;
+  favoured_by_plan_.reset();
 }
 
 /// The coordinator's part. Orders of one round are given together; the next round waits until all of them have been
 /// delivered, so a decision is never made beside an order that is still on its way.
 void NodeCore::Impl::maintain_orders() {
+  if (plan_.operations.empty()) return;
   const bool may_decide = acting_coordinator(state_) == identity_.id && can_send() && !awaiting_hellos_ && !syncing_ &&
                           !state_.fork && damaged_.empty() && orders_in_flight_.empty();
   if (!may_decide) return;
@@ -227,10 +229,12 @@ void NodeCore::Impl::note_stop_failed(const ObjectId& resource, bool failed) {
 
 void NodeCore::Impl::maintain_monitors() {
   if (!plan_is_new_) return;
+  const std::vector<MonitorDue> monitors = wanted_monitors(effective_, state_, identity_.id);
+  maintain_watches(monitors);
   std::vector<WantedMonitor> wanted;
   const bool member = state_.nodes[identity_.id].membership != Membership::absent && !syncing_;
   if (!member) return;  // what is watched goes on as it is; results wait for the stream
-  for (const MonitorDue& monitor : wanted_monitors(effective_, state_, identity_.id)) {
+  for (const MonitorDue& monitor : monitors) {
     auto job = make_job(monitor.resource, Action::monitor, monitor.interval, monitor.timeout);
     if (!job) continue;
     job->check_level = monitor.check_level;
@@ -240,10 +244,10 @@ void NodeCore::Impl::maintain_monitors() {
 }
 
 /// A hint has a monitor run at once; what has none, because somebody took it away, is not looked at.
-void NodeCore::Impl::maintain_watches() {
-  if (!plan_is_new_ || !executor_.is_connected()) return;
+void NodeCore::Impl::maintain_watches(const std::vector<MonitorDue>& monitors) {
+  if (!executor_.is_connected()) return;
   std::set<ObjectId> wanted;
-  for (const MonitorDue& monitor : wanted_monitors(effective_, state_, identity_.id)) {
+  for (const MonitorDue& monitor : monitors) {
     const ObjectId& id = monitor.resource;
     const ResourceOnNode* on = state_.find(id, identity_.id);
     const Primitive* primitive = effective_.primitive(id);
@@ -269,6 +273,7 @@ void NodeCore::Impl::maintain_watches() {
 
 /// failure-timeout: the coordinator's clock decides, the stream tells both (protocol.md 2).
 void NodeCore::Impl::maintain_expiry() {
+  if (!plan_is_new_ && expiry_.empty()) return;  // what adds a failure or a time-out changes the plan
   std::set<std::pair<ObjectId, NodeId>> failing;
   for (const auto& [id, resource] : state_.resources) {
     const bool fine = std::all_of(resource.on.begin(), resource.on.end(),

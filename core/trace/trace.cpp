@@ -26,19 +26,21 @@ std::string quoted(std::string_view text) {
 
 }  // namespace
 
-TraceText::TraceText(std::initializer_list<Item> items) : items_{items} {
-  std::sort(items_.begin(), items_.end(), [](const Item& a, const Item& b) { return a.first < b.first; });
+TraceText::TraceText(std::initializer_list<Item> items) {
+  constexpr std::size_t usually_added = 5;
+  items_.reserve(items.size() + usually_added);
+  items_.assign(items);
 }
 
 std::string& TraceText::operator[](std::string_view name) {
-  const auto place = std::find_if(items_.begin(), items_.end(), [&](const Item& item) { return item.first >= name; });
-  if (place != items_.end() && place->first == name) return place->second;
-  return items_.emplace(place, name, std::string{})->second;
+  const auto found = std::find_if(items_.begin(), items_.end(), [&](const Item& item) { return item.first == name; });
+  return (found != items_.end() ? *found : items_.emplace_back(name, std::string{})).second;
 }
 
-std::string_view TraceText::get(std::string_view name) const {
-  const auto found = std::find_if(items_.begin(), items_.end(), [&](const Item& item) { return item.first == name; });
-  return found == items_.end() ? std::string_view{} : std::string_view{found->second};
+std::vector<TraceText::Item> TraceText::by_name() const {
+  std::vector<Item> sorted = items_;
+  std::sort(sorted.begin(), sorted.end());
+  return sorted;
 }
 
 bool TraceText::contains(std::string_view name) const {
@@ -137,7 +139,7 @@ std::string to_json_line(const TraceEvent& event, std::int64_t time_ns) {
   std::string line = fmt::format("{{\"t\":{}.{:09},\"kind\":\"{}\",\"node\":{}", time_ns / 1'000'000'000,
                                  time_ns % 1'000'000'000, to_string(event.kind), event.node);
   if (!event.boot.empty()) line += fmt::format(",\"boot\":{},\"start\":{}", quoted(event.boot), event.start);
-  for (const auto& [key, value] : event.text) line += fmt::format(",{}:{}", quoted(key), quoted(value));
+  for (const auto& [key, value] : event.text.by_name()) line += fmt::format(",{}:{}", quoted(key), quoted(value));
   return line + "}";
 }
 

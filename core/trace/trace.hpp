@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <cstring>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -53,8 +54,8 @@ enum class TraceKind : std::uint8_t {
   config,
 };
 
-/// Name -> text, ordered by name. They are few, so they lie side by side: a run of the simulator makes, copies and
-/// searches ten thousand of these.
+/// Name -> text, in the order in which they were given. They are few, so they lie side by side: a run of the simulator
+/// makes, copies and searches ten thousand of these.
 class TraceText {
  public:
   using Item = std::pair<std::string, std::string>;
@@ -62,15 +63,22 @@ class TraceText {
   TraceText(std::initializer_list<Item> items);
 
   std::string& operator[](std::string_view name);
-  /// Empty if it is not there.
-  [[nodiscard]] std::string_view get(std::string_view name) const;
+  /// Empty if it is not there. Inline: the name is a literal, and comparing with it takes two instructions then.
+  [[nodiscard]] std::string_view get(std::string_view name) const {
+    for (const auto& [key, value] : items_) {
+      if (key.size() == name.size() && std::memcmp(key.data(), name.data(), name.size()) == 0) return value;
+    }
+    return {};
+  }
   [[nodiscard]] bool contains(std::string_view name) const;
   /// What is there already stays.
   void merge(TraceText more);
   [[nodiscard]] bool empty() const { return items_.empty(); }
   [[nodiscard]] auto begin() const { return items_.begin(); }
   [[nodiscard]] auto end() const { return items_.end(); }
-  friend bool operator==(const TraceText&, const TraceText&) = default;
+  /// For people and files.
+  [[nodiscard]] std::vector<Item> by_name() const;
+  friend bool operator==(const TraceText& a, const TraceText& b) { return a.by_name() == b.by_name(); }
 
  private:
   std::vector<Item> items_;

@@ -28,6 +28,8 @@ class Checker {
 
   /// Takes the next event; times never decrease.
   virtual void on(Duration now, const TraceEvent& event) = 0;
+  /// Most events are the digests of ticks. They are for who compares them, and a clock for who has a deadline.
+  [[nodiscard]] virtual bool wants_digests() const { return false; }
 
   [[nodiscard]] const std::string& id() const { return id_; }
   /// How often the invariant was really put to the test. 0 over a whole run of seeds is itself a failure.

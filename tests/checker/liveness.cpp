@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 
 #include "tests/checker/checkers.hpp"
 
@@ -40,14 +41,14 @@ class Bound final : public Checker {
     switch (event.kind) {
       case TraceKind::truth_up:
         up_[resource()].insert(event.node);
-        changes_.emplace_back(now, fmt::format("{} came up on n{}", resource(), event.node));
+        change_ = {now, resource(), "came up on", event.node};
         return;
       case TraceKind::truth_down:
         up_[resource()].erase(event.node);
-        changes_.emplace_back(now, fmt::format("{} went down on n{}", resource(), event.node));
+        change_ = {now, resource(), "went down on", event.node};
         return;
       case TraceKind::fence_dispatch:
-        changes_.emplace_back(now, fmt::format("n{} fenced", event.node));
+        change_ = {now, "a fencing", "was begun by", event.node};
         return;
       case TraceKind::commit_durable:
         if (event.get("step") == "committed") committed_[event.node] = std::string{event.get("hash")};
@@ -107,15 +108,21 @@ class Bound final : public Checker {
 
   void quiet(Duration now, const TraceEvent& event) {
     const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
-    for (const auto& [at, what] : changes_) {
-      if (at >= since) return violated(now, fmt::format("nothing should have happened, but {}", what));
-    }
+    if (!change_ || change_->at < since) return;
+    violated(now, fmt::format("nothing should have happened, but {} {} n{}", change_->subject, change_->what,
+                              change_->node));
   }
 
+  struct Change {
+    Duration at;
+    std::string subject;
+    std::string_view what;
+    NodeNumber node;
+  };
   static constexpr NodeNumber both_[] = {1, 2};
   const ClusterModel& model_;
   std::map<std::string, std::set<NodeNumber>> up_;
-  std::vector<std::pair<Duration, std::string>> changes_;
+  std::optional<Change> change_;  ///< the newest
   std::map<NodeNumber, std::string> committed_;
   std::set<std::pair<NodeNumber, std::string>> open_;
 };
@@ -126,6 +133,7 @@ class Answered final : public Checker {
  public:
   Answered() : Checker{"L8"} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::expect && event.get("rule") == id()) {
       evaluated();

@@ -98,6 +98,7 @@ class FreshDecision final : public Checker {
  public:
   explicit FreshDecision(const ClusterModel& model) : Checker{"S12"}, model_{model} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::pause) paused_[event.node].first = now;
     if (event.kind == TraceKind::resume) paused_[event.node].second = now;
@@ -207,6 +208,7 @@ class EqualStates final : public Checker {
  public:
   EqualStates() : Checker{"S16"} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::msg_reject && event.text.contains("unreadable")) unreadable_ = now;
     if (event.kind != TraceKind::digest) return;

@@ -77,6 +77,7 @@ class AtRest final : public Checker {
  public:
   explicit AtRest(const ClusterModel& model) : Checker{"S14"}, model_{model} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     if (!looked_ && now - changed_ >= quiet) {
       looked_ = true;

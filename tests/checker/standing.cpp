@@ -17,6 +17,7 @@ class Standing final : public Checker {
  public:
   explicit Standing(const ClusterModel& model) : Checker{"S6"}, model_{model} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     for (auto& [node, told] : told_) {
       if (!told || now <= *told + goes_down_within || model_.node(node).paused) continue;

@@ -23,11 +23,16 @@ Checkers make_checkers(const ClusterModel& model) {
   return all;
 }
 
-Suite::Suite() : checkers_{make_checkers(model_)} {}
+Suite::Suite() : checkers_{make_checkers(model_)} {
+  for (const auto& checker : checkers_) {
+    of_events_.push_back(checker.get());
+    if (checker->wants_digests()) of_digests_.push_back(checker.get());
+  }
+}
 
 void Suite::on(Duration now, const TraceEvent& event) {
   model_.on(now, event);
-  for (const auto& checker : checkers_) {
+  for (Checker* checker : event.kind == TraceKind::digest ? of_digests_ : of_events_) {
     checker->on(now, event);
     if (!first_ && !checker->violations().empty()) first_ = checker->violations().front();
   }

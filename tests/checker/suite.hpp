@@ -26,6 +26,8 @@ class Suite {
  private:
   ClusterModel model_;
   Checkers checkers_;
+  std::vector<Checker*> of_events_;
+  std::vector<Checker*> of_digests_;
   std::optional<Violation> first_;
 };
 

@@ -25,6 +25,7 @@ class Timely final : public Checker {
  public:
   Timely() : Checker{"L9"} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     for (auto& [node, self] : nodes_) overdue(now, node, self);
     if (event.node == 0) {

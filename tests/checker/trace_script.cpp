@@ -39,7 +39,9 @@ std::set<std::string> all_violated(std::string_view script) {
   const Checkers checkers = make_checkers(model);
   for (const auto& [now, event] : trace_of(script)) {
     model.on(now, event);
-    for (const auto& checker : checkers) checker->on(now, event);
+    for (const auto& checker : checkers) {
+      if (event.kind != TraceKind::digest || checker->wants_digests()) checker->on(now, event);
+    }
   }
   std::set<std::string> ids;
   for (const auto& checker : checkers) {

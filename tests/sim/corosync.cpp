@@ -94,12 +94,12 @@ void SimCorosync::break_handle(int node) {
   if (client != nullptr) client->cpg_lost();
 }
 
-bool SimCorosync::send(int node, const StreamMessage& message) {
+bool SimCorosync::send(int node, const std::shared_ptr<const StreamMessage>& message) {
   Member& m = member(node);
   if (!m.running || m.client == nullptr) return true;  // the handle is gone: nothing to wait for
   if (m.queue.size() >= queue_limit || scheduler_.now() < m.sync_until) return false;
   if (scheduler_.now() < narrow_until_ && member(1 - node).arrival > scheduler_.now() + window) return false;
-  Item item{ItemKind::message, node, std::make_shared<const StreamMessage>(message), 0};
+  Item item{ItemKind::message, node, message, 0};
   item.next_version = is_of_next_version(node);
   m.queue.push_back(std::move(item));
   plan_visit(node);

@@ -19,7 +19,6 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <optional>
 
@@ -57,7 +56,7 @@ class SimCorosync {
   /// The handle breaks though both live (A7): the peer sees process_down.
   void break_handle(int node);
   /// False: try again (flow control, or the ring is being synchronised).
-  bool send(int node, const StreamMessage& message);
+  bool send(int node, const std::shared_ptr<const StreamMessage>& message);
 
   /// duetd of this node has the next major version: nothing that it and the other one say is understood (F54).
   void set_next_version(int node, bool next) { next_version_[static_cast<std::size_t>(node)] = next; }
@@ -104,11 +103,11 @@ class SimCorosync {
     std::uint64_t client_number = 0;  ///< counts the connections
     bool joined = false;              ///< the client has been told of its own join
     bool attached = false;
-    std::deque<Item> queue;                               ///< accepted, not ordered yet
-    std::deque<Item> missing;                             ///< ordered, on the way when the link broke
-    std::deque<Item> carried;                             ///< who came and went when the ring ended: told in the next
-    std::deque<std::pair<std::uint64_t, Item>> buffered;  ///< (ring, item) that came while the node was paused
-    Duration arrival{0};                                  ///< of the newest ordered item: arrivals keep their order
+    std::vector<Item> queue;                               ///< accepted, not ordered yet
+    std::vector<Item> missing;                             ///< ordered, on the way when the link broke
+    std::vector<Item> carried;                             ///< who came and went when the ring ended: told in the next
+    std::vector<std::pair<std::uint64_t, Item>> buffered;  ///< (ring, item) that came while the node was paused
+    Duration arrival{0};                                   ///< of the newest ordered item: arrivals keep their order
     Duration sync_until{0};
     bool visit_planned = false;
     std::uint64_t loss_watch = 0;  ///< generation of the running loss detection; 0 = none

@@ -136,9 +136,10 @@ void Driver::connect_exec() {
 
 void Driver::cpg_event(Event event, Duration delay) {
   last_cpg_ = std::max(last_cpg_ + 1us, node_.world().scheduler.now() + delay);
-  in_process(last_cpg_ - node_.world().scheduler.now(), [this, generation = cpg_generation_, event = std::move(event)] {
-    if (generation == cpg_generation_) feed(event);
-  });
+  in_process(last_cpg_ - node_.world().scheduler.now(),
+             [this, generation = cpg_generation_, event = std::make_shared<const Event>(std::move(event))] {
+               if (generation == cpg_generation_) feed(*event);
+             });
 }
 
 void Driver::quorum_event(QuorumChanged event, Duration delay) {
@@ -184,9 +185,9 @@ void Driver::feed(const Event& event) {
   if (auto input = input_event(event)) emit(std::move(*input));
   const auto* refused = std::get_if<MessageRefused>(&event);
   const std::uint64_t before = refused == nullptr ? 0 : core_->state_digest();
-  const std::vector<Command> commands = core_->step(node_.clock(), node_.world().wall(node_.index()), event);
+  std::vector<Command> commands = core_->step(node_.clock(), node_.world().wall(node_.index()), event);
   if (refused != nullptr) trace_refusal(*refused, before);
-  for (const Command& command : commands) {
+  for (Command& command : commands) {
     perform(command);
     if (dead_) return;
     if (crash_countdown_ != 0 && --crash_countdown_ == 0) {
@@ -221,15 +222,15 @@ void Driver::arm_timer() {
 
 // ---- commands out ---------------------------------------------------------------------------------------------------
 
-void Driver::perform(const Command& command) {
-  std::visit([this](const auto& one) { perform_one(one); }, command);
+void Driver::perform(Command& command) {
+  std::visit([this](auto& one) { perform_one(one); }, command);
 }
 
 void Driver::perform_one(const Multicast& command) {
   if (!attached_) return;
   if (auto sent = message_event(TraceKind::msg_send, command.message)) emit(std::move(*sent));
   if (std::holds_alternative<Hello>(command.message.body)) static_cast<void>(of_other_version(command.message));  // S17
-  outgoing_.push_back(through_codec(command.message));
+  outgoing_.push_back(std::make_shared<const StreamMessage>(through_codec(command.message)));
   flush();
 }
 
@@ -304,8 +305,8 @@ void Driver::perform_one(const LogLine& command) {
   }
 }
 
-void Driver::perform_one(const Trace& command) {
-  emit(command.event);
+void Driver::perform_one(Trace& command) {
+  emit(std::move(command.event));
 }
 
 void Driver::perform_one(const Stopped& command) {

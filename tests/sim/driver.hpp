@@ -48,7 +48,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
 
  private:
   void feed(const Event& event);
-  void perform(const Command& command);
+  void perform(Command& command);
   void perform_one(const Multicast& command);
   void perform_one(const DiscardUnsent& command);
   void perform_one(const Persist& command);
@@ -56,7 +56,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void perform_one(const FollowNotices& command);
   void perform_one(const Answer& command);
   void perform_one(const LogLine& command);
-  void perform_one(const Trace& command);
+  void perform_one(Trace& command);
   void perform_one(const Stopped& command);
   void make_durable(const Persist& command);
   void flush();
@@ -78,7 +78,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   std::unique_ptr<NodeCore> core_;
   std::uint32_t start_ = 0;  ///< start counter, once execd has told it
   StoreTrace store_trace_;
-  std::deque<StreamMessage> outgoing_;
+  std::deque<std::shared_ptr<const StreamMessage>> outgoing_;
   bool flush_planned_ = false;
   bool attached_ = false;
   std::uint64_t cpg_generation_ = 0;

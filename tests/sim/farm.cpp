@@ -138,14 +138,16 @@ class Farm {
   }
 
   void one_seed(std::uint64_t seed, const Plan& plan, int out) {
-    const Outcome outcome = run_plan(plan);
+    const bool twice = options_.self_check && seed % 20 == 0;
+    const bool with_noise = options_.self_check && seed % 10 == 5;
+    const Outcome outcome = twice || with_noise ? run_plan(plan) : judge_plan(plan);
     int status = outcome.exit_status();
     if (status != 0 && !options_.mutant.empty() && fails_anyway(plan)) status = 0;
     if (status != 0) {
       if (!options_.keep_going) shared_->stop = true;
       std::optional<Shrunk> shrunk;
       if (options_.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, options_.shrink_runs);
-      const std::string again = fmt::format("{}--seed {}", options_.enumeration, seed);
+      const std::string again = fmt::format("{}--seed {}", options_.family, seed);
       std::string text = report(plan, outcome, options_.commit, shrunk, again);
       if (shrunk && !options_.plan_directory.empty()) {
         const std::string path =
@@ -155,13 +157,13 @@ class Farm {
       }
       fmt::print("{}", text);
       static_cast<void>(std::fflush(stdout));
-    } else if (options_.self_check && seed % 20 == 0 && run_plan(plan).trace_hash != outcome.trace_hash) {
+    } else if (twice && run_plan(plan).trace_hash != outcome.trace_hash) {
       fmt::print("SIM FAIL  seed={} commit={} class=not-deterministic  two runs gave two traces\n", seed,
                  options_.commit);
       static_cast<void>(std::fflush(stdout));
       if (!options_.keep_going) shared_->stop = true;
       status = status_not_deterministic;
-    } else if (options_.self_check && seed % 10 == 5 && !needs_no_wall_clock(plan)) {
+    } else if (with_noise && !needs_no_wall_clock(plan, outcome)) {
       fmt::print("SIM FAIL  seed={} commit={} class=safety invariant=S13  another wall clock, another run\n", seed,
                  options_.commit);
       static_cast<void>(std::fflush(stdout));
@@ -171,7 +173,7 @@ class Farm {
     std::string line = fmt::format("{} {} {} {}", seed, status, outcome.events, outcome.virtual_time.count());
     for (const auto& [id, count] : outcome.evaluations) line += fmt::format(" {} {}", id, count);
     for (const auto& [pair, count] : outcome.coverage) line += fmt::format(" {} {}", pair, count);
-    if (options_.self_check) line += fmt::format(" S13 {}", seed % 10 == 5 ? 1 : 0);
+    if (options_.self_check) line += fmt::format(" S13 {}", with_noise ? 1 : 0);
     if (options_.canary && seed % 100 == 0) line += fmt::format(" canary {}", finds_canary(plan) ? 1 : 0);
     line += "\n";
     DUET_INVARIANT(write(out, line.data(), line.size()) == static_cast<ssize_t>(line.size()));
@@ -253,7 +255,7 @@ class Farm {
     fmt::print("SIM FAIL  seed={} commit={} class=crash  {}\nreplay:   duet-sim {}--seed {} --explain\n", seed,
                options_.commit,
                WIFSIGNALED(status) ? fmt::format("ended by signal {}", WTERMSIG(status)) : "ended early",
-               options_.enumeration, seed);
+               options_.family, seed);
     static_cast<void>(std::fflush(stdout));
     failed(seed, status_crash);
     if (options_.keep_going) {

@@ -30,7 +30,7 @@ struct FarmOptions {
   bool ends_early = false;  ///< when all is well after the faults: no bound of the liveness phase is put to the test
   std::string mutant;       ///< a seed counts as failed only if it passes without this mistake
   std::string commit;
-  std::string enumeration;     ///< "--enumerate 2 " in front of numbers that are no seeds, for who replays one
+  std::string family;          ///< "--enumerate 2 " or "--storm " in front of a number, for who replays it
   std::string plan_directory;  ///< where shrunk plans go; empty = nowhere
 };
 

@@ -45,6 +45,7 @@ struct Arguments {
   std::string stories;
   std::string coverage;
   std::size_t enumerate = 0;
+  bool storm = false;
   bool rewrite = false;
   bool canary = false;
   std::string plan_directory;
@@ -65,7 +66,8 @@ bool parse_range(const std::string& text, FarmOptions& farm) {
   return true;
 }
 
-std::string of_enumeration(const Arguments& arguments) {
+std::string family_of(const Arguments& arguments) {
+  if (arguments.storm) return "--storm ";
   return arguments.enumerate == 0 ? "" : fmt::format("--enumerate {} ", arguments.enumerate);
 }
 
@@ -84,9 +86,8 @@ int run_one(const Plan& plan, const Arguments& arguments) {
   if (outcome.violation) {
     std::optional<Shrunk> shrunk;
     if (arguments.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, arguments.shrink_runs);
-    const std::string again = arguments.plan.empty()
-                                  ? fmt::format("{}--seed {}", of_enumeration(arguments), arguments.seed)
-                                  : "--plan " + arguments.plan;
+    const std::string again = arguments.plan.empty() ? fmt::format("{}--seed {}", family_of(arguments), arguments.seed)
+                                                     : "--plan " + arguments.plan;
     std::cout << report(plan, outcome, arguments.commit, shrunk, again);
     if (shrunk) std::cout << to_text(shrunk->plan);
   }
@@ -134,14 +135,15 @@ int run_many(const Arguments& arguments) {
   farm.commit = arguments.commit;
   farm.plan_directory = arguments.plan_directory;
   farm.canary = arguments.canary;
+  farm.family = family_of(arguments);
+  farm.ends_early = !farm.family.empty();
+  if (arguments.storm) farm.plan_of = draw_storm;
   std::optional<Enumeration> enumeration;
   if (arguments.enumerate != 0) {
     enumeration.emplace(arguments.enumerate);
     const std::uint64_t size = enumeration->size();
     farm.last_seed = std::min(farm.last_seed.value_or(size), size);
     farm.step = arguments.step;
-    farm.ends_early = true;
-    farm.enumeration = of_enumeration(arguments);
     farm.plan_of = [&enumeration](std::uint64_t number) { return enumeration->plan(number); };
     fmt::print("combinations have the numbers 1 to {}\n", size);
   }
@@ -213,8 +215,9 @@ int run(const Arguments& arguments) {
     return run_one(*plan, arguments);
   }
   if (arguments.seed == 0) return run_many(arguments);
+  const auto draw = arguments.storm ? draw_storm : draw_plan;
   const std::optional<Plan> plan =
-      arguments.enumerate == 0 ? draw_plan(arguments.seed) : Enumeration{arguments.enumerate}.plan(arguments.seed);
+      arguments.enumerate == 0 ? draw(arguments.seed) : Enumeration{arguments.enumerate}.plan(arguments.seed);
   if (!plan) {
     std::cerr << "there is nothing at this number: fewer moments follow the first fault\n";
     return status_usage;
@@ -241,6 +244,8 @@ int main(int argc, char** argv) {
       ->envname("DUET_REWRITE");
   app.add_option("--enumerate", arguments.enumerate, "1 to 3 faults at every step of the base scenarios B1 to B6")
       ->check(CLI::Range(1, 3));
+  app.add_flag("--storm", arguments.storm, "the faults of each seed in a sixth of the time, and no liveness phase")
+      ->excludes("--enumerate");
   app.add_option("--step", arguments.step, "with --enumerate: only every so manieth combination");
   app.add_option("--coverage", arguments.coverage, "which fault met which state of the cluster is added there");
   app.add_flag("--canary", arguments.canary, "every 100th seed must show a mistake that was put into it");

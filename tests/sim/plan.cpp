@@ -348,6 +348,20 @@ Plan draw_plan(std::uint64_t seed) {
   return plan;
 }
 
+Plan draw_storm(std::uint64_t seed) {
+  constexpr int denser = 6;
+  constexpr Duration long_enough = 15s;  // to be noticed and fenced
+  Plan plan = draw_plan(seed);
+  for (Fault& fault : plan.faults) {
+    fault.at = safety_begin + std::chrono::floor<milliseconds>((fault.at - safety_begin) / denser);
+    if (fault.length <= long_enough) continue;
+    fault.length = long_enough + std::chrono::floor<milliseconds>((fault.length - long_enough) / denser);
+  }
+  plan.options["safety_s"] = plan.option("safety_s") / denser + 1;
+  plan.options["liveness"] = 0;
+  return plan;
+}
+
 std::string to_text(const Plan& plan) {
   std::string text = fmt::format("# duet-sim plan: fault TIME KIND TARGET LENGTH SALT [WORDS]\nseed {}\n", plan.seed);
   for (const auto& [name, value] : plan.options) text += fmt::format("option {} {}\n", name, value);

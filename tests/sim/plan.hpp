@@ -55,6 +55,9 @@ struct FaultKind {
 
 /// The plan that belongs to a seed.
 [[nodiscard]] Plan draw_plan(std::uint64_t seed);
+/// The same faults in a sixth of the time, and the run ends when all is well after them. Mistakes that are left need
+/// several faults to meet, and most of the cost of a run is its quiet time.
+[[nodiscard]] Plan draw_storm(std::uint64_t seed);
 
 [[nodiscard]] std::string to_text(const Plan& plan);
 /// Lines: "seed N", "small" (a small cluster without surprises), "option NAME VALUE", "fault ...", "# comment".

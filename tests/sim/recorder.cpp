@@ -25,8 +25,23 @@ bool is_noise(const TraceEvent& event) {
 Recorder::Recorder(checker::Suite& suite, LineSink trace, LineSink story)
     : suite_{suite}, trace_{std::move(trace)}, story_{std::move(story)} {}
 
-void Recorder::record(Duration now, const TraceEvent& event) {
+void Recorder::record(Duration now, TraceEvent event) {
   ++events_;
+  if (hashes_) add_to_hashes(now, event);
+  if (event.kind == TraceKind::boot) {
+    boot_names_[event.boot] = fmt::format("n{}.b{}", event.node, ++boots_[event.node]);
+  }
+  if (trace_) trace_(to_json_line(event, now.count()));
+  if (story_ && event.kind != TraceKind::digest) story_(sentence(now, event));
+  if (on_event_) on_event_(now, event);
+  suite_.on(now, event);
+  if (suite_.violation() && on_violation_) std::exchange(on_violation_, nullptr)();
+  if (is_noise(event)) return;
+  recent_.emplace_back(now, std::move(event));
+  if (recent_.size() > recent_kept) recent_.pop_front();
+}
+
+void Recorder::add_to_hashes(Duration now, const TraceEvent& event) {
   digest_.add(static_cast<std::uint64_t>(now.count()));
   digest_.add(static_cast<std::uint64_t>(event.kind));
   digest_.add(std::uint64_t{event.node} << 32U | event.start);
@@ -34,22 +49,7 @@ void Recorder::record(Duration now, const TraceEvent& event) {
     digest_.add(key);
     digest_.add(value);
   }
-  if (hashes_behaviour_ && event.kind != TraceKind::digest) add_behaviour(now, event);
-  if (event.kind == TraceKind::boot) {
-    boot_names_[event.boot] = fmt::format("n{}.b{}", event.node, ++boots_[event.node]);
-  }
-  if (trace_) trace_(to_json_line(event, now.count()));
-  if (!is_noise(event)) {
-    recent_.emplace_back(now, event);
-    if (recent_.size() > recent_kept) recent_.pop_front();
-  }
-  if (story_ && event.kind != TraceKind::digest) story_(sentence(now, event));
-  if (on_event_) on_event_(now, event);
-  suite_.on(now, event);
-  if (suite_.violation() && on_violation_) std::exchange(on_violation_, nullptr)();
-}
-
-void Recorder::add_behaviour(Duration now, const TraceEvent& event) {
+  if (event.kind == TraceKind::digest) return;
   behaviour_.add(static_cast<std::uint64_t>(now.count()));
   behaviour_.add(static_cast<std::uint64_t>(event.kind) << 32U | event.node);
   for (const auto& [key, value] : event.text) {
@@ -88,7 +88,7 @@ std::string Recorder::sentence(Duration now, const TraceEvent& event) const {
   std::string line =
       fmt::format("{:>5}.{:06} {:<8} {:<14}", us / 1000000, us % 1000000,
                   who + boot + (event.start == 0 ? "" : fmt::format(".{}", event.start)), to_string(event.kind));
-  for (const auto& [key, value] : event.text) line += fmt::format(" {}={}", key, shorten(value));
+  for (const auto& [key, value] : event.text.by_name()) line += fmt::format(" {}={}", key, shorten(value));
   return line;
 }
 

@@ -24,7 +24,7 @@ class Recorder {
   /// `trace` gets JSON lines, `story` sentences; either may be empty.
   Recorder(checker::Suite& suite, LineSink trace, LineSink story);
 
-  void record(Duration now, const TraceEvent& event);
+  void record(Duration now, TraceEvent event);
   /// A log line of a daemon: only for the story.
   void log(Duration now, std::uint32_t node, const std::string& line);
   /// Called once, when the first checker has found a violation.
@@ -36,13 +36,14 @@ class Recorder {
   [[nodiscard]] std::uint64_t hash() const { return digest_.value(); }
   /// Of the same trace without what a wall clock has its part in: hashes of commits and of states (S13).
   [[nodiscard]] std::uint64_t behaviour() const { return behaviour_.value(); }
-  void hash_behaviour() { hashes_behaviour_ = true; }
+  /// Of a run that is compared with no other.
+  void leave_hashes_out() { hashes_ = false; }
   [[nodiscard]] std::uint64_t events() const { return events_; }
   /// The newest decisions and faults as sentences, oldest first.
   [[nodiscard]] std::vector<std::string> last() const;
 
  private:
-  void add_behaviour(Duration now, const TraceEvent& event);
+  void add_to_hashes(Duration now, const TraceEvent& event);
   [[nodiscard]] std::string sentence(Duration now, const TraceEvent& event) const;
   [[nodiscard]] std::string shorten(const std::string& value) const;
 
@@ -53,7 +54,7 @@ class Recorder {
   std::function<void(Duration, const TraceEvent&)> on_event_;
   QuickDigest digest_;
   QuickDigest behaviour_;
-  bool hashes_behaviour_ = false;
+  bool hashes_ = true;
   std::uint64_t events_ = 0;
   std::map<std::string, std::string> boot_names_;  ///< boot id -> "n1.b3"
   std::map<std::uint32_t, int> boots_;

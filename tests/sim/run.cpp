@@ -16,17 +16,16 @@ int Outcome::exit_status() const {
   return violation->invariant.front() == 'S' ? 11 : 12;
 }
 
-Outcome run_plan(const Plan& plan, const Recorder::LineSink& trace, const Recorder::LineSink& story,
-                 std::function<void(Duration, const TraceEvent&)> on_event) {
-  checker::Suite suite;
-  Recorder recorder{suite, trace, story};
-  recorder.on_event(std::move(on_event));
+namespace {
+
+Outcome run_recorded(const Plan& plan, const checker::Suite& suite, Recorder& recorder) {
   World world{plan, recorder};
   recorder.on_violation([&] { world.scheduler.stop(); });
   Scenario{world}.run();
   Outcome outcome;
   outcome.violation = suite.violation();
   outcome.trace_hash = recorder.hash();
+  outcome.behaviour_hash = recorder.behaviour();
   outcome.events = world.scheduler.executed();
   outcome.virtual_time = world.scheduler.now();
   outcome.evaluations = suite.evaluations();
@@ -35,18 +34,27 @@ Outcome run_plan(const Plan& plan, const Recorder::LineSink& trace, const Record
   return outcome;
 }
 
-bool needs_no_wall_clock(const Plan& plan) {
-  const auto behaviour = [](const Plan& one) {
-    checker::Suite suite;
-    Recorder recorder{suite, nullptr, nullptr};
-    recorder.hash_behaviour();
-    World world{one, recorder};
-    Scenario{world}.run();
-    return recorder.behaviour();
-  };
+}  // namespace
+
+Outcome run_plan(const Plan& plan, const Recorder::LineSink& trace, const Recorder::LineSink& story,
+                 std::function<void(Duration, const TraceEvent&)> on_event) {
+  checker::Suite suite;
+  Recorder recorder{suite, trace, story};
+  recorder.on_event(std::move(on_event));
+  return run_recorded(plan, suite, recorder);
+}
+
+Outcome judge_plan(const Plan& plan) {
+  checker::Suite suite;
+  Recorder recorder{suite, nullptr, nullptr};
+  recorder.leave_hashes_out();
+  return run_recorded(plan, suite, recorder);
+}
+
+bool needs_no_wall_clock(const Plan& plan, const Outcome& usual) {
   Plan noisy = plan;
   noisy.options["clock"] = 1;
-  return behaviour(plan) == behaviour(noisy);
+  return run_plan(noisy).behaviour_hash == usual.behaviour_hash;
 }
 
 // ---- shrinking ------------------------------------------------------------------------------------------------------
@@ -122,7 +130,7 @@ Shrunk shrink(const Plan& plan, const std::function<bool(const Plan&)>& fails, s
 
 Shrunk shrink(const Plan& plan, const std::string& invariant, std::size_t limit) {
   const std::function<bool(const Plan&)> fails = [&](const Plan& candidate) {
-    const Outcome outcome = run_plan(candidate);
+    const Outcome outcome = judge_plan(candidate);
     return outcome.violation && outcome.violation->invariant == invariant;
   };
   return shrink(plan, fails, limit);

@@ -18,7 +18,8 @@ namespace duet::sim {
 struct Outcome {
   std::optional<checker::Violation> violation;
   std::uint64_t trace_hash = 0;
-  std::uint64_t events = 0;  ///< tasks of the world
+  std::uint64_t behaviour_hash = 0;  ///< without what a wall clock has its part in
+  std::uint64_t events = 0;          ///< tasks of the world
   Duration virtual_time{0};
   std::map<std::string, std::uint64_t> evaluations;
   std::map<std::string, std::uint64_t> coverage;  ///< "fault/state" -> how often
@@ -33,8 +34,11 @@ struct Outcome {
                                const Recorder::LineSink& story = nullptr,
                                std::function<void(Duration, const TraceEvent&)> on_event = nullptr);
 
-/// S13: every reading of a wall clock is replaced by noise, and nothing else happens than without.
-[[nodiscard]] bool needs_no_wall_clock(const Plan& plan);
+/// The same, quicker: the hashes of its outcome mean nothing.
+[[nodiscard]] Outcome judge_plan(const Plan& plan);
+
+/// S13: every reading of a wall clock is replaced by noise, and nothing else happens than in `usual`, of run_plan().
+[[nodiscard]] bool needs_no_wall_clock(const Plan& plan, const Outcome& usual);
 
 struct Shrunk {
   Plan plan;

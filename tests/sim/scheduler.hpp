@@ -30,7 +30,7 @@ class Scheduler {
   struct Entry {
     Duration when;
     std::uint64_t sequence;
-    Task task;
+    std::size_t slot;  ///< in tasks_: what the heap moves about is small
   };
   struct Later {
     bool operator()(const Entry& a, const Entry& b) const {
@@ -38,6 +38,8 @@ class Scheduler {
     }
   };
   std::vector<Entry> heap_;
+  std::vector<Task> tasks_;
+  std::vector<std::size_t> free_slots_;
   Duration now_{0};
   std::uint64_t sequence_ = 0;
   std::uint64_t executed_ = 0;

@@ -24,7 +24,7 @@ class World final : public PowerGrid {
 
   [[nodiscard]] SimNode& node(int index) { return *nodes_[static_cast<std::size_t>(index)]; }
   void run_for(Duration duration) { scheduler.run_until(scheduler.now() + duration); }
-  void record(TraceEvent event) { recorder.record(scheduler.now(), event); }
+  void record(TraceEvent event) { recorder.record(scheduler.now(), std::move(event)); }
   /// Schedules every fault of the plan.
   void schedule_faults();
   void apply(const Fault& fault);

@@ -45,7 +45,7 @@ TEST_CASE("trace: texts are ordered by name, however they came in, and what is t
   text["action"] = "stop";
   text.merge({{"op", "9.9.9"}, {"node", "4"}});
   const std::vector<TraceText::Item> expected{{"action", "stop"}, {"node", "4"}, {"op", "1.2.3"}, {"resource", "ip"}};
-  CHECK(std::vector<TraceText::Item>{text.begin(), text.end()} == expected);
+  CHECK(text.by_name() == expected);
   CHECK(text.contains("node"));
   CHECK_FALSE(text.contains("nod"));
   CHECK(TraceText{}.empty());
