@@ -143,11 +143,13 @@ void World::stall_duetd(const Fault& fault, int index) {
   if (duetd == nullptr) return;
   duetd->stall(true);
   const bool bites = fault.length >= watchdog;
-  scheduler.after(bites ? watchdog : fault.length, [this, index, duetd, bites, healed = healed_] {
-    if (healed != healed_ || node(index).duetd() != duetd) return;
-    if (bites) return node(index).kill_duetd(200ms);
-    duetd->stall(false);
-  });
+  scheduler.after(bites ? watchdog : fault.length,
+                  [this, index, stalled = duetd->weak_from_this(), bites, healed = healed_] {
+                    if (healed != healed_ || stalled.expired())
+                      return;  // by its address a later one could be taken for it
+                    if (bites) return node(index).kill_duetd(200ms);
+                    stalled.lock()->stall(false);
+                  });
 }
 
 /// Noticed when duetd starts. Never on the only node that has the newest changes: those would be lost (O4).
