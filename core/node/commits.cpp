@@ -13,6 +13,13 @@
 
 namespace duet {
 
+namespace {
+
+/// The error of the Prepared by which a node tells that a withdrawn entry is not on its disk.
+constexpr const char* struck_off = "it is struck off";
+
+}  // namespace
+
 /// nullopt: a commit is possible. Decided from the shared state alone, so both nodes agree.
 std::optional<Error> NodeCore::Impl::commit_obstacle() const {
   if (state_.fork) return Error{Errc::refused, "the configuration has forked", *state_.fork, "duet why health"};
@@ -104,6 +111,7 @@ void NodeCore::Impl::persist_prepared() {
   // way.
   persist({StoreEntry{state_.prepared->entry}},
           [this, hash, write = ++prepare_write_](bool ok, const std::string& error) {
+            if (ok) stored_tail_ = hash;
             if (write != prepare_write_) return;
             preparing_.clear();
             prepared_here_ = hash;
@@ -112,6 +120,7 @@ void NodeCore::Impl::persist_prepared() {
 }
 
 void NodeCore::Impl::apply(NodeId sender, const Prepared& body, const StreamMessage&) {
+  if (body.error == struck_off) return note_struck_off(sender, body.hash);
   if (!state_.prepared || state_.prepared->entry.hash != body.hash) return;
   if (!body.error.empty()) {
     withdraw_prepared(fmt::format("{} could not store it: {}", name_of(sender), body.error));
@@ -191,22 +200,39 @@ void NodeCore::Impl::note_changed_parameters(const ClusterConfig& before) {
 void NodeCore::Impl::withdraw_prepared(const std::string& error) {
   const PreparedEntry prepared = std::move(*state_.prepared);
   state_.prepared.reset();
-  // Refused from now on: its administrator is told that it failed, and whoever restarts before it is off the disk there
-  // offers it once more.
+  // Refused from now on: whoever restarts before it is off the disk there offers it once more.
   prepared_here_ = prepared.entry.hash;
   if (prepare_error_.empty()) prepare_error_ = "it was given up";
   preparing_.clear();
   ++prepare_write_;
   prepared_said_.clear();
   // Tried once: a late one would take away what was prepared after it. The next entry of this place replaces it anyway.
-  persist({StoreAbandon{chain_.link().position}}, [](bool, const std::string&) {});
-  if (prepared.origin != identity_.id) return;
-  answer_request(prepared.origin, prepared.request,
-                 AdminReply{Error{Errc::storage, "the change was not stored, nothing was changed", error,
-                                  "free disk space on that node, then repeat the command"},
-                            {},
-                            {},
-                            {}});
+  const Prepared gone{prepared.entry.position, prepared.entry.hash, struck_off};
+  persist({StoreAbandon{chain_.link().position}}, [this, gone](bool ok, const std::string&) {
+    if (ok || stored_tail_ != gone.hash) send(gone);
+  });
+  const auto client = clients_.find(prepared.request);
+  if (prepared.origin != identity_.id || client == clients_.end()) return;
+  Withdrawn withdrawn{gone.hash,
+                      {Errc::storage, "the change was not stored, nothing was changed", error,
+                       "free disk space on that node, then repeat the command"},
+                      {}};
+  if (client->second.client == 0) return answer_request(identity_.id, prepared.request, {withdrawn.error, {}, {}, {}});
+  for (const auto& [id, node] : state_.nodes) {  // what a solo epoch has overtaken does not come back
+    if (node.membership != Membership::absent || !state_.solo) withdrawn.holders.insert(id);
+  }
+  client->second.withdrawn = std::move(withdrawn);
+}
+
+/// "Nothing was changed" is true when no disk has it: after a power cut it would be found there, and committed (S21).
+/// If that is not known in time the answer is "unknown".
+void NodeCore::Impl::note_struck_off(NodeId node, const std::string& hash) {
+  for (auto& [request, client] : clients_) {
+    if (!client.withdrawn || client.withdrawn->hash != hash) continue;
+    client.withdrawn->holders.erase(node);
+    if (client.withdrawn->holders.empty())
+      return answer_request(identity_.id, request, {client.withdrawn->error, {}, {}, {}});
+  }
 }
 
 void NodeCore::Impl::refresh_effective() {

@@ -179,7 +179,9 @@ void NodeCore::Impl::resume_solo() {
 void NodeCore::Impl::load_prepared(const StoreImage& stored) {
   if (!damaged_.empty() && !gave_up_branch()) return;
   auto entry = prepared_tail(stored, chain_);
-  if (entry) state_.prepared = PreparedEntry{std::move(*entry), identity_.id, 0, {}};
+  if (!entry) return;
+  stored_tail_ = entry->hash;
+  state_.prepared = PreparedEntry{std::move(*entry), identity_.id, 0, {}};
 }
 
 void NodeCore::Impl::trace_evidence(const Evidence& evidence) {

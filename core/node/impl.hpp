@@ -96,6 +96,7 @@ class NodeCore::Impl {
   void apply_message(const StreamMessage& message);
   [[nodiscard]] std::string refusal(const StreamMessage& message);
   [[nodiscard]] std::string stranger(const StreamMessage& message);
+  void notice_gap(const StreamMessage& message);
   void reject(const StreamMessage& message, const std::string& why);
   void next_epoch();
   void forget_in_flight();
@@ -161,6 +162,7 @@ class NodeCore::Impl {
   void commit_prepared();
   void note_changed_parameters(const ClusterConfig& before);
   void withdraw_prepared(const std::string& error);
+  void note_struck_off(NodeId node, const std::string& hash);
   void refresh_effective();
   void configuration_changed();
   void maintain_overrides();
@@ -353,6 +355,7 @@ class NodeCore::Impl {
   std::set<NodeId> view_members_;
   std::uint64_t ring_ = 0;
   std::uint64_t sequence_ = 0;
+  std::uint64_t settled_sequence_ = 0;  ///< own messages up to here have come back, or their epoch is over
   std::map<NodeId, Instant> heard_;
   Instant tick_due_;
   std::uint64_t tick_number_ = 0;
@@ -424,6 +427,7 @@ class NodeCore::Impl {
   std::string preparing_;            ///< hash that is being written
   std::uint64_t prepare_write_ = 0;  ///< number of the write that counts
   std::string prepare_error_;
+  std::string stored_tail_;              ///< hash of the last entry that the disk took, whatever became of it
   std::size_t overrides_in_flight_ = 0;  ///< how many of them are proposed
 
   // ---- operations
@@ -525,6 +529,12 @@ class NodeCore::Impl {
   std::optional<Evidence> leave_evidence_;  ///< of a clean leave, durable, said, not yet applied
 
   // ---- clients
+  /// A change that one disk has refused.
+  struct Withdrawn {
+    std::string hash;
+    Error error;
+    std::set<NodeId> holders;  ///< whose disks may still have it
+  };
   struct Client {
     std::uint64_t client = 0;
     AdminRequest request;
@@ -533,6 +543,7 @@ class NodeCore::Impl {
     bool accepted = false;         ///< applied: prepared, or waiting for an outcome; not proposed again
     std::optional<NodeId> fences;  ///< waits for the outcome of this fencing
     std::size_t overrides = 0;     ///< client 0: how many overrides it carries
+    std::optional<Withdrawn> withdrawn;
   };
   std::map<std::uint64_t, Client> clients_;  ///< by request number
   std::uint64_t request_number_ = 0;

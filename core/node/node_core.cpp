@@ -153,6 +153,7 @@ void NodeCore::Impl::settle_once() {
 
 void NodeCore::Impl::handle(const Delivered& event) {
   if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
+  notice_gap(event.message);
   deliver(event.message);
 }
 

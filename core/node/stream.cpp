@@ -47,8 +47,7 @@ bool NodeCore::Impl::send(StreamBody body) {
 }
 
 /// Looked at once, as it comes from corosync, and before anything is remembered of it: a sender that is not ours leaves
-/// no trace, and no message counts twice (SEC-CPG 2). A gap is no matter of this: what was lost was lost with its
-/// epoch, for corosync delivers all or nothing within one.
+/// no trace, and no message counts twice (SEC-CPG 2).
 std::string NodeCore::Impl::stranger(const StreamMessage& message) {
   const auto is_sender = [&](const Node& node) { return node.id == message.sender; };
   const auto& committed = chain_.committed().config.nodes;
@@ -62,6 +61,16 @@ std::string NodeCore::Impl::stranger(const StreamMessage& message) {
   if (again && !passes) return "a message that has come already";
   if (!again) last = {message.incarnation, message.sequence};
   return {};
+}
+
+/// What is lost with a ring is lost with its epoch, and proposed again in the next. But the ring of a node that is
+/// alone in the group changes without a new view when the other corosync comes or goes: then only the gap tells (A8).
+void NodeCore::Impl::notice_gap(const StreamMessage& message) {
+  if (message.incarnation != me_ || message.sequence <= settled_sequence_) return;
+  const bool gap = message.sequence > std::exchange(settled_sequence_, message.sequence) + 1;
+  if (!gap || view_members_.size() != 1 || solo_stream_) return;
+  log(Level::warning, "corosync has lost a message of this node: what was on its way is decided anew");
+  next_epoch();
 }
 
 void NodeCore::Impl::reject(const StreamMessage& message, const std::string& why) {
@@ -167,6 +176,7 @@ void NodeCore::Impl::next_epoch() {
 }
 
 void NodeCore::Impl::forget_in_flight() {
+  settled_sequence_ = sequence_;
   order_sequence_ = 0;
   orders_in_flight_.clear();
   executor_.forget_in_flight();

@@ -178,13 +178,14 @@ FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, 
 namespace {
 
 /// It runs here. A second copy elsewhere is stopped by the plan; with multiple-active=stop_only nothing may be started
-/// again afterwards, which must be remembered now, while both are known.
+/// again afterwards, which must be remembered now, while both are known. Where a probe is due nothing is known: it
+/// may have been moved by hand.
 void note_running(ResourceState& resource, NodeId node, const FailureEffect& effect) {
   resource.last_node = node;
   if (!effect.stop_only) return;
   for (const auto& [other, place] : resource.on) {
     const bool active = place.activity == Activity::running || place.activity == Activity::failed;
-    if (other != node && active) resource.fatal = true;
+    if (other != node && active && place.probed) resource.fatal = true;
   }
 }
 

@@ -46,7 +46,9 @@ class Stepper {
   void probes(std::size_t i) {
     for (std::size_t n = 0; n < nodes(); ++n) {
       const NodeInfo& node = picture_.nodes[n];
-      if (!picture_.unknown(resource(i), n) || resource(i).on[n]->pending || node.fenced_soon) continue;
+      // Who is to be fenced may end its join: if the fencing fails, only a commit takes its cause away.
+      if (!picture_.unknown(resource(i), n) || resource(i).on[n]->pending || (node.fenced_soon && node.joined))
+        continue;
       add(i, n, Action::probe, {"probe", fmt::format("it is not known what runs on {}", node.name)}, {});
     }
   }

@@ -101,7 +101,7 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
     });
     if (!ended) continue;
     for (auto& [id, on] : places) {
-      if (!on.pending && state.nodes[id].membership != Membership::absent) on.probed = false;
+      if (state.nodes[id].membership != Membership::absent) on.probed = false;  // behind what goes on there
     }
   }
 }

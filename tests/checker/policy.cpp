@@ -136,10 +136,7 @@ class LooksAgain final : public Checker {
     Node& node = nodes_[event.node];
     if (event.kind == TraceKind::commit_durable) durable(now, event, node);
     const std::string resource{event.get("resource")};
-    // A start that had begun before tells by its end, good or bad, what to do next.
-    const bool tells =
-        event.get("action") == "probe" || (event.get("action") == "start" && event.get("status") != "voided");
-    if (event.kind == TraceKind::op_end && tells) node.probed[resource] = now;
+    if (event.kind == TraceKind::op_end && event.get("action") == "probe") node.probed[resource] = now;
     if (event.kind != TraceKind::op_begin || (event.get("action") != "start" && event.get("action") != "stop")) return;
     follow(event.node, node);
     if (!node.ended) return;
