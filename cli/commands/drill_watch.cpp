@@ -13,7 +13,7 @@ namespace duet::cli {
 
 namespace {
 
-constexpr std::array methods{
+constexpr std::array known_methods{
     DrillMethod{"sysrq", DrillFault::panic, true, "its kernel panics"},
     DrillMethod{"poweroff", DrillFault::power_off, true, "it is off at once, as if its plug was pulled"},
     DrillMethod{"network", DrillFault::network, true, "every packet from and to it is dropped, for a minute"},
@@ -28,13 +28,13 @@ constexpr std::int64_t pause_max_ms = 1'500;
 }  // namespace
 
 std::span<const DrillMethod> drill_methods() {
-  return methods;
+  return known_methods;
 }
 
 const DrillMethod* find_drill_method(std::string_view name) {
-  const auto* const found =
-      std::find_if(methods.begin(), methods.end(), [&](const DrillMethod& method) { return method.name == name; });
-  return found == methods.end() ? nullptr : found;
+  const auto* const found = std::find_if(known_methods.begin(), known_methods.end(),
+                                         [&](const DrillMethod& method) { return method.name == name; });
+  return found == known_methods.end() ? nullptr : found;
 }
 
 std::vector<ObjectId> running_there(const ClusterView& view, NodeId node) {

@@ -81,7 +81,7 @@ constexpr std::string_view two_node = R"(Two nodes: who goes on when they lose e
   A configuration change is acknowledged when both have it on disk; alone, when the other is known to be off.
 )";
 
-constexpr std::string_view formats = R"(Forms of the output
+constexpr std::string_view formats_topic = R"(Forms of the output
 
   --output-format=text     for people; not for programs, it may change
   --output-format=json     one object; "schema" names its form and version, unknown keys are to be ignored
@@ -112,7 +112,7 @@ std::string topic_text(std::string_view topic) {
   if (topic == "scores") return std::string{scores};
   if (topic == "fencing") return std::string{fencing};
   if (topic == "two-node") return std::string{two_node};
-  if (topic == "formats") return std::string{formats};
+  if (topic == "formats") return std::string{formats_topic};
   if (topic == "pcs-differences") return std::string{differences};
   return {};
 }

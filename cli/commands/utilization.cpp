@@ -18,14 +18,14 @@ namespace duet::cli {
 
 namespace {
 
-constexpr std::string_view prefix = "utilization.";
+constexpr std::string_view utilization_prefix = "utilization.";
 
 /// What is noted among these attributes, without the prefix. `only`: one of them; empty: all.
 Attributes amounts_of(const Attributes& attributes, const std::string& only) {
   Attributes amounts;
   for (const auto& [name, value] : attributes) {
-    if (!name.starts_with(prefix)) continue;
-    const std::string shown = name.substr(prefix.size());
+    if (!name.starts_with(utilization_prefix)) continue;
+    const std::string shown = name.substr(utilization_prefix.size());
     if (only.empty() || shown == only) amounts[shown] = value;
   }
   return amounts;
@@ -62,11 +62,11 @@ Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
       return usage_failure(fmt::format("{}={} is not a whole number", name, cited(value)), name + "=2");
     }
     // Meta attributes reach the agents as variables of their environment.
-    if (!is_attribute_name(std::string{prefix} + name)) {
+    if (!is_attribute_name(std::string{utilization_prefix} + name)) {
       return usage_failure(fmt::format("{} cannot be the name of something that is used", cited(name)),
                            "letters, digits, '_', '-' and '.'");
     }
-    amounts[std::string{prefix} + name] = value;
+    amounts[std::string{utilization_prefix} + name] = value;
   }
   return amounts;
 }

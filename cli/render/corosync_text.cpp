@@ -21,8 +21,8 @@ using setup::OptionGroup;
 using setup::OptionPairs;
 using Json = nlohmann::ordered_json;
 
-constexpr std::array groups{OptionGroup::transport, OptionGroup::compression, OptionGroup::crypto, OptionGroup::totem,
-                            OptionGroup::quorum};
+constexpr std::array shown_groups{OptionGroup::transport, OptionGroup::compression, OptionGroup::crypto,
+                                  OptionGroup::totem, OptionGroup::quorum};
 
 std::string value_of(const setup::ConfEntry& conf, std::string_view path) {
   const std::string* value = setup::find_option(conf, path);
@@ -31,7 +31,7 @@ std::string value_of(const setup::ConfEntry& conf, std::string_view path) {
 
 /// Adds an option of the file to the group that it belongs to; the others have places of their own, or are not ours.
 void sort_in(CorosyncModel& model, const setup::ConfEntry& entry, bool quorum) {
-  for (const auto group : groups) {
+  for (const auto group : shown_groups) {
     if ((group == OptionGroup::quorum) != quorum) continue;
     const auto option = setup::check_option(group, entry.name, "");
     if (option) model.options[group].emplace_back((*option)->name, entry.value);
@@ -123,7 +123,7 @@ std::string corosync_json(const CorosyncModel& model) {
     json["nodes"].push_back({{"name", node.name}, {"nodeid", node.id}, {"addrs", std::move(addresses)}});
   }
   for (const auto& [number, pairs] : model.links) json["links_options"][std::to_string(number)] = pairs_json(pairs);
-  for (const auto group : groups) {
+  for (const auto group : shown_groups) {
     const auto found = model.options.find(group);
     json[std::string{to_string(group)} + "_options"] =
         found == model.options.end() ? Json::object() : pairs_json(found->second);
@@ -147,7 +147,7 @@ std::string corosync_command(const CorosyncModel& model) {
   add(OptionGroup::transport, false);
   for (const auto& [number, pairs] : model.links)
     text += fmt::format(" link linknumber={}{}", number, pairs_words(pairs));
-  for (const auto group : groups) {
+  for (const auto group : shown_groups) {
     if (group != OptionGroup::transport) add(group, true);
   }
   return text;

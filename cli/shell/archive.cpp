@@ -13,7 +13,7 @@ namespace duet::cli {
 
 namespace {
 
-constexpr std::size_t block = 512;
+constexpr std::size_t tar_block = 512;
 constexpr std::size_t name_size = 100;
 constexpr std::size_t checksum_at = 148;
 
@@ -31,7 +31,7 @@ std::string header(const ArchiveFile& file, std::int64_t seconds) {
   text.resize(257);
   text.append("ustar").push_back('\0');
   text += "00";
-  text.resize(block);
+  text.resize(tar_block);
   const unsigned sum = std::accumulate(text.begin(), text.end(), 0U,
                                        [](unsigned all, char c) { return all + static_cast<unsigned char>(c); });
   text.replace(checksum_at, 7, fmt::format("{:06o}", sum) + '\0');
@@ -44,9 +44,9 @@ std::string tar_archive(const std::vector<ArchiveFile>& files, std::int64_t unix
   std::string archive;
   for (const ArchiveFile& file : files) {
     archive += header(file, unix_ms / 1000) + file.content;
-    archive.resize((archive.size() + block - 1) / block * block);
+    archive.resize((archive.size() + tar_block - 1) / tar_block * tar_block);
   }
-  archive.resize(archive.size() + 2 * block);
+  archive.resize(archive.size() + 2 * tar_block);
   return archive;
 }
 

@@ -11,7 +11,7 @@ namespace duet::cli {
 
 namespace {
 
-constexpr const char* folder = "drills";
+constexpr const char* drills_folder = "drills";
 constexpr std::size_t most = 100;
 constexpr std::size_t longest = 1024UL * 1024;  // a drill has some dozen events
 
@@ -28,7 +28,7 @@ std::vector<std::string> names_in(const std::string& path) {
 
 Outcome<std::string> keep_drill(const std::string& state_directory, const std::string& name,
                                 const std::string& report) {
-  const auto directory = DurableDirectory::make(state_directory, folder, 0700);
+  const auto directory = DurableDirectory::make(state_directory, drills_folder, 0700);
   if (!directory) return failure(to_failure(directory.error()));
   if (auto written = directory->write(name, report, 0600); !written) return failure(to_failure(written.error()));
   const std::vector<std::string> names = names_in(directory->path());
@@ -38,7 +38,7 @@ Outcome<std::string> keep_drill(const std::string& state_directory, const std::s
 
 Outcome<std::vector<std::string>> kept_drills(const std::string& state_directory) {
   std::vector<std::string> reports;
-  const auto directory = DurableDirectory::open(state_directory, folder);
+  const auto directory = DurableDirectory::open(state_directory, drills_folder);
   if (!directory && directory.error().code == Errc::not_found) return reports;
   if (!directory) return failure(to_failure(directory.error()));
   for (const std::string& name : names_in(directory->path())) {

@@ -11,7 +11,7 @@
 namespace duet::admind {
 namespace {
 
-constexpr const char* file = "state";
+constexpr const char* state_file = "state";
 constexpr const char* file_before = "state.previous";
 constexpr std::size_t digest_size = 32;
 
@@ -33,8 +33,8 @@ Result<void> save(const DurableDirectory& directory, const AdmindState& state) {
   const Sha256 digest = sha256(bytes);
   std::string content{bytes.begin(), bytes.end()};
   content.append(digest.begin(), digest.end());
-  if (auto kept = directory.keep(file, file_before); !kept) return kept;
-  return directory.write(file, content, 0600);
+  if (auto kept = directory.keep(state_file, file_before); !kept) return kept;
+  return directory.write(state_file, content, 0600);
 }
 
 bool has_key(const std::vector<KnownNode>& nodes, const std::string& fingerprint) {
@@ -47,13 +47,13 @@ bool has_key(const std::vector<KnownNode>& nodes, const std::string& fingerprint
 Result<std::unique_ptr<Memory>> Memory::open(const std::string& directory) {
   auto opened = DurableDirectory::open(directory, ".");
   if (!opened) return tl::unexpected{opened.error()};
-  Result<AdmindState> state = load(*opened, file);
+  Result<AdmindState> state = load(*opened, state_file);
   if (!state && (state.error().code == Errc::malformed || opened->has(file_before))) {
     if (auto before = load(*opened, file_before)) {
       state = std::move(*before);
       // Else the next save would keep the damaged file in the place of this one. A disk that refuses this refuses the
       // save, too.
-      static_cast<void>(opened->keep(file_before, file));
+      static_cast<void>(opened->keep(file_before, state_file));
     }
   }
   if (!state && state.error().code != Errc::not_found) return tl::unexpected{state.error()};

@@ -11,15 +11,15 @@ namespace {
 
 enum Option : int { state_dir = 256, trace, socket_path, exec_socket, version };
 
-constexpr std::array<option, 9> known{{{"foreground", no_argument, nullptr, 'f'},
-                                       {"debug", no_argument, nullptr, 'd'},
-                                       {"help", no_argument, nullptr, 'h'},
-                                       {"version", no_argument, nullptr, Option::version},
-                                       {"state-dir", required_argument, nullptr, Option::state_dir},
-                                       {"trace", required_argument, nullptr, Option::trace},
-                                       {"socket", required_argument, nullptr, Option::socket_path},
-                                       {"exec-socket", required_argument, nullptr, Option::exec_socket},
-                                       {nullptr, 0, nullptr, 0}}};
+constexpr std::array<option, 9> long_options{{{"foreground", no_argument, nullptr, 'f'},
+                                              {"debug", no_argument, nullptr, 'd'},
+                                              {"help", no_argument, nullptr, 'h'},
+                                              {"version", no_argument, nullptr, Option::version},
+                                              {"state-dir", required_argument, nullptr, Option::state_dir},
+                                              {"trace", required_argument, nullptr, Option::trace},
+                                              {"socket", required_argument, nullptr, Option::socket_path},
+                                              {"exec-socket", required_argument, nullptr, Option::exec_socket},
+                                              {nullptr, 0, nullptr, 0}}};
 
 }  // namespace
 
@@ -28,7 +28,7 @@ Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
   optind = 0;
   opterr = 0;
   for (;;) {
-    const int found = getopt_long(argc, argv, "fdh", known.data(), nullptr);
+    const int found = getopt_long(argc, argv, "fdh", long_options.data(), nullptr);
     if (found == -1) break;
     switch (found) {
       case 'f':

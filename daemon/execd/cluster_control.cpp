@@ -12,7 +12,7 @@ namespace duet::execd {
 namespace {
 
 constexpr const char* corosync = "corosync.service";
-constexpr const char* manager = "duetd.service";
+constexpr const char* manager_unit = "duetd.service";
 
 /// How long a job may take is said in the units: these are only for a systemd that never tells its end. duetd leaves
 /// when its resources have moved or stopped, within 21 min.
@@ -52,22 +52,23 @@ void ClusterControl::carry_out(ClusterVerb verb, Done done) {
 
 std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   using units::JobKind;
-  const std::vector<std::string> both{corosync, manager};
+  const std::vector<std::string> both{corosync, manager_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   switch (verb) {
     case ClusterVerb::start:
-      return {forgive(corosync), start(corosync), forgive(manager), start(manager)};
+      return {forgive(corosync), start(corosync), forgive(manager_unit), start(manager_unit)};
     case ClusterVerb::stop:
-      return {job(JobKind::stop, manager), job(JobKind::stop, corosync)};
+      return {job(JobKind::stop, manager_unit), job(JobKind::stop, corosync)};
     case ClusterVerb::kill:
       // The stop afterwards keeps systemd from starting them again.
-      return {kill(manager), kill(corosync), job(JobKind::stop_now, manager), job(JobKind::stop_now, corosync)};
+      return {kill(manager_unit), kill(corosync), job(JobKind::stop_now, manager_unit),
+              job(JobKind::stop_now, corosync)};
     case ClusterVerb::enable:
       return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:
-      return {job(JobKind::stop, manager), job(JobKind::stop, corosync), disable,
+      return {job(JobKind::stop, manager_unit), job(JobKind::stop, corosync), disable,
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
   }
   return {};

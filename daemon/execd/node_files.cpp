@@ -23,16 +23,16 @@ struct KeptFile {
 };
 
 /// In the order in which they are switched.
-constexpr std::array places{KeptFile{FileKind::agent_secrets, "cluster", "duet-secrets", 0600},
-                            KeptFile{FileKind::fence_key, "cluster", "fence_xvm.key", 0600},
-                            KeptFile{FileKind::corosync_key, "corosync", "authkey", 0400},
-                            KeptFile{FileKind::corosync_conf, "corosync", "corosync.conf", 0644}};
+constexpr std::array kept_places{KeptFile{FileKind::agent_secrets, "cluster", "duet-secrets", 0600},
+                                 KeptFile{FileKind::fence_key, "cluster", "fence_xvm.key", 0600},
+                                 KeptFile{FileKind::corosync_key, "corosync", "authkey", 0400},
+                                 KeptFile{FileKind::corosync_conf, "corosync", "corosync.conf", 0644}};
 
 const KeptFile& place_of(FileKind kind) {
-  for (const KeptFile& place : places) {
+  for (const KeptFile& place : kept_places) {
     if (place.kind == kind) return place;
   }
-  return places.back();  // not reached: each kind has one, and the codec lets no other number in
+  return kept_places.back();  // not reached: each kind has one, and the codec lets no other number in
 }
 
 constexpr const char* own_directory = "duet-execd";
@@ -65,7 +65,7 @@ bool holds_files(const std::string& directory) {
 /// Calls `act` with the directory of each place; one that does not exist holds no file of ours.
 template <class Act>
 Result<void> for_each_place(const std::string& etc, Act act) {
-  for (const KeptFile& place : places) {
+  for (const KeptFile& place : kept_places) {
     const auto directory = DurableDirectory::open(etc, place.directory);
     if (!directory && is_missing(directory.error())) continue;
     if (!directory) return tl::unexpected{directory.error()};

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See key_fetch.hpp. Each packet of the helper begins with `good`, then the key or nothing, or with `bad`, then the
-// texts of an error.
+// See key_fetch.hpp. Each packet of the helper begins with `good_mark`, then the key or nothing, or with `bad_mark`,
+// then the texts of an error.
 #include "daemon/virtd/key_fetch.hpp"
 
 #include <unistd.h>
@@ -18,8 +18,8 @@ namespace duet::virtd {
 
 namespace {
 
-constexpr char good = '+';
-constexpr char bad = '-';
+constexpr char good_mark = '+';
+constexpr char bad_mark = '-';
 
 void tell(const UniqueFd& socket, char kind, std::string_view text) {
   Bytes packet{static_cast<std::uint8_t>(kind)};
@@ -31,7 +31,7 @@ void tell(const UniqueFd& socket, char kind, std::string_view text) {
 
 void tell(const UniqueFd& socket, const Error& error) {
   const auto line = [](const std::string& text) { return escape_line(text, limits::text_length) + "\n"; };
-  tell(socket, bad, line(error.what) + line(error.why) + line(error.fix));
+  tell(socket, bad_mark, line(error.what) + line(error.why) + line(error.fix));
 }
 
 /// The process without rights, from its beginning to its end.
@@ -43,12 +43,12 @@ int serve(const UniqueFd& socket, const std::string& from, const std::string& co
   if (!source) return tell(socket, source.error()), 1;
   const auto key = source->fetch();
   if (!key) return tell(socket, key.error()), 1;
-  tell(socket, good, key->view());
+  tell(socket, good_mark, key->view());
   const auto order = receive_packet(socket.get(), true);
   if (!order || !*order) return 0;
   const auto used = source->accepted();
   if (!used) return tell(socket, used.error()), 1;
-  tell(socket, good, "");
+  tell(socket, good_mark, "");
   return 0;
 }
 
@@ -58,7 +58,7 @@ Result<SecretText> hear(const UniqueFd& socket) {
   if (!*packet || (*packet)->bytes.empty()) return fail(Errc::backend, "the process that asks the node has died");
   Bytes& bytes = (*packet)->bytes;
   const std::string_view text{reinterpret_cast<const char*>(bytes.data()) + 1, bytes.size() - 1};
-  if (bytes.front() == static_cast<std::uint8_t>(good)) {
+  if (bytes.front() == static_cast<std::uint8_t>(good_mark)) {
     SecretText secret{text};
     wipe(bytes);
     return secret;

@@ -8,7 +8,7 @@ using duet::checker::violated_by;
 
 namespace {
 
-const std::string joined = R"(
+const std::string pair_joined = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duetd
@@ -21,25 +21,25 @@ const std::string joined = R"(
 )";
 const std::string on_n1 = "5 n1/a commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1\n";
 const std::string on_n2 = "6 n2/b commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1\n";
-const std::string answer = "7 n1/a admin_resp client=1 what=edit result=ok epoch=1 index=2\n";
-const std::string lost = "4.5 n1/a view members=1 left=2 reason=node_down ring=4\n";
+const std::string edit_answered = "7 n1/a admin_resp client=1 what=edit result=ok epoch=1 index=2\n";
+const std::string peer_left = "4.5 n1/a view members=1 left=2 reason=node_down ring=4\n";
 
 }  // namespace
 
 TEST_CASE("commit: an answer after both disks have the entry passes", "[checker][S3]") {
-  CHECK(violated_by(joined + on_n1 + on_n2 + answer).empty());
+  CHECK(violated_by(pair_joined + on_n1 + on_n2 + edit_answered).empty());
 }
 
 TEST_CASE("commit: an answer before the own disk has the entry is caught", "[checker][S3]") {
-  CHECK(violated_by(joined + on_n2 + answer) == std::set<std::string>{"S3a"});
+  CHECK(violated_by(pair_joined + on_n2 + edit_answered) == std::set<std::string>{"S3a"});
 }
 
 TEST_CASE("commit: an answer before the joined peer's disk has the entry is caught", "[checker][S3]") {
-  CHECK(violated_by(joined + on_n1 + answer) == std::set<std::string>{"S3a"});
+  CHECK(violated_by(pair_joined + on_n1 + edit_answered) == std::set<std::string>{"S3a"});
 }
 
 TEST_CASE("commit: an answer alone while the peer is lost without evidence is caught", "[checker][S3]") {
-  CHECK(violated_by(joined + lost + on_n1 + answer) == std::set<std::string>{"S3b"});
+  CHECK(violated_by(pair_joined + peer_left + on_n1 + edit_answered) == std::set<std::string>{"S3b"});
 }
 
 TEST_CASE("commit: an answer alone with evidence against the peer passes", "[checker][S3]") {
@@ -47,7 +47,7 @@ TEST_CASE("commit: an answer alone with evidence against the peer passes", "[che
   4.6 n2/b power_off why=power
   4.7 n1/a evidence id=E6-1-1 evidence_kind=E6 target=2 target_boot=b
 )";
-  CHECK(violated_by(joined + lost + evidence + on_n1 + answer).empty());
+  CHECK(violated_by(pair_joined + peer_left + evidence + on_n1 + edit_answered).empty());
 }
 
 TEST_CASE("commit: a node whose committed position goes back is caught", "[checker][S3]") {
@@ -56,10 +56,11 @@ TEST_CASE("commit: a node whose committed position goes back is caught", "[check
   6 n1/a commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1
   7 n1/a commit_durable step=committed epoch=1 index=2 hash=h2
 )";
-  CHECK(violated_by(joined + back).empty());
-  CHECK(violated_by(joined + back + "8 n1/a commit_durable step=committed epoch=1 index=1 hash=h1\n") ==
+  CHECK(violated_by(pair_joined + back).empty());
+  CHECK(violated_by(pair_joined + back + "8 n1/a commit_durable step=committed epoch=1 index=1 hash=h1\n") ==
         std::set<std::string>{"S3c"});
-  CHECK(violated_by(joined + back + "8 n1/a store_load epoch=1 index=1 hash=h1\n") == std::set<std::string>{"S3c"});
+  CHECK(violated_by(pair_joined + back + "8 n1/a store_load epoch=1 index=1 hash=h1\n") ==
+        std::set<std::string>{"S3c"});
 }
 
 TEST_CASE("commit: a chain that does not contain an acknowledged commit is caught", "[checker][S3]") {
@@ -67,16 +68,16 @@ TEST_CASE("commit: a chain that does not contain an acknowledged commit is caugh
   8 n2/b commit_durable step=entry epoch=2 index=3 hash=x3 previous_hash=x2
   9 n2/b commit_durable step=committed epoch=2 index=3 hash=x3
 )";
-  CHECK(violated_by(joined + on_n1 + on_n2 + answer + other) == std::set<std::string>{"S3c"});
+  CHECK(violated_by(pair_joined + on_n1 + on_n2 + edit_answered + other) == std::set<std::string>{"S3c"});
   // With a damaged disk goes what was on that one only.
   const std::string damaged = "7.9 n1/a store_load epoch=0 index=0 damaged=yes\n";
-  CHECK(violated_by(joined + on_n1 + on_n2 + answer + damaged + other) == std::set<std::string>{"S3c"});
-  CHECK_FALSE(violated_by(joined + on_n1 + answer + damaged + other).contains("S3c"));
+  CHECK(violated_by(pair_joined + on_n1 + on_n2 + edit_answered + damaged + other) == std::set<std::string>{"S3c"});
+  CHECK_FALSE(violated_by(pair_joined + on_n1 + edit_answered + damaged + other).contains("S3c"));
 }
 
 TEST_CASE("commit: of two branches none is given up, and nobody joins, before somebody chooses", "[checker][S3]") {
   // n1 has h2. n2 has missed it, and is told that n1 is off.
-  const std::string branches = joined + R"(
+  const std::string branches = pair_joined + R"(
   5 n1/a commit_durable step=entry epoch=1 index=1 hash=h1 previous_hash=h0
   5 n1/a commit_durable step=committed epoch=1 index=1 hash=h1
   5 n2/b commit_durable step=entry epoch=1 index=1 hash=h1 previous_hash=h0
@@ -107,5 +108,5 @@ TEST_CASE("commit: two committed entries at one index are caught", "[checker][S3
   7 n2/b commit_durable step=entry epoch=2 index=2 hash=k2 previous_hash=h1
   8 n2/b commit_durable step=committed epoch=2 index=2 hash=k2
 )";
-  CHECK(violated_by(joined + fork) == std::set<std::string>{"S3d"});
+  CHECK(violated_by(pair_joined + fork) == std::set<std::string>{"S3d"});
 }

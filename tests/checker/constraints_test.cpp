@@ -8,7 +8,7 @@ using duet::checker::violated_by;
 
 namespace {
 
-const std::string joined = R"(
+const std::string pair_ready = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duet-execd
@@ -23,7 +23,7 @@ const std::string joined = R"(
   4 n2/b join member=2 member_boot=b step=joined
 )";
 
-std::string config(const std::string& rules, const std::string& at = "5") {
+std::string config_with(const std::string& rules, const std::string& at = "5") {
   return at + " n1/a config stonith=yes " + rules + "\n";
 }
 std::string truth(const std::string& at, const std::string& node, const std::string& resource,
@@ -42,12 +42,12 @@ std::string end(const std::string& at, const std::string& node, const std::strin
 std::string started(const std::string& at, const std::string& node, const std::string& resource) {
   return begin(at, node, "start", resource) + truth(at, node, resource) + end(at, node, "start", resource);
 }
-const std::string n1 = "n1/a";
-const std::string n2 = "n2/b";
-const std::string later = "70 n1/a digest place=x digest=1\n";
+const std::string node1 = "n1/a";
+const std::string node2 = "n2/b";
+const std::string late_digest = "70 n1/a digest place=x digest=1\n";
 
 bool wrong(const std::string& trace) {
-  return violated_by(joined + trace + later).contains("S14");
+  return violated_by(pair_ready + trace + late_digest).contains("S14");
 }
 
 }  // namespace
@@ -55,82 +55,84 @@ bool wrong(const std::string& trace) {
 TEST_CASE("begins: an order and a group are respected", "[checker][S14]") {
   for (const char* rule : {"orders=r1>r2;", "groups=r1,r2"}) {
     CAPTURE(rule);
-    CHECK_FALSE(wrong(config(rule) + started("40", n1, "r1") + started("41", n1, "r2")));
-    CHECK(wrong(config(rule) + started("40", n1, "r2") + started("41", n1, "r1")));
-    const std::string both = config(rule) + started("40", n1, "r1") + started("41", n1, "r2");
-    CHECK(wrong(both + begin("43", n1, "stop", "r1")));
-    CHECK_FALSE(wrong(both + begin("43", n1, "stop", "r2") + truth("43.1", n1, "r2", "down") +
-                      end("43.2", n1, "stop", "r2") + begin("44", n1, "stop", "r1")));
+    CHECK_FALSE(wrong(config_with(rule) + started("40", node1, "r1") + started("41", node1, "r2")));
+    CHECK(wrong(config_with(rule) + started("40", node1, "r2") + started("41", node1, "r1")));
+    const std::string both = config_with(rule) + started("40", node1, "r1") + started("41", node1, "r2");
+    CHECK(wrong(both + begin("43", node1, "stop", "r1")));
+    CHECK_FALSE(wrong(both + begin("43", node1, "stop", "r2") + truth("43.1", node1, "r2", "down") +
+                      end("43.2", node1, "stop", "r2") + begin("44", node1, "stop", "r1")));
   }
 }
 
 TEST_CASE("begins: a start on a banned node is caught, once the ban is known", "[checker][S14]") {
-  CHECK(wrong(config("banned=r1@1;") + begin("40", n1, "start", "r1")));
-  CHECK_FALSE(wrong(config("banned=r1@1;") + begin("40", n2, "start", "r1")));
-  CHECK_FALSE(wrong(config("banned=r1@1;", "39") + begin("40", n1, "start", "r1")));
+  CHECK(wrong(config_with("banned=r1@1;") + begin("40", node1, "start", "r1")));
+  CHECK_FALSE(wrong(config_with("banned=r1@1;") + begin("40", node2, "start", "r1")));
+  CHECK_FALSE(wrong(config_with("banned=r1@1;", "39") + begin("40", node1, "start", "r1")));
 }
 
 TEST_CASE("begins: a node that was never told of a ban cannot obey it", "[checker][S14]") {
-  const std::string both = config("banned= hash=old", "1") + config("banned=r1@2; hash=new", "5");
+  const std::string both = config_with("banned= hash=old", "1") + config_with("banned=r1@2; hash=new", "5");
   const std::string told = "5 n2/b commit_durable step=committed epoch=1 index=2 hash=new\n";
   const std::string loads_old = "6 n2/b store_load epoch=1 index=1 hash=old\n";
-  CHECK(wrong(both + told + begin("40", n2, "start", "r1")));
-  CHECK_FALSE(wrong(both + loads_old + begin("40", n2, "start", "r1")));
+  CHECK(wrong(both + told + begin("40", node2, "start", "r1")));
+  CHECK_FALSE(wrong(both + loads_old + begin("40", node2, "start", "r1")));
 }
 
 TEST_CASE("begins: a change counts from its entry on the disk, before it is called committed", "[checker][S14]") {
-  const std::string ban = config("banned=r1@1;");
+  const std::string ban = config_with("banned=r1@1;");
   const std::string entry = "39.9 n1/a commit_durable step=entry epoch=1 index=2 hash=h previous_hash=g ";
-  CHECK(wrong(ban + entry + "banned=r1@1;\n" + begin("40", n1, "start", "r1")));
-  CHECK_FALSE(wrong(ban + entry + "\n" + begin("40", n1, "start", "r1")));
-  const std::string order = config("orders=r1>r2;");
-  CHECK(wrong(order + entry + "orders=r1>r2;\n" + begin("40", n1, "start", "r2")));
-  CHECK_FALSE(wrong(order + entry + "\n" + begin("40", n1, "start", "r2")));
+  CHECK(wrong(ban + entry + "banned=r1@1;\n" + begin("40", node1, "start", "r1")));
+  CHECK_FALSE(wrong(ban + entry + "\n" + begin("40", node1, "start", "r1")));
+  const std::string order = config_with("orders=r1>r2;");
+  CHECK(wrong(order + entry + "orders=r1>r2;\n" + begin("40", node1, "start", "r2")));
+  CHECK_FALSE(wrong(order + entry + "\n" + begin("40", node1, "start", "r2")));
 }
 
 TEST_CASE("rest: resources that belong together are on one node", "[checker][S14]") {
   for (const char* rule : {"together=r2>r1;", "groups=r1,r2"}) {
     CAPTURE(rule);
-    CHECK_FALSE(wrong(config(rule) + started("40", n1, "r1") + started("41", n1, "r2")));
-    CHECK_FALSE(wrong(config(rule) + started("40", n1, "r1")));
-    CHECK(wrong(config("groups=x,y together=r2>r1;") + started("40", n1, "r1") + started("41", n2, "r2")));
-    CHECK(wrong(config("together=r2>r1;") + started("41", n2, "r2")));
+    CHECK_FALSE(wrong(config_with(rule) + started("40", node1, "r1") + started("41", node1, "r2")));
+    CHECK_FALSE(wrong(config_with(rule) + started("40", node1, "r1")));
+    CHECK(wrong(config_with("groups=x,y together=r2>r1;") + started("40", node1, "r1") + started("41", node2, "r2")));
+    CHECK(wrong(config_with("together=r2>r1;") + started("41", node2, "r2")));
   }
-  CHECK(wrong(config("groups=r1,r2", "45") + started("40", n1, "r1") + started("41", n2, "r2")));
+  CHECK(wrong(config_with("groups=r1,r2", "45") + started("40", node1, "r1") + started("41", node2, "r2")));
 }
 
 TEST_CASE("rest: resources that must not meet are on two nodes", "[checker][S14]") {
-  CHECK(wrong(config("apart=r2>r1;") + started("40", n1, "r1") + started("41", n1, "r2")));
-  CHECK_FALSE(wrong(config("apart=r2>r1;") + started("40", n1, "r1") + started("41", n2, "r2")));
+  CHECK(wrong(config_with("apart=r2>r1;") + started("40", node1, "r1") + started("41", node1, "r2")));
+  CHECK_FALSE(wrong(config_with("apart=r2>r1;") + started("40", node1, "r1") + started("41", node2, "r2")));
 }
 
 TEST_CASE("rest: what comes after something has it, and nothing is where it is banned", "[checker][S14]") {
-  CHECK(wrong(config("orders=r1>r2;", "45") + started("40", n1, "r2")));
-  CHECK_FALSE(wrong(config("orders=r1>r2;", "45") + started("39", n2, "r1") + started("40", n1, "r2")));
-  CHECK(wrong(config("banned=r1@1;", "45") + started("40", n1, "r1")));
+  CHECK(wrong(config_with("orders=r1>r2;", "45") + started("40", node1, "r2")));
+  CHECK_FALSE(wrong(config_with("orders=r1>r2;", "45") + started("39", node2, "r1") + started("40", node1, "r2")));
+  CHECK(wrong(config_with("banned=r1@1;", "45") + started("40", node1, "r1")));
 }
 
 TEST_CASE("rest: a transition that is not over is not judged", "[checker][S14]") {
-  const std::string apart = config("together=r2>r1;") + started("40", n1, "r1") + started("41", n2, "r2");
-  CHECK_FALSE(wrong(apart + begin("49", n2, "stop", "r2")));                                     // runs still
-  CHECK_FALSE(wrong(apart + begin("49", n2, "stop", "r2") + end("50", n2, "stop", "r2", "1")));  // blocked
-  CHECK_FALSE(wrong(apart + "49 n1/a view members=1 left=2 reason=node_down ring=4\n"));         // not joined
+  const std::string apart = config_with("together=r2>r1;") + started("40", node1, "r1") + started("41", node2, "r2");
+  CHECK_FALSE(wrong(apart + begin("49", node2, "stop", "r2")));                                        // runs still
+  CHECK_FALSE(wrong(apart + begin("49", node2, "stop", "r2") + end("50", node2, "stop", "r2", "1")));  // blocked
+  CHECK_FALSE(wrong(apart + "49 n1/a view members=1 left=2 reason=node_down ring=4\n"));               // not joined
   CHECK_FALSE(wrong(apart + "49 n1/a fence_cause cause=F1 cause_kind=stop_failed target=2 target_boot=b\n"));
   CHECK_FALSE(wrong(apart + "49 n2/b proc_exit process=duet-execd\n"));
-  CHECK_FALSE(wrong(config("together=r2>r1;") + started("61", n1, "r1") + started("62", n2, "r2")));  // just begun
+  CHECK_FALSE(
+      wrong(config_with("together=r2>r1;") + started("61", node1, "r1") + started("62", node2, "r2")));  // just begun
 }
 
 TEST_CASE("rest: who is alone and in charge is judged, who has no evidence is not", "[checker][S14]") {
-  const std::string alone = config("banned=r1@1;", "6") + started("5.5", n1, "r1") +
+  const std::string alone = config_with("banned=r1@1;", "6") + started("5.5", node1, "r1") +
                             "7 n2/b power_off why=power\n8 n1/a view members=1 left=2 reason=node_down ring=4\n";
   CHECK_FALSE(wrong(alone));
   CHECK(wrong(alone + "9 n1/a evidence id=E6-1-1 evidence_kind=E6 target=2 target_boot=b\n"));
 }
 
 TEST_CASE("rest: what a node left running when it went may be up for all that is known", "[checker][S14]") {
-  const std::string gone = config("orders=r1>r2;", "6") + started("5.1", n2, "r1") + started("5.5", n1, "r2") +
+  const std::string gone = config_with("orders=r1>r2;", "6") + started("5.1", node2, "r1") +
+                           started("5.5", node1, "r2") +
                            "7 n1/a view members=1 left=2 reason=leave ring=4\n7 n2/b power_off why=shutdown\n" +
-                           truth("7", n2, "r1", "down");
+                           truth("7", node2, "r1", "down");
   const std::string evidence = "8 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b";
   CHECK(wrong(gone + evidence + "\n"));
   CHECK(wrong(gone + evidence + " left=r2\n"));
@@ -138,62 +140,62 @@ TEST_CASE("rest: what a node left running when it went may be up for all that is
 }
 
 TEST_CASE("rest: unmanaged resources and maintenance are nobody's affair", "[checker][S14]") {
-  const std::string state = started("40", n1, "r1");
+  const std::string state = started("40", node1, "r1");
   for (const char* rule : {"unmanaged=r1", "maintenance=1", "maintenance_mode=yes"}) {
     CAPTURE(rule);
-    CHECK_FALSE(wrong(config("banned=r1@1; " + std::string{rule}, "45") + state));
+    CHECK_FALSE(wrong(config_with("banned=r1@1; " + std::string{rule}, "45") + state));
   }
 }
 
 TEST_CASE("rest: what is active on two nodes stays so with multiple-active=block", "[checker][S14]") {
-  const std::string both = started("40", n1, "r1") + started("41", n2, "r1");
-  CHECK(wrong(config("banned=r1@1;", "45") + both));
-  CHECK_FALSE(wrong(config("banned=r1@1; blocks=r1/multiple-active", "45") + both));
-  CHECK(wrong(config("banned=r1@1; blocks=r1/multiple-active", "45") + started("40", n1, "r1")));
+  const std::string both = started("40", node1, "r1") + started("41", node2, "r1");
+  CHECK(wrong(config_with("banned=r1@1;", "45") + both));
+  CHECK_FALSE(wrong(config_with("banned=r1@1; blocks=r1/multiple-active", "45") + both));
+  CHECK(wrong(config_with("banned=r1@1; blocks=r1/multiple-active", "45") + started("40", node1, "r1")));
 }
 
 TEST_CASE("rest: what somebody unmanaged stands on cannot stop", "[checker][S14]") {
-  const std::string both = started("40", n1, "r1") + started("41", n1, "r2");
+  const std::string both = started("40", node1, "r1") + started("41", node1, "r2");
   for (const char* rule : {"groups=r1,r2", "orders=r1>r2;"}) {
     CAPTURE(rule);
     const std::string banned = std::string{rule} + " banned=r1@1;";
-    CHECK(wrong(config(banned, "45") + both));
-    CHECK_FALSE(wrong(config(banned + " unmanaged=r2", "45") + both));
-    CHECK(wrong(config(banned + " unmanaged=r2", "45") + started("40", n1, "r1")));
+    CHECK(wrong(config_with(banned, "45") + both));
+    CHECK_FALSE(wrong(config_with(banned + " unmanaged=r2", "45") + both));
+    CHECK(wrong(config_with(banned + " unmanaged=r2", "45") + started("40", node1, "r1")));
   }
 }
 
 TEST_CASE("rest: an unmanaged member holds all that come before it, also across one that is down", "[checker][S14]") {
   const std::string rules = "banned=r1@1; groups=r1,r2,r3";
-  const std::string ends = started("40", n1, "r1") + started("41", n1, "r3");
-  CHECK_FALSE(wrong(config(rules + " unmanaged=r3", "45") + ends));
-  CHECK(wrong(config(rules + " unmanaged=r2", "45") + ends));
+  const std::string ends = started("40", node1, "r1") + started("41", node1, "r3");
+  CHECK_FALSE(wrong(config_with(rules + " unmanaged=r3", "45") + ends));
+  CHECK(wrong(config_with(rules + " unmanaged=r2", "45") + ends));
 }
 
 TEST_CASE("rest: what something on a node in maintenance comes after cannot stop", "[checker][S14]") {
-  const std::string both = started("40", n1, "r1") + started("41", n2, "r2");
-  CHECK(wrong(config("orders=r1>r2; banned=r1@1;", "45") + both));
-  CHECK_FALSE(wrong(config("orders=r1>r2; banned=r1@1; maintenance=2", "45") + both));
+  const std::string both = started("40", node1, "r1") + started("41", node2, "r2");
+  CHECK(wrong(config_with("orders=r1>r2; banned=r1@1;", "45") + both));
+  CHECK_FALSE(wrong(config_with("orders=r1>r2; banned=r1@1; maintenance=2", "45") + both));
 }
 
 TEST_CASE("rest: a dead resource counts as up until it is noticed", "[checker][S14]") {
-  const std::string died =
-      config("together=r2>r1;") + started("40", n1, "r1") + started("41", n1, "r2") + truth("45", n1, "r1", "down");
+  const std::string died = config_with("together=r2>r1;") + started("40", node1, "r1") + started("41", node1, "r2") +
+                           truth("45", node1, "r1", "down");
   CHECK_FALSE(wrong(died));
   CHECK(wrong(died + "46 n1/a exec_end action=monitor interval_ms=10000 status=done rc=7 resource=r1\n"));
   // on-fail=ignore or block: it stays as it is
-  CHECK_FALSE(wrong(config("together=r2>r1; tolerant=r1") + started("40", n1, "r1") + started("41", n1, "r2") +
-                    truth("45", n1, "r1", "down") +
+  CHECK_FALSE(wrong(config_with("together=r2>r1; tolerant=r1") + started("40", node1, "r1") +
+                    started("41", node1, "r2") + truth("45", node1, "r1", "down") +
                     "46 n1/a exec_end action=monitor interval_ms=10000 status=done rc=7 resource=r1\n"));
 }
 
 TEST_CASE("rest: what is blocked holds all that come before it until it is cleaned up, even if it has died",
           "[checker][S14]") {
-  const std::string died = started("40", n1, "r1") + started("41", n1, "r2") + truth("46", n1, "r2", "down") +
+  const std::string died = started("40", node1, "r1") + started("41", node1, "r2") + truth("46", node1, "r2", "down") +
                            "47 n1/a exec_end action=monitor interval_ms=10000 status=done rc=7 resource=r2\n";
   const std::string rules = "groups=r1,r2 banned=r1@1; tolerant=r2 ";
-  CHECK_FALSE(wrong(config(rules + "blocks=r2/monitor", "45") + died));
-  CHECK(wrong(config(rules + "blocks=r2/start", "45") + died));
-  CHECK(wrong(config(rules + "blocks=r2/monitor", "45") + died + begin("48", n1, "probe", "r2") +
-              end("49", n1, "probe", "r2", "7")));
+  CHECK_FALSE(wrong(config_with(rules + "blocks=r2/monitor", "45") + died));
+  CHECK(wrong(config_with(rules + "blocks=r2/start", "45") + died));
+  CHECK(wrong(config_with(rules + "blocks=r2/monitor", "45") + died + begin("48", node1, "probe", "r2") +
+              end("49", node1, "probe", "r2", "7")));
 }

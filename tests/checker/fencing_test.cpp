@@ -8,7 +8,7 @@ using duet::checker::violated_by;
 
 namespace {
 
-const std::string up = R"(
+const std::string both_up = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duetd
@@ -18,16 +18,16 @@ const std::string up = R"(
   3 n1/a join member=2 member_boot=b step=hello
   4 n1/a join member=2 member_boot=b step=joined
 )";
-const std::string lost = "5 n1/a view members=1 left=2 reason=node_down ring=4\n";
-const std::string cause = "5.9 n1/a fence_cause cause=F1 cause_kind=lost target=2 target_boot=b\n";
-const std::string dispatch = "6 n1/a fence_dispatch cause=F1 cause_kind=lost target=2 target_boot=b run=7\n";
+const std::string peer_lost = "5 n1/a view members=1 left=2 reason=node_down ring=4\n";
+const std::string loss_cause = "5.9 n1/a fence_cause cause=F1 cause_kind=lost target=2 target_boot=b\n";
+const std::string dispatched = "6 n1/a fence_dispatch cause=F1 cause_kind=lost target=2 target_boot=b run=7\n";
 const std::string off = R"(
   7 n2/b power_off why=fenced
   7 n1/a dev_result device=d1 action=off target=2 run=7 rc=0
   7.1 n1/a dev_result device=d1 action=status target=2 run=8 rc=2
 )";
-const std::string done = "8 n1/a fence_done cause=F1 target=2 target_boot=b result=ok\n";
-const std::string evidence = "9 n1/a evidence id=E3-1-1 evidence_kind=E3 target=2 target_boot=b\n";
+const std::string fence_done = "8 n1/a fence_done cause=F1 target=2 target_boot=b result=ok\n";
+const std::string fence_evidence = "9 n1/a evidence id=E3-1-1 evidence_kind=E3 target=2 target_boot=b\n";
 
 std::string dispatch_of(const std::string& kind, const std::string& at = "6") {
   return at + " n1/a fence_cause cause=F1 cause_kind=" + kind + " target=2 target_boot=b\n" + at +
@@ -37,105 +37,117 @@ std::string dispatch_of(const std::string& kind, const std::string& at = "6") {
 }  // namespace
 
 TEST_CASE("fencing: a lost peer that is fenced, and evidence from it, pass", "[checker][S4][S7][S8]") {
-  CHECK(violated_by(up + lost + cause + dispatch + off + done + evidence).empty());
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + fence_evidence).empty());
 }
 
 TEST_CASE("fencing: a dispatch is caught when its cause is not true", "[checker][S4]") {
-  CHECK(violated_by(up + cause + dispatch).contains("S4"));  // it is still in the view
-  CHECK(violated_by(up + lost + dispatch).contains("S4"));   // no such cause
-  CHECK(violated_by(up + dispatch_of("stop_failed")).contains("S4"));
-  CHECK(violated_by(up + dispatch_of("silent")).contains("S4"));
-  CHECK(violated_by(up + lost + dispatch_of("startup", "100")).contains("S4"));
-  CHECK(violated_by(up + dispatch_of("administrator")).contains("S4"));
-  CHECK(violated_by(up + lost + "5.5 n1/a view corosync=1 quorate=no\n" + cause + dispatch).contains("S4"));
+  CHECK(violated_by(both_up + loss_cause + dispatched).contains("S4"));  // it is still in the view
+  CHECK(violated_by(both_up + peer_lost + dispatched).contains("S4"));   // no such cause
+  CHECK(violated_by(both_up + dispatch_of("stop_failed")).contains("S4"));
+  CHECK(violated_by(both_up + dispatch_of("silent")).contains("S4"));
+  CHECK(violated_by(both_up + peer_lost + dispatch_of("startup", "100")).contains("S4"));
+  CHECK(violated_by(both_up + dispatch_of("administrator")).contains("S4"));
+  CHECK(violated_by(both_up + peer_lost + "5.5 n1/a view corosync=1 quorate=no\n" + loss_cause + dispatched)
+            .contains("S4"));
 }
 
 TEST_CASE("fencing: a dispatch passes when its cause is true", "[checker][S4]") {
-  CHECK(violated_by(up + "4 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n" +
+  CHECK(violated_by(both_up + "4 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n" +
                     dispatch_of("stop_failed"))
             .empty());
-  CHECK(violated_by(up + "4 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5")).empty());
-  CHECK(violated_by(up + "4 n2/b proc_exit process=duetd\n30 n2/b pause\n" + dispatch_of("silent", "34.5")).empty());
+  CHECK(violated_by(both_up + "4 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5")).empty());
+  CHECK(
+      violated_by(both_up + "4 n2/b proc_exit process=duetd\n30 n2/b pause\n" + dispatch_of("silent", "34.5")).empty());
   // Its next duetd counts from when it could be heard.
   const std::string gone = "4 n2/b proc_exit process=duetd\n4 n1/a view members=1 left=2 reason=process_down ring=4\n";
-  CHECK(violated_by(up + gone + "34.4 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
-  CHECK(violated_by(up + gone + "33 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).contains("S4"));
+  CHECK(violated_by(both_up + gone + "34.4 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
+  CHECK(violated_by(both_up + gone + "33 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5"))
+            .contains("S4"));
   // Alone by evidence against this boot, the other one says nothing to it.
   const std::string dismissed = "4 n2/b evidence id=x evidence_kind=E3 target=1 target_boot=a\n";
-  CHECK_FALSE(violated_by(up + dismissed + dispatch_of("silent", "34.5")).contains("S4"));
-  CHECK(violated_by(up + dismissed + dispatch_of("silent", "32.5")).contains("S4"));
-  CHECK(violated_by(up + lost + dispatch_of("startup", "122")).empty());
-  CHECK(violated_by(up + "4 n1/a admin_req client=1 what=fence target=2\n" + dispatch_of("administrator")).empty());
+  CHECK_FALSE(violated_by(both_up + dismissed + dispatch_of("silent", "34.5")).contains("S4"));
+  CHECK(violated_by(both_up + dismissed + dispatch_of("silent", "32.5")).contains("S4"));
+  CHECK(violated_by(both_up + peer_lost + dispatch_of("startup", "122")).empty());
+  CHECK(
+      violated_by(both_up + "4 n1/a admin_req client=1 what=fence target=2\n" + dispatch_of("administrator")).empty());
 }
 
 TEST_CASE("fencing: only a reason of the closed list is one", "[checker][S4]") {
-  CHECK(violated_by(up + lost + dispatch_of("lost")).empty());
-  CHECK(violated_by(up + lost + dispatch_of("slow")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + peer_lost + dispatch_of("lost")).empty());
+  CHECK(violated_by(both_up + peer_lost + dispatch_of("slow")) == std::set<std::string>{"S4"});
 }
 
 TEST_CASE("fencing: who is known to be down is left alone, until he is back", "[checker][S4]") {
   const std::string left = "4.5 n2/b clean_leave\n4.6 n1/a evidence id=x evidence_kind=E5 target=2 target_boot=b\n";
   const std::string back = "4.7 n1/a join member=2 member_boot=b step=hello\n";
-  CHECK(violated_by(up + left + lost + dispatch_of("lost")) == std::set<std::string>{"S4"});
-  CHECK(violated_by(up + left + back + lost + dispatch_of("lost")).empty());
+  CHECK(violated_by(both_up + left + peer_lost + dispatch_of("lost")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + left + back + peer_lost + dispatch_of("lost")).empty());
 }
 
 TEST_CASE("fencing: a failed stop that has succeeded since is no reason any more", "[checker][S4]") {
   const std::string failed = "4 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n";
   const std::string stopped = "5 n2/b exec_end resource=r action=probe op=1.2.1 status=done rc=7\n";
   const std::string other = "5 n2/b exec_end resource=q action=probe op=1.2.1 status=done rc=7\n";
-  CHECK(violated_by(up + failed + stopped + dispatch_of("stop_failed", "14")).empty());  // it may not have heard of it
-  CHECK(violated_by(up + failed + stopped + dispatch_of("stop_failed", "16")) == std::set<std::string>{"S4"});
-  CHECK(violated_by(up + failed + other + dispatch_of("stop_failed", "16")).empty());
+  CHECK(violated_by(both_up + failed + stopped + dispatch_of("stop_failed", "14"))
+            .empty());  // it may not have heard of it
+  CHECK(violated_by(both_up + failed + stopped + dispatch_of("stop_failed", "16")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + failed + other + dispatch_of("stop_failed", "16")).empty());
 }
 
 TEST_CASE("fencing: the word of a host is none without that of the device", "[checker][S4]") {
   const auto says = [](const std::string& at, const std::string& code) {
     return at + " n1/a dev_result device=d1 action=status target=2 run=6 rc=" + code + "\n";
   };
-  CHECK(violated_by(up + says("5.9", "2") + dispatch_of("notice")).empty());
-  CHECK(violated_by(up + dispatch_of("notice")) == std::set<std::string>{"S4"});
-  CHECK(violated_by(up + says("5.9", "0") + dispatch_of("notice")) == std::set<std::string>{"S4"});
-  CHECK(violated_by(up + says("3.9", "2") + dispatch_of("notice")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + says("5.9", "2") + dispatch_of("notice")).empty());
+  CHECK(violated_by(both_up + dispatch_of("notice")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + says("5.9", "0") + dispatch_of("notice")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + says("3.9", "2") + dispatch_of("notice")) == std::set<std::string>{"S4"});
 }
 
 TEST_CASE("fencing: two nodes that kill each other are caught, unless a device was at fault", "[checker][S5]") {
   const std::string n2_dies = "7 n2/b power_off why=fenced_by_n1_boot_a\n";
   const std::string n1_dies = "8 n1/a power_off why=fenced_by_n2_boot_b\n";
-  CHECK(violated_by(up + n2_dies).empty());
-  CHECK(violated_by(up + n2_dies + n1_dies) == std::set<std::string>{"S5"});
-  CHECK(violated_by(up + n2_dies + "8 n1/a power_off why=fenced_by_n2_boot_c\n").empty());
-  CHECK(violated_by(up + "6 -- fault fault=fence-slow target=d1\n" + n2_dies + n1_dies).empty());
+  CHECK(violated_by(both_up + n2_dies).empty());
+  CHECK(violated_by(both_up + n2_dies + n1_dies) == std::set<std::string>{"S5"});
+  CHECK(violated_by(both_up + n2_dies + "8 n1/a power_off why=fenced_by_n2_boot_c\n").empty());
+  CHECK(violated_by(both_up + "6 -- fault fault=fence-slow target=d1\n" + n2_dies + n1_dies).empty());
 }
 
 TEST_CASE("fencing: a success is caught when the boot is running, or no device said so", "[checker][S7]") {
-  CHECK(violated_by(up + lost + cause + dispatch + done).contains("S7"));
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + fence_done).contains("S7"));
   const std::set<std::string> caught{"S7"};
   const std::string dies = "7 n2/b power_off why=power\n";
-  CHECK(violated_by(up + lost + cause + dispatch + dies + done) == caught);
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + dies + fence_done) == caught);
   const std::string again = "6.5 n1/a fence_dispatch cause=F1 cause_kind=lost target=2 target_boot=b run=9\n";
   const std::string verified = "7.1 n1/a dev_result device=d1 action=status target=2 run=10 rc=2\n";
   const auto ends = [](const std::string& run) {
     return "7 n1/a dev_result device=d1 action=off target=2 run=" + run + " rc=0\n";
   };
-  CHECK(violated_by(up + lost + cause + dispatch + dies + ends("7") + done) == caught);  // not verified
-  CHECK(violated_by(up + lost + cause + dispatch + again + dies + ends("9") + verified + done).empty());
-  CHECK(violated_by(up + lost + cause + dispatch + again + dies + ends("7") + verified + done) == caught);  // too late
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + dies + ends("7") + fence_done) ==
+        caught);  // not verified
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + again + dies + ends("9") + verified + fence_done)
+            .empty());
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + again + dies + ends("7") + verified + fence_done) ==
+        caught);  // too late
   const auto asked_again = [](const std::string& says) {
     return "7.2 n1/a dev_result device=d1 action=status target=2 run=11 rc=" + says + "\n";
   };
-  CHECK(violated_by(up + lost + cause + dispatch + dies + ends("7") + verified + asked_again("1") + done).empty());
-  CHECK(violated_by(up + lost + cause + dispatch + dies + ends("7") + verified + asked_again("0") + done) == caught);
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + dies + ends("7") + verified + asked_again("1") +
+                    fence_done)
+            .empty());
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + dies + ends("7") + verified + asked_again("0") +
+                    fence_done) == caught);
 }
 
 TEST_CASE("fencing: evidence is caught when it is about another boot, or not true", "[checker][S8]") {
-  CHECK(violated_by(up + evidence).contains("S8"));
-  CHECK(violated_by(up + "9 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b\n") ==
+  CHECK(violated_by(both_up + fence_evidence).contains("S8"));
+  CHECK(violated_by(both_up + "9 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b\n") ==
         std::set<std::string>{"S8"});
-  CHECK(violated_by(up + "8 n2/b clean_leave\n9 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b\n")
+  CHECK(violated_by(both_up + "8 n2/b clean_leave\n9 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b\n")
             .empty());
   const std::string new_boot = "9 n2/c boot\n9.1 n1/a evidence id=E3-1-1 evidence_kind=E3 target=2 target_boot=c\n";
-  CHECK(violated_by(up + lost + cause + dispatch + off + done + new_boot) == std::set<std::string>{"S8"});
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + new_boot) ==
+        std::set<std::string>{"S8"});
 }
 
 TEST_CASE("fencing: a dispatch for a boot is caught after a newer one has joined", "[checker][S8]") {
@@ -145,16 +157,17 @@ TEST_CASE("fencing: a dispatch for a boot is caught after a newer one has joined
   5.3 n1/a view members=1,2 joined=2 ring=5
   5.4 n1/a join member=2 member_boot=c step=joined
 )";
-  CHECK(violated_by(up + lost + cause + newer + dispatch).contains("S8"));
+  CHECK(violated_by(both_up + peer_lost + loss_cause + newer + dispatched).contains("S8"));
   const std::string hello =
       "5.1 n2/b power_off why=power\n5.2 n2/c boot\n5.4 n1/a join member=2 member_boot=c step=hello\n";
-  CHECK(violated_by(up + lost + cause + hello + dispatch).contains("S8"));
+  CHECK(violated_by(both_up + peer_lost + loss_cause + hello + dispatched).contains("S8"));
 }
 
 TEST_CASE("fencing: a cause that succeeds twice, and more fencings than expected, are caught", "[checker][L2]") {
-  CHECK(violated_by(up + lost + cause + dispatch + off + done +
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done +
                     "9 n1/a fence_done cause=F1 target=2 target_boot=b result=ok\n") == std::set<std::string>{"L2"});
   const std::string expected = "10 -- expect rule=L2 what=fenced_at_most since_ns=5000000000 count=";
-  CHECK(violated_by(up + lost + cause + dispatch + off + done + expected + "1\n").empty());
-  CHECK(violated_by(up + lost + cause + dispatch + off + done + expected + "0\n") == std::set<std::string>{"L2"});
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + expected + "1\n").empty());
+  CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + expected + "0\n") ==
+        std::set<std::string>{"L2"});
 }

@@ -33,7 +33,7 @@ std::vector<std::string> told(const Trace& trace) {
 }
 
 /// Two duetds that have joined, as they trace it; and who looks from outside.
-const std::string first = R"(
+const std::string n1_trace = R"(
   1 n1/a proc_start process=duetd
   1 n1/a store_load epoch=1 index=4 hash=g
   2 n1/a view members=1,2 joined=2 ring=3
@@ -45,7 +45,7 @@ const std::string first = R"(
   4 n1/a op_end resource=r action=probe op=1.1.1 status=done rc=7
   5 n1/a join member=2 member_boot=b step=joined
 )";
-const std::string second = R"(
+const std::string n2_trace = R"(
   1 n2/b proc_start process=duetd
   1 n2/b store_load epoch=1 index=4 hash=g
   2 n2/b view members=1,2 joined=2 ring=3
@@ -58,10 +58,10 @@ const std::string second = R"(
 )";
 const std::string outside = "0 n1/a boot\n0 n2/b boot\n";
 
-std::set<std::string> caught(const std::string& more) {
+std::set<std::string> caught_with(const std::string& more) {
   std::set<std::string> ids;
   for (const Judgement& checker :
-       judge(merge_traces({trace_of(first), trace_of(second), trace_of(outside), trace_of(more)}))) {
+       judge(merge_traces({trace_of(n1_trace), trace_of(n2_trace), trace_of(outside), trace_of(more)}))) {
     if (!checker.violations.empty()) ids.insert(checker.id);
   }
   return ids;
@@ -126,7 +126,7 @@ TEST_CASE("lab trace: a node ends after its last word, and once", "[checker]") {
 }
 
 TEST_CASE("lab trace: each checker that judges there catches what it is for", "[checker]") {
-  CHECK(caught("").empty());
+  CHECK(caught_with("").empty());
   const auto [id, bad] = GENERATE(table<std::string, std::string>({
       {"S1a", R"(
   6 n1/a truth_up resource=r
@@ -198,5 +198,5 @@ TEST_CASE("lab trace: each checker that judges there catches what it is for", "[
   6.8 n1/a fence_done result=failed)"},
   }));
   INFO(id);
-  CHECK(caught(bad).contains(id));
+  CHECK(caught_with(bad).contains(id));
 }

@@ -8,7 +8,7 @@ using duet::checker::violates;
 
 namespace {
 
-const std::string up = R"(
+const std::string ledgers_up = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duetd
@@ -20,21 +20,21 @@ const std::string up = R"(
 )";
 const std::string recorded_here = "3 n1/a commit_durable step=join target=2 target_boot=b\n";
 const std::string recorded_there = "3.1 n2/b commit_durable step=join target=2 target_boot=b\n";
-const std::string joined = "4 n1/a join member=2 member_boot=b step=joined\n";
-const std::string start = "9 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n";
+const std::string join_done = "4 n1/a join member=2 member_boot=b step=joined\n";
+const std::string start_begun = "9 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n";
 
 }  // namespace
 
 TEST_CASE("ledger: a join counts when every node that is here has recorded it", "[checker][S20]") {
-  CHECK_FALSE(violates("S20", up + recorded_here + recorded_there + joined));
-  CHECK(violates("S20", up + recorded_here + joined));
-  CHECK(violates("S20", up + recorded_there + joined));
+  CHECK_FALSE(violates("S20", ledgers_up + recorded_here + recorded_there + join_done));
+  CHECK(violates("S20", ledgers_up + recorded_here + join_done));
+  CHECK(violates("S20", ledgers_up + recorded_there + join_done));
   const std::string parted = "3.5 n1/a join member=2 step=parted\n";
   const std::string alone =
       "3.2 n1/a commit_durable step=join target=1 target_boot=a\n"
       "4 n1/a join member=1 member_boot=a step=joined\n";
-  CHECK(violates("S20", up + alone));
-  CHECK_FALSE(violates("S20", up + parted + alone));  // one of them cannot understand the other
+  CHECK(violates("S20", ledgers_up + alone));
+  CHECK_FALSE(violates("S20", ledgers_up + parted + alone));  // one of them cannot understand the other
 }
 
 TEST_CASE("ledger: evidence is on the disk before anything relies on it", "[checker][S20]") {
@@ -43,37 +43,37 @@ TEST_CASE("ledger: evidence is on the disk before anything relies on it", "[chec
     return at + " n1/a evidence id=x evidence_kind=" + kind + " target=2 target_boot=b\n";
   };
   const std::string fenced = "4.9 n1/a fence_done result=ok target=2 target_boot=b cause=F1\n";
-  CHECK_FALSE(violates("S20", up + durable + relied_on("5.1", "E6")));
-  CHECK(violates("S20", up + relied_on("5.1", "E6")));
-  CHECK(violates("S20", up + fenced + relied_on("5.1", "E3")));
-  CHECK_FALSE(violates("S20", up + fenced + relied_on("7", "E3")));  // the disk does not answer for 2 s
+  CHECK_FALSE(violates("S20", ledgers_up + durable + relied_on("5.1", "E6")));
+  CHECK(violates("S20", ledgers_up + relied_on("5.1", "E6")));
+  CHECK(violates("S20", ledgers_up + fenced + relied_on("5.1", "E3")));
+  CHECK_FALSE(violates("S20", ledgers_up + fenced + relied_on("7", "E3")));  // the disk does not answer for 2 s
   const std::string broken = "5 n1/a commit_durable step=failed\n";
-  CHECK_FALSE(violates("S20", up + fenced + broken + relied_on("5.1", "E3")));
-  CHECK(violates("S20", up + broken + relied_on("5.1", "E6")));
-  CHECK_FALSE(violates("S20", up + relied_on("5.1", "E4")));
+  CHECK_FALSE(violates("S20", ledgers_up + fenced + broken + relied_on("5.1", "E3")));
+  CHECK(violates("S20", ledgers_up + broken + relied_on("5.1", "E6")));
+  CHECK_FALSE(violates("S20", ledgers_up + relied_on("5.1", "E4")));
 }
 
 TEST_CASE("ledger: commits alone are made in an epoch that is on the disk", "[checker][S20]") {
   const std::string solo = "5 n1/a commit_durable step=solo epoch=1 index=3 solo_epoch=2\n";
   const std::string ack = "6 n1/a commit_ack epoch=2 index=4 hash=h mode=solo\n";
-  CHECK_FALSE(violates("S20", up + solo + ack));
-  CHECK(violates("S20", up + ack));
+  CHECK_FALSE(violates("S20", ledgers_up + solo + ack));
+  CHECK(violates("S20", ledgers_up + ack));
 }
 
 TEST_CASE("ledger: a node with a damaged store does nothing before it has the other one's copy", "[checker][S3f]") {
   const std::string damaged = "5 n1/a store_load epoch=0 index=0 damaged=yes\n";
   const std::string snapshot = "6 n1/a join member=1 member_boot=a step=snapshot\n";
-  CHECK(violates("S3f", up + damaged + start));
-  CHECK(violates("S3f", up + damaged + "9 n1/a commit_ack epoch=1 index=2 mode=joined\n"));
-  CHECK(violates("S3f", up + damaged + "9 n1/a fence_dispatch target=2 target_boot=b cause_kind=lost\n"));
-  CHECK_FALSE(violates("S3f", up + damaged + snapshot + start));
+  CHECK(violates("S3f", ledgers_up + damaged + start_begun));
+  CHECK(violates("S3f", ledgers_up + damaged + "9 n1/a commit_ack epoch=1 index=2 mode=joined\n"));
+  CHECK(violates("S3f", ledgers_up + damaged + "9 n1/a fence_dispatch target=2 target_boot=b cause_kind=lost\n"));
+  CHECK_FALSE(violates("S3f", ledgers_up + damaged + snapshot + start_begun));
 }
 
 TEST_CASE("ledger: a boot that has neither met the other one nor proved anything starts nothing", "[checker][S3e]") {
   const std::string again = "5 n1/a power_off\n6 n1/c boot\n7 n1/c proc_start process=duetd\n";
   const std::string there = "9 n1/c op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n";
-  CHECK_FALSE(violates("S3e", up + start));
-  CHECK(violates("S3e", up + again + there));
+  CHECK_FALSE(violates("S3e", ledgers_up + start_begun));
+  CHECK(violates("S3e", ledgers_up + again + there));
   const std::string proof = "8 n1/c evidence id=x evidence_kind=E3 target=2 target_boot=b\n";
-  CHECK_FALSE(violates("S3e", up + again + proof + there));
+  CHECK_FALSE(violates("S3e", ledgers_up + again + proof + there));
 }

@@ -8,7 +8,7 @@ using duet::checker::violated_by;
 
 namespace {
 
-const std::string joined = R"(
+const std::string pair_formed = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duetd
@@ -40,10 +40,11 @@ TEST_CASE("liveness: stopped means up nowhere", "[checker][L3]") {
 
 TEST_CASE("liveness: joined means that both have completed it and both daemons run", "[checker][L3]") {
   const std::string expected = "9 -- expect rule=L3 what=joined nodes=1,2\n";
-  CHECK(violated_by(joined + complete + expected).empty());
-  CHECK(violated_by(joined + expected) == std::set<std::string>{"L3"});
-  CHECK(violated_by(joined + complete + "5 n2/b proc_exit process=duetd\n" + expected) == std::set<std::string>{"L3"});
-  CHECK(violated_by(joined + complete + "5 n1/a view members=1 left=2 reason=node_down ring=4\n" + expected) ==
+  CHECK(violated_by(pair_formed + complete + expected).empty());
+  CHECK(violated_by(pair_formed + expected) == std::set<std::string>{"L3"});
+  CHECK(violated_by(pair_formed + complete + "5 n2/b proc_exit process=duetd\n" + expected) ==
+        std::set<std::string>{"L3"});
+  CHECK(violated_by(pair_formed + complete + "5 n1/a view members=1 left=2 reason=node_down ring=4\n" + expected) ==
         std::set<std::string>{"L3"});
 }
 

@@ -9,15 +9,15 @@ using duet::checker::violates;
 
 namespace {
 
-const std::string alone = R"(
+const std::string lone_node = R"(
   0 n1/a boot
   1 n1/a proc_start process=duetd
   2 n1/a view members=1 ring=1
   3 n1/a op_end resource=r action=probe op=1.1.1 status=done rc=7
 )";
-const std::string order = "4 n1/a msg_recv body=order resource=r action=start target=1 op=1.2.1\n";
+const std::string start_order = "4 n1/a msg_recv body=order resource=r action=start target=1 op=1.2.1\n";
 const std::string decided = "4.5 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n";
-const std::string begun = "4.6 n1/a exec_begin resource=r action=start op=1.2.1 run=2\n";
+const std::string exec_begun = "4.6 n1/a exec_begin resource=r action=start op=1.2.1 run=2\n";
 const std::string ended = "4.8 n1/a exec_end resource=r action=start op=1.2.1 run=2 status=done rc=0\n";
 
 }  // namespace
@@ -26,72 +26,75 @@ TEST_CASE("operations: one after the other, each once, passes", "[checker][S9]")
   const std::string next =
       "5 n1/a exec_begin resource=r action=monitor run=3\n5.1 n1/a exec_end resource=r action=monitor "
       "run=3 status=done rc=0\n";
-  CHECK(violated_by(alone + order + decided + begun + ended + next).empty());
+  CHECK(violated_by(lone_node + start_order + decided + exec_begun + ended + next).empty());
 }
 
 TEST_CASE("operations: two at a time on one resource are caught", "[checker][S9]") {
-  CHECK(violated_by(alone + order + decided + begun + "4.7 n1/a exec_begin resource=r action=monitor run=3\n") ==
-        std::set<std::string>{"S9"});
+  CHECK(violated_by(lone_node + start_order + decided + exec_begun +
+                    "4.7 n1/a exec_begin resource=r action=monitor run=3\n") == std::set<std::string>{"S9"});
 }
 
 TEST_CASE("operations: the same operation twice, or an older one after a newer, is caught", "[checker][S9]") {
-  CHECK(violated_by(alone + order + decided + begun + ended +
+  CHECK(violated_by(lone_node + start_order + decided + exec_begun + ended +
                     "5 n1/a exec_begin resource=r action=stop op=1.2.1 run=3\n") == std::set<std::string>{"S9"});
-  CHECK(violated_by(alone + order + decided + begun + ended +
+  CHECK(violated_by(lone_node + start_order + decided + exec_begun + ended +
                     "5 n1/a exec_begin resource=r action=stop op=1.1.1 run=3\n") == std::set<std::string>{"S9"});
 }
 
 TEST_CASE("operations: a new life of duetd does not begin an operation again", "[checker][S9]") {
   const std::string restart = "5 n1/a proc_exit process=duetd\n5.1 n1/a proc_start process=duetd\n";
-  CHECK(violates("S9", alone + order + decided + begun + ended + restart +
+  CHECK(violates("S9", lone_node + start_order + decided + exec_begun + ended + restart +
                            "6 n1/a exec_begin resource=r action=start op=1.2.1 run=8\n"));
-  CHECK_FALSE(violates("S9", alone + order + decided + begun + ended + restart +
+  CHECK_FALSE(violates("S9", lone_node + start_order + decided + exec_begun + ended + restart +
                                  "6 n1/a exec_begin resource=r action=start op=1.3.1 run=8\n"));
   // Unless it is another one, with the same number.
-  CHECK_FALSE(violates("S9", alone + order + decided + begun + ended + restart +
+  CHECK_FALSE(violates("S9", lone_node + start_order + decided + exec_begun + ended + restart +
                                  "5.5 n1/a msg_send body=order resource=q action=stop target=1 op=1.2.1\n"
                                  "6 n1/a exec_begin resource=q action=stop op=1.2.1 run=8\n"));
 }
 
 TEST_CASE("operations: a start before the probe of this daemon's life is caught", "[checker][S10]") {
   const std::string restart = "3.5 n1/a proc_exit process=duetd\n3.6 n1/a proc_start process=duetd\n";
-  CHECK(violated_by(alone + restart + order + decided) == std::set<std::string>{"S10"});
+  CHECK(violated_by(lone_node + restart + start_order + decided) == std::set<std::string>{"S10"});
 }
 
 TEST_CASE("operations: an order older than 1 s, or of an older view, is caught", "[checker][S12]") {
-  CHECK(violated_by(alone + order + "5.5 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n") ==
+  CHECK(
+      violated_by(lone_node + start_order + "5.5 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=normal\n") ==
+      std::set<std::string>{"S12"});
+  CHECK(violated_by(lone_node + start_order + "4.2 n1/a view members=1 ring=2\n" + decided) ==
         std::set<std::string>{"S12"});
-  CHECK(violated_by(alone + order + "4.2 n1/a view members=1 ring=2\n" + decided) == std::set<std::string>{"S12"});
-  CHECK(violated_by(alone + decided) == std::set<std::string>{"S12"});
+  CHECK(violated_by(lone_node + decided) == std::set<std::string>{"S12"});
 }
 
 TEST_CASE("operations: an order from before a long pause is caught, from before a short one it passes",
           "[checker][S12][M12]") {
   const std::string sent = "3.1 n1/a msg_send body=order resource=r action=start target=1 op=1.2.1\n3.2 n1/a pause\n";
-  CHECK(violated_by(alone + sent + "3.9 n1/a resume\n" + order + decided).empty());
+  CHECK(violated_by(lone_node + sent + "3.9 n1/a resume\n" + start_order + decided).empty());
   const std::string late = "4.4 n1/a resume\n4.4 n1/a msg_recv body=order resource=r action=start target=1 op=1.2.1\n";
-  CHECK(violated_by(alone + sent + late + decided) == std::set<std::string>{"S12"});
+  CHECK(violated_by(lone_node + sent + late + decided) == std::set<std::string>{"S12"});
 }
 
 TEST_CASE("operations: a start that is executed long after its decision is caught", "[checker][S12]") {
-  CHECK(violated_by(alone + order + decided + "6 n1/a exec_begin resource=r action=start op=1.2.1 run=2\n") ==
+  CHECK(violated_by(lone_node + start_order + decided + "6 n1/a exec_begin resource=r action=start op=1.2.1 run=2\n") ==
         std::set<std::string>{"S12"});
 }
 
 TEST_CASE("operations: a start that was never decided is caught", "[checker][S12]") {
-  CHECK(violates("S12", alone + begun + "6 n1/a view members=1 ring=1\n"));
+  CHECK(violates("S12", lone_node + exec_begun + "6 n1/a view members=1 ring=1\n"));
   // Two processes write down what happens, at the same moment; and one of them may be killed between the two.
-  CHECK_FALSE(violates("S12", alone + order + begun +
+  CHECK_FALSE(violates("S12", lone_node + start_order + exec_begun +
                                   "4.61 n1/a op_begin resource=r action=start op=1.2.1 run=2 "
                                   "mode=normal\n6 n1/a view members=1 ring=1\n"));
-  CHECK_FALSE(violates("S12", alone + begun + "4.61 n1/a proc_exit process=duetd\n6 n1/a view members=1 ring=1\n"));
+  CHECK_FALSE(
+      violates("S12", lone_node + exec_begun + "4.61 n1/a proc_exit process=duetd\n6 n1/a view members=1 ring=1\n"));
 }
 
 TEST_CASE("operations: solo without evidence against the peer is caught", "[checker][S12]") {
   const std::string peer_joined = "0 n2/b boot\n2 n1/a join member=2 member_boot=b step=joined\n";
   const std::string solo = "4.5 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=solo\n";
-  CHECK(violated_by(alone + peer_joined + solo).contains("S12"));
-  CHECK(violated_by(alone + solo).empty());
+  CHECK(violated_by(lone_node + peer_joined + solo).contains("S12"));
+  CHECK(violated_by(lone_node + solo).empty());
 }
 
 TEST_CASE("constraints: starts and stops of a group in order pass, others are caught", "[checker][S14]") {
@@ -133,7 +136,7 @@ TEST_CASE("states: different digests at one place of the stream are caught", "[c
 
 TEST_CASE("operations: what duet-execd keeps does not grow", "[checker][S22]") {
   const auto begin = [](const std::string& kept) {
-    return alone + "5 n1/a exec_begin resource=r action=monitor run=3 kept=" + kept + "\n";
+    return lone_node + "5 n1/a exec_begin resource=r action=monitor run=3 kept=" + kept + "\n";
   };
   CHECK(violated_by(begin("12")).empty());
   CHECK(violated_by(begin("101")) == std::set<std::string>{"S22"});

@@ -8,7 +8,7 @@ using duet::checker::violated_by;
 
 namespace {
 
-const std::string up = R"(
+const std::string cluster_up = R"(
   0 n1/a boot
   0 n2/b boot
   1 n1/a proc_start process=duet-execd
@@ -22,87 +22,90 @@ const std::string up = R"(
   5 n1/a view corosync=1 quorate=yes
 )";
 
-std::string cause(const std::string& at, const std::string& more) {
+std::string cause_at(const std::string& at, const std::string& more) {
   return at + " n1/a fence_cause cause=F1 cause_kind=lost target=2 target_boot=b " + more + "\n";
 }
-std::string dispatch(const std::string& at) {
+std::string dispatch_at(const std::string& at) {
   return at + " n1/a fence_dispatch cause=F1 cause_kind=lost target=2 target_boot=b run=7\n";
 }
-std::string says(const std::string& at, const std::string& device, const std::string& code,
-                 const std::string& took = "10") {
+std::string device_says(const std::string& at, const std::string& device, const std::string& code,
+                        const std::string& took = "10") {
   return at + " n1/a dev_result device=" + device + " action=status target=2 run=6 rc=" + code + " took_ms=" + took +
          "\n";
 }
-const std::string favoured = cause("6", "delay_ms=0 asked=0");
-const std::string waits = cause("6", "delay_ms=5000 asked=1");
-const std::string later = "30 -- fault fault=phase target=later\n";
+const std::string favoured = cause_at("6", "delay_ms=0 asked=0");
+const std::string waits = cause_at("6", "delay_ms=5000 asked=1");
+const std::string much_later = "30 -- fault fault=phase target=later\n";
 
 bool late(const std::string& trace) {
-  return violated_by(up + trace).contains("L9");
+  return violated_by(cluster_up + trace).contains("L9");
 }
 
 }  // namespace
 
 TEST_CASE("due time: a dispatch at the cause, or at the end of the delay, passes", "[checker][L9]") {
-  CHECK_FALSE(late(favoured + dispatch("6.1") + later));
-  CHECK_FALSE(late(waits + says("6.1", "d1", "0") + dispatch("11.1") + later));
+  CHECK_FALSE(late(favoured + dispatch_at("6.1") + much_later));
+  CHECK_FALSE(late(waits + device_says("6.1", "d1", "0") + dispatch_at("11.1") + much_later));
 }
 
 TEST_CASE("due time: a dispatch that comes late, or never, is caught", "[checker][L9]") {
-  CHECK(late(favoured + dispatch("6.3")));
-  CHECK(late(favoured + later));
-  CHECK(late(waits + says("6.1", "d1", "0") + dispatch("11.3")));
-  CHECK(late(waits + later));
+  CHECK(late(favoured + dispatch_at("6.3")));
+  CHECK(late(favoured + much_later));
+  CHECK(late(waits + device_says("6.1", "d1", "0") + dispatch_at("11.3")));
+  CHECK(late(waits + much_later));
 }
 
 TEST_CASE("due time: when all devices say off there is nothing to wait for", "[checker][L9]") {
-  CHECK_FALSE(late(waits + says("6.1", "d1", "2") + dispatch("6.2") + later));
-  CHECK(late(waits + says("6.1", "d1", "2") + dispatch("11")));
-  const std::string two = cause("6", "delay_ms=5000 asked=2");
-  CHECK_FALSE(late(two + says("6.1", "d1", "2") + says("6.2", "d2", "0") + dispatch("11.1") + later));
-  CHECK(late(two + says("6.1", "d1", "2") + says("6.2", "d2", "2") + dispatch("6.5")));
+  CHECK_FALSE(late(waits + device_says("6.1", "d1", "2") + dispatch_at("6.2") + much_later));
+  CHECK(late(waits + device_says("6.1", "d1", "2") + dispatch_at("11")));
+  const std::string two = cause_at("6", "delay_ms=5000 asked=2");
+  CHECK_FALSE(
+      late(two + device_says("6.1", "d1", "2") + device_says("6.2", "d2", "0") + dispatch_at("11.1") + much_later));
+  CHECK(late(two + device_says("6.1", "d1", "2") + device_says("6.2", "d2", "2") + dispatch_at("6.5")));
 }
 
 TEST_CASE("due time: an answer that nobody waits for any more makes nothing due", "[checker][L9]") {
-  CHECK_FALSE(late(waits + says("8.1", "d1", "2", "1500") + dispatch("11.1") + later));  // the agent was killed
-  CHECK_FALSE(late(waits + says("6.1", "d1", "2", "200") + dispatch("11.1") + later));   // of an earlier request
-  CHECK(late(waits + says("6.2", "d1", "2", "150") + dispatch("11.1")));
+  CHECK_FALSE(
+      late(waits + device_says("8.1", "d1", "2", "1500") + dispatch_at("11.1") + much_later));  // the agent was killed
+  CHECK_FALSE(
+      late(waits + device_says("6.1", "d1", "2", "200") + dispatch_at("11.1") + much_later));  // of an earlier request
+  CHECK(late(waits + device_says("6.2", "d1", "2", "150") + dispatch_at("11.1")));
 }
 
 TEST_CASE("due time: a cause that is dropped for nothing and raised again counts from its first time",
           "[checker][L9]") {
   const std::string dropped = "8 n1/a fence_cancel cause=F1 target=2 target_boot=b\n";
-  const std::string again = cause("8.002", "delay_ms=5000 asked=1");
-  CHECK(late(waits + dropped + again + dispatch("13")));
-  CHECK_FALSE(late(waits + dropped + again + dispatch("11.1") + later));
+  const std::string again = cause_at("8.002", "delay_ms=5000 asked=1");
+  CHECK(late(waits + dropped + again + dispatch_at("13")));
+  CHECK_FALSE(late(waits + dropped + again + dispatch_at("11.1") + much_later));
   // The other one was back, or this node asleep: it counts anew.
   const std::string back = "7.5 n1/a view members=1,2 joined=2 ring=5\n";
-  CHECK_FALSE(late(waits + back + dropped + again + dispatch("13") + later));
+  CHECK_FALSE(late(waits + back + dropped + again + dispatch_at("13") + much_later));
   const std::string asleep = "7 n1/a pause\n7.9 n1/a resume\n";
-  CHECK_FALSE(late(waits + asleep + dropped + again + dispatch("13") + later));
+  CHECK_FALSE(late(waits + asleep + dropped + again + dispatch_at("13") + much_later));
   const std::string formed_anew = "8.001 n1/a view corosync=1 quorate=yes\n";
-  CHECK_FALSE(late(waits + dropped + formed_anew + again + dispatch("13") + later));
+  CHECK_FALSE(late(waits + dropped + formed_anew + again + dispatch_at("13") + much_later));
 }
 
 TEST_CASE("due time: the next try comes when the back-off is over", "[checker][L9]") {
   const auto failed = [](const std::string& at) {
     return at + " n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";
   };
-  const std::string twice = favoured + dispatch("6") + failed("7") + dispatch("8") + failed("9");
-  CHECK_FALSE(late(twice + dispatch("11.1") + later));
-  CHECK(late(twice + dispatch("11.3")));
-  CHECK(late(twice + later));
+  const std::string twice = favoured + dispatch_at("6") + failed("7") + dispatch_at("8") + failed("9");
+  CHECK_FALSE(late(twice + dispatch_at("11.1") + much_later));
+  CHECK(late(twice + dispatch_at("11.3")));
+  CHECK(late(twice + much_later));
 }
 
 TEST_CASE("due time: while execd does not run no agent can begin", "[checker][L9]") {
   const std::string away = "6.05 n1/a proc_exit process=duet-execd\n9 n1/a proc_start process=duet-execd\n";
-  CHECK_FALSE(late(favoured + away + dispatch("9.5") + later));
-  CHECK(late(favoured + away + dispatch("9.9")));
+  CHECK_FALSE(late(favoured + away + dispatch_at("9.5") + much_later));
+  CHECK(late(favoured + away + dispatch_at("9.9")));
 }
 
 TEST_CASE("back-off: failures without a pause between them are caught", "[checker][L5]") {
   const auto failures = [](double pause) {
-    std::string all = up;
+    std::string all = cluster_up;
     for (int i = 0; i < 10; ++i) {
       all += std::to_string(10 + i * pause) + " n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";
     }

@@ -21,7 +21,7 @@
 namespace duet::corosync {
 namespace {
 
-constexpr const char* nodelist = R"(
+constexpr const char* links_nodelist = R"(
 nodelist {
   node {
     nodeid: 7
@@ -83,7 +83,7 @@ class OtherNode {
     test::ip({"link", "set", "lo", "up"});
     address("other0", "10.7.0.8");
     address("other1", "10.7.1.8");
-    const test::PrivateCorosync corosync{nodelist};
+    const test::PrivateCorosync corosync{links_nodelist};
     for (;;) pause();
   }
 
@@ -110,7 +110,7 @@ TEST_CASE("links: of two links the one that is cut is told while the node is the
           "[corosync][F07]") {
   if (!test::enter_sandbox()) return;
   const OtherNode other;
-  test::PrivateCorosync corosync{nodelist};
+  test::PrivateCorosync corosync{links_nodelist};
   Watcher watcher;
   watcher.links.start({NodeId{8}});
   test::ip({"link", "set", "own1", "down"});

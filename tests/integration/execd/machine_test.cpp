@@ -17,7 +17,7 @@ using namespace duet::test;
 namespace {
 
 const std::string change(32, 'c');
-const std::string key = std::string(200, 'a') + 'b';
+const std::string long_key = std::string(200, 'a') + 'b';
 
 /// A connection as duet-admind has it.
 class Admin {
@@ -65,7 +65,7 @@ TEST_CASE("execd machine: a file is staged, switched to and read", "[execd]") {
   Executor executor;
   executor.start();
   Admin admin{executor};
-  CHECK_FALSE(admin.ask(StageFiles{change, {{FileKind::corosync_key, key}}}).error);
+  CHECK_FALSE(admin.ask(StageFiles{change, {{FileKind::corosync_key, long_key}}}).error);
   const MachineReply before = admin.ask(ReadFile{FileKind::corosync_key});
   REQUIRE(before.file);
   CHECK_FALSE(before.file->exists);
@@ -74,14 +74,14 @@ TEST_CASE("execd machine: a file is staged, switched to and read", "[execd]") {
   REQUIRE(after.file);
   CHECK(after.file->exists);
   CHECK(after.file->content.empty());
-  CHECK(content_of(executor.directory() + "/etc/corosync/authkey") == key);
+  CHECK(content_of(executor.directory() + "/etc/corosync/authkey") == long_key);
 }
 
 TEST_CASE("execd machine: an order that is refused is answered, and the next one is served", "[execd]") {
   Executor executor;
   executor.start();
   Admin admin{executor};
-  const MachineReply refused = admin.ask(StageFiles{"../../etc/passwd", {{FileKind::corosync_key, key}}});
+  const MachineReply refused = admin.ask(StageFiles{"../../etc/passwd", {{FileKind::corosync_key, long_key}}});
   REQUIRE(refused.error);
   CHECK(refused.error->code == Errc::malformed);
   admin.send_bytes({1, 2, 3});
@@ -94,14 +94,14 @@ TEST_CASE("execd machine: a duet-execd killed while switching ends the switch wh
   executor.start();
   {
     Admin admin{executor};
-    REQUIRE_FALSE(admin.ask(StageFiles{change, {{FileKind::corosync_key, key}}}).error);
+    REQUIRE_FALSE(admin.ask(StageFiles{change, {{FileKind::corosync_key, long_key}}}).error);
   }
   executor.stop(SIGKILL);
   const std::string own = executor.directory() + "/lib/duet-execd/";
   REQUIRE(rename((own + "staged").c_str(), (own + "switching").c_str()) == 0);
   executor.start();
   // Before it serves anybody.
-  CHECK(content_of(executor.directory() + "/etc/corosync/authkey") == key);
+  CHECK(content_of(executor.directory() + "/etc/corosync/authkey") == long_key);
 }
 
 TEST_CASE("execd machine: a password goes by stdin, whatever is not a clear yes is a no", "[execd]") {
@@ -168,7 +168,7 @@ TEST_CASE("execd machine: a slow disk holds up neither duetd nor who asks for a 
   Admin admin{executor};
   Client duetd{executor};
   auto slow = std::make_unique<SlowDisk>();
-  const std::uint64_t staging = admin.send(StageFiles{change, {{FileKind::corosync_key, key}}});
+  const std::uint64_t staging = admin.send(StageFiles{change, {{FileKind::corosync_key, long_key}}});
   CHECK(duetd.run(order(1, "good", Action::monitor)).outcome.exit_code == 0);
   CHECK_FALSE(admin.ask(CheckPassword{"right", "geheim"}).error);  // its answer comes first
   slow = nullptr;
@@ -178,7 +178,7 @@ TEST_CASE("execd machine: a slow disk holds up neither duetd nor who asks for a 
 
   slow = std::make_unique<SlowDisk>();
   // Nor does it hold up the next process, which finds either nothing staged or everything.
-  admin.send(StageFiles{change, {{FileKind::corosync_key, key}}});
+  admin.send(StageFiles{change, {{FileKind::corosync_key, long_key}}});
   CHECK_FALSE(admin.ask(CheckPassword{"right", "geheim"}).error);  // so the disk has begun
   const Instant told = boot_now();
   executor.stop(SIGTERM);

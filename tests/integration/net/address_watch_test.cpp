@@ -7,10 +7,12 @@
 #include <catch2/catch.hpp>
 
 #include "tests/integration/net/two_hosts.hpp"
+#include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"
 
 using namespace duet;
 using namespace duet::net;
+using duet::test::address_of;
 using duet::test::ip;
 using duet::test::TwoHosts;
 
@@ -31,10 +33,6 @@ NetEvent wait_for(AddressWatch& watch, NetEvent::Kind kind, std::optional<std::s
   }
   FAIL("no event " << to_string(kind));
   return {};
-}
-
-IpAddress address_of(const char* text) {
-  return IpAddress::parse(text).value();
 }
 
 }  // namespace

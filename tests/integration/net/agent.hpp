@@ -27,4 +27,12 @@ bool has_address(const std::string& link, const std::string& address);
 /// Process ids of announcers in the current network namespace.
 std::vector<pid_t> announcers();
 
+inline const AgentParameters vip4{{"ip", "10.9.0.100"}, {"cidr_netmask", "24"}};
+inline const AgentParameters vip6{{"ip", "2001:db8:9::100"}, {"cidr_netmask", "64"}};
+
+inline AgentParameters with(AgentParameters parameters, const std::string& name, const std::string& value) {
+  parameters.emplace_back(name, value);
+  return parameters;
+}
+
 }  // namespace duet::test

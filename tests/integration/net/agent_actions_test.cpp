@@ -17,14 +17,6 @@ using namespace duet;
 
 namespace {
 
-const AgentParameters vip4{{"ip", "10.9.0.100"}, {"cidr_netmask", "24"}};
-const AgentParameters vip6{{"ip", "2001:db8:9::100"}, {"cidr_netmask", "64"}};
-
-AgentParameters with(AgentParameters parameters, const std::string& name, const std::string& value) {
-  parameters.emplace_back(name, value);
-  return parameters;
-}
-
 std::string read_setting(const std::string& path) {
   std::string value;
   std::ifstream{"/proc/sys/net/" + path} >> value;

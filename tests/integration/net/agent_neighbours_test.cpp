@@ -18,16 +18,8 @@ using namespace duet::test;
 
 namespace {
 
-const AgentParameters vip4{{"ip", "10.9.0.100"}, {"cidr_netmask", "24"}};
-const AgentParameters vip6{{"ip", "2001:db8:9::100"}, {"cidr_netmask", "64"}};
-
 IpAddress address_of(const std::string& text) {
   return IpAddress::parse(text).value();
-}
-
-AgentParameters with(AgentParameters parameters, const std::string& name, const std::string& value) {
-  parameters.emplace_back(name, value);
-  return parameters;
 }
 
 PacketSocket listener_at_peer(const TwoHosts& hosts, PacketKind kind) {
@@ -67,7 +59,7 @@ int count_all(PacketSocket& socket, int expected) {
   return count + count_announcements(socket, address, boot_now() + 200ms, 100);
 }
 
-std::string link_target(const std::string& path) {
+std::string symlink_target(const std::string& path) {
   std::string target(256, '\0');
   const ssize_t size = readlink(path.c_str(), target.data(), target.size());
   target.resize(size < 0 ? 0 : static_cast<std::size_t>(size));
@@ -105,7 +97,7 @@ TEST_CASE("IPaddr2: the announcer holds nothing of its caller and ends when the 
   REQUIRE(agent("start", vip4).exit_code == 0);
   CHECK(boot_now() - begin < at_once);
   // It may still be on its way there when the agent has ended.
-  const auto output = [](pid_t process) { return link_target("/proc/" + std::to_string(process) + "/fd/2"); };
+  const auto output = [](pid_t process) { return symlink_target("/proc/" + std::to_string(process) + "/fd/2"); };
   std::vector<pid_t> found;
   REQUIRE(eventually([&] {
     found = announcers();
@@ -113,7 +105,7 @@ TEST_CASE("IPaddr2: the announcer holds nothing of its caller and ends when the 
   }));
   CHECK(getsid(found.front()) == found.front());
   for (int fd = 0; fd < 3; ++fd) {
-    CHECK(link_target("/proc/" + std::to_string(found.front()) + "/fd/" + std::to_string(fd)) == "/dev/null");
+    CHECK(symlink_target("/proc/" + std::to_string(found.front()) + "/fd/" + std::to_string(fd)) == "/dev/null");
   }
   auto listener = listener_at_peer(hosts, PacketKind::arp);
   const Instant stopping = boot_now();

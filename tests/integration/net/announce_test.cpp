@@ -15,10 +15,12 @@
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
 #include "tests/integration/net/two_hosts.hpp"
+#include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"
 
 using namespace duet;
 using namespace duet::net;
+using duet::test::address_of;
 using duet::test::ip;
 using duet::test::TwoHosts;
 
@@ -36,10 +38,6 @@ extern "C" ssize_t sendto(int fd, const void* data, size_t size, int flags, cons
 }
 
 namespace {
-
-IpAddress address_of(const char* text) {
-  return IpAddress::parse(text).value();
-}
 
 Link link_of(const char* name) {
   return *read_network().value().find_link(name);

@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "tests/integration/net/two_hosts.hpp"
+#include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::test {
@@ -20,10 +21,6 @@ using net::MulticastListener;
 using Texts = std::set<std::string>;
 
 constexpr std::uint16_t port = 1229;
-
-net::IpAddress address_of(const char* text) {
-  return net::IpAddress::parse(text).value();
-}
 
 /// Where this namespace has UDP sockets, as ss(8) says: "10.9.0.1:1229".
 Texts sockets() {
@@ -40,7 +37,7 @@ Texts sockets() {
   return found;
 }
 
-MulticastListener open(const net::MulticastSettings& settings) {
+MulticastListener open_listener(const net::MulticastSettings& settings) {
   auto listener = MulticastListener::open(settings);
   REQUIRE(listener);
   return std::move(*listener);
@@ -48,7 +45,7 @@ MulticastListener open(const net::MulticastSettings& settings) {
 
 MulticastListener open_at_peer(const TwoHosts& hosts, const net::MulticastSettings& settings) {
   const TwoHosts::AtPeer there{hosts};
-  return open(settings);
+  return open_listener(settings);
 }
 
 /// What arrives until `last` does, which is sent again until then.
@@ -105,7 +102,7 @@ TEST_CASE("multicast listener: a socket for the group and for each address of th
   }));
   CAPTURE(row.name);
   if (row.expected.erase("link-local") > 0) row.expected.insert(link_local());
-  const MulticastListener listener = open(row.settings);
+  const MulticastListener listener = open_listener(row.settings);
   CHECK(sockets() == row.expected);
 }
 
@@ -115,13 +112,13 @@ TEST_CASE("multicast listener: without an interface it is that of the route to t
   ip({"addr", "add", "10.8.0.1/24", "dev", "other"});
   ip({"link", "set", "other", "up"});
   ip({"route", "add", "default", "via", "10.8.0.2"});
-  MulticastListener listener = open({address_of("225.0.0.12"), port});
+  MulticastListener listener = open_listener({address_of("225.0.0.12"), port});
   CHECK(sockets() == Texts{"225.0.0.12:1229", "10.8.0.1:1229"});
   ip({"route", "add", "225.0.0.0/8", "dev", "veth0"});
   CHECK(listener.refresh() == std::vector<std::string>{"veth0"});
   CHECK(sockets() == Texts{"225.0.0.12:1229", "10.9.0.1:1229"});
   ip({"link", "del", "other"});
-  CHECK(open({address_of("ff05::3:1"), port}).refresh() == std::vector<std::string>{"veth0"});
+  CHECK(open_listener({address_of("ff05::3:1"), port}).refresh() == std::vector<std::string>{"veth0"});
 }
 
 TEST_CASE("multicast listener: it hears the group, all hosts and its own address, each family", "[net]") {
@@ -136,7 +133,7 @@ TEST_CASE("multicast listener: it hears the group, all hosts and its own address
                                         {"ff02::1:7", "ff02::1", "2001:db8:9::1"}}));
   CAPTURE(row.group);
   const net::IpAddress group = address_of(row.group);
-  MulticastListener listener = open({group, port, "veth0", false, true});
+  MulticastListener listener = open_listener({group, port, "veth0", false, true});
   const MulticastListener sender = open_at_peer(hosts, {group, port, "veth1"});
   for (const char* to : {row.group, row.all, row.own}) {
     CAPTURE(to);
@@ -151,7 +148,7 @@ TEST_CASE("multicast listener: nothing is taken from another interface", "[net]"
   ip({"addr", "add", "10.8.0.1/24", "dev", "virbr0"});
   ip({"link", "set", "virbr0", "up"});
   const net::IpAddress group = address_of("225.0.0.12");
-  MulticastListener listener = open({group, port, "virbr0"});
+  MulticastListener listener = open_listener({group, port, "virbr0"});
   // Somebody else has joined the group where the peer is; and the peer has a route to the address of the bridge.
   const int other = socket(AF_INET, SOCK_DGRAM, 0);
   CHECK(net::change_membership(other, group, static_cast<int>(if_nametoindex("veth0")), true) == 0);
@@ -177,7 +174,7 @@ TEST_CASE("multicast listener: it follows an interface that is made anew with an
   ip({"link", "add", "virbr0", "type", "bridge"});
   ip({"addr", "add", "10.8.0.1/24", "dev", "virbr0"});
   ip({"link", "set", "virbr0", "up"});
-  MulticastListener listener = open({address_of("225.0.0.12"), port, "virbr0"});
+  MulticastListener listener = open_listener({address_of("225.0.0.12"), port, "virbr0"});
   ip({"link", "del", "virbr0"});
   CHECK(listener.refresh() == std::vector<std::string>{});
   CHECK(sockets() == Texts{"225.0.0.12:1229"});
@@ -195,7 +192,7 @@ TEST_CASE("multicast listener: it follows an interface that is made anew with an
 TEST_CASE("multicast listener: the port is for one, at the group and at each address", "[net]") {
   const TwoHosts hosts;
   const auto group = address_of("225.0.0.12");
-  const MulticastListener first = open({group, port, "veth0"});
+  const MulticastListener first = open_listener({group, port, "veth0"});
   for (const char* other : {"225.0.0.12", "225.0.0.13"}) {
     const auto second = MulticastListener::open({address_of(other), port, "veth0"});
     REQUIRE_FALSE(second);

@@ -66,7 +66,7 @@ FakeDaemon after_fail_over() {
   return daemon;
 }
 
-std::size_t lines(const std::string& text) {
+std::size_t line_count(const std::string& text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
 }
 
@@ -76,7 +76,7 @@ TEST_CASE("events: without options the last fail-over, counted from its beginnin
   FakeDaemon daemon = after_fail_over();
   const auto done = duet(daemon, "events");
   CHECK(done.code == 0);
-  CHECK(lines(done.out) == 9);
+  CHECK(line_count(done.out) == 9);
   CHECK_THAT(done.out, Contains("\nserver1 lost, fenced after 3.395s, hagroup on server4 after 3.500s.\n"));
   CHECK_THAT(done.out, Contains("    2    +3.300s    3.300s  server1           lost\n"));
   CHECK_THAT(done.out, Contains("    4    +3.390s    0.080s  server1  vmfence  switched off  [3]\n"));
@@ -108,7 +108,7 @@ TEST_CASE("events: a fail-over that has not ended, and one that had nothing to s
   SECTION("none at all: the last events") {
     items.resize(1);
     const auto out = duet(daemon, "events").out;
-    CHECK(lines(out) == 1);
+    CHECK(line_count(out) == 1);
     CHECK_THAT(out, Contains("commit 7: x"));
   }
 }
@@ -130,7 +130,7 @@ TEST_CASE("events: options choose", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
   const auto done = duet(daemon, std::string{"events "} + row.options);
   CHECK(done.code == 0);
-  CHECK(lines(done.out) == row.count);
+  CHECK(line_count(done.out) == row.count);
   CHECK_THAT(done.out, Contains(row.has));
 }
 
@@ -155,7 +155,7 @@ TEST_CASE("events: -f tells each new one once, until the daemon goes", "[cli][ev
   };
   const auto done = duet(daemon, "events -f -n 1");
   CHECK(done.code == 69);
-  CHECK(lines(done.out) == 2);
+  CHECK(line_count(done.out) == 2);
   CHECK_THAT(done.out, Contains("haproxy") && Contains("commit 8: y"));
 }
 

@@ -8,7 +8,7 @@ namespace duet::cli::test {
 
 namespace {
 
-const std::string key(64, 'a');
+const std::string furnished_key(64, 'a');
 
 SetupResult full_answer(const SetupRequestBody& /*request*/, const std::function<void(SetupProgress)>& /*say*/) {
   SetupResult result;
@@ -20,7 +20,7 @@ SetupResult full_answer(const SetupRequestBody& /*request*/, const std::function
     facts.cluster = "TestCluster";
     result.nodes.push_back({name, {}, facts, {}});
   }
-  result.hosts = {{"server1", {"10.0.0.1"}, 2224, key}};
+  result.hosts = {{"server1", {"10.0.0.1"}, 2224, furnished_key}};
   return result;
 }
 
@@ -45,8 +45,8 @@ FakeDaemon furnished() {
   daemon.events.items = {
       {.number = 1, .unix_ms = 1, .took_ms = 1, .kind = EventKind::fencing, .node = server1, .text = "lost"},
       {.number = 2, .cause = 1, .unix_ms = 2, .node = server4, .subject = "VIP", .text = "started"}};
-  daemon.history.items = {{{1, 13}, key, "root@server1", "first", 0, first},
-                          {{1, 14}, key, "root@server1", "second", 1'700'000'000'000, daemon.view.effective}};
+  daemon.history.items = {{{1, 13}, furnished_key, "root@server1", "first", 0, first},
+                          {{1, 14}, furnished_key, "root@server1", "second", 1'700'000'000'000, daemon.view.effective}};
   daemon.view.committed.position = {1, 14};
   daemon.requests.clear();
   daemon.questions = 0;

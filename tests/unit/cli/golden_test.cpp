@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string read(const fs::path& path) {
+std::string read_golden(const fs::path& path) {
   std::ifstream file{path};
   std::ostringstream text;
   text << file.rdbuf();
@@ -52,7 +52,7 @@ TEST_CASE("status: every state prints what its golden file says", "[cli][golden]
     DYNAMIC_SECTION(name) {
       const fs::path path = fs::path{DUET_GOLDEN_CLI} / "status" / (name + ".txt");
       REQUIRE(fs::exists(path));
-      const std::string expected = read(path);
+      const std::string expected = read_golden(path);
       REQUIRE(expected.starts_with("# "));
       const std::string now = replay(expected, state);
       if (rewrite && now != expected) std::ofstream{path} << now;

@@ -18,14 +18,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Folder {
-  Folder() {
+struct KeyFolder {
+  KeyFolder() {
     std::string name = (fs::temp_directory_path() / "duet-key-XXXXXX").string();
     path = ::mkdtemp(name.data());
   }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-  ~Folder() { fs::remove_all(path); }
+  KeyFolder(const KeyFolder&) = delete;
+  KeyFolder& operator=(const KeyFolder&) = delete;
+  ~KeyFolder() { fs::remove_all(path); }
   [[nodiscard]] std::string in(const std::string& name) const { return (path / name).string(); }
   fs::path path;
 };
@@ -47,7 +47,7 @@ Printed key(const std::vector<std::string>& arguments) {
 
 TEST_CASE("key generate: 4096 bytes for the owner alone, in a folder that it makes, with the host's fingerprint",
           "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   const std::string file = folder.in("cluster/fence_xvm.key");
   const Printed made = key({"generate", file});
   REQUIRE(made.code == 0);
@@ -67,14 +67,14 @@ TEST_CASE("key generate: 4096 bytes for the owner alone, in a folder that it mak
 }
 
 TEST_CASE("key generate: two keys differ", "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   CHECK(key({"generate", folder.in("a")}).code == 0);
   CHECK(key({"generate", folder.in("b")}).code == 0);
   CHECK(content(folder.in("a")) != content(folder.in("b")));
 }
 
 TEST_CASE("key generate: a key that is there stays without --force", "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   const std::string file = folder.in("key");
   REQUIRE(key({"generate", file}).code == 0);
   const std::string before = content(file);
@@ -95,7 +95,7 @@ TEST_CASE("key generate: a key that is there stays without --force", "[cli][key]
 }
 
 TEST_CASE("key generate: bad input is refused and leaves nothing behind", "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   const std::string inside = folder.path.string();
   CHECK(key({"generate", ""}).code == 64);
   CHECK(key({"generate", inside + "/"}).code == 64);
@@ -112,7 +112,7 @@ TEST_CASE("key generate: bad input is refused and leaves nothing behind", "[cli]
 }
 
 TEST_CASE("key show-digest: what is no key has its own exit codes", "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   CHECK(key({"show-digest", folder.in("none")}).code == 105);
   std::ofstream{folder.in("empty")};
   CHECK(key({"show-digest", folder.in("empty")}).code == 78);
@@ -127,7 +127,7 @@ TEST_CASE("key show-digest: what is no key has its own exit codes", "[cli][key]"
 }
 
 TEST_CASE("key: JSON has the same facts", "[cli][key]") {
-  const Folder folder;
+  const KeyFolder folder;
   const Printed made = key({"generate", folder.in("key"), "--output-format", "json"});
   CHECK(made.code == 0);
   CHECK_THAT(made.out, Catch::Contains("\"schema\": \"duet.fencekey/1\"") && Catch::Contains("\"bytes\": 4096") &&

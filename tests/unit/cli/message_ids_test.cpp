@@ -15,7 +15,7 @@ namespace duet::cli::test {
 
 namespace {
 
-struct Row {
+struct IdRow {
   std::string id;
   std::string line;
   std::string text;  ///< in front of the id
@@ -75,7 +75,7 @@ void fencing_fails(FakeDaemon& daemon) {
   };
 }
 
-std::vector<Row> all_rows() {
+std::vector<IdRow> all_rows() {
   const std::string device = "stonith create v fence_xvm pcmk_host_list=server1,server4";
   const std::string address = "resource create V ocf:heartbeat:IPaddr2 cidr_netmask=24 ip=";
   const auto no_answer = [](setup::NoAnswer reason) {
@@ -133,7 +133,7 @@ std::vector<Row> all_rows() {
 
 TEST_CASE("messages: every id, with the words of the reference", "[cli][messages]") {
   std::set<std::string> seen;
-  for (const Row& row : all_rows()) {
+  for (const IdRow& row : all_rows()) {
     DYNAMIC_SECTION(row.id) {
       FakeDaemon daemon = furnished();
       if (row.prepare) row.prepare(daemon);

@@ -8,7 +8,7 @@ namespace duet::cli::test {
 
 namespace {
 
-struct Row {
+struct MessageRow {
   const char* line;
   int code;
   const char* text;
@@ -17,7 +17,7 @@ struct Row {
 }  // namespace
 
 TEST_CASE("messages: wrong input gives its message and code, and nothing is asked of the daemon", "[cli][messages]") {
-  const auto row = GENERATE(values<Row>({
+  const auto row = GENERATE(values<MessageRow>({
       {"resorce", 64, "Error: no command 'resorce'\n  Fix:  did you mean 'resource'?  duet resource --help\n"},
       {"resource create V ocf:heartbeat:IPadr2 ip=1", 1,
        "Error: agent 'ocf:heartbeat:IPadr2' is not installed on server1\n  Fix:  did you mean 'ocf:heartbeat:IPaddr2'? "

@@ -14,7 +14,7 @@ using Catch::Matchers::Contains;
 
 namespace {
 
-ClusterEvent event(const ObjectId& subject, const std::string& text, std::int64_t took_ms) {
+ClusterEvent resource_event(const ObjectId& subject, const std::string& text, std::int64_t took_ms) {
   ClusterEvent it;
   it.number = 1;
   it.kind = EventKind::resource;
@@ -27,9 +27,9 @@ ClusterEvent event(const ObjectId& subject, const std::string& text, std::int64_
 }  // namespace
 
 TEST_CASE("expected outage: medians of the last five times, of what is stopped and started again", "[cli][outage]") {
-  std::vector<ClusterEvent> events{event("VIP", "started", 90'000)};  // too old to count
-  for (const int time : {100, 9000, 100, 200, 300}) events.push_back(event("VIP", "started", time));
-  events.push_back(event("VIP", "stopped", 1000));
+  std::vector<ClusterEvent> events{resource_event("VIP", "started", 90'000)};  // too old to count
+  for (const int time : {100, 9000, 100, 200, 300}) events.push_back(resource_event("VIP", "started", time));
+  events.push_back(resource_event("VIP", "stopped", 1000));
   const std::vector<OutageStep> move{{false, "VIP"}, {true, "VIP"}, {true, "new"}};
   CHECK(expected_outage(move, events) == "Expected outage about 1.2 s (median of the last 5 times).\n");
   CHECK(expected_outage({{false, "VIP"}}, events).empty());
@@ -44,8 +44,8 @@ TEST_CASE("expected outage: --dry-run and simulate tell it", "[cli][outage]") {
   test::FakeDaemon daemon;
   daemon.view = test::tutorial_view();
   for (const char* id : {"VIP", "haproxy"}) {
-    daemon.events.items.push_back(event(id, "stopped", 200));
-    daemon.events.items.push_back(event(id, "started", 300));
+    daemon.events.items.push_back(resource_event(id, "stopped", 200));
+    daemon.events.items.push_back(resource_event(id, "started", 300));
   }
   CHECK_THAT(test::duet(daemon, "resource move hagroup server4 --dry-run").out,
              Contains("Expected outage about 1.0 s") && Contains("Nothing was changed.\n"));

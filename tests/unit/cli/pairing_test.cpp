@@ -8,7 +8,7 @@ namespace duet::cli::test {
 
 namespace {
 
-const std::string key(64, 'a');
+const std::string pairing_key(64, 'a');
 
 /// server1 is this machine, server4 a stranger until it was paired.
 SetupResult answer(const SetupRequestBody& request, const std::function<void(SetupProgress)>& say) {
@@ -26,7 +26,7 @@ SetupResult answer(const SetupRequestBody& request, const std::function<void(Set
       node.error = Error{Errc::timeout, "silent does not answer on 10.0.0.9:2224", "packets are dropped", {}};
     } else {
       node.error = Error{Errc::dangerous, host.name + " is not known", {}, {}};
-      node.fingerprint = key;
+      node.fingerprint = pairing_key;
     }
     result.nodes.push_back(std::move(node));
   }
@@ -53,7 +53,7 @@ TEST_CASE("cluster auth: the tutorial's words, with one question about the stran
   CHECK(done.err.find("secret") == std::string::npos);
   CHECK(pairing.last().user == "hacluster");
   CHECK(pairing.last().password == "secret");
-  CHECK(pairing.last().fingerprints == std::vector<std::string>{key});
+  CHECK(pairing.last().fingerprints == std::vector<std::string>{pairing_key});
 }
 
 TEST_CASE("cluster auth: no password travels to a key that nobody has confirmed", "[cli][auth]") {
@@ -139,7 +139,7 @@ TEST_CASE("token: the code alone on standard output, what to do with it beside i
   daemon.admind.answer = [](const SetupRequestBody&, const auto&) {
     SetupResult result;
     result.text = "ABCD-EFGH";
-    result.hosts = {{"server1", {}, 0, key}};
+    result.hosts = {{"server1", {}, 0, pairing_key}};
     return result;
   };
   const auto done = duet(daemon, "token");
@@ -154,7 +154,7 @@ TEST_CASE("pcsd status: online and offline, exit code for scripts", "[cli][pcsd]
   daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
     SetupResult result;
     if (std::holds_alternative<ListHosts>(request)) {
-      result.hosts = {{"server1", {}, 0, key}};
+      result.hosts = {{"server1", {}, 0, pairing_key}};
       return result;
     }
     NodeFacts facts;

@@ -17,14 +17,14 @@ namespace {
 using Catch::Matchers::Contains;
 namespace fs = std::filesystem;
 
-struct Folder {
-  Folder() {
+struct ReportFolder {
+  ReportFolder() {
     std::string name = fs::temp_directory_path() / "duet-report-XXXXXX";
     path = ::mkdtemp(name.data());
   }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-  ~Folder() { fs::remove_all(path); }
+  ReportFolder(const ReportFolder&) = delete;
+  ReportFolder& operator=(const ReportFolder&) = delete;
+  ~ReportFolder() { fs::remove_all(path); }
   fs::path path;
 };
 
@@ -42,7 +42,7 @@ std::string unpacked(const fs::path& archive, const std::string& option) {
 }  // namespace
 
 TEST_CASE("report: one file for its owner, with everything and no secret", "[cli][report][SEC-SECRET]") {
-  const Folder folder;
+  const ReportFolder folder;
   FakeDaemon daemon;
   daemon.view = tutorial_view();
   daemon.view.effective.devices[0].parameters["passwd"] = "canary-now";
@@ -74,7 +74,7 @@ TEST_CASE("report: one file for its owner, with everything and no secret", "[cli
 }
 
 TEST_CASE("report: a daemon that is down is what it tells", "[cli][report]") {
-  const Folder folder;
+  const ReportFolder folder;
   FakeDaemon daemon;
   daemon.down = true;
   const fs::path file = folder.path / "down.tar.gz";

@@ -76,7 +76,7 @@ class Checker {
   const Json& root_;
 };
 
-Json read(const std::filesystem::path& path) {
+Json read_schema(const std::filesystem::path& path) {
   std::ifstream file{path};
   return file ? Json::parse(file) : Json{};
 }
@@ -92,7 +92,7 @@ std::vector<std::string> against_schema(const std::string& output) {
   const std::string id = schema_of(output);
   if (!id.starts_with("duet.")) return {"no JSON object with a schema of ours"};
   const std::string name = id.substr(5, id.find('/') - 5);
-  const Json schema = read(std::filesystem::path{DUET_SCHEMAS} / (name + ".json"));
+  const Json schema = read_schema(std::filesystem::path{DUET_SCHEMAS} / (name + ".json"));
   if (!schema.is_object() || schema["$id"] != id) return {"docs/schema has no file for " + id};
   Checker checker{schema};
   checker.check(schema, Json::parse(output), name);
@@ -102,7 +102,7 @@ std::vector<std::string> against_schema(const std::string& output) {
 std::vector<std::string> described_schemas() {
   std::vector<std::string> ids;
   for (const auto& file : std::filesystem::directory_iterator{DUET_SCHEMAS})
-    ids.push_back(read(file.path())["$id"].get<std::string>());
+    ids.push_back(read_schema(file.path())["$id"].get<std::string>());
   std::sort(ids.begin(), ids.end());
   return ids;
 }

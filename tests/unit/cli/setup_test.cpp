@@ -10,7 +10,7 @@ namespace duet::cli::test {
 
 namespace {
 
-Outcome<SetUpCluster> parse_line(const std::string& line) {
+Outcome<SetUpCluster> parse_setup_line(const std::string& line) {
   const auto call = parse(command_table(), words_of(line));
   if (!call) return tl::unexpected(call.error());
   REQUIRE(call->command->words == "cluster setup");
@@ -38,7 +38,7 @@ TEST_CASE("cluster setup: name and nodes, old and new spelling alike", "[cli][se
                "cluster setup --start --enable --name TestCluster server1 server4 --force",
                "cluster setup TestCluster server1 server4 --no-keys-sync --overwrite");
   CAPTURE(line);
-  const auto request = parse_line(line);
+  const auto request = parse_setup_line(line);
   REQUIRE(request);
   CHECK(request->name == "TestCluster");
   REQUIRE(request->nodes.size() == 2);
@@ -49,18 +49,18 @@ TEST_CASE("cluster setup: name and nodes, old and new spelling alike", "[cli][se
 }
 
 TEST_CASE("cluster setup: addresses of the links", "[cli][setup]") {
-  const auto fresh = parse_line("cluster setup X a addr=10.0.0.1 addr=10.1.0.1 b addr=10.0.0.2 addr=10.1.0.2");
+  const auto fresh = parse_setup_line("cluster setup X a addr=10.0.0.1 addr=10.1.0.1 b addr=10.0.0.2 addr=10.1.0.2");
   REQUIRE(fresh);
   CHECK(fresh->nodes[0].addresses == std::vector<std::string>{"10.0.0.1", "10.1.0.1"});
   CHECK(fresh->nodes[1].addresses == std::vector<std::string>{"10.0.0.2", "10.1.0.2"});
-  const auto old = parse_line("cluster setup --name X a,a-alt b,b-alt");
+  const auto old = parse_setup_line("cluster setup --name X a,a-alt b,b-alt");
   REQUIRE(old);
   CHECK(old->nodes[0].name == "a");
   CHECK(old->nodes[0].addresses == std::vector<std::string>{"a", "a-alt"});
 }
 
 TEST_CASE("cluster setup: options by section, and those of pcs 0.9", "[cli][setup]") {
-  const auto fresh = parse_line(
+  const auto fresh = parse_setup_line(
       "cluster setup X a b transport knet ip_version=ipv4 link linknumber=0 link_priority=5 link linknumber=1 "
       "mcastport=5410 compression model=zlib crypto cipher=aes256 hash=sha256 totem token=5000 join=60 quorum "
       "wait_for_all=1");
@@ -74,12 +74,12 @@ TEST_CASE("cluster setup: options by section, and those of pcs 0.9", "[cli][setu
   CHECK(fresh->totem == Pairs{{"token", "5000"}, {"join", "60"}});
   CHECK(fresh->quorum == Pairs{{"wait_for_all", "1"}});
   const auto old =
-      parse_line("cluster setup --name X a b --transport udpu --token 5000 --wait_for_all=1 --encryption 1");
+      parse_setup_line("cluster setup --name X a b --transport udpu --token 5000 --wait_for_all=1 --encryption 1");
   REQUIRE(old);
   CHECK(old->transport == "udpu");
   CHECK(old->totem == Pairs{{"token", "5000"}});
   CHECK(old->quorum == Pairs{{"wait_for_all", "1"}});
-  CHECK(parse_line("cluster setup X a b totem token=fast")->totem == Pairs{{"token", "fast"}});
+  CHECK(parse_setup_line("cluster setup X a b totem token=fast")->totem == Pairs{{"token", "fast"}});
 }
 
 TEST_CASE("cluster setup: what has no sense is refused before anything is asked", "[cli][setup]") {

@@ -15,7 +15,7 @@ namespace duet::cli::test {
 namespace {
 
 /// By group as in the reference. FILE stands for a configuration file.
-constexpr const char* lines = R"(
+constexpr const char* synopsis_lines = R"(
 cluster auth server1 server4 -u hacluster -p -
 cluster auth server1:2224 --token CODE --local --force
 host auth server4 addr=10.0.0.4:2224 -u hacluster -p -
@@ -303,7 +303,7 @@ version --full
 std::vector<std::string> all_lines(const std::string& file) {
   std::vector<std::string> found;
   std::string line;
-  for (const char c : std::string_view{lines}) {
+  for (const char c : std::string_view{synopsis_lines}) {
     if (c != '\n') {
       line += c;
       continue;

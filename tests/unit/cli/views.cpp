@@ -41,7 +41,7 @@ FencingProgress progress(std::uint32_t attempts, std::string step, std::string e
   return p;
 }
 
-FenceEvent event(NodeId target, NodeId by, FenceOutcome outcome, std::int64_t ago_ms, std::string detail) {
+FenceEvent fence_event(NodeId target, NodeId by, FenceOutcome outcome, std::int64_t ago_ms, std::string detail) {
   FenceEvent e;
   e.id = "f" + std::to_string(ago_ms);
   e.target = target;
@@ -76,7 +76,7 @@ void set_meta(ClusterView& view, const std::string& id, const std::string& name,
 ClusterView down_unfenced() {
   ClusterView view = seen_by_survivor();
   view.fencing = {progress(3, "retry", "no host answered on 225.0.0.12:1229", 12'000)};
-  view.state.fencing = {event(server1, server4, FenceOutcome::pending, 8'000, "")};
+  view.state.fencing = {fence_event(server1, server4, FenceOutcome::pending, 8'000, "")};
   return view;
 }
 ClusterView fencing_first_try() {
@@ -90,7 +90,7 @@ ClusterView took_over() {
   run_on(view, "VIP", server4);
   run_on(view, "haproxy", server4);
   leave(view, server1, false);
-  view.state.fencing = {event(server1, server4, FenceOutcome::succeeded, 30'000, "")};
+  view.state.fencing = {fence_event(server1, server4, FenceOutcome::succeeded, 30'000, "")};
   return view;
 }
 ClusterView no_device() {
@@ -217,8 +217,8 @@ ClusterView device_failed() {
 }
 ClusterView fence_history() {
   ClusterView view = tutorial_view();
-  view.state.fencing = {event(server4, server1, FenceOutcome::failed, 90'000, "no host answered"),
-                        event(server4, server1, FenceOutcome::succeeded, 60'000, "")};
+  view.state.fencing = {fence_event(server4, server1, FenceOutcome::failed, 90'000, "no host answered"),
+                        fence_event(server4, server1, FenceOutcome::succeeded, 60'000, "")};
   return view;
 }
 ClusterView banned() {

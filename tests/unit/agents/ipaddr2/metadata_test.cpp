@@ -18,7 +18,7 @@ namespace {
 
 using Document = std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)>;
 
-Document parsed() {
+Document parsed_metadata() {
   const std::string xml = metadata();
   return {xmlReadMemory(xml.data(), static_cast<int>(xml.size()), "metadata", nullptr, XML_PARSE_NONET), &xmlFreeDoc};
 }
@@ -37,7 +37,7 @@ std::string value_of(const Document& document, const std::string& expression) {
 }  // namespace
 
 TEST_CASE("metadata: well-formed, and each parameter with type, default and both descriptions", "[ipaddr2]") {
-  const Document document = parsed();
+  const Document document = parsed_metadata();
   REQUIRE(document);
   CHECK(value_of(document, "/resource-agent/@name") == "IPaddr2");
   CHECK(value_of(document, "/resource-agent/version") == "1.1");
@@ -55,7 +55,7 @@ TEST_CASE("metadata: well-formed, and each parameter with type, default and both
 }
 
 TEST_CASE("metadata: times of actions are those of the original agent", "[ipaddr2]") {
-  const Document document = parsed();
+  const Document document = parsed_metadata();
   for (const std::string name : {"start", "stop", "monitor", "validate-all"}) {
     CHECK(value_of(document, "//action[@name='" + name + "']/@timeout") == "20s");
   }

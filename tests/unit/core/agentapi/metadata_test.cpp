@@ -8,7 +8,7 @@ namespace duet {
 
 namespace {
 
-constexpr std::string_view sample = R"(<?xml version="1.0"?>
+constexpr std::string_view sample_xml = R"(<?xml version="1.0"?>
 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
 <resource-agent name="Thing" version="0.1">
 <version>1.1</version>
@@ -37,7 +37,7 @@ Manages a thing &amp; more.
 }  // namespace
 
 TEST_CASE("metadata: parameters and actions are read", "[agentapi]") {
-  const auto metadata = parse_agent_metadata(sample);
+  const auto metadata = parse_agent_metadata(sample_xml);
   REQUIRE(metadata);
   CHECK(metadata->name == "Thing");
   CHECK(metadata->short_description == "A thing");
@@ -89,7 +89,7 @@ TEST_CASE("metadata: what is not meta-data is refused", "[agentapi][V31]") {
   const std::vector<Row> rows{
       {"empty", "", Errc::malformed},
       {"text", "usage: agent {start|stop}", Errc::malformed},
-      {"cut off", std::string{sample.substr(0, 300)}, Errc::malformed},
+      {"cut off", std::string{sample_xml.substr(0, 300)}, Errc::malformed},
       {"another root", "<html/>", Errc::malformed},
       {"no name", "<resource-agent/>", Errc::malformed},
       {"nameless parameter", "<resource-agent name='x'><parameters><parameter/></parameters></resource-agent>",
@@ -110,8 +110,8 @@ TEST_CASE("metadata: what is not meta-data is refused", "[agentapi][V31]") {
 }
 
 TEST_CASE("metadata: no truncation of a good text is taken for a good one", "[agentapi]") {
-  for (std::size_t size = 0; size < sample.size(); ++size) {
-    CHECK_FALSE(parse_agent_metadata(sample.substr(0, size)));
+  for (std::size_t size = 0; size < sample_xml.size(); ++size) {
+    CHECK_FALSE(parse_agent_metadata(sample_xml.substr(0, size)));
   }
 }
 

@@ -10,7 +10,7 @@ namespace duet {
 
 namespace {
 
-OcfCall sample() {
+OcfCall sample_call() {
   OcfCall call;
   call.resource = "vip";
   call.provider = "heartbeat";
@@ -32,7 +32,7 @@ bool has(const std::vector<std::string>& entries, const std::string& entry) {
 }  // namespace
 
 TEST_CASE("ocf call: the environment is what the specification says, and no more", "[agentapi]") {
-  auto environment = ocf_environment(sample());
+  auto environment = ocf_environment(sample_call());
   REQUIRE(environment);
   std::vector<std::string> expected{"PATH=/usr/sbin:/usr/bin:/sbin:/bin",
                                     "LC_ALL=C",
@@ -59,7 +59,7 @@ TEST_CASE("ocf call: the environment is what the specification says, and no more
 }
 
 TEST_CASE("ocf call: a meta attribute cannot be in the environment twice", "[agentapi]") {
-  OcfCall call = sample();
+  OcfCall call = sample_call();
   call.meta["timeout"] = "1";
   const auto environment = ocf_environment(call);
   REQUIRE(environment);
@@ -68,10 +68,10 @@ TEST_CASE("ocf call: a meta attribute cannot be in the environment twice", "[age
 }
 
 TEST_CASE("ocf call: what an environment cannot carry is refused", "[agentapi]") {
-  OcfCall name = sample();
+  OcfCall name = sample_call();
   name.parameters["a=b"] = "x";
   CHECK_FALSE(ocf_environment(name));
-  OcfCall value = sample();
+  OcfCall value = sample_call();
   value.parameters["a"] = std::string("x\0y", 3);
   const auto refused = ocf_environment(value);
   REQUIRE_FALSE(refused);

@@ -21,7 +21,7 @@ v1::ClusterConfig good() {
 }
 
 template <class Spoil>
-std::string spoiled(Spoil spoil) {
+std::string spoiled_config(Spoil spoil) {
   v1::ClusterConfig wire = good();
   spoil(wire);
   return why_refused<ClusterConfig>(wire);
@@ -39,37 +39,42 @@ std::string agent(const char* standard, const char* provider, const std::string&
 
 TEST_CASE("config wire: each refused value is named with its place", "[codec]") {
   CHECK(why_refused<ClusterConfig>(good()).empty());
-  CHECK(spoiled([](auto& c) { c.mutable_primitives(1)->set_id("a b"); }).starts_with("primitives[1].id: 'a b' is not"));
-  CHECK(spoiled([](auto& c) { c.mutable_groups(0)->clear_members(); }).starts_with("groups[0].members: "));
-  CHECK(spoiled([](auto& c) { c.mutable_groups(0)->set_members(1, ""); }).starts_with("groups[0].members[1]: "));
-  CHECK(spoiled([](auto& c) { c.mutable_locations(0)->set_score(1'000'001); }) ==
+  CHECK(spoiled_config([](auto& c) {
+          c.mutable_primitives(1)->set_id("a b");
+        }).starts_with("primitives[1].id: 'a b' is not"));
+  CHECK(spoiled_config([](auto& c) { c.mutable_groups(0)->clear_members(); }).starts_with("groups[0].members: "));
+  CHECK(spoiled_config([](auto& c) { c.mutable_groups(0)->set_members(1, ""); }).starts_with("groups[0].members[1]: "));
+  CHECK(spoiled_config([](auto& c) { c.mutable_locations(0)->set_score(1'000'001); }) ==
         "locations[0].score: 1000001 is not within -1000000 .. 1000000");
-  CHECK(
-      spoiled([](auto& c) { c.mutable_colocations(0)->set_score(-1'000'001); }).starts_with("colocations[0].score: "));
-  CHECK(spoiled([](auto& c) { c.mutable_locations(0)->set_node(0); }).starts_with("locations[0].node: '0' is not"));
-  CHECK(spoiled([](auto& c) { c.mutable_orders(0)->set_kind(v1::ORDER_KIND_UNSPECIFIED); }) ==
+  CHECK(spoiled_config([](auto& c) {
+          c.mutable_colocations(0)->set_score(-1'000'001);
+        }).starts_with("colocations[0].score: "));
+  CHECK(spoiled_config([](auto& c) {
+          c.mutable_locations(0)->set_node(0);
+        }).starts_with("locations[0].node: '0' is not"));
+  CHECK(spoiled_config([](auto& c) { c.mutable_orders(0)->set_kind(v1::ORDER_KIND_UNSPECIFIED); }) ==
         "orders[0].kind: '0' is not a known value of this enumeration");
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           c.mutable_orders(0)->set_then_action(static_cast<v1::OrderAction>(3));
         }).starts_with("orders[0].then_action: '3' is not a known value"));
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           c.mutable_devices(0)->set_agent("../sh");
         }).starts_with("devices[0].agent: '../sh' is not"));
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           c.mutable_levels(0)->set_level(10);
         }).starts_with("levels[0].level: 10 is not within 1 .. 9"));
-  CHECK(spoiled([](auto& c) { c.mutable_nodes(0)->set_name("a b"); }).starts_with("nodes[0].name: "));
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) { c.mutable_nodes(0)->set_name("a b"); }).starts_with("nodes[0].name: "));
+  CHECK(spoiled_config([](auto& c) {
           c.mutable_primitives(0)->mutable_operations(0)->set_on_fail(static_cast<v1::OnFail>(99));
         }).starts_with("primitives[0].operations[0].on_fail: '99' is not"));
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           c.mutable_primitives(0)->mutable_operations(0)->set_timeout_ns(-1);
         }).starts_with("primitives[0].operations[0].timeout: -1 is not within"));
 }
 
 TEST_CASE("config wire: a list of pairs has one form only", "[codec]") {
   const auto with_pairs = [](std::initializer_list<std::pair<const char*, const char*>> pairs) {
-    return spoiled([&](v1::ClusterConfig& c) {
+    return spoiled_config([&](v1::ClusterConfig& c) {
       c.clear_properties();
       for (const auto& [name, value] : pairs) {
         v1::Pair& pair = *c.add_properties();
@@ -86,15 +91,16 @@ TEST_CASE("config wire: a list of pairs has one form only", "[codec]") {
 }
 
 TEST_CASE("config wire: lengths and counts have their bounds", "[codec]") {
-  CHECK(spoiled([](auto& c) { c.mutable_primitives(0)->mutable_parameters(0)->set_value(std::string(8193, 'x')); }) ==
-        "primitives[0].parameters[0].value: 8193 is above the limit of 8192");
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
+          c.mutable_primitives(0)->mutable_parameters(0)->set_value(std::string(8193, 'x'));
+        }) == "primitives[0].parameters[0].value: 8193 is above the limit of 8192");
+  CHECK(spoiled_config([](auto& c) {
           while (c.primitives_size() <= 1000) *c.add_primitives() = c.primitives(0);
         }) == "primitives: 1001 is above the limit of 1000");
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           while (c.nodes_size() <= 16) *c.add_nodes() = c.nodes(0);
         }) == "nodes: 17 is above the limit of 16");
-  CHECK(spoiled([](auto& c) {
+  CHECK(spoiled_config([](auto& c) {
           while (c.mutable_primitives(0)->operations_size() <= 64) {
             *c.mutable_primitives(0)->add_operations() = c.primitives(0).operations(0);
           }

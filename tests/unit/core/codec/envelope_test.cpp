@@ -19,11 +19,11 @@ Bytes sealed() {
   return v1::seal(Kind::entry, wire);
 }
 
-std::string why(const Bytes& bytes, Kind kind = Kind::entry, std::size_t limit = 100) {
+std::string why_unopened(const Bytes& bytes, Kind kind = Kind::entry, std::size_t limit = 100) {
   return test::refusal(v1::open_envelope(kind, bytes, limit, "thing"));
 }
 
-Bytes changed(std::size_t offset, std::uint8_t value) {
+Bytes sealed_with(std::size_t offset, std::uint8_t value) {
   Bytes bytes = sealed();
   bytes[offset] = value;
   return bytes;
@@ -45,11 +45,11 @@ TEST_CASE("envelope: the layout is the documented one", "[codec]") {
 }
 
 TEST_CASE("envelope: another kind, major version or length is refused, another minor version is not", "[codec]") {
-  CHECK(why(sealed(), Kind::config) == "kind: 0xd002 is not 0xd001");
-  CHECK(why(changed(2, 2)) == "major version: 2 is not known here, only 1 is");
-  CHECK(v1::open_envelope(Kind::entry, changed(3, 7), 100, "thing"));
-  CHECK(why(changed(4, 1)) == "length: 1 bytes announced, 2 there");
-  CHECK(why({1, 2, 3}) == "length: 3 is less than a header");
-  CHECK(why({}) == "length: 0 is less than a header");
-  CHECK(why(sealed(), Kind::entry, 9) == "length: 10 is above the limit of 9");
+  CHECK(why_unopened(sealed(), Kind::config) == "kind: 0xd002 is not 0xd001");
+  CHECK(why_unopened(sealed_with(2, 2)) == "major version: 2 is not known here, only 1 is");
+  CHECK(v1::open_envelope(Kind::entry, sealed_with(3, 7), 100, "thing"));
+  CHECK(why_unopened(sealed_with(4, 1)) == "length: 1 bytes announced, 2 there");
+  CHECK(why_unopened({1, 2, 3}) == "length: 3 is less than a header");
+  CHECK(why_unopened({}) == "length: 0 is less than a header");
+  CHECK(why_unopened(sealed(), Kind::entry, 9) == "length: 10 is above the limit of 9");
 }

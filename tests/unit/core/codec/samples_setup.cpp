@@ -10,7 +10,7 @@ KnownNode node(char digit) {
   return {std::string("server") + digit, {"192.0.2.1", "2001:db8::1"}, 2225, std::string(64, digit)};
 }
 
-const std::string change(32, 'c');
+const std::string change_id(32, 'c');
 const ExamineMachine examine{{"haproxy.service"}, {"192.0.2.100"}};
 
 NodeFacts facts() {
@@ -35,21 +35,21 @@ Named<NodeRequest> sample_node_requests() {
   const auto request = [](std::uint64_t number, NodeRequestBody body) {
     return NodeRequest{number, "root@server1", std::move(body)};
   };
-  return {
-      {"pair-by-code", request(1, PairByCode{node('1'), std::string(32, 'p')})},
-      {"pair-by-password", request(2, PairByPassword{node('1'), "hacluster", "not a real one"})},
-      {"describe-node", request(3, DescribeNode{{"server1", "server4"}, examine})},
-      {"stage-change", request(4, StageChange{change, {"server4"}, {{FileKind::fence_key, "k"}}, {node('4')}, true})},
-      {"switch-change", request(5, SwitchChange{change})},
-      {"drop-change", request(6, DropChange{change})},
-      {"ask-change", request(7, AskChange{change})},
-      {"forget-node", request(8, ForgetNode{std::string(64, '4')})},
-      {"read-file", request(9, ReadFile{FileKind::corosync_conf})},
-      {"control-cluster", request(10, ControlCluster{ClusterVerb::start})},
-      {"fetch-fence-key", request(11, FetchFenceKey{"hv1", std::string(32, 'p'), true})},
-      {"add-secrets", request(12, AddSecrets{"secret:... not a real one\n"})},
-      {"cause-fault", request(13, CauseFault{DrillFault::freeze, "", true, true, BootId{std::string(64, 'b')}})},
-      {"ask-duetd", request(14, AskDuetd{"bytes"})}};
+  return {{"pair-by-code", request(1, PairByCode{node('1'), std::string(32, 'p')})},
+          {"pair-by-password", request(2, PairByPassword{node('1'), "hacluster", "not a real one"})},
+          {"describe-node", request(3, DescribeNode{{"server1", "server4"}, examine})},
+          {"stage-change",
+           request(4, StageChange{change_id, {"server4"}, {{FileKind::fence_key, "k"}}, {node('4')}, true})},
+          {"switch-change", request(5, SwitchChange{change_id})},
+          {"drop-change", request(6, DropChange{change_id})},
+          {"ask-change", request(7, AskChange{change_id})},
+          {"forget-node", request(8, ForgetNode{std::string(64, '4')})},
+          {"read-file", request(9, ReadFile{FileKind::corosync_conf})},
+          {"control-cluster", request(10, ControlCluster{ClusterVerb::start})},
+          {"fetch-fence-key", request(11, FetchFenceKey{"hv1", std::string(32, 'p'), true})},
+          {"add-secrets", request(12, AddSecrets{"secret:... not a real one\n"})},
+          {"cause-fault", request(13, CauseFault{DrillFault::freeze, "", true, true, BootId{std::string(64, 'b')}})},
+          {"ask-duetd", request(14, AskDuetd{"bytes"})}};
 }
 
 Named<NodeReply> sample_node_replies() {
@@ -66,7 +66,7 @@ Named<NodeReply> sample_node_replies() {
 
 AdmindState sample_admind_state() {
   return {{node('4')},
-          {StageChange{change, {"server1", "server4"}, {}, {node('1')}, true}, true, std::string(32, 'a')},
+          {StageChange{change_id, {"server1", "server4"}, {}, {node('1')}, true}, true, std::string(32, 'a')},
           {std::string(32, 'b'), {"server1"}}};
 }
 

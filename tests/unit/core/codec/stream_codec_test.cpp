@@ -29,7 +29,7 @@ Bytes tick() {
   return encode(message);
 }
 
-Bytes changed(std::size_t offset, std::uint8_t value) {
+Bytes tick_with(std::size_t offset, std::uint8_t value) {
   Bytes bytes = tick();
   bytes[offset] = value;
   return with_checksum(bytes);
@@ -81,8 +81,8 @@ TEST_CASE("stream codec: the bytes are those of the vectors", "[codec]") {
 
 TEST_CASE("stream codec: an unknown major version is refused with its number, an unknown minor one accepted",
           "[codec][R43]") {
-  CHECK(refusal(decode_stream(changed(4, 2))) == "major version: 2 is not known here, only 1 is");
-  CHECK(decode_stream(changed(6, 9)));
+  CHECK(refusal(decode_stream(tick_with(4, 2))) == "major version: 2 is not known here, only 1 is");
+  CHECK(decode_stream(tick_with(6, 9)));
 }
 
 TEST_CASE("stream codec: a foreign header is refused by the field that is wrong", "[codec]") {
@@ -101,7 +101,7 @@ TEST_CASE("stream codec: a foreign header is refused by the field that is wrong"
       {"sender", 16, 0, "sender: 0 is not a node id"},
   }));
   CAPTURE(row.name);
-  CHECK(refusal(decode_stream(changed(row.offset, row.value))) == row.why);
+  CHECK(refusal(decode_stream(tick_with(row.offset, row.value))) == row.why);
 }
 
 TEST_CASE("stream codec: a field that a later minor version added is skipped", "[codec]") {

@@ -4,13 +4,13 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/core/fencehost/addresses.hpp"
+
 namespace duet::fencehost {
 
-namespace {
+using bench::at;
 
-xvm::Address at(std::string_view text) {
-  return *xvm::parse_address(text);
-}
+namespace {
 
 const DomainId vm1{"vm1", "44179d3f-6c63-474f-a212-20c8b4b25b16"};
 const DomainId vm2{"vm2", "44179d3f-6c63-474f-a212-20c8b4b25b17"};

@@ -8,14 +8,14 @@ using namespace duet;
 
 namespace {
 
-ClusterConfig cluster(Attributes parameters) {
+ClusterConfig cluster_with(Attributes parameters) {
   ClusterConfig config;
   config.nodes = {{NodeId{1}, "server1", {}}, {NodeId{4}, "server4", {}}};
   config.devices = {{"vmfence", "fence_xvm", std::move(parameters), {}, {}}};
   return config;
 }
 
-const Node& server4(const ClusterConfig& config) {
+const Node& server4_of(const ClusterConfig& config) {
   return *config.node("server4");
 }
 
@@ -39,8 +39,8 @@ TEST_CASE("device: exactly one of plug and port is sent, with the value of map, 
       {"no argument, fixed plug", {{"pcmk_host_argument", "none"}, {"plug", "vm1"}}, {{"plug", "vm1"}}},
   }));
   CAPTURE(row.name);
-  const ClusterConfig config = cluster(row.parameters);
-  const auto levels = device_levels(config, server4(config), "salt");
+  const ClusterConfig config = cluster_with(row.parameters);
+  const auto levels = device_levels(config, server4_of(config), "salt");
   REQUIRE(levels.size() == 1);
   Attributes sent = levels[0].steps.at(0).parameters;
   CHECK(sent == row.sent);
@@ -50,22 +50,22 @@ TEST_CASE("device: exactly one of plug and port is sent, with the value of map, 
 }
 
 TEST_CASE("device: pcmk_ options and the manager's own are never sent to the agent", "[fencing]") {
-  const ClusterConfig config = cluster({{"pcmk_host_map", "server4:Node4"},
-                                        {"pcmk_off_timeout", "7s"},
-                                        {"action", "reboot"},
-                                        {"stonith-timeout", "9"},
-                                        {"key_file", "/etc/cluster/fence_xvm.key"}});
-  const DeviceStep step = device_levels(config, server4(config), "")[0].steps[0];
+  const ClusterConfig config = cluster_with({{"pcmk_host_map", "server4:Node4"},
+                                             {"pcmk_off_timeout", "7s"},
+                                             {"action", "reboot"},
+                                             {"stonith-timeout", "9"},
+                                             {"key_file", "/etc/cluster/fence_xvm.key"}});
+  const DeviceStep step = device_levels(config, server4_of(config), "")[0].steps[0];
   CHECK(step.parameters == Attributes{{"key_file", "/etc/cluster/fence_xvm.key"}, {"plug", "Node4"}});
   CHECK(step.off_timeout == 7s);
   CHECK(step.on_timeout == 60s);
 }
 
 TEST_CASE("device: levels are tried in ascending order and hold every device and plug", "[fencing][S7]") {
-  ClusterConfig config = cluster({{"pcmk_host_map", "server4:psu1,psu2"}});
+  ClusterConfig config = cluster_with({{"pcmk_host_map", "server4:psu1,psu2"}});
   config.devices.push_back({"other", "fence_ipmilan", {}, {}, {}});
   config.levels = {{NodeId{4}, 2, {"other"}}, {NodeId{4}, 1, {"vmfence"}}, {NodeId{1}, 1, {"other"}}};
-  const auto levels = device_levels(config, server4(config), "");
+  const auto levels = device_levels(config, server4_of(config), "");
   REQUIRE(levels.size() == 2);
   CHECK(levels[0].level == 1);
   REQUIRE(levels[0].steps.size() == 2);
@@ -74,59 +74,59 @@ TEST_CASE("device: levels are tried in ascending order and hold every device and
 }
 
 TEST_CASE("device: a level without one of its devices proves nothing, and nothing stands in for it", "[fencing][S7]") {
-  ClusterConfig config = cluster({{"pcmk_host_map", "server4:psu1"}});
+  ClusterConfig config = cluster_with({{"pcmk_host_map", "server4:psu1"}});
   config.devices.push_back({"other", "fence_ipmilan", {{"pcmk_host_map", "server4:psu2"}}, {}, {}});
   config.levels = {{NodeId{4}, 1, {"vmfence", "other"}}};
-  REQUIRE(device_levels(config, server4(config), "").at(0).steps.size() == 2);
+  REQUIRE(device_levels(config, server4_of(config), "").at(0).steps.size() == 2);
   config.devices[1].meta["target-role"] = "Stopped";
-  CHECK(device_levels(config, server4(config), "").empty());
+  CHECK(device_levels(config, server4_of(config), "").empty());
   config.devices.pop_back();
-  CHECK(device_levels(config, server4(config), "").empty());
+  CHECK(device_levels(config, server4_of(config), "").empty());
 }
 
 TEST_CASE("device: pcmk_delay_base per target, and a share of pcmk_delay_max that depends on the salt alone",
           "[fencing][S5]") {
-  ClusterConfig config = cluster({{"pcmk_delay_base", "server1:5s;server4:2s"}});
-  CHECK(device_levels(config, server4(config), "")[0].steps[0].delay_base == 2s);
-  config = cluster({{"pcmk_delay_base", "server1:5s"}});  // of the other one only
-  CHECK(device_levels(config, server4(config), "")[0].steps[0].delay_base == 0s);
-  config = cluster({{"pcmk_delay_base", "1s"}, {"pcmk_delay_max", "10s"}});
-  const auto once = device_levels(config, server4(config), "a")[0].steps[0].delay_base;
+  ClusterConfig config = cluster_with({{"pcmk_delay_base", "server1:5s;server4:2s"}});
+  CHECK(device_levels(config, server4_of(config), "")[0].steps[0].delay_base == 2s);
+  config = cluster_with({{"pcmk_delay_base", "server1:5s"}});  // of the other one only
+  CHECK(device_levels(config, server4_of(config), "")[0].steps[0].delay_base == 0s);
+  config = cluster_with({{"pcmk_delay_base", "1s"}, {"pcmk_delay_max", "10s"}});
+  const auto once = device_levels(config, server4_of(config), "a")[0].steps[0].delay_base;
   CHECK(once >= 1s);
   CHECK(once <= 10s);
-  CHECK(device_levels(config, server4(config), "a")[0].steps[0].delay_base == once);
+  CHECK(device_levels(config, server4_of(config), "a")[0].steps[0].delay_base == once);
 }
 
 TEST_CASE("device: one that is disabled, or whose map leaves the target out, is not used", "[fencing]") {
-  ClusterConfig config = cluster({{"pcmk_host_map", "server1:Node1"}});
-  CHECK(device_levels(config, server4(config), "").empty());
-  config = cluster({});
+  ClusterConfig config = cluster_with({{"pcmk_host_map", "server1:Node1"}});
+  CHECK(device_levels(config, server4_of(config), "").empty());
+  config = cluster_with({});
   config.devices[0].meta["target-role"] = "Stopped";
-  CHECK(device_levels(config, server4(config), "").empty());
+  CHECK(device_levels(config, server4_of(config), "").empty());
 }
 
 TEST_CASE("device: its own time-outs are used, that of a reboot is meant for off, too", "[fencing]") {
   const auto step = [](const Attributes& parameters) {
-    const ClusterConfig config = cluster(parameters);
-    return device_levels(config, server4(config), "")[0].steps[0];
+    const ClusterConfig config = cluster_with(parameters);
+    return device_levels(config, server4_of(config), "")[0].steps[0];
   };
   CHECK(step({}).off_timeout == 60s);
   CHECK(step({}).status_timeout == 10s);
   CHECK(step({{"pcmk_reboot_timeout", "120s"}}).off_timeout == 120s);
   CHECK(step({{"pcmk_reboot_timeout", "120s"}, {"pcmk_off_timeout", "90s"}}).off_timeout == 90s);
   CHECK(step({{"pcmk_status_timeout", "25s"}}).status_timeout == 25s);
-  const ClusterConfig config = cluster({{"pcmk_monitor_timeout", "33s"}});
+  const ClusterConfig config = cluster_with({{"pcmk_monitor_timeout", "33s"}});
   CHECK(monitor_call(config, config.devices[0], 1).timeout == 33s);
 }
 
 TEST_CASE("device: without levels the one with the highest priority comes first", "[fencing]") {
-  ClusterConfig config = cluster({});
+  ClusterConfig config = cluster_with({});
   config.devices.push_back({"other", "fence_ipmilan", {}, {}, {}});
   config.devices.push_back({"last", "fence_apc", {}, {}, {}});
   config.devices[2].meta["priority"] = "-5";
   const auto order = [&] {
     std::vector<ObjectId> names;
-    for (const DeviceLevel& level : device_levels(config, server4(config), "")) {
+    for (const DeviceLevel& level : device_levels(config, server4_of(config), "")) {
       names.push_back(level.steps.at(0).device);
     }
     return names;
@@ -138,11 +138,11 @@ TEST_CASE("device: without levels the one with the highest priority comes first"
 
 TEST_CASE("device: one device alone has a step for each plug, also while it is disabled or in no level", "[fencing]") {
   ClusterConfig config =
-      cluster({{"pcmk_host_map", "server1:Node1;server4:Node4,Node4b"}, {"pcmk_status_action", "monitor"}});
+      cluster_with({{"pcmk_host_map", "server1:Node1;server4:Node4,Node4b"}, {"pcmk_status_action", "monitor"}});
   config.devices[0].meta["target-role"] = "Stopped";
   config.levels = {{NodeId{4}, 1, {"another"}}};
-  REQUIRE(device_levels(config, server4(config), "").empty());
-  const auto steps = device_steps(config, config.devices[0], server4(config));
+  REQUIRE(device_levels(config, server4_of(config), "").empty());
+  const auto steps = device_steps(config, config.devices[0], server4_of(config));
   REQUIRE(steps.size() == 2);
   CHECK(steps[0].parameters.at("plug") == "Node4");
   CHECK(steps[1].parameters.at("plug") == "Node4b");
@@ -150,19 +150,19 @@ TEST_CASE("device: one device alone has a step for each plug, also while it is d
 }
 
 TEST_CASE("device: one that lists its machines is used for those only, in a level, too", "[fencing][S7]") {
-  ClusterConfig config = cluster({});
+  ClusterConfig config = cluster_with({});
   ClusterState state;
   state.devices["vmfence"].seen[NodeId{1}].listed = {NodeId{1}};
-  CHECK(device_levels(config, server4(config), "", state).empty());
+  CHECK(device_levels(config, server4_of(config), "", state).empty());
   CHECK(device_levels(config, *config.node("server1"), "", state).size() == 1);
   config.levels = {{NodeId{4}, 1, {"vmfence"}}};
-  CHECK(device_levels(config, server4(config), "", state).empty());
+  CHECK(device_levels(config, server4_of(config), "", state).empty());
   state.devices["vmfence"].seen[NodeId{4}].listed = {NodeId{4}};  // one node's word is enough
-  CHECK(device_levels(config, server4(config), "", state).size() == 1);
+  CHECK(device_levels(config, server4_of(config), "", state).size() == 1);
 }
 
 TEST_CASE("device: its last check speaks for it until something changes that the check depends on", "[fencing][S18]") {
-  ClusterConfig config = cluster({{"pcmk_host_map", "server4:Node4"}});
+  ClusterConfig config = cluster_with({{"pcmk_host_map", "server4:Node4"}});
   FenceDevice& device = config.devices[0];
   Operation monitor;
   monitor.action = "monitor";

@@ -9,11 +9,7 @@ using namespace duet::test;
 
 namespace {
 
-std::vector<ConfigEdit> property(const std::string& value) {
-  return {SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}};
-}
-
-AdminRequest request(std::vector<ConfigEdit> edits) {
+AdminRequest edit_request(std::vector<ConfigEdit> edits) {
   AdminRequest result;
   result.body = std::move(edits);
   return result;
@@ -25,7 +21,7 @@ TEST_CASE("commits: the answer comes after the other node's disk, not before", "
   Pair pair;
   pair.meet();
   pair.node(n4).disk_slow = true;
-  const auto client = pair.ask(n1, request(property("30s")));
+  const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
   CHECK_FALSE(pair.node(n1).answers.contains(client));
   pair.flush_disk(n4);
   pair.run();
@@ -41,21 +37,21 @@ TEST_CASE("commits: a disk that is full on either node means that nothing was ch
   pair.meet();
   const auto before = pair.node(n1).core->committed().position;
   pair.node(n4).disk_fails = true;
-  const AdminReply reply = pair.edit(n1, property("30s"));
+  const AdminReply reply = pair.edit(n1, timeout_edit("30s"));
   REQUIRE(reply.error);
   CHECK(reply.error->code == Errc::storage);
   CHECK(pair.node(n1).core->committed().position == before);
   pair.node(n4).disk_fails = false;
-  CHECK_FALSE(pair.edit(n1, property("30s")).error);
+  CHECK_FALSE(pair.edit(n1, timeout_edit("30s")).error);
 }
 
 TEST_CASE("commits: changes from both nodes at once both come through, one after the other", "[node][S21]") {
   Pair pair;
   pair.meet();
   pair.node(n1).disk_slow = true;
-  const auto first = pair.ask(n1, request(property("30s")));
+  const auto first = pair.ask(n1, edit_request(timeout_edit("30s")));
   const auto second =
-      pair.ask(n4, request({SetAttributes{AttributeScope::properties, {{"no-quorum-policy", "stop"}}}}));
+      pair.ask(n4, edit_request({SetAttributes{AttributeScope::properties, {{"no-quorum-policy", "stop"}}}}));
   pair.node(n1).disk_slow = false;
   pair.flush_disk(n1);
   pair.run();
@@ -67,8 +63,9 @@ TEST_CASE("commits: changes from both nodes at once both come through, one after
 TEST_CASE("commits: of two changes that cross on the wire the later one is proposed again", "[node][S21]") {
   Pair pair;
   pair.meet();
-  pair.step(n1, AdminAsked{101, request(property("30s"))});
-  pair.step(n4, AdminAsked{104, request({SetAttributes{AttributeScope::properties, {{"no-quorum-policy", "stop"}}}})});
+  pair.step(n1, AdminAsked{101, edit_request(timeout_edit("30s"))});
+  pair.step(n4,
+            AdminAsked{104, edit_request({SetAttributes{AttributeScope::properties, {{"no-quorum-policy", "stop"}}}})});
   pair.run();
   REQUIRE(pair.node(n1).answers.contains(101));
   REQUIRE(pair.node(n4).answers.contains(104));
@@ -88,7 +85,7 @@ TEST_CASE("commits: refused while the peer is lost without evidence, a stop is p
   const NodeId other = active == n1 ? n4 : n1;
   pair.lose(other);
   pair.advance(10s);
-  const AdminReply refused = pair.edit(active, property("30s"));
+  const AdminReply refused = pair.edit(active, timeout_edit("30s"));
   REQUIRE(refused.error);
   CHECK(refused.error->code == Errc::no_quorum);
   const AdminReply stopped =
@@ -100,7 +97,7 @@ TEST_CASE("commits: refused while the peer is lost without evidence, a stop is p
   pair.fence_works = true;
   pair.advance(70s);  // fenced: the emergency change becomes a commit
   CHECK(pair.node(active).core->committed().command.find("disable") != std::string::npos);
-  CHECK_FALSE(pair.edit(active, property("30s")).error);
+  CHECK_FALSE(pair.edit(active, timeout_edit("30s")).error);
 }
 
 TEST_CASE("commits: what is running is not deleted", "[node]") {
@@ -115,7 +112,7 @@ TEST_CASE("commits: what is running is not deleted", "[node]") {
 TEST_CASE("commits: what was acknowledged is there after both lost power", "[node][S3][F02]") {
   Pair pair;
   pair.meet();
-  REQUIRE_FALSE(pair.edit(n4, property("77s")).error);
+  REQUIRE_FALSE(pair.edit(n4, timeout_edit("77s")).error);
   pair.boot(n1, "boot1b");
   pair.boot(n4, "boot4b");
   pair.meet();
@@ -127,7 +124,7 @@ TEST_CASE("commits: an acknowledged change outlives a power cut of both before t
   Pair pair;
   pair.meet();
   pair.node(n1).disk_slow = pair.node(n4).disk_slow = true;
-  const auto client = pair.ask(n1, request(property("30s")));
+  const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
   pair.flush_disk(n1);
   pair.flush_disk(n4);
   pair.run();
@@ -149,7 +146,7 @@ TEST_CASE("commits: what only one node had prepared is given up when the other w
   pair.meet();
   pair.tutorial();
   pair.node(n4).disk_slow = true;
-  pair.ask(n1, request(property("30s")));
+  pair.ask(n1, edit_request(timeout_edit("30s")));
   const StoreImage only_here = pair.node(n1).disk;
   REQUIRE(only_here.entries.back().position > only_here.committed);
   pair.node(n4).disk_slow = false;
@@ -160,7 +157,7 @@ TEST_CASE("commits: what only one node had prepared is given up when the other w
   pair.lose(n1);
   pair.advance(10s);
   REQUIRE(pair.state(n4).solo);
-  REQUIRE_FALSE(pair.edit(n4, property("40s")).error);
+  REQUIRE_FALSE(pair.edit(n4, timeout_edit("40s")).error);
   const auto alone = pair.node(n4).core->committed().hash;
   pair.node(n1).disk = only_here;  // its power was cut before it gave the entry up
   pair.boot(n1, "boot1-again");
@@ -181,7 +178,7 @@ TEST_CASE("commits: a joining node that is asked acknowledges only what is on it
   pair.node(n4).disk_slow = true;
   pair.meet();
   REQUIRE(pair.state(n4).nodes.at(n4).membership == Membership::present);
-  const auto client = pair.ask(n4, request(property("77s")));
+  const auto client = pair.ask(n4, edit_request(timeout_edit("77s")));
   pair.run();
   CHECK_FALSE(pair.node(n4).answers.contains(client));
   pair.node(n4).disk_slow = false;
@@ -205,7 +202,7 @@ TEST_CASE("commits: nothing is acknowledged without a node whose join is being w
   const NodeState& joining = pair.state(active).nodes.at(other);
   REQUIRE(joining.membership == Membership::present);
   REQUIRE(joining.in_ledger);
-  const auto client = pair.ask(active, request(property("30s")));
+  const auto client = pair.ask(active, edit_request(timeout_edit("30s")));
   pair.run();
   CHECK_FALSE(pair.node(active).answers.contains(client));
   pair.node(other).disk_slow = false;

@@ -128,4 +128,9 @@ AdminRequest another_change();
 
 Primitive primitive(const ObjectId& id, Duration monitor = 10s);
 
+/// A harmless change of the configuration.
+inline std::vector<ConfigEdit> timeout_edit(const std::string& value) {
+  return {SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}};
+}
+
 }  // namespace duet::test

@@ -27,7 +27,7 @@ std::vector<std::string> story(Pair& pair, NodeId teller, std::uint64_t after) {
   return lines;
 }
 
-std::uint64_t newest(Pair& pair, NodeId teller) {
+std::uint64_t newest_event(Pair& pair, NodeId teller) {
   return pair.node(teller).core->events(0).back().number;
 }
 
@@ -37,7 +37,7 @@ using Story = std::vector<std::string>;
 
 TEST_CASE("story: the survivor tells a fail-over in order, each step with its cause", "[node]") {
   Serving pair;
-  const auto before = newest(pair, pair.other);
+  const auto before = newest_event(pair, pair.other);
   pair.powered_off.insert(pair.active);
   pair.lose(pair.active);
   pair.advance(1s);
@@ -59,7 +59,7 @@ TEST_CASE("story: the loss lasts as long as corosync heard nothing, within what 
   pair.step(other, StreamOpened{pair.transport});
   // Both have just said something.
   REQUIRE_FALSE(pair.edit(other, {SetAttributes{AttributeScope::properties, {{"stonith-timeout", "40s"}}}}).error);
-  const auto before = newest(pair, other);
+  const auto before = newest_event(pair, other);
   const auto took = [&] {
     pair.lose(pair.active);
     return pair.node(other).core->events(before).front().took_ms;
@@ -77,7 +77,8 @@ TEST_CASE("story: the loss lasts as long as corosync heard nothing, within what 
 TEST_CASE("story: a failure and its recovery stand in it on both nodes", "[node]") {
   Serving pair;
   const auto [active, other] = std::pair{pair.active, pair.other};
-  const std::map<NodeId, std::uint64_t> before{{active, newest(pair, active)}, {other, newest(pair, other)}};
+  const std::map<NodeId, std::uint64_t> before{{active, newest_event(pair, active)},
+                                               {other, newest_event(pair, other)}};
   pair.node(active).running["haproxy"] = false;
   pair.step(active, ExecReplied{ResourceHint{"haproxy", "unit failed"}});
   pair.run();
@@ -104,7 +105,7 @@ TEST_CASE("story: commits, and what follows from them", "[node]") {
 
 TEST_CASE("story: a node that leaves in order", "[node]") {
   Serving pair;
-  const auto before = newest(pair, pair.other);
+  const auto before = newest_event(pair, pair.other);
   pair.step(pair.active, StopWanted{});
   pair.run();
   pair.advance(2s);
@@ -116,7 +117,7 @@ TEST_CASE("story: a node that leaves in order", "[node]") {
 
 TEST_CASE("story: fencing that fails for ever does not push out what it follows from", "[node][S22]") {
   Serving pair;
-  const auto before = newest(pair, pair.other);
+  const auto before = newest_event(pair, pair.other);
   pair.fence_works = false;
   pair.lose(pair.active);
   pair.advance(3600s, 500ms);

@@ -13,7 +13,7 @@ TryDevice candidate() {
   return {{"new", "fence_xvm", {{"pcmk_host_map", "server1:vm1;server4:vm4"}}, {}, {}}};
 }
 
-AdminRequest request() {
+AdminRequest trial_request() {
   AdminRequest request;
   request.body = ClusterAction{candidate()};
   return request;
@@ -83,7 +83,7 @@ TEST_CASE("trials: an agent that hangs, a node that goes: the administrator is a
           "[node][trial][L8]") {
   Serving pair;
   pair.fence_is_slow = true;
-  const auto client = pair.ask(n1, request());
+  const auto client = pair.ask(n1, trial_request());
   CHECK_FALSE(pair.node(n1).answers.contains(client));
   SECTION("in time") {
     pair.advance(29s);
@@ -104,7 +104,7 @@ TEST_CASE("trials: a flood of them from the other node is bounded", "[node][tria
   Serving pair;
   pair.fence_is_slow = true;
   std::vector<std::uint64_t> clients;
-  for (int i = 0; i < 10; ++i) clients.push_back(pair.ask(n4, request()));
+  for (int i = 0; i < 10; ++i) clients.push_back(pair.ask(n4, trial_request()));
   CHECK(pair.node(n1).fence_calls.size() <= 4);
   pair.advance(30s);
   for (const auto client : clients) CHECK(pair.node(n4).answers.contains(client));
@@ -113,7 +113,7 @@ TEST_CASE("trials: a flood of them from the other node is bounded", "[node][tria
 TEST_CASE("trials: a new duet-execd is asked again what the old one took with it", "[node][trial]") {
   Serving pair;
   pair.fence_is_slow = true;
-  const auto client = pair.ask(n1, request());
+  const auto client = pair.ask(n1, trial_request());
   PairNode& node = pair.node(n1);
   pair.fence_is_slow = false;
   pair.answer_fencing();

@@ -27,14 +27,14 @@ AdminReply asked(Pair& pair, NodeId node, AdminRequest request) {
   return pair.node(node).answers.at(client);
 }
 
-const ConfigEntry& newest(Pair& pair, NodeId node) {
+const ConfigEntry& newest_commit(Pair& pair, NodeId node) {
   static ConfigEntry entry;
   entry = pair.node(node).core->view(pair.now, {}).committed;
   return entry;
 }
 
 std::string stickiness_of(Pair& pair, NodeId node) {
-  const Attributes& defaults = newest(pair, node).config.resource_defaults;
+  const Attributes& defaults = newest_commit(pair, node).config.resource_defaults;
   const auto found = defaults.find("resource-stickiness");
   return found == defaults.end() ? "" : found->second;
 }
@@ -44,17 +44,17 @@ std::string stickiness_of(Pair& pair, NodeId node) {
 TEST_CASE("unconfirmed: taken back on both nodes when the time is over, not before", "[node]") {
   Serving pair;
   REQUIRE_FALSE(asked(pair, n4, on_trial({stickiness("7")})).error);
-  const ConfigPosition since = newest(pair, n1).position;
-  REQUIRE(newest(pair, n1).unconfirmed);
-  CHECK(newest(pair, n1).unconfirmed->since == since);
+  const ConfigPosition since = newest_commit(pair, n1).position;
+  REQUIRE(newest_commit(pair, n1).unconfirmed);
+  CHECK(newest_commit(pair, n1).unconfirmed->since == since);
   pair.advance(5min - 2s, 1s);
   CHECK(stickiness_of(pair, n1) == "7");
   pair.advance(4s);
   CHECK(stickiness_of(pair, n1).empty());
   CHECK(stickiness_of(pair, n4).empty());
-  CHECK(newest(pair, n1).position.index == since.index + 1);
-  CHECK_FALSE(newest(pair, n1).unconfirmed);
-  CHECK(newest(pair, n4).hash == newest(pair, n1).hash);
+  CHECK(newest_commit(pair, n1).position.index == since.index + 1);
+  CHECK_FALSE(newest_commit(pair, n1).unconfirmed);
+  CHECK(newest_commit(pair, n4).hash == newest_commit(pair, n1).hash);
 }
 
 TEST_CASE("unconfirmed: confirmed from either node it stays, a second confirmation finds nothing", "[node]") {
@@ -80,7 +80,7 @@ TEST_CASE("unconfirmed: what is changed meanwhile waits with it, and all of it g
       pair.edit(n4, {SetAttributes{AttributeScope::resource_defaults, {{"migration-threshold", "3"}}}}).error);
   pair.advance(4min + 2s, 1s);
   CHECK(stickiness_of(pair, n4).empty());
-  CHECK_FALSE(newest(pair, n4).config.resource_defaults.contains("migration-threshold"));
+  CHECK_FALSE(newest_commit(pair, n4).config.resource_defaults.contains("migration-threshold"));
 }
 
 TEST_CASE("unconfirmed: what runs and was not there before is stopped before it goes", "[node][S2]") {
@@ -90,7 +90,7 @@ TEST_CASE("unconfirmed: what runs and was not there before is stopped before it 
   const auto where = pair.runs_on("extra");
   REQUIRE(where);
   pair.advance(1min);
-  CHECK(newest(pair, n1).config.primitive("extra") == nullptr);
+  CHECK(newest_commit(pair, n1).config.primitive("extra") == nullptr);
   CHECK(pair.node(*where).operations.back() == "stop extra");
   CHECK_FALSE(pair.node(*where).running["extra"]);
 }

@@ -5,20 +5,12 @@
 using namespace duet;
 using namespace duet::test;
 
-namespace {
-
-std::vector<ConfigEdit> property(const std::string& value) {
-  return {SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}};
-}
-
-}  // namespace
-
 TEST_CASE("writes: the marker of a commit reaches a disk that refused it at first", "[node][S3]") {
   Pair pair;
   pair.meet();
   pair.node(n4).disk_slow = true;
   AdminRequest request;
-  request.body = property("31s");
+  request.body = timeout_edit("31s");
   const auto client = pair.ask(n1, request);
   pair.flush_disk(n4);  // prepared there; the marker comes next
   pair.run();

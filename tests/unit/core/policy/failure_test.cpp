@@ -9,7 +9,7 @@ using namespace duet;
 namespace {
 
 constexpr std::int32_t inf = Score::infinite;
-const NodeId one{1};
+const NodeId node_one{1};
 
 ClusterConfig config_with(Attributes properties = {}) {
   ClusterConfig config;
@@ -143,9 +143,9 @@ TEST_CASE("results: what says nothing changes nothing", "[policy]") {
   CHECK_FALSE(effect_of(config, Action::monitor, 3).applies);
   CHECK_FALSE(effect_of(config, Action::monitor, 0, OpStatus::not_supported).applies);
   ResourceState state;
-  state.on[one].activity = Activity::running;
+  state.on[node_one].activity = Activity::running;
   const ResourceState before = state;
-  apply_effect(state, one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 3));
+  apply_effect(state, node_one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 3));
   CHECK(state == before);
 }
 
@@ -200,53 +200,53 @@ TEST_CASE("apply: counts add up per operation, flags stay, a success does not lo
   const auto feed = [&](Action action, std::int32_t code, Duration interval) {
     OpOutcome outcome;
     outcome.exit_code = code;
-    apply_effect(state, one, action, interval, outcome,
+    apply_effect(state, node_one, action, interval, outcome,
                  classify(config, config.primitives[0], action, interval, outcome));
   };
   feed(Action::probe, 7, 0s);
-  CHECK(state.on[one].probed);
+  CHECK(state.on[node_one].probed);
   CHECK_FALSE(state.last_node);
   feed(Action::start, 0, 0s);
-  CHECK(state.last_node == one);
+  CHECK(state.last_node == node_one);
   feed(Action::monitor, 1, 10s);
   feed(Action::monitor, 7, 10s);
   feed(Action::monitor, 1, 20s);
-  CHECK(state.on[one].failures.size() == 2);
-  CHECK(state.on[one].fail_count() == 3);
-  CHECK(state.on[one].needs_stop);
+  CHECK(state.on[node_one].failures.size() == 2);
+  CHECK(state.on[node_one].fail_count() == 3);
+  CHECK(state.on[node_one].needs_stop);
   feed(Action::stop, 0, 0s);
-  CHECK_FALSE(state.on[one].needs_stop);
-  CHECK(state.on[one].activity == Activity::stopped);
-  CHECK(state.on[one].fail_count() == 3);
-  CHECK(state.last_node == one);
+  CHECK_FALSE(state.on[node_one].needs_stop);
+  CHECK(state.on[node_one].activity == Activity::stopped);
+  CHECK(state.on[node_one].fail_count() == 3);
+  CHECK(state.last_node == node_one);
   feed(Action::start, 5, 0s);
-  CHECK(state.on[one].hard_ban);
-  CHECK(state.on[one].fail_count() == inf);
+  CHECK(state.on[node_one].hard_ban);
+  CHECK(state.on[node_one].fail_count() == inf);
   feed(Action::stop, 1, 0s);
-  CHECK(state.on[one].stop_failed);
+  CHECK(state.on[node_one].stop_failed);
   feed(Action::stop, 0, 0s);
-  CHECK(state.on[one].stop_failed);  // only evidence clears it, and that is not decided here
-  CHECK(state.on[one].hard_ban);
+  CHECK(state.on[node_one].stop_failed);  // only evidence clears it, and that is not decided here
+  CHECK(state.on[node_one].hard_ban);
 }
 
 TEST_CASE("apply: a monitor that succeeds does not call off a stop that was asked for", "[policy]") {
   const ClusterConfig config = config_with();
   ResourceState state;
-  state.on[one].activity = Activity::running;
-  state.on[one].needs_stop = true;
-  apply_effect(state, one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 0));
-  CHECK(state.on[one].needs_stop);
-  state.on[one].activity = Activity::failed;
-  apply_effect(state, one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 0));
-  CHECK_FALSE(state.on[one].needs_stop);
+  state.on[node_one].activity = Activity::running;
+  state.on[node_one].needs_stop = true;
+  apply_effect(state, node_one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 0));
+  CHECK(state.on[node_one].needs_stop);
+  state.on[node_one].activity = Activity::failed;
+  apply_effect(state, node_one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 0));
+  CHECK_FALSE(state.on[node_one].needs_stop);
 }
 
 TEST_CASE("apply: a stop that was wanted draws nothing back to its node", "[policy]") {
   ClusterConfig config = config_with();
   config.primitives[0].meta["target-role"] = "Stopped";
   ResourceState state;
-  state.last_node = one;
-  apply_effect(state, one, Action::stop, 0s, {}, effect_of(config, Action::stop, 0));
+  state.last_node = node_one;
+  apply_effect(state, node_one, Action::stop, 0s, {}, effect_of(config, Action::stop, 0));
   CHECK_FALSE(state.last_node);
 }
 
@@ -254,7 +254,7 @@ TEST_CASE("apply: stop_only marks the resource when the second copy is found", "
   ClusterConfig config = config_with();
   config.primitives[0].meta["multiple-active"] = "stop_only";
   ResourceState state;
-  apply_effect(state, one, Action::probe, 0s, {}, effect_of(config, Action::probe, 0));
+  apply_effect(state, node_one, Action::probe, 0s, {}, effect_of(config, Action::probe, 0));
   CHECK_FALSE(state.fatal);
   apply_effect(state, NodeId{4}, Action::probe, 0s, {}, effect_of(config, Action::probe, 0));
   CHECK(state.fatal);
@@ -269,27 +269,27 @@ TEST_CASE("changed parameters: what runs is restarted, what failed with the old 
     apply_effect(state, node, action, Duration{0}, outcome, effect_of(config, action, code));
   };
   SECTION("not configured: it may run again, everywhere") {
-    fail_with(one, Action::start, 6);
+    fail_with(node_one, Action::start, 6);
     REQUIRE(state.fatal);
     forget_changed(state);
     CHECK_FALSE(state.fatal);
-    CHECK(state.on[one].failures.empty());
-    CHECK(state.on[one].needs_stop);  // possibly active: stopped before it is started with the new ones
+    CHECK(state.on[node_one].failures.empty());
+    CHECK(state.on[node_one].needs_stop);  // possibly active: stopped before it is started with the new ones
   }
   SECTION("wrong arguments: it may run on that node again") {
-    fail_with(one, Action::start, 2);
-    REQUIRE(state.on[one].hard_ban);
+    fail_with(node_one, Action::start, 2);
+    REQUIRE(state.on[node_one].hard_ban);
     forget_changed(state);
-    CHECK_FALSE(state.on[one].hard_ban);
+    CHECK_FALSE(state.on[node_one].hard_ban);
   }
   SECTION("a failed stop is forgotten by no change, and its ban stays") {
-    fail_with(one, Action::start, 2);
-    fail_with(one, Action::stop, 2);
+    fail_with(node_one, Action::start, 2);
+    fail_with(node_one, Action::stop, 2);
     forget_changed(state);
-    CHECK(state.on[one].stop_failed);
-    CHECK(state.on[one].hard_ban);
-    REQUIRE(state.on[one].failures.size() == 1);
-    CHECK(state.on[one].failures[0].action == Action::stop);
+    CHECK(state.on[node_one].stop_failed);
+    CHECK(state.on[node_one].hard_ban);
+    REQUIRE(state.on[node_one].failures.size() == 1);
+    CHECK(state.on[node_one].failures[0].action == Action::stop);
   }
   SECTION("two copies with multiple-active=stop_only: that was no matter of parameters") {
     state.fatal = true;
@@ -297,11 +297,11 @@ TEST_CASE("changed parameters: what runs is restarted, what failed with the old 
     CHECK(state.fatal);
   }
   SECTION("running and starting copies are restarted, what is down is not touched") {
-    state.on[one].activity = Activity::running;
-    state.on[NodeId{4}].pending = PendingOp{{1, 1, one}, Action::start, ""};
-    state.on[NodeId{5}].pending = PendingOp{{1, 2, one}, Action::stop, ""};
+    state.on[node_one].activity = Activity::running;
+    state.on[NodeId{4}].pending = PendingOp{{1, 1, node_one}, Action::start, ""};
+    state.on[NodeId{5}].pending = PendingOp{{1, 2, node_one}, Action::stop, ""};
     forget_changed(state);
-    CHECK(state.on[one].needs_stop);
+    CHECK(state.on[node_one].needs_stop);
     CHECK(state.on[NodeId{4}].needs_stop);
     CHECK_FALSE(state.on[NodeId{5}].needs_stop);
   }

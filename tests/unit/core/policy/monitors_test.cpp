@@ -17,12 +17,13 @@ std::vector<MonitorDue> due(const std::string& text, NodeId node = NodeId{1}) {
   return wanted_monitors(input.config, input.state, node);
 }
 
-const std::string two = "primitive R op monitor interval=10s OCF_CHECK_LEVEL=20 op monitor interval=1min op start\n";
+const std::string two_monitors =
+    "primitive R op monitor interval=10s OCF_CHECK_LEVEL=20 op monitor interval=1min op start\n";
 
 }  // namespace
 
 TEST_CASE("monitors: each recurring one where the resource runs, and only there", "[policy]") {
-  const auto here = due(two + "on R server1 running\n");
+  const auto here = due(two_monitors + "on R server1 running\n");
   REQUIRE(here.size() == 2);
   CHECK(here[0].resource == "R");
   CHECK(here[0].interval == 10s);
@@ -30,26 +31,26 @@ TEST_CASE("monitors: each recurring one where the resource runs, and only there"
   CHECK(here[0].check_level == 20);
   CHECK(here[1].interval == 1min);
   CHECK(here[1].check_level == 0);
-  CHECK(due(two + "on R server1 running\n", NodeId{4}).empty());
-  CHECK(due(two).empty());
-  CHECK(due(two + "on R server1 unknown unprobed\n").empty());
+  CHECK(due(two_monitors + "on R server1 running\n", NodeId{4}).empty());
+  CHECK(due(two_monitors).empty());
+  CHECK(due(two_monitors + "on R server1 unknown unprobed\n").empty());
 }
 
 TEST_CASE("monitors: after a failure only for what nobody will recover", "[policy]") {
-  CHECK(due(two + "on R server1 failed\n").empty());
-  CHECK(due("defaults is-managed=false\n" + two + "on R server1 failed\n").size() == 2);
-  CHECK(due("defaults is-managed=false\n" + two + "on R server1 running\n").size() == 2);
+  CHECK(due(two_monitors + "on R server1 failed\n").empty());
+  CHECK(due("defaults is-managed=false\n" + two_monitors + "on R server1 failed\n").size() == 2);
+  CHECK(due("defaults is-managed=false\n" + two_monitors + "on R server1 running\n").size() == 2);
 }
 
 TEST_CASE("monitors: what people may start again is looked at where it ran last", "[policy]") {
-  const std::string stopped = two + "on R server1 stopped\nlast R server1\n";
+  const std::string stopped = two_monitors + "on R server1 stopped\nlast R server1\n";
   CHECK(due(stopped).empty());
   CHECK(due("defaults is-managed=false\n" + stopped).size() == 2);
   CHECK(due("defaults is-managed=false\n" + stopped, NodeId{4}).empty());
 }
 
 TEST_CASE("monitors: none in maintenance of cluster, node or resource", "[policy][S11]") {
-  const std::string running = two + "on R server1 running\n";
+  const std::string running = two_monitors + "on R server1 running\n";
   CHECK(due("property maintenance-mode=true\n" + running).empty());
   CHECK(due("node server1 maintenance=on\n" + running).empty());
   CHECK(due("defaults maintenance=true\n" + running).empty());

@@ -11,20 +11,13 @@ using namespace duet::xvm;
 
 namespace {
 
-Block block(const Bytes& bytes) {
-  REQUIRE(bytes.size() == 64);
-  Block out{};
-  std::copy(bytes.begin(), bytes.end(), out.begin());
-  return out;
-}
-
 bool has_list(const test::SessionVector& vector) {
   return std::any_of(vector.steps.begin(), vector.steps.end(), [](const auto& s) { return s.what == "records"; });
 }
 
 AgentSession begin(const test::SessionVector& vector, const Secret& secret) {
   AgentSession::Setup setup{&secret, vector.auth, has_list(vector), {}};
-  if (vector.auth != HashType::none) setup.challenge = block(vector.steps[0].bytes);
+  if (vector.auth != HashType::none) setup.challenge = test::block_of(vector.steps[0].bytes);
   return AgentSession{setup};
 }
 

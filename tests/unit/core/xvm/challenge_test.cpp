@@ -11,16 +11,9 @@ using namespace duet::xvm;
 
 namespace {
 
-Block block(const Bytes& bytes) {
-  REQUIRE(bytes.size() == 64);
-  Block out{};
-  std::copy(bytes.begin(), bytes.end(), out.begin());
-  return out;
-}
-
 /// In the synthetic sessions the auth type given is that of the client; the response tells the one in use.
 bool fits(const Secret& secret, HashType type, const test::Step& challenge, const test::Step& response) {
-  return response_is_right(secret, type, block(challenge.bytes), block(response.bytes));
+  return response_is_right(secret, type, test::block_of(challenge.bytes), test::block_of(response.bytes));
 }
 
 }  // namespace
@@ -33,7 +26,8 @@ TEST_CASE("xvm challenge: both responses of each recorded session are what we co
     REQUIRE(session.steps.size() >= 5);
     CHECK(fits(secret, session.auth, session.steps[0], session.steps[1]));
     CHECK(fits(secret, session.auth, session.steps[2], session.steps[3]));
-    CHECK(respond(secret, session.auth, block(session.steps[0].bytes)) == block(session.steps[1].bytes));
+    CHECK(respond(secret, session.auth, test::block_of(session.steps[0].bytes)) ==
+          test::block_of(session.steps[1].bytes));
   }
 }
 

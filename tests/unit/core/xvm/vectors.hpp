@@ -2,6 +2,8 @@
 // The golden vectors of the existing wire format, loaded from tests/golden/xvm.
 #pragma once
 
+#include <algorithm>
+#include <catch2/catch.hpp>
 #include <string>
 #include <vector>
 
@@ -54,5 +56,12 @@ struct RecordVector {
 [[nodiscard]] std::vector<SessionVector> sessions();
 [[nodiscard]] std::vector<AcceptanceVector> acceptance();
 [[nodiscard]] std::vector<RecordVector> records();
+
+inline Block block_of(const Bytes& bytes) {
+  REQUIRE(bytes.size() == 64);
+  Block out{};
+  std::copy(bytes.begin(), bytes.end(), out.begin());
+  return out;
+}
 
 }  // namespace duet::xvm::test

@@ -12,13 +12,13 @@ using test::PairOfNodes;
 
 namespace {
 
-constexpr const char* before = "before";
-constexpr const char* after = "after";
+constexpr const char* text_before = "before";
+constexpr const char* text_after = "after";
 
 StageChange wanted() {
   StageChange change;
   change.members = {"server1", "server4"};
-  change.files = {{FileKind::fence_key, after}};
+  change.files = {{FileKind::fence_key, text_after}};
   return change;
 }
 
@@ -75,8 +75,8 @@ TEST_CASE("changes: files take effect on both machines", "[admind]") {
   const auto waiting = pair.server1.changes->carry_out(*pair.nodes_of(pair.server1), wanted());
   REQUIRE(waiting);
   CHECK(waiting->empty());
-  CHECK(fence_key(pair.server1) == after);
-  CHECK(fence_key(pair.server4) == after);
+  CHECK(fence_key(pair.server1) == text_after);
+  CHECK(fence_key(pair.server4) == text_after);
 }
 
 TEST_CASE("changes: a fault at any step ends in both or none, and the next try succeeds", "[admind]") {
@@ -86,7 +86,7 @@ TEST_CASE("changes: a fault at any step ends in both or none, and the next try s
   for (bool more = true; more; ++steps) {
     CAPTURE(static_cast<int>(fault), steps);
     PairOfNodes pair;
-    for (test::TestNode* node : {&pair.server1, &pair.server4}) node->machine.files[FileKind::fence_key] = before;
+    for (test::TestNode* node : {&pair.server1, &pair.server4}) node->machine.files[FileKind::fence_key] = text_before;
     more = run_with_fault(pair, fault, steps);
     pair.settle();
     CHECK(fence_key(pair.server1) == fence_key(pair.server4));
@@ -95,7 +95,7 @@ TEST_CASE("changes: a fault at any step ends in both or none, and the next try s
     const auto again = pair.server1.changes->carry_out(*pair.nodes_of(pair.server1), wanted());
     REQUIRE(again);
     CHECK(again->empty());
-    CHECK(fence_key(pair.server4) == after);
+    CHECK(fence_key(pair.server4) == text_after);
   }
   CHECK(steps > 4);
 }
@@ -115,5 +115,5 @@ TEST_CASE("changes: a node that is away while it is decided follows when it is b
   CHECK(fence_key(pair.server4).empty());
   pair.server4.reachable = true;
   pair.settle();
-  CHECK(fence_key(pair.server4) == after);
+  CHECK(fence_key(pair.server4) == text_after);
 }

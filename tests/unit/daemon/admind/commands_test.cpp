@@ -12,7 +12,7 @@ using test::PairOfNodes;
 
 namespace {
 
-const std::string conf = R"(totem {
+const std::string cluster_conf = R"(totem {
     version: 2
     cluster_name: TestCluster
 }
@@ -33,7 +33,7 @@ nodelist {
 /// Both are in a cluster.
 void join(PairOfNodes& pair) {
   for (test::TestNode* node : {&pair.server1, &pair.server4}) {
-    node->machine.files[FileKind::corosync_conf] = conf;
+    node->machine.files[FileKind::corosync_conf] = cluster_conf;
     node->machine.files[FileKind::corosync_key] = "key of " + node->name;
   }
 }
@@ -74,7 +74,7 @@ TEST_CASE("commands: a node that cannot be reached is named, the other one has d
 TEST_CASE("commands: a new corosync.conf comes to both nodes with the key of this one", "[admind]") {
   PairOfNodes pair;
   join(pair);
-  const std::string changed = conf + "# changed\n";
+  const std::string changed = cluster_conf + "# changed\n";
   REQUIRE_FALSE(pair.run(ChangeCorosync{changed, {}, false}).error);
   CHECK(pair.lines.text == "Sending updated corosync.conf to nodes...\nserver1: Succeeded\nserver4: Succeeded\n");
   for (test::TestNode* node : {&pair.server1, &pair.server4}) {
@@ -110,7 +110,7 @@ TEST_CASE("commands: a new key for corosync is random and the same on both nodes
 TEST_CASE("commands: a corosync.conf that was made from an older one is refused", "[admind]") {
   PairOfNodes pair;
   join(pair);
-  const auto result = pair.run(ChangeCorosync{conf, std::string(64, 'a'), false});
+  const auto result = pair.run(ChangeCorosync{cluster_conf, std::string(64, 'a'), false});
   REQUIRE(result.error);
   CHECK(result.error->code == Errc::refused);
 }

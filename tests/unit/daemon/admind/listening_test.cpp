@@ -34,7 +34,7 @@ std::string text_of(const std::vector<tls::Endpoint>& endpoints) {
   return text;
 }
 
-const char* const conf = R"(totem {
+const char* const listening_conf = R"(totem {
     cluster_name: c
 }
 nodelist {
@@ -58,9 +58,9 @@ TEST_CASE("listening: without a cluster on each address that others can reach", 
 }
 
 TEST_CASE("listening: in a cluster on its addresses only", "[admind]") {
-  CHECK(text_of(where_to_listen(network(), conf, {})) == "192.0.2.1:2224 ");
+  CHECK(text_of(where_to_listen(network(), listening_conf, {})) == "192.0.2.1:2224 ");
 }
 
 TEST_CASE("listening: as configured, whatever there is", "[admind]") {
-  CHECK(text_of(where_to_listen(network(), conf, {2225, {"203.0.113.1"}})) == "203.0.113.1:2225 ");
+  CHECK(text_of(where_to_listen(network(), listening_conf, {2225, {"203.0.113.1"}})) == "203.0.113.1:2225 ");
 }

@@ -67,10 +67,10 @@ class Stranger final : public admind::Introducer {
   int asked = 0;
 };
 
-struct Scene {
+struct PairingScene {
   test::PairOfNodes pair;
   test::Lines lines;
-  Scene() {
+  PairingScene() {
     static_cast<void>(pair.server1.memory->forget(pair.server4.fingerprint));
     static_cast<void>(pair.server4.memory->forget(pair.server1.fingerprint));
   }
@@ -107,7 +107,7 @@ PairHosts by_password(const std::string& password) {
 }  // namespace
 
 TEST_CASE("pairing: by a code both sides know each other afterwards", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   REQUIRE_FALSE(scene.ask(by_code(scene.stranger.desk.make_code())).error);
   CHECK(scene.lines.text == "server4: Authorized\n");
   CHECK(scene.paired());
@@ -120,7 +120,7 @@ TEST_CASE("pairing: by a code both sides know each other afterwards", "[admind]"
 }
 
 TEST_CASE("pairing: another machine's code pairs nobody, a typing error costs no try", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   const std::string code = scene.stranger.desk.make_code();
   static_cast<void>(scene.stranger.desk.make_code());
   CHECK(scene.ask(by_code(code)).error->code == Errc::refused);
@@ -131,7 +131,7 @@ TEST_CASE("pairing: another machine's code pairs nobody, a typing error costs no
 }
 
 TEST_CASE("pairing: a machine in the middle has nothing to relay (V19)", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   scene.stranger.relayed = true;
   CHECK(scene.ask(by_code(scene.stranger.desk.make_code())).error);
   CHECK_FALSE(scene.pair.server1.memory->find("server4"));
@@ -139,7 +139,7 @@ TEST_CASE("pairing: a machine in the middle has nothing to relay (V19)", "[admin
 }
 
 TEST_CASE("pairing: a machine that is called like this one is refused", "[admind][A11]") {
-  Scene scene;
+  PairingScene scene;
   scene.pair.server1.name = "server4";
   PairHosts wanted = by_code(scene.stranger.desk.make_code());
   wanted.hosts = {{"the-other-one", "", 0}};
@@ -151,7 +151,7 @@ TEST_CASE("pairing: a machine that is called like this one is refused", "[admind
 }
 
 TEST_CASE("pairing: the password goes only to a key that was confirmed", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   const auto asked = scene.ask(by_password("right"));
   REQUIRE(asked.nodes.size() == 1);
   CHECK(asked.nodes[0].error->code == Errc::dangerous);
@@ -170,7 +170,7 @@ TEST_CASE("pairing: the password goes only to a key that was confirmed", "[admin
 }
 
 TEST_CASE("pairing: trust at first use prints the key, a wrong password pairs nobody", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   PairHosts wanted = by_password("wrong");
   wanted.first_use = true;
   CHECK(scene.ask(wanted).error->code == Errc::not_permitted);
@@ -182,7 +182,7 @@ TEST_CASE("pairing: trust at first use prints the key, a wrong password pairs no
 }
 
 TEST_CASE("pairing: a stranger does not learn why a password was refused", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   PairHosts wanted = by_password("guessed");
   wanted.first_use = true;
   for (const char* const reason : {"the user is not in the group haclient", "the account has expired"}) {
@@ -198,7 +198,7 @@ TEST_CASE("pairing: a stranger does not learn why a password was refused", "[adm
 }
 
 TEST_CASE("pairing: this machine needs its password, or nothing where a code was given", "[admind]") {
-  Scene scene;
+  PairingScene scene;
   PairHosts wanted;
   wanted.hosts = {{"server1", "", 0}};
   CHECK(scene.ask(wanted).error->code == Errc::not_permitted);

@@ -12,8 +12,8 @@ using test::PairOfNodes;
 namespace {
 
 /// Two machines that are in no cluster.
-struct Scene : PairOfNodes {
-  Scene() {
+struct SetUpScene : PairOfNodes {
+  SetUpScene() {
     const auto machines = setup::fresh_machines();
     server1.facts = *machines[0].facts;
     server4.facts = *machines[1].facts;
@@ -25,7 +25,7 @@ struct Scene : PairOfNodes {
 }  // namespace
 
 TEST_CASE("set-up: both nodes get the same file and a fresh key, and know each other", "[admind]") {
-  Scene scene;
+  SetUpScene scene;
   const auto result = scene.run(setup::wanted_cluster());
   if (result.error) FAIL(result.error->what << ": " << result.error->why);
   CHECK(
@@ -44,7 +44,7 @@ TEST_CASE("set-up: both nodes get the same file and a fresh key, and know each o
 }
 
 TEST_CASE("set-up: --dry-run shows the file and changes nothing", "[admind]") {
-  Scene scene;
+  SetUpScene scene;
   SetUpCluster wanted = setup::wanted_cluster();
   wanted.dry_run = true;
   const auto result = scene.run(wanted);
@@ -54,7 +54,7 @@ TEST_CASE("set-up: --dry-run shows the file and changes nothing", "[admind]") {
 }
 
 TEST_CASE("set-up: a machine that does not answer is named, and nothing is changed on the other one", "[admind]") {
-  Scene scene;
+  SetUpScene scene;
   scene.server4.reachable = false;
   const auto result = scene.run(setup::wanted_cluster());
   REQUIRE(result.error);
@@ -63,7 +63,7 @@ TEST_CASE("set-up: a machine that does not answer is named, and nothing is chang
 }
 
 TEST_CASE("set-up: another cluster is destroyed only when that is said", "[admind]") {
-  Scene scene;
+  SetUpScene scene;
   scene.server4.facts->cluster = "Old";
   SetUpCluster wanted = setup::wanted_cluster();
   const auto refused = scene.run(wanted);
@@ -79,7 +79,7 @@ TEST_CASE("set-up: another cluster is destroyed only when that is said", "[admin
 }
 
 TEST_CASE("set-up: two names of one machine are no cluster", "[admind]") {
-  Scene scene;
+  SetUpScene scene;
   KnownNode twin = *scene.server1.memory->find("server4");
   twin.fingerprint = scene.server1.fingerprint;
   REQUIRE(scene.server1.memory->trust(twin));

@@ -14,8 +14,8 @@ namespace {
 
 using Jobs = std::vector<std::string>;
 
-struct Bench {
-  Bench() {
+struct ControlBench {
+  ControlBench() {
     systemd.units["corosync.service"];
     systemd.units["duetd.service"];
   }
@@ -53,7 +53,7 @@ struct Bench {
 }  // namespace
 
 TEST_CASE("cluster control: corosync starts first and stops last", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   CHECK(bench.run(ClusterVerb::start));
   CHECK(bench.systemd.jobs == Jobs{"StartUnit corosync.service", "StartUnit duetd.service"});
   CHECK(bench.systemd.calls_of("ResetFailedUnit") == 2);  // an earlier crash is no reason to refuse it
@@ -62,7 +62,7 @@ TEST_CASE("cluster control: corosync starts first and stops last", "[execd]") {
 }
 
 TEST_CASE("cluster control: the first step that fails ends a start, and says why", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   auto& corosync = bench.systemd.units["corosync.service"];
   corosync.job_result = "failed";
   corosync.active_state = "failed";
@@ -79,7 +79,7 @@ TEST_CASE("cluster control: the first step that fails ends a start, and says why
 }
 
 TEST_CASE("cluster control: a start that is done but leaves nothing running has failed", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   bench.systemd.units["duetd.service"].after_start = "inactive";
   const auto result = bench.run(ClusterVerb::start);
   REQUIRE_FALSE(result);
@@ -87,7 +87,7 @@ TEST_CASE("cluster control: a start that is done but leaves nothing running has 
 }
 
 TEST_CASE("cluster control: without corosync nothing starts, and there is nothing to stop", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   bench.systemd.units["corosync.service"].load_state = "not-found";
   const auto result = bench.run(ClusterVerb::start);
   REQUIRE_FALSE(result);
@@ -97,13 +97,13 @@ TEST_CASE("cluster control: without corosync nothing starts, and there is nothin
 }
 
 TEST_CASE("cluster control: a systemd that executes itself anew is asked again", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   bench.systemd.errors["StartUnit"] = {"org.freedesktop.DBus.Error.NoReply"};
   CHECK(bench.run(ClusterVerb::start));
 }
 
 TEST_CASE("cluster control: kill takes both at once, and overtakes what goes on", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   bench.systemd.units["duetd.service"].job_result = "";  // a stop whose end does not come by itself
   std::optional<Result<void>> stopped;
   bench.control.carry_out(ClusterVerb::stop, bench.keep(stopped));
@@ -118,7 +118,7 @@ TEST_CASE("cluster control: kill takes both at once, and overtakes what goes on"
 }
 
 TEST_CASE("cluster control: files are removed only after all has stopped", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   bench.systemd.units["duetd.service"].job_result = "failed";
   CHECK_FALSE(bench.run(ClusterVerb::destroy));
   CHECK(bench.removed == 0);
@@ -130,7 +130,7 @@ TEST_CASE("cluster control: files are removed only after all has stopped", "[exe
 }
 
 TEST_CASE("cluster control: at boot or not", "[execd]") {
-  Bench bench;
+  ControlBench bench;
   CHECK(bench.run(ClusterVerb::enable));
   CHECK(bench.run(ClusterVerb::disable));
   CHECK(bench.systemd.calls_of("EnableUnitFiles") == 1);

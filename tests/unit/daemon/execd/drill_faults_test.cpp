@@ -21,7 +21,7 @@ namespace {
 using Jobs = std::vector<std::string>;
 
 /// For this very boot.
-CauseFault order(DrillFault fault, const std::string& resource = "", bool only_check = false) {
+CauseFault fault_order(DrillFault fault, const std::string& resource = "", bool only_check = false) {
   return {fault, resource, false, only_check, *read_boot_id()};
 }
 
@@ -65,7 +65,7 @@ TEST_CASE("drill: an executor that systemd has not started takes part in none, w
   DrillBench bench;
   bench.settings.sysrq_trigger.clear();
   for (int fault = 0; fault <= static_cast<int>(DrillFault::resource); ++fault) {
-    CHECK(bench.refusal(order(static_cast<DrillFault>(fault))) == Errc::refused);
+    CHECK(bench.refusal(fault_order(static_cast<DrillFault>(fault))) == Errc::refused);
   }
   bench.loop->run_for(fault_pause + 100ms);
   CHECK(bench.systemd.jobs.empty());
@@ -75,7 +75,7 @@ TEST_CASE("drill: an order for another machine, or for this one before it was st
           "[execd][drill]") {
   DrillBench bench;
   for (const std::string& boot : {std::string{}, std::string(64, 'a')}) {
-    CauseFault late = order(DrillFault::freeze);
+    CauseFault late = fault_order(DrillFault::freeze);
     late.boot = BootId{boot};
     CHECK(bench.refusal(late) == Errc::refused);
   }
@@ -85,12 +85,12 @@ TEST_CASE("drill: an order for another machine, or for this one before it was st
 
 TEST_CASE("drill: it is answered before it begins, and a mere question begins nothing", "[execd][drill]") {
   DrillBench bench;
-  CHECK(bench.accepted(order(DrillFault::freeze, "", true)));
+  CHECK(bench.accepted(fault_order(DrillFault::freeze, "", true)));
   bench.loop->run_for(fault_pause + 100ms);
   CHECK(bench.systemd.jobs.empty());
-  CHECK(bench.accepted(order(DrillFault::freeze)));
+  CHECK(bench.accepted(fault_order(DrillFault::freeze)));
   CHECK(bench.systemd.jobs.empty());
-  CHECK(bench.refusal(order(DrillFault::duetd)) == Errc::busy);
+  CHECK(bench.refusal(fault_order(DrillFault::duetd)) == Errc::busy);
   bench.loop->run_for(fault_pause + 100ms);
   CHECK(bench.systemd.jobs == Jobs{"KillUnit corosync.service 19", "KillUnit duetd.service 19"});
 }
@@ -100,7 +100,7 @@ TEST_CASE("drill: what an earlier process has frozen goes on, and corosync is st
   DrillBench bench;
   const std::string note = bench.settings.run_directory + "/drill";
   bench.drills.undo_left_over();  // there is nothing
-  CHECK(bench.accepted(order(DrillFault::freeze)));
+  CHECK(bench.accepted(fault_order(DrillFault::freeze)));
   DrillFaults next{*bench.loop, bench.settings, bench.units, bench.watches, bench.control};
   next.undo_left_over();
   // The first process lives on here, and freezes both meanwhile.
@@ -125,10 +125,10 @@ TEST_CASE("drill: what an earlier process has frozen goes on, and corosync is st
 
 TEST_CASE("drill: a resource dies by what it lives by, if it lives here", "[execd][drill]") {
   DrillBench bench;
-  CHECK(bench.refusal(order(DrillFault::resource, "web")) == Errc::not_found);
+  CHECK(bench.refusal(fault_order(DrillFault::resource, "web")) == Errc::not_found);
   bench.watches.watch({"web", AgentRef{"systemd", "", "web"}, {}});
   CHECK(test::run_until(*bench.loop, [&] { return bench.watches.lifeline("web").has_value(); }));
-  CHECK(bench.accepted(order(DrillFault::resource, "web")));
+  CHECK(bench.accepted(fault_order(DrillFault::resource, "web")));
   bench.loop->run_for(fault_pause + 100ms);
   CHECK(bench.systemd.jobs == Jobs{"KillUnit web.service"});
 }

@@ -20,7 +20,7 @@ const std::string change2(32, '2');
 const std::string key1 = std::string(200, 'a') + '1';
 const std::string key2 = std::string(200, 'a') + '2';
 
-std::string conf(const std::string& name) {
+std::string conf_named(const std::string& name) {
   return "totem {\n  version: 2\n  cluster_name: " + name +
          "\n  transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n}\nnodelist {\n"
          "  node {\n    name: a\n    nodeid: 1\n    ring0_addr: 10.0.0.1\n  }\n"
@@ -28,8 +28,8 @@ std::string conf(const std::string& name) {
          "quorum {\n  provider: corosync_votequorum\n  two_node: 1\n}\n";
 }
 
-StageFiles order(const std::string& change, const std::string& name, const std::string& key) {
-  return {change, {{FileKind::corosync_conf, conf(name)}, {FileKind::corosync_key, key}}};
+StageFiles stage_order(const std::string& change, const std::string& name, const std::string& key) {
+  return {change, {{FileKind::corosync_conf, conf_named(name)}, {FileKind::corosync_key, key}}};
 }
 
 std::string new_directory() {
@@ -57,7 +57,7 @@ struct Machine {
     return found.st_mode & 07777U;
   }
   void install(const std::string& change, const std::string& name, const std::string& key) const {
-    REQUIRE(files.stage(order(change, name, key)));
+    REQUIRE(files.stage(stage_order(change, name, key)));
     REQUIRE(files.switch_over(change));
   }
 
@@ -70,52 +70,52 @@ struct Machine {
 TEST_CASE("node files: nothing is in force before the switch, everything after it", "[execd]") {
   const Machine machine;
   machine.install(change1, "one", key1);
-  REQUIRE(machine.files.stage(order(change2, "two", key2)));
-  CHECK(machine.at("etc/corosync/corosync.conf") == conf("one"));
+  REQUIRE(machine.files.stage(stage_order(change2, "two", key2)));
+  CHECK(machine.at("etc/corosync/corosync.conf") == conf_named("one"));
   CHECK(machine.at("etc/corosync/authkey") == key1);
   CHECK(machine.mode("etc/corosync/authkey.duet-staged") == 0400);
 
   REQUIRE(machine.files.switch_over(change2));
-  CHECK(machine.at("etc/corosync/corosync.conf") == conf("two"));
+  CHECK(machine.at("etc/corosync/corosync.conf") == conf_named("two"));
   CHECK(machine.at("etc/corosync/authkey") == key2);
   CHECK(machine.mode("etc/corosync/corosync.conf") == 0644);
   CHECK(machine.mode("etc/corosync/authkey") == 0400);
-  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf("one"));
+  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf_named("one"));
   CHECK(machine.at("etc/corosync/authkey.duet-previous") == key1);
   CHECK(machine.at("etc/corosync/corosync.conf.duet-staged") == "none");
   CHECK(machine.files.switch_over(change2));  // asked for again: done
   machine.install(change2, "three", key1);    // staged once more: its new files
-  CHECK(machine.at("etc/corosync/corosync.conf") == conf("three"));
+  CHECK(machine.at("etc/corosync/corosync.conf") == conf_named("three"));
 }
 
 TEST_CASE("node files: a new change replaces what is only staged, what is in force cannot be dropped", "[execd]") {
   const Machine machine;
-  REQUIRE(machine.files.stage(order(change1, "one", key1)));
-  REQUIRE(machine.files.stage({change2, {{FileKind::corosync_conf, conf("two")}}}));
+  REQUIRE(machine.files.stage(stage_order(change1, "one", key1)));
+  REQUIRE(machine.files.stage({change2, {{FileKind::corosync_conf, conf_named("two")}}}));
   CHECK(machine.files.switch_over(change1).error().code == Errc::not_found);
   REQUIRE(machine.files.drop(change1));  // long forgotten; the other one stays
   REQUIRE(machine.files.switch_over(change2));
   CHECK(machine.at("etc/corosync/authkey") == "none");  // was part of the first change only
   CHECK(machine.files.drop(change2).error().code == Errc::refused);
 
-  REQUIRE(machine.files.stage(order(change1, "three", key1)));
+  REQUIRE(machine.files.stage(stage_order(change1, "three", key1)));
   REQUIRE(machine.files.drop(change1));
   CHECK(machine.at("etc/corosync/authkey.duet-staged") == "none");
   CHECK(machine.files.switch_over(change1).error().code == Errc::not_found);
-  CHECK(machine.at("etc/corosync/corosync.conf") == conf("two"));
+  CHECK(machine.at("etc/corosync/corosync.conf") == conf_named("two"));
 }
 
 TEST_CASE("node files: a refused content changes nothing", "[execd]") {
   const Machine machine;
-  REQUIRE(machine.files.stage(order(change1, "one", key1)));
-  CHECK(machine.files.stage(order(change2, "two", "short")).error().code == Errc::invalid_config);
+  REQUIRE(machine.files.stage(stage_order(change1, "one", key1)));
+  CHECK(machine.files.stage(stage_order(change2, "two", "short")).error().code == Errc::invalid_config);
   CHECK(machine.files.switch_over(change1));
 }
 
 TEST_CASE("node files: killed while switching, the next process ends the switch", "[execd]") {
   const Machine machine;
   machine.install(change1, "one", key1);
-  REQUIRE(machine.files.stage(order(change2, "two", key2)));
+  REQUIRE(machine.files.stage(stage_order(change2, "two", key2)));
   const std::string etc = machine.root + "/etc/corosync/";
   const std::string own = machine.root + "/lib/duet-execd/";
   fs::rename(own + "staged", own + "switching");
@@ -125,7 +125,7 @@ TEST_CASE("node files: killed while switching, the next process ends the switch"
   if (renamed > 1) fs::rename(etc + "corosync.conf.duet-staged", etc + "corosync.conf");
 
   REQUIRE(machine.files.finish());
-  CHECK(machine.at("etc/corosync/corosync.conf") == conf("two"));
+  CHECK(machine.at("etc/corosync/corosync.conf") == conf_named("two"));
   CHECK(machine.at("etc/corosync/authkey") == key2);
   CHECK(machine.files.switch_over(change2));
   CHECK(machine.files.drop(change2).error().code == Errc::refused);
@@ -134,11 +134,11 @@ TEST_CASE("node files: killed while switching, the next process ends the switch"
 TEST_CASE("node files: killed while staging, nothing is staged", "[execd]") {
   const Machine machine;
   machine.install(change1, "one", key1);
-  REQUIRE(machine.files.stage(order(change2, "two", key2)));
+  REQUIRE(machine.files.stage(stage_order(change2, "two", key2)));
   fs::remove(machine.root + "/lib/duet-execd/staged");  // the record is written last
   REQUIRE(machine.files.finish());
   CHECK(machine.files.switch_over(change2).error().code == Errc::not_found);
-  REQUIRE(machine.files.stage({change2, {{FileKind::corosync_conf, conf("three")}}}));
+  REQUIRE(machine.files.stage({change2, {{FileKind::corosync_conf, conf_named("three")}}}));
   REQUIRE(machine.files.switch_over(change2));
   CHECK(machine.at("etc/corosync/authkey") == key1);  // the key of the killed attempt is not taken along
 }
@@ -150,7 +150,7 @@ TEST_CASE("node files: what is read is the file in force, of a key only its dige
   machine.install(change1, "one", key1);
   const auto read = machine.files.read(FileKind::corosync_conf);
   REQUIRE(read);
-  CHECK(read->content == conf("one"));
+  CHECK(read->content == conf_named("one"));
   CHECK(read->sha256.size() == 64);
   const auto key = machine.files.read(FileKind::corosync_key);
   REQUIRE(key);
@@ -193,13 +193,13 @@ TEST_CASE("node files: a destroyed cluster leaves one copy, and a kill in betwee
   CHECK(machine.at("etc/corosync/corosync.conf") == "none");
   CHECK(machine.at("etc/corosync/authkey") == "none");
   CHECK(fs::is_empty(machine.root + "/lib/duet"));
-  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf("one"));
+  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf_named("one"));
   CHECK(machine.at("lib/duet-execd/duet-previous/duet.db") == "state");
   CHECK(machine.mode("lib/duet-execd") == 0700);
   CHECK(machine.files.switch_over(change1).error().code == Errc::not_found);
   REQUIRE(machine.files.destroy());  // again: nothing to do
   machine.install(change2, "two", key2);
-  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf("one"));
+  CHECK(machine.at("etc/corosync/corosync.conf.duet-previous") == conf_named("one"));
   CHECK(machine.at("etc/corosync/authkey.duet-previous") == key1);
   CHECK(machine.at("lib/duet-execd/duet-previous/duet.db") == "state");
 }

@@ -15,7 +15,7 @@ namespace duet::execd {
 
 namespace {
 
-const KernelSigns own{
+const KernelSigns own_signs{
     "pid:[4026531836]", "kthreadd\n", "0::/init.scope\n", std::string{"HOME=/\0TERM=linux\0", 18}, {}, "none"};
 
 /// An empty file that goes with the test.
@@ -37,9 +37,9 @@ class Trigger {
 TEST_CASE("kernel panic: only where the kernel is the machine's own", "[execd][drill]") {
   const Trigger trigger;
   REQUIRE(trigger.path().starts_with("/tmp/duet-trigger-"));
-  CHECK(crash_kernel(own, trigger.path()));
+  CHECK(crash_kernel(own_signs, trigger.path()));
   CHECK(trigger.content() == "c");
-  KernelSigns older = own;
+  KernelSigns older = own_signs;
   older.init_cgroups = "9:name=systemd:/init.scope\n8:pids:/\n0::/init.scope\n";
   CHECK(check_own_kernel(older));
 }
@@ -67,7 +67,7 @@ TEST_CASE("kernel panic: any single sign of a container is enough to refuse it, 
   for (const auto& [name, change] : containers) {
     DYNAMIC_SECTION(name) {
       const Trigger trigger;
-      KernelSigns signs = own;
+      KernelSigns signs = own_signs;
       change(signs);
       const auto result = crash_kernel(signs, trigger.path());
       REQUIRE_FALSE(result);
@@ -78,15 +78,15 @@ TEST_CASE("kernel panic: any single sign of a container is enough to refuse it, 
 }
 
 TEST_CASE("kernel panic: a duet-execd that has no trigger crashes nothing", "[execd][drill]") {
-  const auto result = crash_kernel(own, "");
+  const auto result = crash_kernel(own_signs, "");
   REQUIRE_FALSE(result);
   CHECK(result.error().code == Errc::refused);
 }
 
 TEST_CASE("power off: in a namespace of its own only the container ends, in the first one the machine must be no guest",
           "[execd][drill]") {
-  CHECK(check_own_power(own));
-  KernelSigns contained = own;
+  CHECK(check_own_power(own_signs));
+  KernelSigns contained = own_signs;
   contained.detected = "lxc-libvirt";
   CHECK_FALSE(check_own_power(contained));  // it shares the processes of its host, and would take it along
   contained.process_namespace = "pid:[4026532208]";

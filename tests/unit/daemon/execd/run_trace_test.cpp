@@ -19,7 +19,7 @@ RunEnded end(std::uint64_t run, OpStatus status, int code = 0) {
   return ended;
 }
 
-RunAgent order(std::uint64_t run) {
+RunAgent run_order(std::uint64_t run) {
   RunAgent order;
   order.run = run;
   order.op = {1, static_cast<std::uint32_t>(run), NodeId{1}};
@@ -40,7 +40,7 @@ TEST_CASE("run trace: each beginning and end once, and nothing of what never beg
   trace.adopt({KeptRun{1, {}, "r", Action::stop, {}, {}}, KeptRun{2, {}, "r", Action::stop, {}, OpOutcome{}}});
   trace.answered(RunBegun{1});  // repeated by this process
   trace.answered(end(1, OpStatus::done));
-  for (std::uint64_t run = 3; run <= 5; ++run) trace.ordered(order(run));
+  for (std::uint64_t run = 3; run <= 5; ++run) trace.ordered(run_order(run));
   trace.answered(RunBegun{3});
   trace.answered(RunBegun{3});
   trace.answered(end(3, OpStatus::timed_out));

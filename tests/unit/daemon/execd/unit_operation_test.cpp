@@ -12,8 +12,8 @@ namespace duet::execd {
 
 namespace {
 
-struct Bench {
-  Bench() { settings.drop_in_directory = systemd.directory() + "/system"; }
+struct UnitBench {
+  UnitBench() { settings.drop_in_directory = systemd.directory() + "/system"; }
 
   OpOutcome run(Action action, Duration timeout = test::patience) {
     RunAgent order;
@@ -46,7 +46,7 @@ bool is_success(const OpOutcome& outcome) {
 }  // namespace
 
 TEST_CASE("unit operation: start, monitor and stop of an ordinary unit", "[execd]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit();
   CHECK(bench.run(Action::probe).exit_code == 7);
   CHECK(is_success(bench.run(Action::start)));
@@ -58,7 +58,7 @@ TEST_CASE("unit operation: start, monitor and stop of an ordinary unit", "[execd
 TEST_CASE("unit operation: what runs without its file is running, and a stop ends it", "[execd][S1]") {
   const auto* const load_state = GENERATE("not-found", "error", "bad-setting");
   CAPTURE(load_state);
-  Bench bench;
+  UnitBench bench;
   bench.unit() = {load_state, "active"};
   CHECK(is_success(bench.run(Action::probe)));
   CHECK(is_success(bench.run(Action::start)));
@@ -68,7 +68,7 @@ TEST_CASE("unit operation: what runs without its file is running, and a stop end
 }
 
 TEST_CASE("unit operation: what is on its way down without its file has not started", "[execd]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit() = {"not-found", "deactivating"};
   Timer ends{*bench.loop, [&] { bench.unit().active_state = "inactive"; }};
   ends.arm_in(50ms);
@@ -76,7 +76,7 @@ TEST_CASE("unit operation: what is on its way down without its file has not star
 }
 
 TEST_CASE("unit operation: what has no file and does not run is not there", "[execd]") {
-  Bench bench;
+  UnitBench bench;
   CHECK(bench.run(Action::probe).status == OpStatus::not_installed);
   CHECK(bench.run(Action::start).status == OpStatus::not_installed);
   CHECK(is_success(bench.run(Action::stop)));
@@ -84,7 +84,7 @@ TEST_CASE("unit operation: what has no file and does not run is not there", "[ex
 }
 
 TEST_CASE("unit operation: a stop that systemd says is of nothing succeeds only when nothing runs", "[execd][S1]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit().active_state = "active";
   bench.systemd.errors["StopUnit"] = {"org.freedesktop.systemd1.NoSuchUnit"};
   CHECK(is_success(bench.run(Action::stop)));
@@ -99,7 +99,7 @@ TEST_CASE("unit operation: a stop is asked for again after trouble of the bus, o
                "System.Error.ENOBUFS", "org.freedesktop.DBus.Error.AccessDenied", "org.freedesktop.DBus.Error.Failed");
   const auto* const member = GENERATE("LoadUnit", "GetAll", "StopUnit");
   CAPTURE(name, member);
-  Bench bench;
+  UnitBench bench;
   bench.unit().active_state = "active";
   bench.systemd.errors[member] = {name};
   CHECK(is_success(bench.run(Action::stop)));
@@ -107,7 +107,7 @@ TEST_CASE("unit operation: a stop is asked for again after trouble of the bus, o
 }
 
 TEST_CASE("unit operation: a stop whose job was cancelled is asked for again", "[execd][S2]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit() = {.active_state = "active", .job_result = "canceled"};
   Timer relent{*bench.loop, [&] { bench.unit().job_result = "done"; }};
   relent.arm_in(50ms);
@@ -116,7 +116,7 @@ TEST_CASE("unit operation: a stop whose job was cancelled is asked for again", "
 }
 
 TEST_CASE("unit operation: a monitor waits when the bus is short of room", "[execd]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit().active_state = "active";
   bench.systemd.errors["GetAll"] = {"org.freedesktop.DBus.Error.LimitsExceeded"};
   CHECK(is_success(bench.run(Action::monitor)));
@@ -125,7 +125,7 @@ TEST_CASE("unit operation: a monitor waits when the bus is short of room", "[exe
 TEST_CASE("unit operation: a start after which nothing runs has failed", "[execd]") {
   const auto* const after = GENERATE("inactive", "failed");
   CAPTURE(after);
-  Bench bench;
+  UnitBench bench;
   bench.unit().after_start = after;
   const OpOutcome outcome = bench.run(Action::start);
   CHECK(outcome.status == OpStatus::done);
@@ -134,7 +134,7 @@ TEST_CASE("unit operation: a start after which nothing runs has failed", "[execd
 }
 
 TEST_CASE("unit operation: to a probe a unit whose start waits is not down", "[execd][S1]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit().has_job = true;
   Timer runs{*bench.loop, [&] { bench.unit() = {.active_state = "active"}; }};
   runs.arm_in(50ms);
@@ -142,7 +142,7 @@ TEST_CASE("unit operation: to a probe a unit whose start waits is not down", "[e
 }
 
 TEST_CASE("unit operation: the end of a job is heard although systemd refused to send signals at first", "[execd]") {
-  Bench bench;
+  UnitBench bench;
   bench.systemd.errors["Subscribe"] = {"org.freedesktop.DBus.Error.NoMemory"};
   bench.unit().active_state = "active";
   CHECK(is_success(bench.run(Action::stop)));
@@ -150,7 +150,7 @@ TEST_CASE("unit operation: the end of a job is heard although systemd refused to
 }
 
 TEST_CASE("unit operation: a stop is heard of after systemd alone has lost its connection to the bus", "[execd][S2]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit().active_state = "active";
   CHECK(is_success(bench.run(Action::monitor)));
   SECTION("before") {
@@ -172,7 +172,7 @@ TEST_CASE("unit operation: a unit is down when its processes are, whatever syste
   const auto action = GENERATE(Action::stop, Action::probe);
   const auto* const kill_mode = GENERATE("control-group", "mixed");
   CAPTURE(static_cast<int>(action), kill_mode);
-  Bench bench;
+  UnitBench bench;
   bench.unit() = {.active_state = "failed", .processes = {4711}, .kill_mode = kill_mode};
   bool died = false;
   Timer dies{*bench.loop, [&] {
@@ -187,7 +187,7 @@ TEST_CASE("unit operation: a unit is down when its processes are, whatever syste
 }
 
 TEST_CASE("unit operation: a stop that leaves processes has failed, unless they are meant to stay", "[execd][S1][S2]") {
-  Bench bench;
+  UnitBench bench;
   bench.unit() = {.active_state = "active", .processes = {4711}};
   SECTION("they cannot be killed") {
     const OpOutcome outcome = bench.run(Action::stop, 300ms);

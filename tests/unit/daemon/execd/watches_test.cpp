@@ -20,12 +20,12 @@ namespace duet::execd {
 
 namespace {
 
-struct Bench {
-  Bench() {
+struct WatchBench {
+  WatchBench() {
     settings.run_directory = systemd.directory() + "/run";
     std::filesystem::create_directories(settings.services());
   }
-  ~Bench() { std::filesystem::remove_all(settings.run_directory); }
+  ~WatchBench() { std::filesystem::remove_all(settings.run_directory); }
 
   RunAgent order(Action action) const {
     RunAgent made;
@@ -59,7 +59,7 @@ struct Bench {
 
 TEST_CASE("watches: an address that is not in this namespace gives no hint, however often its monitor succeeds",
           "[execd]") {
-  Bench bench;
+  WatchBench bench;
   bench.watch();
   bench.succeed(Action::start);
   for (int i = 0; i < 3; ++i) bench.succeed(Action::monitor);
@@ -67,7 +67,7 @@ TEST_CASE("watches: an address that is not in this namespace gives no hint, howe
 }
 
 TEST_CASE("watches: what is watched is the address of the last start, then the one of the next", "[execd]") {
-  Bench bench;
+  WatchBench bench;
   bench.request.parameters["ip"] = "127.0.0.1";
   REQUIRE(bench.starts.remember(bench.order(Action::start), ""));
   bench.request.parameters["ip"] = "192.0.2.77";
@@ -80,7 +80,7 @@ TEST_CASE("watches: what is watched is the address of the last start, then the o
 }
 
 TEST_CASE("watches: a unit that has gone before it was watched, or goes later, gives one hint", "[execd][L1]") {
-  Bench bench;
+  WatchBench bench;
   bench.request.agent = AgentRef{"systemd", "", "web"};
   auto& unit = bench.systemd.units["web.service"];
   SECTION("before") {

@@ -22,16 +22,16 @@ namespace duet::virtd {
 namespace {
 
 /// A directory that goes with the test.
-struct Folder {
+struct FilesFolder {
   std::string path;
-  Folder() {
+  FilesFolder() {
     std::string pattern = std::filesystem::temp_directory_path() / "duet-virtd-test-XXXXXX";
     REQUIRE(mkdtemp(pattern.data()) != nullptr);
     path = pattern;
   }
-  ~Folder() { std::filesystem::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
+  ~FilesFolder() { std::filesystem::remove_all(path); }
+  FilesFolder(const FilesFolder&) = delete;
+  FilesFolder& operator=(const FilesFolder&) = delete;
   std::string file(const char* name, const std::string& content, mode_t mode = 0600) const {
     const std::string full = path + "/" + name;
     std::ofstream{full, std::ios::binary} << content;
@@ -53,7 +53,7 @@ Options parse(std::vector<std::string> words) {
 }  // namespace
 
 TEST_CASE("files: a key is taken only from a file of its owner alone", "[virtd][V28]") {
-  const Folder folder;
+  const FilesFolder folder;
   std::vector<std::string> warnings;
   CHECK(read_key_file(folder.file("good", std::string(5000, 'k')), warnings)->size() == 4096);
   CHECK(warnings.empty());
@@ -67,7 +67,7 @@ TEST_CASE("files: a key is taken only from a file of its owner alone", "[virtd][
 }
 
 TEST_CASE("files: a configuration is replaced whole, and what was there is kept", "[virtd]") {
-  const Folder folder;
+  const FilesFolder folder;
   const std::string path = folder.path + "/fence_virt.conf";
   REQUIRE(replace_with_backup(path, "first"));
   REQUIRE(replace_with_backup(path, "second"));
@@ -78,7 +78,7 @@ TEST_CASE("files: a configuration is replaced whole, and what was there is kept"
 }
 
 TEST_CASE("files: a pid file is held by one", "[virtd]") {
-  const Folder folder;
+  const FilesFolder folder;
   const auto first = write_pid_file(folder.path + "/pid");
   REQUIRE(first);
   CHECK(*read_file(folder.path + "/pid") == std::to_string(getpid()));

@@ -14,14 +14,14 @@ using virtd::KeyPair;
 
 namespace {
 
-struct Folder {
-  Folder() {
+struct KeyFolder {
+  KeyFolder() {
     std::string name = std::filesystem::temp_directory_path().string() + "/duet-keys-XXXXXX";
     path = mkdtemp(name.data());
   }
-  ~Folder() { std::filesystem::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
+  ~KeyFolder() { std::filesystem::remove_all(path); }
+  KeyFolder(const KeyFolder&) = delete;
+  KeyFolder& operator=(const KeyFolder&) = delete;
   [[nodiscard]] std::string key() const { return path + "/cluster/fence_xvm.key"; }
   /// "key/former", "" for a file that is not there.
   [[nodiscard]] std::string both() const { return read(key()) + "/" + read(virtd::former_key_of(key())); }
@@ -37,7 +37,7 @@ struct Folder {
 }  // namespace
 
 TEST_CASE("key pair: the new key is added to the old one, which goes when the nodes have changed", "[virtd][L13]") {
-  const Folder folder;
+  const KeyFolder folder;
   const auto keys = KeyPair::open(folder.key());
   REQUIRE(keys);
   CHECK(keys->accept("old") == KeyPair::Taken::added);
@@ -52,7 +52,7 @@ TEST_CASE("key pair: the new key is added to the old one, which goes when the no
 
 TEST_CASE("key pair: a change that the nodes never made is taken back, and no third key comes between",
           "[virtd][L13]") {
-  const Folder folder;
+  const KeyFolder folder;
   const auto keys = KeyPair::open(folder.key());
   REQUIRE(keys);
   REQUIRE(keys->accept("old"));
@@ -67,7 +67,7 @@ TEST_CASE("key pair: a change that the nodes never made is taken back, and no th
 }
 
 TEST_CASE("key pair: a new key that an earlier setup has left behind may be unknown to the daemon", "[virtd][L13]") {
-  const Folder folder;
+  const KeyFolder folder;
   const auto keys = KeyPair::open(folder.key());
   REQUIRE(keys);
   REQUIRE(keys->accept("old"));
@@ -77,7 +77,7 @@ TEST_CASE("key pair: a new key that an earlier setup has left behind may be unkn
 }
 
 TEST_CASE("key pair: there is one setup at a time", "[virtd][L13]") {
-  const Folder folder;
+  const KeyFolder folder;
   {
     const auto first = KeyPair::open(folder.key());
     REQUIRE(first);
@@ -89,7 +89,7 @@ TEST_CASE("key pair: there is one setup at a time", "[virtd][L13]") {
 }
 
 TEST_CASE("key pair: killed between the two files, the next time goes on", "[virtd][L13]") {
-  const Folder folder;
+  const KeyFolder folder;
   const auto keys = KeyPair::open(folder.key());
   REQUIRE(keys);
   REQUIRE(keys->accept("old"));

@@ -20,15 +20,15 @@ using fencehost::ReplaySlot;
 
 namespace {
 
-struct Folder {
-  explicit Folder(const char* parent = "/tmp") {
+struct ReplayFolder {
+  explicit ReplayFolder(const char* parent = "/tmp") {
     std::string name = std::string{parent} + "/duet-replay-XXXXXX";
     REQUIRE(mkdtemp(name.data()) != nullptr);
     path = name;
   }
-  ~Folder() { std::filesystem::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
+  ~ReplayFolder() { std::filesystem::remove_all(path); }
+  ReplayFolder(const ReplayFolder&) = delete;
+  ReplayFolder& operator=(const ReplayFolder&) = delete;
   /// The only file in it.
   [[nodiscard]] std::string file() const {
     return std::filesystem::directory_iterator {
@@ -53,7 +53,7 @@ ReplayMemory load(const std::string& folder, std::string_view key) {
 }  // namespace
 
 TEST_CASE("replay_file: what was written is there after a restart, a torn slot costs itself only", "[virtd][V35]") {
-  const Folder folder;
+  const ReplayFolder folder;
   {
     auto file = ReplayFile::open(folder.path, as_bytes("key one"));
     REQUIRE(file);
@@ -76,7 +76,7 @@ TEST_CASE("replay_file: what was written is there after a restart, a torn slot c
 }
 
 TEST_CASE("replay_file: a key that comes back finds what was received under it", "[virtd][V35]") {
-  const Folder folder;
+  const ReplayFolder folder;
   REQUIRE(ReplayFile::open(folder.path, as_bytes("key one"))->write({{1, mark(1)}}));
   CHECK(load(folder.path, "key two").lasting() == 0);
   REQUIRE(ReplayFile::open(folder.path, as_bytes("key two"))->write({{1, mark(2)}}));
@@ -86,7 +86,7 @@ TEST_CASE("replay_file: a key that comes back finds what was received under it",
 }
 
 TEST_CASE("replay_file: a file with the header of another key is begun anew", "[virtd][V35]") {
-  const Folder folder;
+  const ReplayFolder folder;
   REQUIRE(ReplayFile::open(folder.path, as_bytes("key one"))->write({{1, mark(1)}}));
   {
     std::fstream file{folder.file(), std::ios::in | std::ios::out | std::ios::binary};
@@ -97,7 +97,7 @@ TEST_CASE("replay_file: a file with the header of another key is begun anew", "[
 }
 
 TEST_CASE("replay_file: its room on the disk is taken at the beginning", "[virtd][V35]") {
-  const Folder folder;
+  const ReplayFolder folder;
   const auto room = [&] {
     struct stat about {};
     REQUIRE(stat(folder.file().c_str(), &about) == 0);
@@ -111,7 +111,7 @@ TEST_CASE("replay_file: its room on the disk is taken at the beginning", "[virtd
 }
 
 TEST_CASE("replay_file: slots go round when the room is used up", "[virtd]") {
-  const Folder folder;
+  const ReplayFolder folder;
   REQUIRE(ReplayFile::open(folder.path, as_bytes("k"))
               ->write({{fencehost::replay_slots, Fingerprint{1}}, {fencehost::replay_slots + 1, Fingerprint{2}}}));
   CHECK(std::filesystem::file_size(folder.file()) == 64 + fencehost::replay_slots * fencehost::replay_slot_bytes);
@@ -121,7 +121,7 @@ TEST_CASE("replay_file: slots go round when the room is used up", "[virtd]") {
 }
 
 TEST_CASE("replay_ring: what was put is there although the process was killed at once", "[virtd][V35]") {
-  const Folder folder{"/dev/shm"};
+  const ReplayFolder folder{"/dev/shm"};
   const pid_t child = fork();
   REQUIRE(child >= 0);
   if (child == 0) {

@@ -21,14 +21,14 @@ fencehost::HostConfig read(const std::string& text) {
   return fencehost::read_host_config(fencehost::parse_conf(text).value()).value();
 }
 
-struct Folder {
-  Folder() {
+struct SetUpFolder {
+  SetUpFolder() {
     std::string name = std::filesystem::temp_directory_path().string() + "/duet-set-up-XXXXXX";
     path = mkdtemp(name.data());
   }
-  ~Folder() { std::filesystem::remove_all(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
+  ~SetUpFolder() { std::filesystem::remove_all(path); }
+  SetUpFolder(const SetUpFolder&) = delete;
+  SetUpFolder& operator=(const SetUpFolder&) = delete;
   std::string path;
 };
 
@@ -110,7 +110,7 @@ TEST_CASE("set-up: nodes and domains as they are typed", "[virtd]") {
 }
 
 TEST_CASE("set-up: file and key are made once, for root's eyes only", "[virtd]") {
-  const Folder folder;
+  const SetUpFolder folder;
   Options options;
   options.conf_file = folder.path + "/fence_virt.conf";
   options.set_up.interface = "lo";
@@ -134,7 +134,7 @@ TEST_CASE("set-up: file and key are made once, for root's eyes only", "[virtd]")
 }
 
 TEST_CASE("set-up: a file that cannot be read is not replaced", "[virtd]") {
-  const Folder folder;
+  const SetUpFolder folder;
   Options options;
   options.conf_file = folder.path + "/fence_virt.conf";
   std::ofstream{options.conf_file} << "fence_virtd { listener = ";

@@ -4,15 +4,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/platform/ipc/payload.hpp"
+
 namespace duet::ipc {
-
-namespace {
-
-Bytes text(std::string_view content) {
-  return {content.begin(), content.end()};
-}
-
-}  // namespace
 
 TEST_CASE("frame: frames are found again however the stream is cut", "[ipc]") {
   Bytes stream;

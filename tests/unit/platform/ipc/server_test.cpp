@@ -14,15 +14,12 @@
 #include "platform/ipc/channel.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
+#include "tests/unit/platform/ipc/payload.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::ipc {
 
 namespace {
-
-Bytes text(std::string_view content) {
-  return {content.begin(), content.end()};
-}
 
 std::string make_directory() {
   std::string name = "/tmp/duet-ipc-XXXXXX";

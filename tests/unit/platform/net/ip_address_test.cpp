@@ -4,16 +4,11 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/platform/net/addresses.hpp"
+
 using namespace duet;
 using namespace duet::net;
-
-namespace {
-
-IpAddress address_of(const char* text) {
-  return IpAddress::parse(text).value();
-}
-
-}  // namespace
+using duet::test::address_of;
 
 TEST_CASE("ip address: good texts are read and printed in their short form, others are refused", "[net]") {
   struct Row {

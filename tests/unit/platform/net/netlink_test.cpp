@@ -12,7 +12,7 @@ using namespace duet::net;
 
 namespace {
 
-Bytes sample() {
+Bytes sample_message() {
   const Bytes body{1, 2, 3, 4, 5, 6, 7, 8};
   NetlinkMessage message{20, NLM_F_REQUEST, body};
   message.attribute(1, std::uint32_t{0x01020304});
@@ -24,7 +24,7 @@ Bytes sample() {
 }  // namespace
 
 TEST_CASE("netlink: a message that was built is cut into the same parts", "[net]") {
-  const Bytes bytes = sample();
+  const Bytes bytes = sample_message();
   CHECK(bytes.size() % 4 == 0);
   const auto messages = split_messages(bytes);
   REQUIRE(messages);
@@ -43,8 +43,8 @@ TEST_CASE("netlink: a message that was built is cut into the same parts", "[net]
 }
 
 TEST_CASE("netlink: several messages in one datagram are all found", "[net]") {
-  Bytes bytes = sample();
-  const Bytes second = sample();
+  Bytes bytes = sample_message();
+  const Bytes second = sample_message();
   bytes.insert(bytes.end(), second.begin(), second.end());
   const auto messages = split_messages(bytes);
   REQUIRE(messages);
@@ -53,7 +53,7 @@ TEST_CASE("netlink: several messages in one datagram are all found", "[net]") {
 }
 
 TEST_CASE("netlink: a truncated datagram is refused at every length", "[net]") {
-  const Bytes bytes = sample();
+  const Bytes bytes = sample_message();
   for (std::size_t size = 1; size < bytes.size(); ++size) {
     CAPTURE(size);
     CHECK_FALSE(split_messages(ByteView{bytes}.first(size)));
@@ -62,7 +62,7 @@ TEST_CASE("netlink: a truncated datagram is refused at every length", "[net]") {
 
 TEST_CASE("netlink: lengths below the header or beyond the end are refused", "[net]") {
   for (const std::uint32_t length : {0U, 15U, 1000U, 0xFFFFFFFFU}) {
-    Bytes bytes = sample();
+    Bytes bytes = sample_message();
     std::memcpy(bytes.data(), &length, sizeof length);
     CAPTURE(length);
     CHECK_FALSE(split_messages(bytes));

@@ -10,14 +10,13 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/platform/net/addresses.hpp"
+
 using namespace duet;
 using namespace duet::net;
+using duet::test::address_of;
 
 namespace {
-
-IpAddress address_of(const char* text) {
-  return IpAddress::parse(text).value();
-}
 
 Link link_of(int index, const char* name) {
   Link link;
@@ -27,7 +26,7 @@ Link link_of(int index, const char* name) {
   return link;
 }
 
-Network sample() {
+Network sample_network() {
   Network network;
   network.links = {link_of(1, "lo"), link_of(2, "eth0"), link_of(3, "eth1"), link_of(4, "eth2")};
   network.links[0].loopback = true;
@@ -68,7 +67,7 @@ TEST_CASE("find connection: the longest connected prefix wins, then the lower in
       {"2001:db8:a::1", nullptr, 0},
   }));
   CAPTURE(row.address);
-  const Network network = sample();
+  const Network network = sample_network();
   const auto connection = find_connection(network, address_of(row.address));
   REQUIRE(connection.has_value() == (row.link != nullptr));
   if (!connection) return;
@@ -77,7 +76,7 @@ TEST_CASE("find connection: the longest connected prefix wins, then the lower in
 }
 
 TEST_CASE("find connection: an interface that is down is not chosen, but can be named", "[net]") {
-  Network network = sample();
+  Network network = sample_network();
   network.links[2].up = false;
   CHECK(find_connection(network, address_of("10.9.1.100"))->link->name == "eth2");
   const auto named = find_connection(network, address_of("10.9.1.100"), network.find_link("eth1"));

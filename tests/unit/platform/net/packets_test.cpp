@@ -4,16 +4,15 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/unit/platform/net/addresses.hpp"
+
 using namespace duet;
 using namespace duet::net;
+using duet::test::address_of;
 
 namespace {
 
-constexpr MacAddress mac{0x52, 0x54, 0x00, 0xAB, 0xCD, 0xEF};
-
-IpAddress address_of(const char* text) {
-  return IpAddress::parse(text).value();
-}
+constexpr MacAddress own_mac{0x52, 0x54, 0x00, 0xAB, 0xCD, 0xEF};
 
 Bytes part(const Bytes& packet, std::size_t at, std::size_t size) {
   const ByteView view = ByteView{packet}.subspan(at, size);
@@ -32,7 +31,7 @@ std::uint32_t folded_sum(const Bytes& packet) {
 }  // namespace
 
 TEST_CASE("arp: a gratuitous request has the layout of RFC 826 and names the address twice", "[net]") {
-  const Bytes packet = encode_arp(gratuitous_arp(ArpOperation::request, mac, address_of("10.9.0.100")));
+  const Bytes packet = encode_arp(gratuitous_arp(ArpOperation::request, own_mac, address_of("10.9.0.100")));
   REQUIRE(packet.size() == 28);
   CHECK(part(packet, 0, 2) == Bytes{0, 1});                                // hardware: Ethernet
   CHECK(part(packet, 2, 2) == Bytes{0x08, 0x00});                          // protocol: IPv4
@@ -45,14 +44,14 @@ TEST_CASE("arp: a gratuitous request has the layout of RFC 826 and names the add
 }
 
 TEST_CASE("arp: a gratuitous reply carries the own MAC as target too", "[net]") {
-  const Bytes packet = encode_arp(gratuitous_arp(ArpOperation::reply, mac, address_of("10.9.0.100")));
+  const Bytes packet = encode_arp(gratuitous_arp(ArpOperation::reply, own_mac, address_of("10.9.0.100")));
   CHECK(part(packet, 6, 2) == Bytes{0, 2});
   CHECK(part(packet, 18, 6) == part(packet, 8, 6));
   CHECK(part(packet, 14, 4) == part(packet, 24, 4));
 }
 
 TEST_CASE("arp: a probe claims nothing", "[net]") {
-  const Bytes packet = encode_arp(arp_probe(mac, address_of("10.9.0.100")));
+  const Bytes packet = encode_arp(arp_probe(own_mac, address_of("10.9.0.100")));
   CHECK(part(packet, 6, 2) == Bytes{0, 1});
   CHECK(part(packet, 14, 4) == Bytes{0, 0, 0, 0});
   CHECK(part(packet, 18, 6) == Bytes{0, 0, 0, 0, 0, 0});
@@ -60,14 +59,14 @@ TEST_CASE("arp: a probe claims nothing", "[net]") {
 }
 
 TEST_CASE("arp: what is encoded is decoded again, with padding, and never when it is short", "[net]") {
-  const ArpPacket sent{ArpOperation::reply, mac, address_of("10.9.0.2"), broadcast_mac, address_of("10.9.0.1")};
+  const ArpPacket sent{ArpOperation::reply, own_mac, address_of("10.9.0.2"), broadcast_mac, address_of("10.9.0.1")};
   Bytes packet = encode_arp(sent);
   for (std::size_t size = 0; size < packet.size(); ++size) CHECK_FALSE(decode_arp(ByteView{packet}.first(size)));
   packet.resize(46);  // the shortest Ethernet payload
   const auto received = decode_arp(packet);
   REQUIRE(received);
   CHECK(received->operation == ArpOperation::reply);
-  CHECK(received->sender_mac == mac);
+  CHECK(received->sender_mac == own_mac);
   CHECK(received->sender == sent.sender);
   CHECK(received->target_mac == broadcast_mac);
   CHECK(received->target == sent.target);
@@ -75,7 +74,7 @@ TEST_CASE("arp: what is encoded is decoded again, with padding, and never when i
 
 TEST_CASE("arp: other hardware, protocol, lengths and operations are ignored", "[net]") {
   for (const std::size_t at : {0U, 1U, 2U, 3U, 4U, 5U, 6U, 7U}) {
-    Bytes packet = encode_arp(arp_probe(mac, address_of("10.9.0.100")));
+    Bytes packet = encode_arp(arp_probe(own_mac, address_of("10.9.0.100")));
     packet[at] = static_cast<std::uint8_t>(packet[at] ^ 0x40);
     CAPTURE(at);
     CHECK_FALSE(decode_arp(packet));
@@ -83,7 +82,7 @@ TEST_CASE("arp: other hardware, protocol, lengths and operations are ignored", "
 }
 
 TEST_CASE("neighbour discovery: an unsolicited advertisement has the layout of RFC 4861 4.4", "[net]") {
-  const Bytes packet = encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = mac});
+  const Bytes packet = encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = own_mac});
   REQUIRE(packet.size() == 72);
   CHECK(packet[0] == 0x60);                   // version 6
   CHECK(part(packet, 4, 2) == Bytes{0, 32});  // payload length
@@ -99,7 +98,8 @@ TEST_CASE("neighbour discovery: an unsolicited advertisement has the layout of R
   CHECK(part(packet, 64, 2) == Bytes{2, 1});           // target link-layer address, 8 bytes
   CHECK(part(packet, 66, 6) == Bytes{0x52, 0x54, 0x00, 0xAB, 0xCD, 0xEF});
 
-  const Bytes of_router = encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = mac, .router = true});
+  const Bytes of_router =
+      encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = own_mac, .router = true});
   CHECK(of_router[44] == 0xA0);
   CHECK(folded_sum(of_router) == 0xFFFF);
 }
@@ -125,7 +125,7 @@ TEST_CASE("neighbour discovery: groups have the addresses of RFC 4291 and RFC 24
 }
 
 TEST_CASE("neighbour discovery: messages are decoded, damaged and forwarded ones are not", "[net]") {
-  const Bytes packet = encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = mac});
+  const Bytes packet = encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = own_mac});
   const auto message = decode_neighbour(packet);
   REQUIRE(message);
   CHECK(message->advertisement);

@@ -39,7 +39,7 @@ bool echoes(Client& client, std::size_t size = 100) {
 }
 
 /// What a client says first, for those who say no more.
-Bytes greeting(const Identity& identity) {
+Bytes greeting_of(const Identity& identity) {
   auto session = Session::create(*make_context(identity, Role::client), Role::client);
   REQUIRE(session);
   return (*session)->take_output();
@@ -113,7 +113,7 @@ TEST_CASE("server: silent strangers push out each other, not who has come furthe
   Client node = must_connect(known, server);
   Client pairing = must_connect(new_identity(), server);
   const UniqueFd greeted = connect_plain(server.endpoint());
-  const Bytes hello = greeting(known);
+  const Bytes hello = greeting_of(known);
   REQUIRE(send(greeted.get(), hello.data(), hello.size(), 0) == static_cast<ssize_t>(hello.size()));
   std::vector<UniqueFd> silent;
   for (int i = 0; i < 20; ++i) silent.push_back(connect_plain(server.endpoint()));

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Addresses from their text, for the tests of who may ask and who is told.
+#pragma once
+
+#include <string_view>
+
+#include "core/xvm/address.hpp"
+
+namespace duet::fencehost::bench {
+
+inline xvm::Address at(std::string_view text) {
+  return *xvm::parse_address(text);
+}
+
+}  // namespace duet::fencehost::bench

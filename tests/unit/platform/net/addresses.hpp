@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Addresses from their text, for the tests of platform/net.
+#pragma once
+
+#include "platform/net/ip_address.hpp"
+
+namespace duet::test {
+
+inline net::IpAddress address_of(const char* text) {
+  return net::IpAddress::parse(text).value();
+}
+
+}  // namespace duet::test
