@@ -56,8 +56,12 @@ function(duet_test name)
   target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}")
   list(TRANSFORM ARG_DEPENDS PREPEND duet_)
   target_link_libraries(${name} PRIVATE duet_warnings ${ARG_DEPENDS} ${ARG_LINKS} Catch2::Catch2WithMain)
+  set_property(TARGET ${name} PROPERTY UNITY_BUILD ON)  # in every preset: Catch2's header costs more than most tests
   if(DUET_MUTANTS)
-    target_sources(${name} PRIVATE "${PROJECT_SOURCE_DIR}/tests/unit/selected_mutant.cpp")
+    set(selector "${PROJECT_SOURCE_DIR}/tests/unit/selected_mutant.cpp")
+    target_sources(${name} PRIVATE "${selector}")
+    # Part of every program, but only in this build: in a batch its names could collide where `dev` does not show it.
+    set_source_files_properties("${selector}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_link_libraries(${name} PRIVATE duet_base)
   endif()
   if(CMAKE_BUILD_TYPE STREQUAL "Debug")

@@ -17,8 +17,10 @@ if(DUET_MUTANTS)
   install(CODE "message(FATAL_ERROR \"a build with DUET_MUTANTS=ON is never installed\")")
 endif()
 
-# Compiles a dozen files of a folder at once: a third of the time of a build from nothing. `dev` does not, for there one
-# file is changed at a time. So what is local to a file has a name of its own within its folder.
+# Compiles a dozen files of a folder at once: a third of the time of a build from nothing. Every preset does so for
+# platform, daemon, agents, cli and the programs of duet_test(); one that sets CMAKE_UNITY_BUILD also for core, proto
+# and the simulator, where in `dev` one file is changed at a time. So what is local to a file has a name of its own
+# within its library or test program.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 12)
 # Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
 add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
@@ -27,7 +29,7 @@ add_library(duet_warnings INTERFACE)
 target_compile_options(duet_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum
   -Werror -D_GLIBCXX_ASSERTIONS
-  $<$<BOOL:${CMAKE_UNITY_BUILD}>:-Wno-shadow>)  # a name of another file is not shadowed; `dev` finds the others
+  $<$<BOOL:${CMAKE_UNITY_BUILD}>:-Wno-shadow>)  # batches of core shadow names of other files; `dev` keeps the warning
 
 if(DUET_SANITIZE)
   add_compile_options(-fsanitize=${DUET_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)

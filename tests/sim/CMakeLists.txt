@@ -10,7 +10,7 @@ duet_library(sim LAYER 9
           world.cpp
   DEPENDS checker ${core_library} policy setup codec message model trace xvm base)
 
-# Unlike tests: what is local to a file has a name of its own here.
+# In batches only where the core is: in `dev` one file is changed at a time.
 set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")
 
 # A story tells the few kinds of events that people care about: a new kind need not break it.
