@@ -77,7 +77,10 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
     start(*request, now);
   } else if ((request_->delayed && !request->delayed) || (at_once(*request) && request_->cause != request->cause)) {
     request_ = *request;  // asked for, or known to be off, while it was waiting or had another cause, now gone
-    if (phase_ == Phase::waiting) phase_ = Phase::ready;
+    if (phase_ != Phase::waiting && phase_ != Phase::asking_state) return;
+    if (call_) to_cancel_.push_back(std::exchange(call_, std::nullopt)->run);  // its answer no longer matters (L9)
+    step_ = 0;
+    phase_ = Phase::ready;
   } else if (!at_once(*request_)) {  // the attempt goes on, for what is true now
     request_->cause = request->cause;
     request_->why = request->why;
@@ -176,10 +179,6 @@ void Fencer::state_ended(const OpOutcome& outcome, Instant now) {
     return;
   }
   step_ = 0;
-  if (!request_->delayed) {  // the administrator asked for it meanwhile
-    phase_ = Phase::ready;
-    return;
-  }
   const Duration wait = delay();
   phase_ = Phase::waiting;
   due_ = raised_ + wait;

@@ -198,6 +198,8 @@ void NodeCore::Impl::start_snapshot(NodeId joiner, const Hello& hello) {
 void NodeCore::Impl::apply(NodeId sender, const JoinRefused& body, const StreamMessage&) {
   if (body.member != identity_.id) return;
   if (body.blocked) {
+    // Said before it saw this view, which is a new chance: it was meant for an earlier duetd.
+    if (awaiting_hellos_ && !hellos_.contains(sender)) return;
     return part_from(sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
                                          "last one because of {}; install the same version of duet on both nodes, then "
                                          "on {}: systemctl restart duetd",

@@ -212,6 +212,7 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
   node.join_acks.clear();
   node.why = "joining: its resources are not probed yet";
   for (auto& [name, resource] : state.resources) {
+    if (new_boot && resource.last_node == id) resource.last_node.reset();  // a start there is no restart in place (S6)
     ResourceOnNode& on = resource.on[id];
     on.probed = mutant::active("M13");
     on.pending.reset();

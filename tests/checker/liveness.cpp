@@ -143,13 +143,17 @@ class Answered final : public Checker {
       std::erase_if(open_, [&](const auto& entry) { return entry.second.node == event.node; });
     }
     if (event.kind == TraceKind::fault && event.get("fault") == "stall-duetd") {
+      const NodeNumber stalled = event.get("target") == "n2" ? 2 : 1;
+      stalled_until_[stalled] =
+          now + std::min<Duration>(watchdog, std::chrono::milliseconds{number(event, "length_ms")});
       for (auto& [id, question] : open_) {
-        if (event.get("target") == fmt::format("n{}", question.node)) question.until += watchdog;
+        if (question.node == stalled) question.until += watchdog;
       }
     }
     if (event.kind == TraceKind::admin_req) {
       const Duration bound = event.get("what") == "fence" ? fence_bound : answer_bound;
-      open_[std::string{event.get("client")}] = Question{event.node, now + bound, std::string{event.get("command")}};
+      const Duration heard = std::max(now, stalled_until_[event.node]);
+      open_[std::string{event.get("client")}] = Question{event.node, heard + bound, std::string{event.get("command")}};
     }
     if (event.kind == TraceKind::admin_resp) {
       evaluated();
@@ -169,6 +173,7 @@ class Answered final : public Checker {
   };
   static constexpr Duration watchdog = 10s;
   std::map<std::string, Question> open_;
+  std::map<NodeNumber, Duration> stalled_until_;
 };
 
 }  // namespace

@@ -133,7 +133,8 @@ TEST_CASE("policy: after maintenance nothing begins before a new look", "[checke
     CHECK(violated_by(probed + committed_config(rules) + ends + ordered_start("30")) == std::set<std::string>{"S11"});
     CHECK(violated_by(probed + committed_config(rules) + ends + looks + ordered_start("30")).empty());
     const std::string hung = "21 n1/a op_end resource=r action=start op=1.1.2 status=timed_out rc=0\n";
-    CHECK(violated_by(probed + committed_config(rules) + ends + hung + ordered_start("30")).empty());
+    CHECK(violated_by(probed + committed_config(rules) + ends + hung + ordered_start("30")) ==
+          std::set<std::string>{"S11"});
   }
   CHECK(violated_by(probed + committed_config("maintenance=2,") + ends + ordered_start("30")).empty());
 }

@@ -78,13 +78,11 @@ void Scenario::heal_and_converge() {
 
 void Scenario::heal_for_good() {
   const Duration latest = world_.scheduler.now() + healing_max;
-  if (world_.fence.has_lied()) {  // who was called off and was not goes down when he hears of it (S6)
-    world_.heal();
-    run_for(10s);
-  }
   do {  // an agent that began before may still do its work, or a node go down for a last time
     world_.heal();
     run_for(500ms);
+    // Who was called off and was not goes down when he hears of it (S6), and that takes both.
+    if (world_.fence.has_lied() && calm()) run_for(10s);
   } while (!calm() && !world_.scheduler.stopped() && world_.scheduler.now() < latest);
 }
 
