@@ -190,13 +190,15 @@ TEST_CASE("fencer: the node that is not favoured goes at once only if the target
     bench.end(again, 2);
     CHECK(bench.call().action == "off");
   }
-  SECTION("an administrator asks while it asks again: no more waiting, whatever the answer is") {
+  SECTION("an administrator asks while it asks again: no more waiting, not for the answer either") {
     bench.end(asked, 0);
     const auto again = bench.call(500ms);
     bench.request.delayed = false;
     bench.want();
-    bench.end(again, 0);
-    CHECK(bench.call().action == "off");
+    const auto requests = bench.advance(0ms);
+    REQUIRE(requests.size() == 2);
+    CHECK(std::get<CancelRun>(requests[0]).run == again.run);
+    CHECK(std::get<RunFenceAgent>(requests[1]).action == "off");
   }
   SECTION("the peer is back while it waits: nothing is dispatched") {
     bench.end(asked, 0);

@@ -204,7 +204,9 @@ TEST_CASE("plan: invariants of every plan over random configurations and states"
     std::map<ObjectId, std::set<NodeId>> started;
     std::set<std::pair<ObjectId, NodeId>> ready;
     for (const PlannedOp& op : plan.operations) {
-      CHECK_FALSE(fenced.contains(op.node));
+      const bool ends_join =
+          op.action == Action::probe && input.state.nodes.at(op.node).membership == Membership::present;
+      CHECK((ends_join || !fenced.contains(op.node)));
       CHECK_FALSE((op.action != Action::probe && plan.blocked.contains(op.resource)));
       if (op.action == Action::start) started[op.resource].insert(op.node);
       if (!op.ready) continue;

@@ -341,10 +341,10 @@ TEST_CASE("membership: what was under maintenance is probed when that ends", "[r
     ends();
     CHECK(probed() == std::pair{false, false});
   }
-  SECTION("an operation that is open there tells itself") {
+  SECTION("also behind an operation that is open there") {
     resting.properties["maintenance-mode"] = "true";
-    bench.vip(n1).pending = PendingOp{{1, 1, n1}, Action::probe, ""};
+    bench.vip(n1).pending = PendingOp{{1, 1, n1}, Action::stop, ""};
     ends();
-    CHECK(probed() == std::pair{true, false});
+    CHECK(probed() == std::pair{false, false});
   }
 }
