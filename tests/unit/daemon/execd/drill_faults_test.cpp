@@ -25,10 +25,15 @@ CauseFault fault_order(DrillFault fault, const std::string& resource = "", bool 
   return {fault, resource, false, only_check, *read_boot_id()};
 }
 
+Settings drill_settings(const std::string& directory) {
+  Settings settings;
+  settings.run_directory = directory + "/run";
+  settings.sysrq_trigger = directory + "/run/trigger";  // nobody reads that file
+  return settings;
+}
+
 struct DrillBench {
   DrillBench() {
-    settings.run_directory = systemd.directory() + "/run";
-    settings.sysrq_trigger = systemd.directory() + "/run/trigger";  // nobody reads that file
     std::filesystem::create_directories(settings.services());
     systemd.units["corosync.service"].active_state = "active";
     systemd.units["duetd.service"].active_state = "active";
@@ -51,7 +56,7 @@ struct DrillBench {
 
   std::unique_ptr<Loop> loop = std::move(*Loop::create());
   test::FakeSystemd systemd{*loop};
-  Settings settings;
+  Settings settings = drill_settings(systemd.directory());
   LastStarts starts{systemd.directory() + "/run/services"};
   units::UnitManager units{*loop};
   Watches watches{*loop, &units, settings, starts, [](const ResourceHint&) {}};
@@ -101,6 +106,7 @@ TEST_CASE("drill: what an earlier process has frozen goes on, and corosync is st
   const std::string note = bench.settings.run_directory + "/drill";
   bench.drills.undo_left_over();  // there is nothing
   CHECK(bench.accepted(fault_order(DrillFault::freeze)));
+  REQUIRE(std::filesystem::exists(note));
   DrillFaults next{*bench.loop, bench.settings, bench.units, bench.watches, bench.control};
   next.undo_left_over();
   // The first process lives on here, and freezes both meanwhile.
