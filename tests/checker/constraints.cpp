@@ -31,8 +31,13 @@ class RightOrder final : public Checker {
     switch (event.kind) {
       case TraceKind::config:
         configs_.emplace_back(now, parse(event));
+        by_hash_[std::string{event.get("hash")}] = configs_.back().second;
+        return;
+      case TraceKind::store_load:
+        stored_[event.node] = event.get("hash");
         return;
       case TraceKind::commit_durable:
+        if (event.get("step") == "committed") stored_[event.node] = event.get("hash");
         if (event.get("step") == "entry") prepared_.emplace_back(now, parse(event));
         while (!prepared_.empty() && now - prepared_.front().first > settled) prepared_.pop_front();
         return;
@@ -84,6 +89,12 @@ class RightOrder final : public Checker {
     return std::all_of(configs_.begin(), configs_.end(), has) &&
            std::all_of(prepared_.begin(), prepared_.end(), wanted);
   }
+  /// What a node was never told it cannot obey; whether it may act at all then is for S3e to say.
+  [[nodiscard]] bool knows(NodeNumber node, const Pair& pair) const {
+    const auto stored = stored_.find(node);
+    const auto pairs = stored == stored_.end() ? by_hash_.end() : by_hash_.find(stored->second);
+    return pairs == by_hash_.end() || pairs->second.contains(pair);
+  }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node, bool same_node) const {
     const auto found = up_.find(resource);
     if (found == up_.end()) return false;
@@ -98,7 +109,7 @@ class RightOrder final : public Checker {
     if (configs_.empty()) return;
     forget_old(now);
     for (const Pair& pair : configs_.back().second) {
-      if (pair.then != resource || !holds(now, pair)) continue;
+      if (pair.then != resource || !holds(now, pair) || !knows(event.node, pair)) continue;
       evaluated();
       const bool excused = died_.contains({pair.first, 1U}) || died_.contains({pair.first, 2U});
       if (!excused && !is_up(pair.first, event.node, pair.same_node)) {
@@ -110,7 +121,7 @@ class RightOrder final : public Checker {
     if (configs_.empty()) return;
     forget_old(now);
     for (const Pair& pair : configs_.back().second) {
-      if (pair.first != resource || !holds(now, pair)) continue;
+      if (pair.first != resource || !holds(now, pair) || !knows(event.node, pair)) continue;
       evaluated();
       if (!is_up(resource, event.node, true)) continue;  // nothing is taken away from anybody
       if (is_up(pair.then, event.node, true)) {
@@ -121,6 +132,8 @@ class RightOrder final : public Checker {
 
   std::deque<std::pair<Duration, std::set<Pair>>> configs_;
   std::deque<std::pair<Duration, std::set<Pair>>> prepared_;  ///< acted on before the disk has called it committed
+  std::map<std::string, std::set<Pair>> by_hash_;
+  std::map<NodeNumber, std::string> stored_;  ///< hash on each node's disk
   std::map<std::string, std::set<NodeNumber>> up_;
   std::set<std::pair<std::string, NodeNumber>> died_;
   std::set<std::pair<std::string, NodeNumber>> stopping_;

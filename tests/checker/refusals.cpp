@@ -45,19 +45,32 @@ class OtherVersion final : public Checker {
       if (next != next_[event.node]) changed_ = now;
       next_[event.node] = next;
     }
+    if (event.kind == TraceKind::msg_send) sent_by_next_[origin(event)] = next_[event.node];
     if (next_[1] == next_[2] || now - changed_ < under_way) return;
     evaluated();
     const bool joins =
         event.kind == TraceKind::join && event.get("step") == "joined" && number(event, "member") != event.node;
     const bool commits = event.kind == TraceKind::commit_ack && event.get("mode") == "joined";
-    const bool obeys = event.kind == TraceKind::msg_recv && number(event, "sender") != event.node;
+    const bool obeys =
+        event.kind == TraceKind::msg_recv && number(event, "sender") != event.node && !is_of_own_version(event);
     if (!joins && !commits && !obeys) return;
     violated(now, fmt::format("n{} goes along with a duetd of another major version ({})", event.node,
                               to_string(event.kind)));
   }
 
  private:
+  using Origin = std::pair<std::string, std::uint64_t>;  ///< boot and stream epoch
+  static Origin origin(const TraceEvent& event) {
+    return {std::string{event.get("sender_boot")}, number(event, "epoch")};
+  }
+  /// A corosync that stood still passes on what the duetd before the upgrade had said.
+  bool is_of_own_version(const TraceEvent& message) {
+    const auto sent = sent_by_next_.find(origin(message));
+    return sent != sent_by_next_.end() && sent->second == next_[message.node];
+  }
+
   std::map<NodeNumber, bool> next_;
+  std::map<Origin, bool> sent_by_next_;
   Duration changed_{0};
 };
 

@@ -31,4 +31,7 @@ TEST_CASE("refusals: a duetd of another major version is no member", "[checker][
   CHECK_FALSE(violates("S17", versions + "5 n1/a join member=1 member_boot=a step=joined\n"));
   CHECK(violates("S17", versions + "5 n1/a commit_ack mode=joined epoch=1 index=2\n"));
   CHECK(violates("S17", versions + "5 n1/a msg_recv body=order sender=2 resource=r action=stop target=1\n"));
+  const std::string order = " body=order sender=2 sender_boot=b epoch=3 resource=r action=stop target=1\n";
+  CHECK(violates("S17", versions + "4 n2/b msg_send" + order + "5 n1/a msg_recv" + order));
+  CHECK_FALSE(violates("S17", "0 n2/b msg_send" + order + versions + "5 n1/a msg_recv" + order));
 }
