@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Running one command of the suite: output into a log, progress on the terminal, a limit in time."""
 
+import contextlib
 import os
 import re
 import signal
@@ -14,6 +15,9 @@ BEGAN = time.monotonic()
 # What a line of output says about how far the command is: ninja, ctest, the end-to-end runner.
 _PROGRESS = re.compile(r"^\[(\d+/\d+)\]|^\s*(\d+/\d+) Test\s|^(PASS|FAIL)  (\S+)")
 _REPORT_EVERY = 15.0  # seconds between two signs of life
+_YIELDING_FACTOR = 3  # of the time limit of who gets only what others leave
+_running = set()
+_ending = threading.Event()
 
 
 def say(text):
@@ -48,8 +52,25 @@ def _kill_group(child):
         os.killpg(child.pid, signal.SIGKILL)
 
 
+def end_all():
+    """Ends the commands of all threads, and each that they begin from now on."""
+    _ending.set()
+    for child in list(_running):
+        _kill_group(child)
+
+
+def _yield_to_others(child):
+    """The kernel shares the processors between sessions first: a low priority of the process alone changes nothing."""
+    with contextlib.suppress(OSError), open(f"/proc/{child.pid}/autogroup", "w", encoding="ascii") as group:
+        group.write("19")
+
+
 def run(name, argv, timeout):
-    """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds."""
+    """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds. Called
+    by another thread than the main one, it gets only the processor time that nobody else wants."""
+    yields = threading.current_thread() is not threading.main_thread()
+    if yields:
+        argv, timeout = ["chrt", "--idle", "0", *argv], timeout * _YIELDING_FACTOR
     os.makedirs(LOGS, exist_ok=True)
     log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
     with open(log_path, "w", encoding="utf-8") as log:
@@ -57,6 +78,11 @@ def run(name, argv, timeout):
         log.flush()
         child = subprocess.Popen(argv, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                  stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True)
+        _running.add(child)
+        if _ending.is_set():
+            _kill_group(child)
+        if yields:
+            _yield_to_others(child)
         killed = threading.Event()
 
         def limit():
@@ -80,6 +106,7 @@ def run(name, argv, timeout):
             raise
         finally:
             timer.cancel()
+            _running.discard(child)
         if killed.is_set():
             output.append(f"killed: not ended after {timeout} s\n")
             log.write(output[-1])

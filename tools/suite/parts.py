@@ -181,11 +181,10 @@ def mutants():
     return Count(len(verdicts) - failed, max(failed, 0 if ended.ok else 1))
 
 
-def end_to_end():
+def end_to_end(name, part):
     """Two real nodes; the runner prints PASS and FAIL lines and its own sum."""
-    name = "end to end"
     program = os.path.join(ROOT, "tests/e2e/run")
-    ended = command.run(name, [program, "--build", os.path.join(ROOT, "build/release")], 3600)
+    ended = command.run(name, [program, "--part", part, "--build", os.path.join(ROOT, "build/release")], 3600)
     sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
     for line in re.findall(r"^FAIL  .*(?:\n      .*)*", ended.output, re.MULTILINE):
         print(line, flush=True)

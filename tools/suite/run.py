@@ -6,11 +6,12 @@ import os
 import signal
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from lab import packages
 from lab.settings import LabError
 
-from . import parts
+from . import command, parts
 from .command import ROOT, say
 from .parts import Count
 
@@ -29,46 +30,73 @@ def _folder(preset):
     return os.path.join(ROOT, "build", preset)
 
 
-def _parts(how):
-    """(name, names of parts that must have passed before, function)"""
-    quick = how == "quick"
+def _ctest(name, needs, preset, arguments, timeout):
+    return name, needs, lambda: parts.ctest(name, _folder(preset), arguments, str(os.cpu_count() or 2), timeout)
+
+
+def _stages(how):
+    """[(parts, parts beside them)]; a part is (name, names of parts that must have passed before, function). Tests of
+    real nodes mostly wait: what only computes runs beside those that can bear it."""
     if how == "seeds":
-        return [
-            ("build", (), lambda: parts.build("build", "dev", ["duet-sim"])),
-            ("fresh seeds", ("build",), lambda: parts.fresh_seeds(FRESH_SECONDS, FRESH_SEEDS)),
-        ]
-    cores = str(os.cpu_count() or 2)
-    chosen = [
+        return [([("build", (), lambda: parts.build("build", "dev", ["duet-sim"])),
+                  ("fresh seeds", ("build",), lambda: parts.fresh_seeds(FRESH_SECONDS, FRESH_SEEDS))], [])]
+    root = "nodes' file system"  # corosync of the integration tests comes from there, too
+    first = [
         ("build", (), lambda: parts.build("build", "dev")),
-        ("nodes' file system", (), parts.node_root),  # corosync of the integration tests comes from there
-        ("unit and architecture", ("build",),
-         lambda: parts.ctest("unit and architecture", _folder("dev"), ["-LE", "integration"], cores, 600)),
-        ("integration", ("build", "nodes' file system"),
-         lambda: parts.ctest("integration", _folder("dev"), ["-L", "integration"], cores, 1200)),
-        ("simulator", ("build",),
-         lambda: parts.simulator(QUICK_SEEDS if quick else FULL_SEEDS)),
+        (root, (), parts.node_root),
+        _ctest("unit and architecture", ("build",), "dev", ["-LE", "integration"], 600),
+        _ctest("integration", ("build", root), "dev", ["-L", "integration"], 1200),
     ]
-    if not quick:
-        chosen += [
-            ("each fault", ("build",), lambda: parts.enumerated("each fault", 1)),
-            ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
-            ("release build", (), lambda: parts.build("release build", "release", options=["-DBUILD_TESTING=OFF"])),
-            ("end to end", ("release build", "nodes' file system"), parts.end_to_end),
-            # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-            # Everything, for this is the second compiler, too.
-            ("sanitizer build", (), lambda: parts.build("sanitizer build", "asan")),
-            ("unit with sanitizers", ("sanitizer build",),
-             lambda: parts.ctest("unit with sanitizers", _folder("asan"), ["-L", "unit"], cores, 900)),
-            ("integration with sanitizers", ("sanitizer build", "nodes' file system"),
-             lambda: parts.ctest("integration with sanitizers", _folder("asan"),
-                                 ["-L", "integration", "-E", NOT_SANITIZED], cores, 1500)),
-            ("simulator with sanitizers", ("sanitizer build",), lambda: parts.sanitized_seeds(SANITIZED_SEEDS)),
-            ("thread sanitizer build", (),
-             lambda: parts.build("thread sanitizer build", "tsan", parts.THREADED)),
-            ("threads with sanitizer", ("thread sanitizer build", "nodes' file system"), parts.threads),
-            ("mutants", (), parts.mutants),
-        ]
-    return chosen
+    if how == "quick":
+        return [([*first, ("simulator", ("build",), lambda: parts.simulator(QUICK_SEEDS))], [])]
+    waiting = [
+        ("release build", (), lambda: parts.build("release build", "release", options=["-DBUILD_TESTING=OFF"])),
+        ("end to end", ("release build", root), lambda: parts.end_to_end("end to end", "beside")),
+    ]
+    computing = [
+        ("simulator", ("build",), lambda: parts.simulator(FULL_SEEDS)),
+        ("each fault", ("build",), lambda: parts.enumerated("each fault", 1)),
+        ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
+        # Everything, for this is the second compiler, too.
+        ("sanitizer build", (), lambda: parts.build("sanitizer build", "asan")),
+        ("simulator with sanitizers", ("sanitizer build",), lambda: parts.sanitized_seeds(SANITIZED_SEEDS)),
+        ("thread sanitizer build", (), lambda: parts.build("thread sanitizer build", "tsan", parts.THREADED)),
+        ("mutants", (), parts.mutants),
+    ]
+    last = [
+        ("end to end alone", ("release build", root), lambda: parts.end_to_end("end to end alone", "alone")),
+        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
+        _ctest("unit with sanitizers", ("sanitizer build",), "asan", ["-L", "unit"], 1500),
+        _ctest("integration with sanitizers", ("sanitizer build", root), "asan",
+               ["-L", "integration", "-E", NOT_SANITIZED], 1500),
+        ("threads with sanitizer", ("thread sanitizer build", root), parts.threads),
+    ]
+    return [(first, []), (waiting, computing), (last, [])]
+
+
+def _run_parts(chosen, results, times):
+    """One after the other; their counts and seconds are entered by name."""
+    for name, needs, function in chosen:
+        began = time.monotonic()
+        broken = [need for need in needs if results[need].failed]
+        say(f"{name}: not run, because of {', '.join(broken)}" if broken else f"{name} ...")
+        count = Count(failed=1) if broken else function()
+        if count.passed + count.failed == 0:
+            say(f"  {name}: no test ran")
+            count.failed = 1
+        results[name], times[name] = count, time.monotonic() - began
+        say(f"{name}: {count.passed} passed, {count.failed} failed in {_minutes(times[name])}")
+
+
+def _run_stages(stages, results, times):
+    with ThreadPoolExecutor(1) as second:
+        try:
+            for own, beside in stages:
+                others = second.submit(_run_parts, beside, results, times)
+                _run_parts(own, results, times)
+                others.result()
+        finally:
+            command.end_all()
 
 
 def _prepare():
@@ -97,28 +125,15 @@ def main(text):
         return 2
     total, results, times = Count(), {}, {}
     try:
-        for name, needs, function in _parts(arguments.how):
-            began = time.monotonic()
-            broken = [need for need in needs if results[need].failed]
-            if broken:
-                say(f"{name}: not run, because of {', '.join(broken)}")
-                results[name] = Count(failed=1)
-            else:
-                say(f"{name} ...")
-                results[name] = function()
-            count = results[name]
-            if count.passed + count.failed == 0:
-                say(f"  {name}: no test ran")
-                count.failed = 1
-            times[name] = time.monotonic() - began
-            say(f"{name}: {count.passed} passed, {count.failed} failed in {_minutes(times[name])}")
-            total.add(count)
+        _run_stages(_stages(arguments.how), results, times)
     except KeyboardInterrupt:
         say("interrupted")
         total.failed += 1
-    print("\nminutes of each part:")
+    for count in results.values():
+        total.add(count)
+    print("\nminutes of each part; some ran side by side:")
     for name, seconds in times.items():
         print(f"  {_minutes(seconds)}  {name}")
-    print(f"  {_minutes(sum(times.values()))}  all\n")
+    print(f"  {_minutes(time.monotonic() - command.BEGAN)}  all\n")
     print(f"{total.passed} passed, {total.failed} failed", flush=True)
     return 1 if total.failed else 0

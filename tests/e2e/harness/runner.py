@@ -24,6 +24,9 @@ from .cluster import Cluster
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 FIGURES = {}
+# Files with bounds of some milliseconds, and emulated machines: tools/test runs nothing beside these.
+ALONE = ("test_40_power", "test_42_drills", "test_70_slow_and_failing", "test_80_configuration", "test_90_agents",
+         "test_94_kernels")
 PAUSE = 0.3  # seconds: what a busy machine may add to an answer when nothing happens to the service
 
 
@@ -92,11 +95,15 @@ def main():
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
     parser.add_argument("--long", action="store_true", help="also the tests that take half an hour")
+    parser.add_argument("--part", choices=["alone", "beside"],
+                        help="only those that need the processors for themselves, or only the others")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
     tests = discover(args.k, args.long)
+    if args.part:
+        tests = [test for test in tests if (test[0] in ALONE) == (args.part == "alone")]
     if args.list or not tests:
         for file, name, function in tests:
             print(f"{file}.{name}: {(function.__doc__ or '').strip().splitlines()[0]}")
