@@ -20,7 +20,7 @@ def taken_over(c, fault, victim="server1"):
         with Watch(c) as watch:
             fault()
             c.wait_served(heir, 90)
-            seen = watch.stop(2)
+            seen = watch.stop(5)
         node.wait_booted()
         c.wait_online(120)
         lives.check_exclusive()
@@ -29,6 +29,7 @@ def taken_over(c, fault, victim="server1"):
     fenced = seen.fenced(own)
     got = [moment for moment in seen.held(heir) if fenced and moment > fenced[0]]
     expect(fenced and got, f"{heir} took the address before {own} was fenced: {seen.fence[-5:]} {seen.pictures[-5:]}")
+    expect(seen.first_served_after(fenced[0]), f"{heir} served nothing: {seen.requests[-5:]}")
     once_each = [life.node for life in told] == [victim, heir]
     expect(once_each and told[1].first > fenced[0], f"{own} fenced at {fenced}, lives: {told}")
     after = c.fencings()
@@ -105,11 +106,6 @@ def fill_disk(c, victim):
              lambda: c.sh(victim, "rm -f /filler /filler2"))
 
 
-def test_shut_down(c):
-    """`poweroff` of the active machine moves its resources; nobody is fenced."""
-    shut_down(c, "server1")
-
-
 def test_clock_steps_by_an_hour(c):
     """The active machine's clock goes forward by an hour and back again: nothing happens."""
     step_clock(c, "server1")
@@ -118,6 +114,11 @@ def test_clock_steps_by_an_hour(c):
 def test_disk_full(c):
     """The active machine's disk is full: its services go on, and nobody is fenced for it."""
     fill_disk(c, "server1")
+
+
+def test_shut_down(c):
+    """`poweroff` of the active machine moves its resources; nobody is fenced."""
+    shut_down(c, "server1")
 
 
 FAULTS = {

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The measuring client: opens a new connection through the floating address every 10 ms, whatever the earlier ones do.
+"""The measuring client: opens a new connection through the floating address at a fixed rate, whatever earlier ones do.
 
 A process of its own in the lab's network namespace; event driven, because a client that waits for an answer sees an
 outage only in steps of its time-out. It writes one line for each request: start, end (seconds of the wall clock, which
@@ -15,7 +15,6 @@ import socket
 import sys
 import time
 
-INTERVAL = 0.01
 LIMIT = 2.0  # a request that takes longer has failed
 
 
@@ -57,7 +56,8 @@ class Request:
 class Client:
     """The loop: begins a request at each tick, ends those that are over or too old."""
 
-    def __init__(self, host, port, out):
+    def __init__(self, host, port, interval, out):
+        self.interval = interval
         self.address = (host, port)
         self.text = f"GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n".encode()
         self.out = out
@@ -102,7 +102,7 @@ class Client:
             now = time.monotonic()
             if now >= tick:
                 self.begin()
-                tick = max(tick + INTERVAL, now - 0.1)
+                tick = max(tick + self.interval, now - 0.1)
             for key, _ in self.selector.select(max(0.0, tick - time.monotonic())):
                 self.handle(key)
             while self.open and next(iter(self.open.values())).deadline < now:
@@ -111,9 +111,9 @@ class Client:
 
 
 def main():
-    """client.py HOST PORT FILE"""
+    """client.py HOST PORT FILE SECONDS_BETWEEN_TWO"""
     with open(sys.argv[3], "w", encoding="ascii", buffering=1 << 16) as out:
-        client = Client(sys.argv[1], int(sys.argv[2]), out)
+        client = Client(sys.argv[1], int(sys.argv[2]), float(sys.argv[4]), out)
         signal.signal(signal.SIGTERM, lambda *_: setattr(client, "stop", True))
         os.nice(-10)
         client.run()

@@ -155,7 +155,7 @@ class Lab:
             for node in self.nodes.values():
                 if not node.is_on():
                     return False
-                done = node.run(["corosync-quorumtool", "-s"], check=False, timeout=10)
+                done = node.run(["corosync-quorumtool", "-s"], check=False, timeout=node.answers_within)
                 if "Total votes:      2" not in done.stdout or "Quorate:          Yes" not in done.stdout:
                     return False
             return True

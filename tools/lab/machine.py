@@ -20,6 +20,9 @@ namespaces = [ ]
 remember_owner = 0
 """
 
+# What costs an emulated processor most and protects nothing here: guards against speculation, a clock that is a device.
+LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
+
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 DOMAIN = """<domain type='{accelerator}'>
   <name>{domain}</name>
@@ -28,7 +31,7 @@ DOMAIN = """<domain type='{accelerator}'>
   <os>
     <type arch='x86_64' machine='q35'>hvm</type>
     <kernel>{kernel}</kernel><initrd>{initrd}</initrd>
-    <cmdline>root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 systemd.machine_id={machine_id}</cmdline>
+    <cmdline>root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 systemd.machine_id={machine_id} {lean}</cmdline>
   </os>
   <features><acpi/></features>
   <clock offset='utc'/>
@@ -92,7 +95,7 @@ def start(settings, journal, layers, prepare=()):
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
-            console=os.path.join(settings.logs, f"{spec.name}.console")))
+            lean=LEAN, console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 
 def make_key(settings):
@@ -110,6 +113,7 @@ class Machine(Node):
 
     boot_time = 300  # seconds; two emulated machines on two idle processors need about 50
     answers_within = 60  # the first connection, when the host is busy
+    rest = 2  # a question is a second of its work
 
     def is_on(self):
         """Whether it executes anything, as libvirt says."""

@@ -15,6 +15,7 @@ class Node:
     """Handle of one node; holds no state of its own, so any process may make one."""
 
     answers_within = 10  # seconds, a small command
+    rest = 0  # seconds at least between two questions of who waits for something
 
     def __init__(self, settings, spec):
         self.settings = settings
@@ -75,7 +76,7 @@ class Node:
             except LabError:
                 return None
             return word if word in ("running", "degraded") else None
-        return procs.wait_until(booted, timeout, f"{self.name} booted", 0.1)
+        return procs.wait_until(booted, timeout, f"{self.name} booted", max(0.1, self.rest))
 
     def start(self):
         """Switches the node on. A node that fencing switches on at the same moment is on, too; one is not that went off

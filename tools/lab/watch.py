@@ -22,6 +22,7 @@ class Seen:
     longest_pause: float
     both: int
     fence: list         # (time, line) of the fence host's log
+    interval: float     # seconds between two requests
 
     def served(self):
         """Ends of the requests that got their page, in order."""
@@ -33,7 +34,7 @@ class Seen:
         if len(ends) < 2:
             raise LabError(f"only {len(ends)} requests were served; first words: "
                            f"{[word for _, _, word in self.requests[:5]]}")
-        return max(0.0, max(b - a for a, b in zip(ends, ends[1:])) - 0.01)
+        return max(0.0, max(b - a for a, b in zip(ends, ends[1:])) - self.interval)
 
     def outage(self):
         """(last good end before the longest gap, first good end after it)."""
@@ -71,6 +72,8 @@ class Watch:
     def __init__(self, lab, settle=0.3):
         self.lab, self.settle = lab, settle
         self.folder = lab.settings.data
+        # A hundred requests a second are more than an emulated machine serves on a slow host.
+        self.interval = 0.1 if lab.settings.vm else 0.01
         self.children = []
         self.seen = None
 
@@ -82,8 +85,8 @@ class Watch:
 
     def __enter__(self):
         settings = self.lab.settings
-        client = network.inside(settings, [os.path.join(HERE, "client.py"), VIP, "80", f"{self.folder}/client"])
-        self._start(client)
+        client = [os.path.join(HERE, "client.py"), VIP, "80", f"{self.folder}/client", str(self.interval)]
+        self._start(network.inside(settings, client))
         lab = settings.id + ("/vm" if settings.vm else "")
         self._start([os.path.join(HERE, "sampler.py"), lab, VIP, f"{self.folder}/sampler"])
         time.sleep(self.settle)
@@ -122,5 +125,5 @@ class Watch:
                     fence.append((float(words[1]), line.rstrip("\n").split(" ", 2)[2]))
                 else:
                     pictures.append((float(words[0]), dict(zip(names, words[1:]))))
-        self.seen = Seen(requests, pictures, int(last[0]), float(last[1]), int(last[2]), fence)
+        self.seen = Seen(requests, pictures, int(last[0]), float(last[1]), int(last[2]), fence, self.interval)
         return self.seen

@@ -27,7 +27,7 @@ class Cluster:
 
     def __init__(self, build_dir, lab_id="e2e", verbose=False, vm=False):
         self.lab = Lab(lab_id, Progress(quiet=not verbose), vm)
-        self.patience = 4 if vm else 1  # emulated machines: all that waits for a boot waits longer
+        self.patience = 4 if vm else 1  # emulated machines: all that waits, waits longer
         self.group = (*GROUP, "life") if vm else GROUP  # what runs in it
         self.build_dir = build_dir
         self.journal = self.lab.lock()
@@ -55,7 +55,7 @@ class Cluster:
         self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files)
         checkers.observe(self)
         self.lab.wait_corosync(40 * self.patience)
-        self.wait_online(timeout=40 * self.patience)
+        self.wait_online(timeout=40)
 
     def machines(self):
         """A new lab whose nodes have the programs and no cluster; haproxy is configured."""
@@ -135,7 +135,7 @@ class Cluster:
     def wait(self, condition, timeout, what, interval=0.05):
         """Waits until condition() is true; Failure with the last status otherwise."""
         try:
-            return procs.wait_until(condition, timeout, what, interval)
+            return procs.wait_until(condition, timeout * self.patience, what, max(interval, self.server1.rest))
         except LabError as late:
             seen = "\n".join(f"{name}# duet status\n{self.text_status(name)}" for name in self.nodes)
             raise Failure(f"{late}\n{seen}") from late
@@ -201,7 +201,7 @@ class Cluster:
                 if self.sh(name, f"systemctl is-active {unit}", check=False) != "active":
                     self.sh(name, f"systemctl reset-failed {unit}; systemctl start {unit}", check=False)
         fencehost.start(self.lab.settings, self.journal)
-        self.wait_online(40 * self.patience)
+        self.wait_online(40)
         for name in self.nodes:
             self.sh(name, "rm -rf /run/puppet /var/log/puppet.log; mkdir -p /run/puppet")
         if self.resource("haproxy") is None:
