@@ -157,8 +157,7 @@ void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
   if (order_.action == Action::probe && !reloaded_) {
     reloaded_ = true;
     const auto drop_in = write_drop_in(settings_, unit_);
-    // The probe needs not wait for the reload: only a later start does, and it looks whether one is due.
-    if (drop_in && *drop_in == DropIn::written) units_.reload([](const Result<void>&) {});
+    owes_reload_ = drop_in && *drop_in == DropIn::written;
   }
   if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
   // To a probe what has a job is not down: the start of an executor that was killed may be waiting for its turn.
@@ -258,6 +257,8 @@ void UnitOperation::finish(OpStatus status, int exit_code, const std::string& re
   deadline_.cancel();
   observer_.reset();
   life_.reset();
+  // Not before: systemd answers nothing while it reloads. A later start looks whether one is due.
+  if (owes_reload_) units_.reload([](const Result<void>&) {});
   OpOutcome outcome;
   outcome.status = status;
   outcome.exit_code = exit_code;

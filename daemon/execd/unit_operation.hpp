@@ -63,6 +63,7 @@ class UnitOperation {
   std::string pending_path_;  ///< path of the unit whose next change is waited for
   bool ended_ = false;
   bool reloaded_ = false;
+  bool owes_reload_ = false;  ///< a probe has written the drop-in
   bool started_ = false;  ///< the start's job is done; what is left is to see whether it runs
   bool remains_ = false;  ///< it is down, and processes of it go on
   Instant began_;

@@ -77,6 +77,14 @@ def _users(settings):
     return mounts
 
 
+def _mask_generators(root, upper):
+    """None of systemd's has anything to do here, and each is a second of every boot and reload."""
+    masks = os.path.join(upper, "etc/systemd/system-generators")
+    os.makedirs(masks, exist_ok=True)
+    for name in set(os.listdir(os.path.join(root, "usr/lib/systemd/system-generators"))) - set(os.listdir(masks)):
+        os.symlink(os.devnull, os.path.join(masks, name))
+
+
 def start(settings, journal, layers, prepare=()):
     """Starts libvirtd and defines both machines on disks over the image of `layers` (uppermost first)."""
     disk = bootable.image(layers, prepare)
@@ -90,6 +98,7 @@ def start(settings, journal, layers, prepare=()):
     for spec in NODES:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
+        _mask_generators(layers[-1], f"{folder}/upper")
         with tarfile.open(f"{folder}/files.tar", "w") as archive:
             archive.add(f"{folder}/upper", arcname=".")
         hypervisor.define_domain(settings, spec, DOMAIN.format(

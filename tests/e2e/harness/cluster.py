@@ -173,6 +173,7 @@ class Cluster:
         """Creates the tutorial's group, in machines with `life` at its end, and waits until it runs on `where`."""
         script = f"{example.IN_NODE}/cluster.sh"
         if self.lab.settings.vm:  # a shell agent for the address would need seconds on an emulated processor
+            self.duet(where, f"resource op defaults timeout={20 * self.patience}s")
             script = f"sed s/ocf:heartbeat:/ocf:duet:/ {script} | sh && duet {LIFE}"
         self.sh(where, script, timeout=120)
         self.wait(lambda: self.where("haproxy", where), 30, "haproxy started")
