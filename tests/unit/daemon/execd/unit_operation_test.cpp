@@ -55,6 +55,14 @@ TEST_CASE("unit operation: start, monitor and stop of an ordinary unit", "[execd
   CHECK(bench.unit().active_state == "inactive");
 }
 
+TEST_CASE("unit operation: a probe has asked all its questions before systemd reloads for the drop-in", "[execd]") {
+  UnitBench bench;
+  bench.unit();
+  CHECK(bench.run(Action::probe).exit_code == 7);
+  REQUIRE(test::run_until(*bench.loop, [&] { return bench.systemd.calls_of("Reload") == 1; }));
+  CHECK(bench.systemd.calls.back() == "Reload");
+}
+
 TEST_CASE("unit operation: what runs without its file is running, and a stop ends it", "[execd][S1]") {
   const auto* const load_state = GENERATE("not-found", "error", "bad-setting");
   CAPTURE(load_state);
