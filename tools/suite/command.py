@@ -23,7 +23,7 @@ _ending = threading.Event()
 def say(text):
     """One line with the time since the beginning."""
     elapsed = int(time.monotonic() - BEGAN)
-    print(f"[{elapsed // 60:2d}:{elapsed % 60:02d}] {text}", flush=True)
+    print(f"[{elapsed // 60:2d}:{elapsed % 60:02d}] {text}\n", end="", flush=True)  # in one piece: two threads speak
 
 
 class Ended:

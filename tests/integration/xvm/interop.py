@@ -170,7 +170,8 @@ def no_key_sends_nothing():
         stdin = lab.run(AGENT, stdin="action=off\nport=vm1\nkey_file=/nowhere/key\n")
         check(stdin.code == 1, stdin)
         time.sleep(0.3)
-        check(b"vm1" not in (lab.folder / "log1").read_bytes(), "no request came")
+        log = (lab.folder / "log1").read_bytes()
+        check(b"Request" not in log and b" vm1" not in log, f"a request came: {log}")
 
 
 def diagnosis():
