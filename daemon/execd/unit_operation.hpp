@@ -64,8 +64,8 @@ class UnitOperation {
   bool ended_ = false;
   bool reloaded_ = false;
   bool owes_reload_ = false;  ///< a probe has written the drop-in
-  bool started_ = false;  ///< the start's job is done; what is left is to see whether it runs
-  bool remains_ = false;  ///< it is down, and processes of it go on
+  bool started_ = false;      ///< the start's job is done; what is left is to see whether it runs
+  bool remains_ = false;      ///< it is down, and processes of it go on
   Instant began_;
   Timer again_;
   Timer deadline_;
