@@ -99,12 +99,14 @@ class HttpProbe final : public Probe {
     if (!attempt.asked) {
       const ssize_t sent = ::send(attempt.fd.get(), target_.request.data(), target_.request.size(), MSG_NOSIGNAL);
       attempt.asked = sent > 0;
+      if (sent < 0 && errno == ECONNREFUSED) refused_ = std::max(refused_, attempt.began);
       return sent <= 0 && errno != EAGAIN && errno != ENOTCONN;
     }
     std::array<char, 64> text{};
     const ssize_t size = ::recv(attempt.fd.get(), text.data(), text.size(), 0);
     if (size < 0 && errno == EAGAIN) return false;
-    if (is_answer(text.data(), size)) answered();
+    // When its address is back the kernel sends what a service had said before its end: that ends no gap.
+    if (is_answer(text.data(), size) && attempt.began > refused_) answered();
     return true;
   }
 
@@ -122,6 +124,7 @@ class HttpProbe final : public Probe {
   }
 
   const Target target_;
+  Instant refused_;  // begin of the newest attempt that nobody listened for; the worker's own
   mutable std::mutex mutex_;
   ProbeFinding finding_;
   std::optional<Instant> asked_;  // the first question since the last answer

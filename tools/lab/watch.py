@@ -25,8 +25,15 @@ class Seen:
     interval: float     # seconds between two requests
 
     def served(self):
-        """Ends of the requests that got their page, in order."""
-        return [end for _, end, word in self.requests if word == "ok"]
+        """Ends of the requests that got their page, in order. Not of one that a refused request has overtaken: when its
+        address is back the kernel sends what a service had said before its end."""
+        ends, refused = [], 0.0
+        for begin, end, word in self.requests:
+            if word == "ECONNREFUSED":
+                refused = max(refused, begin)
+            elif word == "ok" and begin > refused:
+                ends.append(end)
+        return ends
 
     def gap(self, since=0.0):
         """Longest time without a finished good request (s), less the client's own interval."""
