@@ -25,7 +25,11 @@ class Seen:
     interval: float     # seconds between two requests
 
     def served(self):
-        """Ends of the requests that got their page, in order. Not of one that a refused request has overtaken: when its
+        """Ends of the requests that got their page, in order."""
+        return [end for _, end, word in self.requests if word == "ok"]
+
+    def _served_in_turn(self):
+        """The same without those that a refused request has overtaken: when its
         address is back the kernel sends what a service had said before its end."""
         ends, refused = [], 0.0
         for begin, end, word in self.requests:
@@ -37,7 +41,7 @@ class Seen:
 
     def gap(self, since=0.0):
         """Longest time without a finished good request (s), less the client's own interval."""
-        ends = [end for end in self.served() if end >= since]
+        ends = [end for end in self._served_in_turn() if end >= since]
         if len(ends) < 2:
             raise LabError(f"only {len(ends)} requests were served; first words: "
                            f"{[word for _, _, word in self.requests[:5]]}")
@@ -45,7 +49,7 @@ class Seen:
 
     def outage(self):
         """(last good end before the longest gap, first good end after it)."""
-        ends = self.served()
+        ends = self._served_in_turn()
         return max(zip(ends, ends[1:]), key=lambda pair: pair[1] - pair[0])
 
     def first_served_after(self, moment):
