@@ -51,7 +51,8 @@ def _cut_power(c, longer):
     before = c.fencings()
     with Watch(c) as watch:
         cut = c.server1.crash()
-        c.wait_served("server4", 30)
+        watch.wait_served(30)
+        c.wait_served("server4", 5)
         seen = watch.stop(longer)
     seen.check_exclusive()
     detected = c.lost_member("server4", cut)

@@ -115,7 +115,8 @@ def _power_cut(c, what, served):
                     check=False).endswith("\nactive")
     with Watch(c) as watch:
         cut = c.server1.crash()
-        c.wait(serves, 40, "server4 holds the address and runs haproxy")
+        watch.wait_served(40)
+        c.wait(serves, 5, "server4 holds the address and runs haproxy")
         seen = watch.stop(1)
     seen.check_exclusive()
     detected = c.learnt_of_loss("server4", cut)

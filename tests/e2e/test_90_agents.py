@@ -106,7 +106,8 @@ def test_native_ipaddr2_without_resource_agents(c):
     figure("gap: address of the native agent deleted", seen.gap(), 0.7)
     with Watch(c) as watch:
         cut = c.server1.crash()
-        c.wait_served("server4", 30)
+        watch.wait_served(30)
+        c.wait_served("server4", 5)
         seen = watch.stop(1)
     seen.check_exclusive()
     got = [moment for moment in seen.held("server4") if moment > cut]

@@ -10,6 +10,7 @@ import glob
 import os
 import shlex
 import signal
+from xml.etree import ElementTree
 
 from . import procs, shared
 from .network import inside
@@ -241,6 +242,15 @@ def mac(spec):
 def state(settings, spec):
     """libvirt's word for the domain: running, paused, shut off."""
     return virsh(settings, "domstate", spec.domain, check=False).stdout.strip()
+
+
+def known_boot(settings, spec):
+    """A number for the boot that libvirtd takes for running, else None. From its own notes: that starts no process."""
+    path = os.path.join(settings.libvirt_run, "qemu" if settings.vm else "lxc", spec.domain + ".xml")
+    try:
+        return ElementTree.parse(path).find("domain").get("id")
+    except FileNotFoundError:
+        return None
 
 
 def init_pid(settings, spec):

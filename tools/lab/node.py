@@ -115,11 +115,14 @@ class Node:
         """Power cut: the kernel ends the whole pid namespace at once. Returns the moment, when libvirt has seen it.
 
         A busy libvirtd may overlook the end of a container for seconds, and a host that calls a dead machine "running"
-        is another story than a power cut: then it is told.
+        is another story than a power cut: then it is told. Its word "running" would not do to tell: the other node may
+        have had this one switched on again between two questions.
         """
+        boot = hypervisor.known_boot(self.settings, self.spec)
         moment = self.cut_power()
         try:
-            procs.wait_until(lambda: self.power() != "running", 0.4, f"libvirt saw that {self.name} is off", 0.05)
+            procs.wait_until(lambda: hypervisor.known_boot(self.settings, self.spec) != boot, 0.4,
+                             f"libvirt saw that {self.name} is off", 0.01)
         except LabError:
             self.destroy()
         return moment

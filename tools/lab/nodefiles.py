@@ -64,8 +64,11 @@ logging {{
 # On cgroup v1 corosync gets no real-time share: it runs with nice -20, in a group that goes before all others. A share
 # of 90 ms a second was too small for a ring that is busy: the kernel held corosync back until the second was over, and
 # adding 50 resources took 4.5 s instead of 1.7 s.
+# The pause stands for a machine's firmware. Without it a fenced node boots in the very moment in which the other one
+# takes over, on the same processors and under the same locks of the kernel. It is still back before corosync misses it.
 INIT = """#!/bin/sh
 set -e
+sleep 0.4
 if [ "$(wc -l </proc/self/cgroup)" -gt 1 ]; then
     mount -t cgroup2 cgroup2 /mnt
     top="/mnt/{partition}.partition/{domain}"

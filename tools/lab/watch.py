@@ -7,7 +7,7 @@ import subprocess
 import time
 from dataclasses import dataclass
 
-from . import fencehost, hypervisor, network
+from . import fencehost, hypervisor, network, procs
 from .settings import VIP, LabError
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -29,8 +29,8 @@ class Seen:
         return [end for _, end, word in self.requests if word == "ok"]
 
     def _served_in_turn(self):
-        """The same without those that a refused request has overtaken: when its
-        address is back the kernel sends what a service had said before its end."""
+        """The same without those that a refused request has overtaken: when its address is back the kernel sends
+        what a service had said before its end."""
         ends, refused = [], 0.0
         for begin, end, word in self.requests:
             if word == "ECONNREFUSED":
@@ -107,6 +107,18 @@ class Watch:
         if self.seen is None:
             self.stop(0)
 
+    def _requests(self):
+        with open(f"{self.folder}/client", encoding="ascii") as lines:
+            fields = [line[:-1].split(" ", 2) for line in lines if line.endswith("\n")]
+        return sorted(((float(begin), float(end), word) for begin, end, word in fields), key=lambda entry: entry[1])
+
+    def wait_served(self, timeout):
+        """Until a request that begins from now on has got its page. To ask a node again and again instead would take
+        the processor from what is being measured."""
+        since = time.time()
+        procs.wait_until(lambda: any(begin > since and word == "ok" for begin, _, word in self._requests()), timeout,
+                         f"a page from {VIP}", 0.2)
+
     def stop(self, settle=None):
         """Waits a moment, ends both and returns Seen."""
         time.sleep(self.settle if settle is None else settle)
@@ -119,12 +131,6 @@ class Watch:
                 child.kill()
                 child.wait(5)
         self.children = []
-        requests = []
-        with open(f"{self.folder}/client", encoding="ascii") as lines:
-            for line in lines:
-                begin, end, word = line.rstrip("\n").split(" ", 2)
-                requests.append((float(begin), float(end), word))
-        requests.sort(key=lambda entry: entry[1])
         pictures, fence, last = [], [], ("0", "0", "0")
         names = list(self.lab.nodes)
         with open(f"{self.folder}/sampler", encoding="ascii") as lines:
@@ -136,5 +142,5 @@ class Watch:
                     fence.append((float(words[1]), line.rstrip("\n").split(" ", 2)[2]))
                 else:
                     pictures.append((float(words[0]), dict(zip(names, words[1:]))))
-        self.seen = Seen(requests, pictures, int(last[0]), float(last[1]), int(last[2]), fence, self.interval)
+        self.seen = Seen(self._requests(), pictures, int(last[0]), float(last[1]), int(last[2]), fence, self.interval)
         return self.seen
