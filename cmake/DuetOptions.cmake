@@ -21,7 +21,8 @@ endif()
 # platform, daemon, agents, cli and the programs of duet_test(); one that sets CMAKE_UNITY_BUILD also for core, proto
 # and the simulator, where in `dev` one file is changed at a time. So what is local to a file has a name of its own
 # within its library or test program.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 12)
+# `release` is built from nothing more often than changed: there three dozen save another quarter.
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 12 CACHE STRING "Files that are compiled at once")
 # Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
 add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 

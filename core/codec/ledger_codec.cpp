@@ -106,7 +106,7 @@ void take(Check& check, const StoreDevice& wire, duet::StoreDevice& value) {
 }
 
 template <RecordType type, class WireMessage>
-struct Numbered {
+struct NumberedRecord {
   static constexpr RecordType number = type;
   using Wire = WireMessage;
 };
@@ -115,30 +115,30 @@ struct Numbered {
 template <class Record>
 struct RecordOf;
 template <>
-struct RecordOf<duet::StoreEntry> : Numbered<RecordType::entry, StoreEntry> {};
+struct RecordOf<duet::StoreEntry> : NumberedRecord<RecordType::entry, StoreEntry> {};
 template <>
-struct RecordOf<duet::StoreCommitted> : Numbered<RecordType::committed, StoreCommitted> {};
+struct RecordOf<duet::StoreCommitted> : NumberedRecord<RecordType::committed, StoreCommitted> {};
 template <>
-struct RecordOf<duet::StoreAbandon> : Numbered<RecordType::abandon, StoreAbandon> {};
+struct RecordOf<duet::StoreAbandon> : NumberedRecord<RecordType::abandon, StoreAbandon> {};
 template <>
-struct RecordOf<duet::StoreJoin> : Numbered<RecordType::join, StoreJoin> {};
+struct RecordOf<duet::StoreJoin> : NumberedRecord<RecordType::join, StoreJoin> {};
 template <>
-struct RecordOf<duet::StoreEvidence> : Numbered<RecordType::evidence, StoreEvidence> {};
+struct RecordOf<duet::StoreEvidence> : NumberedRecord<RecordType::evidence, StoreEvidence> {};
 template <>
-struct RecordOf<duet::StoreSolo> : Numbered<RecordType::solo, StoreSolo> {};
+struct RecordOf<duet::StoreSolo> : NumberedRecord<RecordType::solo, StoreSolo> {};
 template <>
-struct RecordOf<duet::StoreStopFailed> : Numbered<RecordType::stop_failed, StoreStopFailed> {};
+struct RecordOf<duet::StoreStopFailed> : NumberedRecord<RecordType::stop_failed, StoreStopFailed> {};
 template <>
-struct RecordOf<duet::StoreOverride> : Numbered<RecordType::override_request, StoreOverride> {};
+struct RecordOf<duet::StoreOverride> : NumberedRecord<RecordType::override_request, StoreOverride> {};
 template <>
-struct RecordOf<duet::StoreClearOverrides> : Numbered<RecordType::clear_overrides, StoreClearOverrides> {};
+struct RecordOf<duet::StoreClearOverrides> : NumberedRecord<RecordType::clear_overrides, StoreClearOverrides> {};
 template <>
-struct RecordOf<duet::StoreFenceEvent> : Numbered<RecordType::fence_event, StoreFenceEvent> {};
+struct RecordOf<duet::StoreFenceEvent> : NumberedRecord<RecordType::fence_event, StoreFenceEvent> {};
 template <>
-struct RecordOf<duet::StoreDevice> : Numbered<RecordType::device, StoreDevice> {};
+struct RecordOf<duet::StoreDevice> : NumberedRecord<RecordType::device, StoreDevice> {};
 
 template <class Record>
-bool take_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) {
+bool take_record_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) {
   if (type != static_cast<std::uint16_t>(RecordOf<Record>::number)) return false;
   Record& record = out.emplace<Record>();
   typename RecordOf<Record>::Wire wire;
@@ -151,8 +151,8 @@ bool take_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) 
 }
 
 template <class... Records>
-bool take_any(Check& check, std::uint16_t type, ByteView body, std::variant<Records...>& out) {
-  return (take_if<Records>(check, type, body, out) || ...);
+bool take_any_record(Check& check, std::uint16_t type, ByteView body, std::variant<Records...>& out) {
+  return (take_record_if<Records>(check, type, body, out) || ...);
 }
 
 template <class Record>
@@ -208,7 +208,7 @@ Result<StoreRecord> decode_record(std::uint16_t type, ByteView bytes) {
   if (!body) return tl::unexpected<Error>{body.error()};
   v1::Check check;
   StoreRecord record;
-  if (!v1::take_any(check, type, *body, record)) {
+  if (!v1::take_any_record(check, type, *body, record)) {
     check.refuse("type", std::to_string(type), "a known type of record");
   }
   if (!check.ok()) return tl::unexpected<Error>{check.error(subject)};

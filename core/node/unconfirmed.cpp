@@ -12,7 +12,7 @@ namespace duet {
 
 namespace {
 
-constexpr Duration again = 1s;  ///< while resources stop, nothing can be committed, or the proposal was lost
+constexpr Duration expiry_retry = 1s;  ///< while resources stop, nothing can be committed, or the proposal was lost
 
 }  // namespace
 
@@ -25,7 +25,7 @@ void NodeCore::Impl::maintain_unconfirmed() {
   Instant& due = unconfirmed_due_->second;
   if (now_ >= due) {
     if (acting_coordinator(state_) == identity_.id && !state_.prepared && !commit_obstacle()) take_back(*waits);
-    due = now_ + again;
+    due = now_ + expiry_retry;
   }
   wake_at(due);
 }

@@ -50,14 +50,14 @@ Addresses ask_name_service(const std::string& name) {
 }
 
 /// Never destroyed: their threads may hang in a call when the process ends.
-WorkerPool& workers() {
+WorkerPool& resolvers() {
   static WorkerPool& pool = *new WorkerPool{16, 512};  // 8 requests of other nodes with 64 names each
   return pool;
 }
 
 std::future<Addresses> ask(const std::string& name, Instant deadline) {
   const auto promise = std::make_shared<std::promise<Addresses>>();
-  const bool taken = workers().run([promise, name, deadline] {
+  const bool taken = resolvers().run([promise, name, deadline] {
     // Nobody waits any more for what hanging calls have held up.
     promise->set_value(boot_now() < deadline ? ask_name_service(name) : Addresses{});
   });

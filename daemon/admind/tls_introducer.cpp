@@ -13,7 +13,7 @@
 namespace duet::admind {
 namespace {
 
-constexpr Duration name_service_limit{3s};
+constexpr Duration host_lookup_limit{3s};
 
 class TlsIntroduction final : public Introduction {
  public:
@@ -36,7 +36,7 @@ class TlsIntroduction final : public Introduction {
 };
 
 std::vector<std::string> addresses_of(const HostAddress& host) {
-  return look_up(host.address.empty() ? host.name : host.address, name_service_limit).addresses;
+  return look_up(host.address.empty() ? host.name : host.address, host_lookup_limit).addresses;
 }
 
 }  // namespace

@@ -27,10 +27,6 @@ namespace {
 
 constexpr Duration metadata_timeout{10s};  ///< printing a text; shell agents take up to a second on a busy machine
 
-std::int32_t code(OcfExit exit) {
-  return static_cast<std::int32_t>(exit);
-}
-
 Error bad_name(const AgentRef& agent) {
   return Error{Errc::invalid_argument, "'" + escape_line(agent.text(), 200) + "' is no name of an agent"};
 }

@@ -5,11 +5,17 @@
 #include <string>
 #include <vector>
 
+#include "core/agentapi/ocf_agent.hpp"
 #include "core/message/exec.hpp"
 #include "daemon/execd/settings.hpp"
 #include "daemon/execd/supervised.hpp"
 
 namespace duet::execd {
+
+/// As OpOutcome has it.
+[[nodiscard]] constexpr std::int32_t code(OcfExit exit) {
+  return static_cast<std::int32_t>(exit);
+}
 
 /// What carries out an order.
 enum class Carrier : std::uint8_t { agent, init_script, unit };

@@ -12,14 +12,14 @@ namespace duet::execd {
 namespace {
 
 constexpr const char* corosync = "corosync.service";
-constexpr const char* manager_unit = "duetd.service";
+constexpr const char* duetd_unit = "duetd.service";
 
 /// How long a job may take is said in the units: these are only for a systemd that never tells its end. duetd leaves
 /// when its resources have moved or stopped, within 21 min.
 constexpr Duration start_limit{5min};
 constexpr Duration stop_limit{25min};
 
-constexpr Duration retry_pause{100ms};
+constexpr Duration pause_between_tries{100ms};
 constexpr int tries_max = 100;  ///< 10 s: systemd executes itself anew, or its bus is restarted
 
 bool is_passing(const Result<void>& result) {
@@ -52,23 +52,22 @@ void ClusterControl::carry_out(ClusterVerb verb, Done done) {
 
 std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   using units::JobKind;
-  const std::vector<std::string> both{corosync, manager_unit};
+  const std::vector<std::string> both{corosync, duetd_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   switch (verb) {
     case ClusterVerb::start:
-      return {forgive(corosync), start(corosync), forgive(manager_unit), start(manager_unit)};
+      return {forgive(corosync), start(corosync), forgive(duetd_unit), start(duetd_unit)};
     case ClusterVerb::stop:
-      return {job(JobKind::stop, manager_unit), job(JobKind::stop, corosync)};
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync)};
     case ClusterVerb::kill:
       // The stop afterwards keeps systemd from starting them again.
-      return {kill(manager_unit), kill(corosync), job(JobKind::stop_now, manager_unit),
-              job(JobKind::stop_now, corosync)};
+      return {kill(duetd_unit), kill(corosync), job(JobKind::stop_now, duetd_unit), job(JobKind::stop_now, corosync)};
     case ClusterVerb::enable:
       return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:
-      return {job(JobKind::stop, manager_unit), job(JobKind::stop, corosync), disable,
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync), disable,
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
   }
   return {};
@@ -113,7 +112,7 @@ void ClusterControl::next(const std::shared_ptr<Sequence>& sequence) {
   step(*sequence, [this, weak = std::weak_ptr{sequence}](const Result<void>& result) {
     const auto held = weak.lock();
     if (!held) return;
-    if (is_passing(result) && ++held->tries < tries_max) return held->again->arm_in(retry_pause);
+    if (is_passing(result) && ++held->tries < tries_max) return held->again->arm_in(pause_between_tries);
     if (!result) return end(held, result);
     ++held->at;
     next(held);

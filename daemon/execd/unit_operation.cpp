@@ -18,6 +18,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "daemon/execd/agent_command.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -28,10 +29,6 @@ namespace {
 constexpr const char* drop_in_name = "/50-duet.conf";
 constexpr const char* manager_unit = "duetd.service";
 constexpr Duration retry_pause{100ms};
-
-int code(OcfExit exit) {
-  return static_cast<int>(exit);
-}
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
