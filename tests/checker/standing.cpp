@@ -75,7 +75,8 @@ class Standing final : public Checker {
     if (event.get("action") != "start") return;
     evaluated();
     const NodeModel& self = model_.node(event.node);
-    const bool in_place = ran_.contains(fmt::format("{}/{}", event.get("resource"), event.boot));
+    // A start makes this boot the place of a resource, whether it succeeds or not (protocol.md 4).
+    const bool in_place = !ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot)).second;
     // With both in the view corosync is quorate, whether its other connection has told it yet or not.
     const bool stands = self.view.size() == 2 || (self.quorate && !self.view.empty());
     if (event.get("mode") == "inplace" && !in_place && !alone_by_evidence(event)) {
