@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <sys/mman.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -29,7 +30,7 @@ namespace duet::sim {
 namespace {
 
 constexpr unsigned most_jobs = 64;
-constexpr std::int64_t hang_seconds = 120;  // real time for one seed; the usual is a second
+constexpr time_t hang_seconds = 300;  // of the processor, for one seed: the usual is 0.2, with sanitizers 20
 constexpr int status_crash = 10;
 constexpr int status_safety = 11;
 constexpr int status_not_deterministic = 13;
@@ -39,13 +40,24 @@ std::int64_t real_ns() {
   return std::chrono::steady_clock::now().time_since_epoch().count();
 }
 
+/// SIGPROF ends this process when it has computed so much longer; 0: never. Waiting for the processor is no hang.
+void end_after(time_t seconds) {
+  itimerval timer{};
+  timer.it_value.tv_sec = seconds;
+  DUET_INVARIANT(setitimer(ITIMER_PROF, &timer, nullptr) == 0);
+}
+
+std::string end_text(int wait_status) {
+  if (!WIFSIGNALED(wait_status)) return "ended early";
+  if (WTERMSIG(wait_status) == SIGPROF) return fmt::format("no end after {} s", hang_seconds);
+  return fmt::format("ended by signal {}", WTERMSIG(wait_status));
+}
+
 /// Lives in memory that parent and workers share.
 struct Shared {
   std::atomic<std::uint64_t> next_seed{0};
-  std::atomic<std::uint64_t> done{0};
   std::atomic<bool> stop{false};
   std::atomic<std::uint64_t> seed_of[most_jobs];
-  std::atomic<std::int64_t> began[most_jobs];
 };
 
 struct Worker {
@@ -109,7 +121,7 @@ class Farm {
     for (;;) {
       const std::uint64_t seed = shared_->next_seed.fetch_add(options_.step);
       if (enough(seed)) return;
-      shared_->began[slot] = real_ns();
+      end_after(hang_seconds);
       shared_->seed_of[slot] = seed;
       if (const std::optional<Plan> plan = options_.plan_of(seed)) one_seed(seed, *plan, out);
       shared_->seed_of[slot] = 0;
@@ -145,6 +157,7 @@ class Farm {
     if (status != 0 && !options_.mutant.empty() && fails_anyway(plan)) status = 0;
     if (status != 0) {
       if (!options_.keep_going) shared_->stop = true;
+      end_after(0);  // shrinking is many runs
       std::optional<Shrunk> shrunk;
       if (options_.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, options_.shrink_runs);
       const std::string again = fmt::format("{}--seed {}", options_.family, seed);
@@ -183,11 +196,10 @@ class Farm {
   void watch() {
     std::vector<pollfd> polls;
     for (const Worker& worker : workers_) polls.push_back({worker.pipe, POLLIN, 0});
-    poll(polls.data(), polls.size(), 1000);
+    poll(polls.data(), polls.size(), -1);
     for (std::size_t slot = 0; slot < workers_.size(); ++slot) {
       if (workers_[slot].pid == 0) continue;
       if (polls[slot].revents != 0) receive(slot);
-      if (workers_[slot].pid != 0) kill_if_hung(slot);
     }
   }
 
@@ -253,9 +265,7 @@ class Farm {
     if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return;
     const std::uint64_t seed = shared_->seed_of[slot];
     fmt::print("SIM FAIL  seed={} commit={} class=crash  {}\nreplay:   duet-sim {}--seed {} --explain\n", seed,
-               options_.commit,
-               WIFSIGNALED(status) ? fmt::format("ended by signal {}", WTERMSIG(status)) : "ended early",
-               options_.family, seed);
+               options_.commit, end_text(status), options_.family, seed);
     static_cast<void>(std::fflush(stdout));
     failed(seed, status_crash);
     if (options_.keep_going) {
@@ -263,11 +273,6 @@ class Farm {
     } else {
       shared_->stop = true;
     }
-  }
-
-  void kill_if_hung(std::size_t slot) {
-    if (shared_->seed_of[slot] == 0 || options_.shrink_runs != 0) return;
-    if (real_ns() - shared_->began[slot] > hang_seconds * 1'000'000'000) kill(workers_[slot].pid, SIGABRT);
   }
 
   const FarmOptions& options_;
