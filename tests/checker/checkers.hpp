@@ -21,7 +21,7 @@ void add_fencing_checkers(Checkers& all, const ClusterModel& model);
 /// S9, S10, S12: operations. S16: equal states.
 void add_operation_checkers(Checkers& all, const ClusterModel& model);
 /// S14: begins.
-void add_order_checker(Checkers& all);
+void add_order_checker(Checkers& all, const ClusterModel& model);
 /// S14 outside a transition.
 void add_rest_checker(Checkers& all, const ClusterModel& model);
 /// L9: fencing is dispatched when it is due.

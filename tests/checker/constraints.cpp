@@ -24,7 +24,7 @@ struct Pair {
 
 class RightOrder final : public Checker {
  public:
-  RightOrder() : Checker{"S14"} {}
+  explicit RightOrder(const ClusterModel& model) : Checker{"S14"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
     const std::string resource{event.get("resource")};
@@ -33,11 +33,7 @@ class RightOrder final : public Checker {
         configs_.emplace_back(now, parse(event));
         by_hash_[std::string{event.get("hash")}] = configs_.back().second;
         return;
-      case TraceKind::store_load:
-        stored_[event.node] = event.get("hash");
-        return;
       case TraceKind::commit_durable:
-        if (event.get("step") == "committed") stored_[event.node] = event.get("hash");
         if (event.get("step") == "entry") prepared_.emplace_back(now, parse(event));
         while (!prepared_.empty() && now - prepared_.front().first > settled) prepared_.pop_front();
         return;
@@ -91,8 +87,7 @@ class RightOrder final : public Checker {
   }
   /// What a node was never told it cannot obey; whether it may act at all then is for S3e to say.
   [[nodiscard]] bool knows(NodeNumber node, const Pair& pair) const {
-    const auto stored = stored_.find(node);
-    const auto pairs = stored == stored_.end() ? by_hash_.end() : by_hash_.find(stored->second);
+    const auto pairs = by_hash_.find(model_.node(node).stored);
     return pairs == by_hash_.end() || pairs->second.contains(pair);
   }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node, bool same_node) const {
@@ -130,10 +125,10 @@ class RightOrder final : public Checker {
     }
   }
 
+  const ClusterModel& model_;
   std::deque<std::pair<Duration, std::set<Pair>>> configs_;
   std::deque<std::pair<Duration, std::set<Pair>>> prepared_;  ///< acted on before the disk has called it committed
   std::map<std::string, std::set<Pair>> by_hash_;
-  std::map<NodeNumber, std::string> stored_;  ///< hash on each node's disk
   std::map<std::string, std::set<NodeNumber>> up_;
   std::set<std::pair<std::string, NodeNumber>> died_;
   std::set<std::pair<std::string, NodeNumber>> stopping_;
@@ -141,8 +136,8 @@ class RightOrder final : public Checker {
 
 }  // namespace
 
-void add_order_checker(Checkers& all) {
-  all.push_back(std::make_unique<RightOrder>());
+void add_order_checker(Checkers& all, const ClusterModel& model) {
+  all.push_back(std::make_unique<RightOrder>(model));
 }
 
 }  // namespace duet::checker

@@ -19,6 +19,20 @@ std::string boot_key(NodeNumber node, std::string_view boot) {
   return std::to_string(node) + "/" + std::string{boot};
 }
 
+/// Only its history and what is on its disk outlive a boot.
+NodeModel booted(NodeModel before, const std::string& boot, Duration now) {
+  NodeModel node;
+  node.on = true;
+  node.boot = boot;
+  node.boots = std::move(before.boots);
+  node.boots.push_back(boot);
+  node.evidence = std::move(before.evidence);
+  node.assumed = std::move(before.assumed);
+  node.stored = std::move(before.stored);
+  node.daemon_changed = node.quorate_changed = now;
+  return node;
+}
+
 }  // namespace
 
 std::vector<std::string> split(std::string_view text, char separator) {
@@ -61,20 +75,9 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
   if (event.node == 0) return;
   NodeModel& node = nodes_[event.node];
   switch (event.kind) {
-    case TraceKind::boot: {
-      std::vector<std::string> boots = std::move(node.boots);
-      auto evidence = std::move(node.evidence);
-      std::set<std::string> assumed = std::move(node.assumed);
-      node = NodeModel{};
-      node.on = true;
-      node.boot = event.boot;
-      node.boots = std::move(boots);
-      node.boots.push_back(event.boot);
-      node.evidence = std::move(evidence);
-      node.assumed = std::move(assumed);
-      node.daemon_changed = node.quorate_changed = now;
+    case TraceKind::boot:
+      node = booted(std::move(node), event.boot, now);
       return;
-    }
     case TraceKind::power_off:
       node.on = node.daemon = node.paused = false;
       node.joined.clear();
@@ -85,6 +88,10 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
     case TraceKind::store_load:  // what it still holds is traced anew; a damaged disk may have lost the rest
       node.evidence.clear();
       node.assumed.clear();
+      node.stored = event.get("hash");
+      return;
+    case TraceKind::commit_durable:
+      if (event.get("step") == "committed") node.stored = event.get("hash");
       return;
     case TraceKind::proc_start:
     case TraceKind::proc_exit:

@@ -52,6 +52,7 @@ struct NodeModel {
   /// "node/boot" that this node holds durable evidence against, with the resources about which it says nothing.
   std::map<std::string, std::set<std::string>> evidence;
   std::set<std::string> assumed;  ///< those of them that only stonith-enabled=false is the reason for
+  std::string stored;             ///< hash of the committed configuration on its disk; empty: not known
 };
 
 class ClusterModel {

@@ -117,12 +117,8 @@ class AtRest final : public Checker {
         newest_ = event.get("hash");
         banned_by_[newest_] = configs_.back().second.banned;
         return;
-      case TraceKind::store_load:
-        stored_[event.node] = event.get("hash");
-        return;
       case TraceKind::commit_durable:  // acted on before the disk has called it committed
         if (event.get("step") == "entry") prepared_.emplace_back(now, parse(event));
-        if (event.get("step") == "committed") stored_[event.node] = event.get("hash");
         std::erase_if(prepared_, [now](const auto& config) { return now - config.first > settled; });
         return;
       case TraceKind::truth_up:
@@ -193,8 +189,7 @@ class AtRest final : public Checker {
   /// What a node was never told it cannot obey: one that was down when the ban was made, and comes back alone, forks
   /// the configuration (S3d judges that).
   [[nodiscard]] bool knows_ban(const std::pair<std::string, NodeNumber>& here) const {
-    const auto stored = stored_.find(here.second);
-    const auto rules = stored == stored_.end() ? banned_by_.end() : banned_by_.find(stored->second);
+    const auto rules = banned_by_.find(model_.node(here.second).stored);
     return rules == banned_by_.end() || rules->second.contains(here);
   }
 
@@ -223,8 +218,8 @@ class AtRest final : public Checker {
            (works(2) && knows_newest(2) && !one.on && model_.proved(2, 1, one.boot));
   }
   [[nodiscard]] bool knows_newest(NodeNumber number) const {
-    const auto stored = stored_.find(number);
-    return stored == stored_.end() || stored->second == newest_ || !banned_by_.contains(stored->second);
+    const std::string& stored = model_.node(number).stored;
+    return stored == newest_ || !banned_by_.contains(stored);
   }
   [[nodiscard]] bool works(NodeNumber number) const {
     const NodeModel& node = model_.node(number);
@@ -320,7 +315,6 @@ class AtRest final : public Checker {
   std::vector<std::pair<Duration, Rules>> prepared_;
   std::map<std::string, std::set<std::pair<std::string, NodeNumber>>> banned_by_;  ///< each configuration, by its hash
   std::string newest_;                                                             ///< hash
-  std::map<NodeNumber, std::string> stored_;                                       ///< hash on each node's disk
   Duration changed_{0};
   bool looked_ = false;
   std::set<std::pair<std::string, NodeNumber>> up_;

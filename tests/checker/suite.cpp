@@ -10,7 +10,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_commit_checkers(all, model);
   add_fencing_checkers(all, model);
   add_operation_checkers(all, model);
-  add_order_checker(all);
+  add_order_checker(all, model);
   add_rest_checker(all, model);
   add_timely_checker(all);
   add_policy_checkers(all);
