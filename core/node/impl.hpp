@@ -366,7 +366,8 @@ class NodeCore::Impl {
     Incarnation incarnation;
     std::uint64_t sequence = 0;
   };
-  std::map<NodeId, LastHeard> last_heard_;  ///< of each sender the newest message, applied or not
+  /// Of each sender's last lives the newest message, applied or not; the life that spoke last is at the end.
+  std::map<NodeId, std::vector<LastHeard>> last_heard_;
   bool must_prove_fresh_ = true;
   std::uint64_t proving_tick_ = 0;
   struct TickDigest {

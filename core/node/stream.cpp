@@ -15,7 +15,8 @@ namespace {
 
 /// Ticks whose digests are remembered: the peer's comparison arrives within a few of them.
 constexpr std::size_t digests_kept = 16;
-constexpr Duration tick_soon = 50ms;  ///< many results at once are one reason to hurry
+constexpr std::size_t lives_remembered = 8;  ///< more than systemd starts in five minutes (StartLimitBurst)
+constexpr Duration tick_soon = 50ms;         ///< many results at once are one reason to hurry
 constexpr std::size_t held_back_max = 4096;
 
 /// Most messages are ticks and devices that are as they were: nothing is decided anew because of them.
@@ -54,12 +55,17 @@ std::string NodeCore::Impl::stranger(const StreamMessage& message) {
   const bool known = message.sender == identity_.id || std::any_of(committed.begin(), committed.end(), is_sender) ||
                      std::any_of(identity_.nodes.begin(), identity_.nodes.end(), is_sender);
   if (!known) return "a node that does not belong to this cluster";
-  LastHeard& last = last_heard_[message.sender];
-  const bool again = last.incarnation == message.incarnation && message.sequence <= last.sequence;
+  // For each life by itself: a copy from an earlier one must not make us forget how far this one is.
+  std::vector<LastHeard>& lives = last_heard_[message.sender];
+  const auto last = std::find_if(lives.begin(), lives.end(),
+                                 [&](const LastHeard& life) { return life.incarnation == message.incarnation; });
+  const bool again = last != lives.end() && message.sequence <= last->sequence;
   const bool passes = (mutant::active("M17") && std::holds_alternative<Order>(message.body)) ||
                       (mutant::active("PM2") && std::holds_alternative<OpResult>(message.body));
-  if (again && !passes) return "a message that has come already";
-  if (!again) last = {message.incarnation, message.sequence};
+  if (again) return passes ? "" : "a message that has come already";
+  if (last != lives.end()) lives.erase(last);
+  if (lives.size() == lives_remembered) lives.erase(lives.begin());
+  lives.push_back({message.incarnation, message.sequence});
   return {};
 }
 
