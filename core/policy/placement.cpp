@@ -122,13 +122,17 @@ class Placer {
     for (const std::size_t edge : resource(i).colocations) follow(i, picture_.colocations[edge]);
   }
 
-  /// Who must not be with a group meets all of it: while its first member is blocked the others may go on.
+  /// Who must not be with a group meets all of it: while its first member is blocked, or may run on a node that is
+  /// gone, the others may go on.
   [[nodiscard]] std::size_t met_by(const ColocationEdge& edge) const {
     const Resource& with = resource(edge.with);
     const bool group = with.group != nullptr && edge.source->with == with.group->id;
-    if (!group || !edge.score.is_minus_infinity() || placed_[edge.with].node) return edge.with;
+    if (!group || !edge.score.is_minus_infinity()) return edge.with;
+    const bool held = picture_.held(with).has_value();
+    if (placed_[edge.with].node && !held) return edge.with;
     const auto& members = picture_.units[with.unit].members;
-    const auto up = std::find_if(members.begin(), members.end(), [this](std::size_t m) { return placed_[m].node; });
+    const auto up = std::find_if(members.begin(), members.end(),
+                                 [&](std::size_t m) { return placed_[m].node && (!held || runs_here(m)); });
     return up == members.end() ? edge.with : *up;
   }
 
@@ -166,14 +170,15 @@ class Placer {
     }
   }
 
-  /// Some member runs on a node that is in the cluster.
+  /// On a node that is in the cluster.
+  [[nodiscard]] bool runs_here(std::size_t i) const {
+    for (std::size_t n = 0; n < nodes(); ++n) {
+      if (picture_.nodes[n].joined && picture_.active(resource(i), n)) return true;
+    }
+    return false;
+  }
   [[nodiscard]] bool served_here(const Unit& unit) const {
-    return std::any_of(unit.members.begin(), unit.members.end(), [this](std::size_t i) {
-      for (std::size_t n = 0; n < nodes(); ++n) {
-        if (picture_.nodes[n].joined && picture_.active(resource(i), n)) return true;
-      }
-      return false;
-    });
+    return std::any_of(unit.members.begin(), unit.members.end(), [this](std::size_t i) { return runs_here(i); });
   }
 
   /// The members that can be placed, from the front. The rest gets its reason here.
