@@ -54,9 +54,10 @@ class JustifiedStart final : public Checker {
         if (event.get("process") == "duetd") return new_life(event.node);
         return;
       case TraceKind::op_begin:
-        if (event.get("action") == "start") check(now, event);
-        if (event.get("action") == "start") ordered(known_[event.node], event, event.node, event.boot);
-        return;
+        if (event.get("action") != "start") return;
+        check(now, event);
+        sent_.erase({event.node, OpNumber::parse(event.get("op"))});
+        return ordered(known_[event.node], event, event.node, event.boot);
       case TraceKind::op_end:
         return result(known_[event.node], event, event.node, event.boot, event.get("op"));
       default:
@@ -78,7 +79,6 @@ class JustifiedStart final : public Checker {
     Duration at{-1};
     std::string sender;
     std::pair<std::string, NodeNumber> key;
-    std::string op;
     MayRun before;
   };
 
@@ -95,10 +95,10 @@ class JustifiedStart final : public Checker {
 
   void remember(Duration now, const TraceEvent& event, NodeNumber about) {
     const std::pair key{std::string{event.get("resource")}, about};
-    const std::string op{event.get("op")};
+    const OpNumber op = OpNumber::parse(event.get("op"));
     const auto sent = sent_.find({event.node, op});
-    undo_[event.node] = Undo{now, std::string{event.get("sender")}, key, op,
-                             sent == sent_.end() ? known_[event.node][key] : sent->second};
+    undo_[event.node] =
+        Undo{now, std::string{event.get("sender")}, key, sent == sent_.end() ? known_[event.node][key] : sent->second};
     sent_.erase({event.node, op});
   }
   void rejected(Duration now, const TraceEvent& event) {
@@ -108,6 +108,15 @@ class JustifiedStart final : public Checker {
     undo.at = Duration{-1};
   }
 
+  /// An order to itself that a node has not got within its epoch is void, and it knows first-hand (protocol.md 4).
+  void forget_lost_order(const TraceEvent& next) {
+    MayRun& own = known_[next.node][{std::string{next.get("resource")}, next.node}];
+    const auto sent = sent_.find({next.node, own.since});
+    if (sent == sent_.end() || own.since.epoch >= OpNumber::parse(next.get("op")).epoch) return;
+    if (!own.stopped) own.stopped = own.before;
+    sent_.erase(sent);
+  }
+
   void on_message(Duration now, const TraceEvent& event) {
     const std::string_view body = event.get("body");
     const auto about = static_cast<NodeNumber>(number(event, body == "order" ? "target" : "sender"));
@@ -115,7 +124,8 @@ class JustifiedStart final : public Checker {
     if (body == "order" && event.get("action") == "start") {
       const auto target = static_cast<NodeNumber>(number(event, "target"));
       if (event.kind == TraceKind::msg_send) {  // counts from here on, until it is delivered and refused
-        sent_[{event.node, std::string{event.get("op")}}] =
+        forget_lost_order(event);
+        sent_[{event.node, OpNumber::parse(event.get("op"))}] =
             known_[event.node][{std::string{event.get("resource")}, target}];
       }
       ordered(known_[event.node], event, target, model_.node(target).boot);
@@ -178,7 +188,7 @@ class JustifiedStart final : public Checker {
   const ClusterModel& model_;
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
-  std::map<std::pair<NodeNumber, std::string>, MayRun> sent_;  ///< own orders on their way: what was known before
+  std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };
 
 class FailedStop final : public Checker {

@@ -28,6 +28,7 @@ NodeModel booted(NodeModel before, const std::string& boot, Duration now) {
   node.boots.push_back(boot);
   node.evidence = std::move(before.evidence);
   node.assumed = std::move(before.assumed);
+  node.noted = std::move(before.noted);
   node.stored = std::move(before.stored);
   node.daemon_changed = node.quorate_changed = now;
   return node;
@@ -92,6 +93,8 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       return;
     case TraceKind::commit_durable:
       if (event.get("step") == "committed") node.stored = event.get("hash");
+      if (event.get("step") == "join")
+        node.noted[static_cast<NodeNumber>(number(event, "target"))] = event.get("target_boot");
       return;
     case TraceKind::proc_start:
     case TraceKind::proc_exit:
@@ -211,9 +214,10 @@ bool ClusterModel::excluded(NodeNumber holder, NodeNumber id, const std::string&
                             bool proof) const {
   const NodeModel& one = node(holder);
   const std::size_t from = age(id, boot);
-  const auto greeted = one.greeted.find(id);
-  if (from != 0 && greeted != one.greeted.end() && age(id, greeted->second) > from)
-    return true;  // E4: its hello is here
+  const auto has_later = [&](const std::map<NodeNumber, std::string>& hellos) {
+    return from != 0 && hellos.contains(id) && age(id, hellos.at(id)) > from;
+  };
+  if (has_later(one.greeted) || has_later(one.noted)) return true;  // E4: its hello is here, or on the disk
   const auto& boots = node(id).boots;
   for (std::size_t i = from == 0 ? boots.size() : from - 1; i < boots.size(); ++i) {
     const std::string key = boot_key(id, boots[i]);

@@ -51,8 +51,9 @@ struct NodeModel {
   std::map<NodeNumber, std::string> greeted;  ///< member -> boot, from its hello in this view
   /// "node/boot" that this node holds durable evidence against, with the resources about which it says nothing.
   std::map<std::string, std::set<std::string>> evidence;
-  std::set<std::string> assumed;  ///< those of them that only stonith-enabled=false is the reason for
-  std::string stored;             ///< hash of the committed configuration on its disk; empty: not known
+  std::set<std::string> assumed;            ///< those of them that only stonith-enabled=false is the reason for
+  std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
+  std::string stored;                       ///< hash of the committed configuration on its disk; empty: not known
 };
 
 class ClusterModel {

@@ -284,6 +284,8 @@ class AtRest final : public Checker {
       for (const auto& pair : rules.together) {
         if (!checked(pair, node) || !is_up(pair.first, node)) continue;
         evaluated();
+        // Nobody knows where that one will run: in doubt nothing is stopped.
+        if (may_run_on(pair.second, 3 - node)) continue;
         if (!is_up(pair.second, node)) report(now, pair.first, node, "must be with", pair.second, "which is not there");
       }
       for (const auto& pair : rules.apart) {

@@ -44,7 +44,7 @@ class Standing final : public Checker {
       case TraceKind::op_begin:
         return begins(now, event);
       case TraceKind::exec_end:  // in the lab nobody sees the truth of most resources
-        if (event.get("action") == "stop" || event.get("status") != "done" || event.get("rc") != "0") return;
+        if (!may_run(event)) return;
         [[fallthrough]];
       case TraceKind::truth_up:
         ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot));
@@ -58,6 +58,12 @@ class Standing final : public Checker {
   }
 
  private:
+  /// What a probe could not call stopped counts as running there: it is stopped and started like that (S10).
+  static bool may_run(const TraceEvent& end) {
+    if (end.get("action") == "probe") return !says_stopped(end) && end.get("status") != "voided";
+    return end.get("action") != "stop" && end.get("status") == "done" && end.get("rc") == "0";
+  }
+
   /// The hello of a node that holds the record says so.
   void heard(Duration now, const TraceEvent& event) {
     const auto holder = static_cast<NodeNumber>(number(event, "member"));

@@ -48,6 +48,9 @@ TEST_CASE("standing: without quorum or corosync only a restart in place begins",
   CHECK_FALSE(violates("S6", daemons_up + joined + ran + lost + start("inplace")));
   const std::string tried = "5 n1/a op_begin resource=r action=start op=1.1.1 run=1 mode=normal\n";
   CHECK_FALSE(violates("S6", daemons_up + joined + tried + lost + start("inplace")));
+  const std::string probe = "5 n1/a exec_end resource=r action=probe status=done rc=";
+  CHECK_FALSE(violates("S6", daemons_up + joined + probe + "1\n" + lost + start("inplace")));
+  CHECK(violates("S6", daemons_up + joined + probe + "7\n" + lost + start("inplace")));
   const std::string agent = "5 n1/a exec_end resource=r action=monitor status=done rc=";
   CHECK_FALSE(violates("S6", daemons_up + joined + agent + "0\n" + lost + start("inplace")));
   CHECK(violates("S6", daemons_up + joined + agent + "7\n" + lost + start("inplace")));

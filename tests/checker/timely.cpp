@@ -32,6 +32,9 @@ class Timely final : public Checker {
       // As good as asleep; or it knows nothing of the other one, and a wait begins anew.
       const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
       if (stalled) nodes_[event.get("target") == "n2" ? 2 : 1].forget();
+      if (event.get("target") == "link" || event.get("fault") == "cut-one-way") {
+        link_troubled_ = std::max(link_troubled_, now + std::chrono::milliseconds{number(event, "length_ms")});
+      }
       return;
     }
     Node& self = nodes_[event.node];
@@ -46,6 +49,8 @@ class Timely final : public Checker {
         return done(now, event, self);
       case TraceKind::fence_cancel:
         self.dropped = std::exchange(self.request, std::nullopt);
+        // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
+        if (self.ring_of_two && now <= link_troubled_) self.dropped.reset();
         return;
       case TraceKind::config:
         for (auto& [node, each] : nodes_) each.forget();  // a device, a rule, fencing itself may be others now
@@ -70,6 +75,7 @@ class Timely final : public Checker {
     std::optional<Request> request;
     std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
     bool execd = true;
+    bool ring_of_two = false;
     void forget() {
       request.reset();
       dropped.reset();
@@ -153,6 +159,7 @@ class Timely final : public Checker {
       case TraceKind::self_fence:
         return self.forget();
       case TraceKind::view:
+        if (event.text.contains("corosync")) self.ring_of_two = split(event.get("corosync"), ',').size() > 1;
         if (sees_other(event)) return self.forget();
         self.dropped.reset();  // until the ring was formed anew nothing came back: a wait begins anew
         return;
@@ -175,6 +182,7 @@ class Timely final : public Checker {
   }
 
   std::map<NodeNumber, Node> nodes_;
+  Duration link_troubled_{0};  ///< until when
 };
 
 /// L5: a fencing that fails is tried again after 1, 2, 4 ... 60 s, not at once: a device that is not well is not helped

@@ -85,6 +85,14 @@ TEST_CASE("due time: a cause that is dropped for nothing and raised again counts
   CHECK_FALSE(late(waits + asleep + dropped + again + dispatch_at("13") + much_later));
   const std::string formed_anew = "8.001 n1/a view corosync=1 quorate=yes\n";
   CHECK_FALSE(late(waits + dropped + formed_anew + again + dispatch_at("13") + much_later));
+  // A cut holds up a ring of two, and no ring of one.
+  const std::string cut =
+      "7 -- fault fault=cut-link target=link length_ms=1001\n" + dropped + again + dispatch_at("13");
+  const std::string ring =
+      cluster_up + "5 n1/a view corosync=1,2 quorate=yes\n" + cause_at("6", "delay_ms=5000 asked=1");
+  CHECK_FALSE(late(ring + cut + much_later));
+  CHECK(late(ring + dropped + again + dispatch_at("13")));
+  CHECK(late(waits + cut));
 }
 
 TEST_CASE("due time: the next try comes when the back-off is over", "[checker][L9]") {

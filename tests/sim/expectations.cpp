@@ -36,6 +36,7 @@ class Expecter {
       const bool doubles_stay = rule != each.meta.end() && (rule->second == "block" || rule->second == "stop_only");
       const bool no_fencing = config.properties.contains("stonith-enabled");
       if (doubles_stay && no_fencing) open_.insert(each.id);
+      if (doubles_stay && no_fencing && rule->second == "block") hold(each.id);
     }
     if (is_on(config.properties, "stop-all-resources")) {
       for (const Primitive& each : config.primitives) stopped_.insert(each.id);
@@ -91,6 +92,21 @@ class Expecter {
     return nodes;
   }
 
+  /// It may be blocked on both nodes: then nothing that stops after it can be stopped, and its double stays, too.
+  void hold(const ObjectId& id) {
+    if (!held_.insert(id).second) return;
+    open_.insert(id);
+    if (const Group* group = config_.group_of(id)) {
+      for (auto before = group->members.begin(); *before != id; ++before) hold(*before);
+    }
+    for (const OrderConstraint& each : config_.orders) {
+      const std::vector<ObjectId> later = members(each.then);
+      const bool mine = std::find(later.begin(), later.end(), id) != later.end();
+      if (!mine || each.kind != OrderKind::mandatory || !each.symmetrical) continue;
+      for (const ObjectId& first : members(each.first)) hold(first);
+    }
+  }
+
   /// `dependent` runs only where and when `base` does.
   void together(const ObjectId& base, const ObjectId& dependent) {
     if (stopped_.contains(base)) stopped_.insert(dependent);
@@ -138,6 +154,7 @@ class Expecter {
   std::map<ObjectId, std::set<NodeId>> allowed_;
   std::set<ObjectId> stopped_;
   std::set<ObjectId> open_;
+  std::set<ObjectId> held_;
 };
 
 }  // namespace
