@@ -133,7 +133,8 @@ def enumerated(name, faults, last=None):
 
 def fresh_seeds(seconds, min_seeds):
     """Seeds that no run has seen before, taken from the clock, as many as fit in the time given; each is a test."""
-    return _simulate("fresh seeds", [f"--for={seconds}", f"--min-seeds={min_seeds}", "--self-check"], seconds * 3 + 600)
+    what = [f"--for={seconds}", f"--min-seeds={min_seeds}", "--keep-going", "--canary", "--self-check"]
+    return _simulate("fresh seeds", what, seconds * 3 + 600)
 
 
 def sanitized_seeds(last_seed):

@@ -16,7 +16,6 @@ from .command import ROOT, say
 from .parts import Count
 
 QUICK_SEEDS = 100
-FULL_SEEDS = 1000
 PAIRS = 3000  # of the pairs of faults; any slice of them has all kinds
 SANITIZED_SEEDS = 30
 # Pacemaker's root has no library of a sanitizer; the others judge speed and memory, which are the sanitizer's then.
@@ -37,9 +36,9 @@ def _ctest(name, needs, preset, arguments, timeout):
 def _stages(how):
     """[(parts, parts beside them)]; a part is (name, names of parts that must have passed before, function). Tests of
     real nodes mostly wait: what only computes runs beside those that can bear it."""
+    fresh = ("fresh seeds", ("build",), lambda: parts.fresh_seeds(FRESH_SECONDS, FRESH_SEEDS))
     if how == "seeds":
-        return [([("build", (), lambda: parts.build("build", "dev", ["duet-sim"])),
-                  ("fresh seeds", ("build",), lambda: parts.fresh_seeds(FRESH_SECONDS, FRESH_SEEDS))], [])]
+        return [([("build", (), lambda: parts.build("build", "dev", ["duet-sim"])), fresh], [])]
     root = "nodes' file system"  # corosync of the integration tests comes from there, too
     first = [
         ("build", (), lambda: parts.build("build", "dev")),
@@ -54,7 +53,7 @@ def _stages(how):
         ("end to end", ("release build", root), lambda: parts.end_to_end("end to end", "beside")),
     ]
     computing = [
-        ("simulator", ("build",), lambda: parts.simulator(FULL_SEEDS)),
+        fresh,
         ("each fault", ("build",), lambda: parts.enumerated("each fault", 1)),
         ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
         # Everything, for this is the second compiler, too.
