@@ -191,7 +191,7 @@ def test_fails_on_the_spot_is_restarted_on_the_spot(c):
         seen = watch.stop(1.5)
     figure("gap: address deleted while the peer cannot be fenced", seen.gap(), 0.7)
     fencehost.start(c.lab.settings, c.journal)
-    time.sleep(0.1)
+    c.wait_online(90)  # by the fencing that is still due: it would hit a server4 that the next test switches on
 
 
 def test_stonith_fence_by_hand(c):

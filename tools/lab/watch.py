@@ -2,6 +2,7 @@
 """The measuring client and the address sampler around a piece of a test, and what they saw."""
 
 import os
+import pathlib
 import signal
 import subprocess
 import time
@@ -96,10 +97,15 @@ class Watch:
 
     def __enter__(self):
         settings = self.lab.settings
+        files = [pathlib.Path(self.folder, name) for name in ("client", "sampler")]
+        for file in files:
+            file.unlink(missing_ok=True)
         client = [os.path.join(HERE, "client.py"), VIP, "80", f"{self.folder}/client", str(self.interval)]
         self._start(network.inside(settings, client))
         lab = settings.id + ("/vm" if settings.vm else "")
         self._start([os.path.join(HERE, "sampler.py"), lab, VIP, f"{self.folder}/sampler"])
+        # A fault before the first request would have no begin, and any later pause would be taken for the outage.
+        procs.wait_until(lambda: all(file.exists() for file in files), 20, "client and sampler run", 0.01)
         time.sleep(self.settle)
         return self
 
