@@ -73,9 +73,8 @@ def run(name, argv, timeout):
         argv, timeout = ["chrt", "--idle", "0", *argv], timeout * _YIELDING_FACTOR
     os.makedirs(LOGS, exist_ok=True)
     log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
-    with open(log_path, "w", encoding="utf-8") as log:
+    with open(log_path, "w", encoding="utf-8", buffering=1) as log:  # by lines: people follow it
         log.write(f"$ {' '.join(argv)}\n")
-        log.flush()
         child = subprocess.Popen(argv, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                  stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True)
         _running.add(child)
