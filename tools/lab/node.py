@@ -115,7 +115,7 @@ class Node:
         """Power cut: the kernel ends the whole pid namespace at once. Returns the moment, when libvirt has seen it.
 
         A busy libvirtd may overlook the end of a container for seconds, and a host that calls a dead machine "running"
-        is another story than a power cut: then it is told. Its word "running" would not do to tell: the other node may
+        is another story than a power cut: then it is told. It is asked which boot runs, not whether: the other node may
         have had this one switched on again between two questions.
         """
         boot = hypervisor.known_boot(self.settings, self.spec)
