@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "daemon/execd/settings.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::execd {
@@ -12,7 +13,6 @@ namespace duet::execd {
 namespace {
 
 constexpr const char* corosync = "corosync.service";
-constexpr const char* duetd_unit = "duetd.service";
 
 /// How long a job may take is said in the units: these are only for a systemd that never tells its end. duetd leaves
 /// when its resources have moved or stopped, within 21 min.

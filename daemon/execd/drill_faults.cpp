@@ -28,7 +28,6 @@ namespace duet::execd {
 namespace {
 
 constexpr const char* drilled_corosync = "corosync.service";
-constexpr const char* drilled_manager = "duetd.service";
 constexpr Duration undo_again{100ms};
 constexpr int nft_limit_ms = 10'000;
 
@@ -192,11 +191,11 @@ void DrillFaults::begin() {
         drill_worker().run([directory = settings_.fence_directory] { run_nft(directory, forget_cut + cut_rules()); }));
   } else if (order.fault == DrillFault::freeze) {
     signal(drilled_corosync, SIGSTOP);
-    signal(drilled_manager, SIGSTOP);
+    signal(duetd_unit, SIGSTOP);
   } else if (order.fault == DrillFault::resource) {
     if (const auto life = watches_.lifeline(order.resource)) hit(*life);
   } else {
-    signal(order.fault == DrillFault::corosync ? drilled_corosync : drilled_manager, SIGKILL);
+    signal(order.fault == DrillFault::corosync ? drilled_corosync : duetd_unit, SIGKILL);
   }
 }
 
@@ -217,7 +216,7 @@ void DrillFaults::undo() {
   unlink(note_.c_str());
   if (fault == DrillFault::freeze) {
     signal(drilled_corosync, SIGCONT);
-    signal(drilled_manager, SIGCONT);
+    signal(duetd_unit, SIGCONT);
   } else if (fault == DrillFault::corosync) {
     start_corosync_again();
   } else if (fault == DrillFault::network) {

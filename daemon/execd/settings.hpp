@@ -6,6 +6,8 @@
 
 namespace duet::execd {
 
+inline constexpr const char* duetd_unit = "duetd.service";
+
 struct Settings {
   std::string run_directory = "/run/duet";  ///< root's, 0755; "ops" is made below it with 0700
   std::string socket;                       ///< empty: the listening descriptor comes from systemd

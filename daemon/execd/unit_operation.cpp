@@ -27,7 +27,6 @@ namespace duet::execd {
 namespace {
 
 constexpr const char* drop_in_name = "/50-duet.conf";
-constexpr const char* manager_unit = "duetd.service";
 constexpr Duration retry_pause{100ms};
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
@@ -38,7 +37,7 @@ std::string drop_in_directory(const Settings& settings, const std::string& unit)
 /// would refuse our restarts; how often is the business of migration-threshold.
 std::string drop_in_text(const std::string& unit) {
   std::string text = "[Unit]\nDescription=Cluster Controlled " + unit.substr(0, unit.rfind('.')) +
-                     "\nBefore=" + manager_unit + "\nStartLimitIntervalSec=0\n";
+                     "\nBefore=" + duetd_unit + "\nStartLimitIntervalSec=0\n";
   if (unit.ends_with(".service")) text += "\n[Service]\nRestart=no\n";
   return text;
 }
@@ -195,7 +194,7 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
 /// While duetd itself is being stopped, as at shutdown, the drop-in's Before= has systemd hold back the unit's stop
 /// until duetd has ended, and duetd waits for this very stop. Only then the order is set aside.
 void UnitOperation::begin_stop() {
-  units_.query(manager_unit, guarded([this](const Result<units::UnitState>& manager) {
+  units_.query(duetd_unit, guarded([this](const Result<units::UnitState>& manager) {
                  begin_job(manager && manager->has_job ? units::JobKind::stop_now : units::JobKind::stop);
                }));
 }
