@@ -22,7 +22,7 @@ const KeptRun* find(const ExecWelcome& welcome, std::uint64_t run) {
 /// An agent that waits for the file "go", then ends with 0.
 void install_waiting(const Executor& executor) {
   executor.install("ocf/test", "wait",
-                   "echo $$ > " + executor.scratch("agent") + "; echo $PPID > " + executor.scratch("supervisor") +
+                   "echo $PPID > " + executor.scratch("supervisor") + "; echo $$ > " + executor.scratch("agent") +
                        "\necho $1 >> " + executor.scratch("calls") + "\nwhile [ ! -e " + executor.scratch("go") +
                        " ]; do sleep 0.02; done; exit 0");
 }
@@ -164,8 +164,10 @@ TEST_CASE("execd: a lost result is no failure: a probe is asked for, and a stop 
   }
   executor.stop(SIGKILL);
   const auto agent = static_cast<pid_t>(number_in(executor.scratch("agent")));
-  kill(static_cast<pid_t>(number_in(executor.scratch("supervisor"))), SIGKILL);
-  REQUIRE(eventually([&] { return !is_alive(static_cast<pid_t>(number_in(executor.scratch("supervisor")))); }));
+  const auto supervisor = static_cast<pid_t>(number_in(executor.scratch("supervisor")));
+  REQUIRE(supervisor > 1);  // written before the agent's own; 0 would kill whoever runs the tests
+  kill(supervisor, SIGKILL);
+  REQUIRE(eventually([&] { return !is_alive(supervisor); }));
   CHECK(is_alive(agent));
   executor.start();
   CHECK(eventually([&] { return !is_alive(agent); }));  // what is left of it is killed
