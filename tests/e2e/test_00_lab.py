@@ -9,6 +9,7 @@ import time
 from harness.lives import Lives
 from harness.runner import expect
 from harness.traces import traces
+from lab import hypervisor, procs
 from lab.build import ROOT
 from lab.lab import Lab
 
@@ -58,6 +59,26 @@ def test_repair_after_kill(c):
     left = traces(SECOND) - before
     expect(not left, f"left behind: {sorted(left)}")
     c.wait_online(5)
+
+
+def test_container_without_a_parent(c):
+    """A container that libvirt has lost sight of ends with its lab, and no node of another lab does."""
+    boots, lab = c.boots(), Lab(SECOND)
+    hypervisor.make_partition(lab.settings, lab.lock())
+    root = "/sys/fs/cgroup/pids" if os.path.isdir("/sys/fs/cgroup/pids") else "/sys/fs/cgroup"  # version 1 or 2
+    group = f"{root}/{lab.settings.cgroup}.partition/lost"
+    os.makedirs(group, exist_ok=True)
+    parent = subprocess.Popen(["unshare", "--pid", "--net", "--kill-child", "sleep", "60"], stderr=subprocess.DEVNULL)
+    try:
+        init = procs.wait_until(lambda: procs.children(parent.pid), 5, "the container")[0]
+        with open(f"{group}/cgroup.procs", "w", encoding="ascii") as members:
+            members.write(str(init))
+        lab.down()
+        expect(procs.start_time(init) is None, "it lives on")
+    finally:
+        parent.kill()
+        parent.wait()
+    expect(c.boots() == boots, "a node of the first lab was restarted")
 
 
 def test_a_double_life_is_heard(c):

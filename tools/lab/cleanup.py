@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Undoes what the journal of a lab names. Works after kill -9 of the script, and twice in a row."""
 
+import contextlib
 import os
 import shutil
 import signal
@@ -28,12 +29,24 @@ def undo(settings, keep_logs=False):
     journal.clear()
 
 
+def _in_containers(settings):
+    """Pids in the lab's cgroups that have a pid namespace of their own. A container whose libvirt_lxc was killed just
+    as it made it is nobody's child, is not in the lab's network namespace, and waits for ever."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with contextlib.suppress(OSError), open(f"/proc/{pid}/cgroup", "rb") as groups:
+            ours = f":/{settings.cgroup}.partition/".encode() in groups.read()
+            if ours and not os.path.samefile(f"/proc/{pid}/ns/pid", "/proc/self/ns/pid"):
+                found.append(int(pid))
+    return found
+
+
 def _members(settings, records):
-    """(pid, start) of everything that belongs to the lab: nodes' inits first, then all in its network namespace."""
+    """(pid, start) of everything that belongs to the lab: the nodes first, then all in its network namespace."""
     own = os.getpid()
     found = [pid for pid in network.pids_in(settings.netns) if pid != own]
     inits = [child for pid in found if procs.comm(pid) == "libvirt_lxc" for child in procs.children(pid)]
-    listed = [(pid, procs.start_time(pid)) for pid in inits + found]
+    listed = [(pid, procs.start_time(pid)) for pid in inits + _in_containers(settings) + found]
     for record in records:
         if record["kind"] == "process" and procs.start_time(record["pid"]) == record["start"]:
             listed.append((record["pid"], record["start"]))
