@@ -14,15 +14,16 @@ from .command import ROOT, say
 
 
 class Count:
-    """Passed and failed tests of a part."""
+    """Passed and failed tests of a part; `causes` has lines for the end of the output that say which failed, and why."""
 
-    def __init__(self, passed=0, failed=0):
-        self.passed, self.failed = passed, failed
+    def __init__(self, passed=0, failed=0, causes=()):
+        self.passed, self.failed, self.causes = passed, failed, list(causes)
 
     def add(self, other):
         """Takes the other's numbers in."""
         self.passed += other.passed
         self.failed += other.failed
+        self.causes += other.causes
 
 
 # Programs that start threads: the store's worker, the loop's posted work, the session's connector, the fence host's
@@ -39,11 +40,13 @@ def _print_indented(lines):
 
 
 def _show_failure(name, ended, begin=None):
-    """Where the log is and 25 lines of it: the last, or those from the first match of `begin`."""
+    """Where the log is and 25 lines of it: the last, or those from the first match of `begin`. Returns the line
+    that says most."""
     say(f"  {name}: FAILED, all of it in {ended.log}")
     match = re.search(begin, ended.output, re.MULTILINE) if begin else None
     text = "\n".join(ended.output[match.start():].splitlines()[:25]) if match else ended.tail()
     _print_indented(text.splitlines())
+    return text.splitlines()[0] if match else ended.tail(1)
 
 
 def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
@@ -55,8 +58,7 @@ def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
     for step, argv, limit in steps:
         ended = command.run(step, argv, limit)
         if not ended.ok:
-            _show_failure(step, ended, r"^.*(?: error: |CMake Error|undefined reference)")
-            return Count(failed=1)
+            return Count(0, 1, [_show_failure(step, ended, r"^.*(?: error: |CMake Error|undefined reference)")])
     return Count(passed=1)
 
 
@@ -74,6 +76,13 @@ def _read_junit(path):
     return passed, failed
 
 
+def _gist(output):
+    """Of a test's output, in one line: from Catch's first failed assertion on, or else its end."""
+    words = " ".join(output.split())
+    match = re.search(r"[^\s/]+: FAILED:.*", words)
+    return match.group(0) if match else words[-200:]
+
+
 def ctest(name, folder, arguments, jobs, timeout):
     """Runs the tests of a build directory that the arguments select."""
     report = os.path.join(command.LOGS, name.replace(" ", "-") + ".xml")
@@ -83,8 +92,7 @@ def ctest(name, folder, arguments, jobs, timeout):
     ended = command.run(name, ["ctest", "--test-dir", folder, "-j", jobs, "--output-on-failure", "--no-tests=error",
                                "--output-junit", report, *arguments], timeout)
     if not os.path.exists(report):
-        _show_failure(name, ended)
-        return Count(failed=1)
+        return Count(0, 1, [_show_failure(name, ended)])
     passed, failed = _read_junit(report)
     if failed:
         say(f"  {name}: output of the failed tests in {ended.log}")
@@ -93,7 +101,8 @@ def ctest(name, folder, arguments, jobs, timeout):
             _print_indented([line for line in output.splitlines() if line.strip()][-25:])
     elif not ended.ok:
         _show_failure(name, ended)
-    return Count(passed, max(len(failed), 0 if ended.ok else 1))
+    causes = [f"{test}: {_gist(output)}" for test, output in failed.items()]
+    return Count(passed, max(len(failed), 0 if ended.ok else 1), causes)
 
 
 def node_root():
@@ -102,7 +111,7 @@ def node_root():
         rootfs.ensure("base")
     except LabError as failed:
         say(f"  {failed}")
-        return Count(failed=1)
+        return Count(0, 1, [str(failed)])
     return Count(passed=1)
 
 
@@ -114,9 +123,11 @@ def threads():
                  if program in files]
         # glib's own allocator hands memory from thread to thread in a way that the sanitizer cannot see.
         ended = command.run(f"tsan {program}", ["env", "G_SLICE=always-malloc", *(paths[:1] or [program])], 300)
-        count.add(Count(passed=1) if ended.ok else Count(failed=1))
-        if not ended.ok:
-            _show_failure(f"tsan {program}", ended, r"^WARNING: ThreadSanitizer")
+        if ended.ok:
+            count.passed += 1
+        else:
+            cause = _show_failure(f"tsan {program}", ended, r"^WARNING: ThreadSanitizer")
+            count.add(Count(0, 1, [f"{program}: {cause}"]))
     return count
 
 
@@ -151,15 +162,14 @@ def _simulate(name, what, limit, preset="dev"):
     ended = command.run(name, [program, *what, "--shrink=200", "--plans", command.LOGS, "--commit", known], limit)
     match = re.search(r"(\d+) seeds, (\d+) failed", ended.output)
     if not match:
-        _show_failure(name, ended)
-        return Count(failed=1)
+        return Count(0, 1, [_show_failure(name, ended)])
     seeds, failed = int(match.group(1)), int(match.group(2))
     say("  " + match.group(0) + ended.output[match.end():].partition("\n")[0])
-    for how in re.findall(r"^replay: .*duet-sim (.* --explain)$", ended.output, re.MULTILINE):
-        say(f"  replay: {program} {how}")
+    causes = [f"replay: {os.path.relpath(program, ROOT)} {how}"
+              for how in re.findall(r"^replay: .*duet-sim (.* --explain)$", ended.output, re.MULTILINE)]
     if failed or not ended.ok:
-        _show_failure(name, ended, r"^SIM FAIL")
-    return Count(seeds - failed, max(failed, 0 if ended.ok else 1))
+        causes.append(_show_failure(name, ended, r"^SIM FAIL"))
+    return Count(seeds - failed, max(failed, 0 if ended.ok else 1), causes)
 
 
 def mutants():
@@ -173,13 +183,10 @@ def mutants():
     program = os.path.join(folder, "tests/sim/duet-sim")
     ended = command.run("mutants", [sys.executable, runner, program, "--jobs", _cores()], 3600)
     verdicts = re.findall(r"^(ok  |FAIL) (\S+) (.*)$", ended.output, re.MULTILINE)
-    for verdict, name, how in verdicts:
-        if verdict == "FAIL":
-            say(f"  mutant {name} survived: {how}")
-    failed = sum(verdict == "FAIL" for verdict, _, _ in verdicts)
-    if not ended.ok and not failed:
-        _show_failure("mutants", ended)
-    return Count(len(verdicts) - failed, max(failed, 0 if ended.ok else 1))
+    survivors = [f"{name} survived: {how}" for verdict, name, how in verdicts if verdict == "FAIL"]
+    if not ended.ok and not survivors:
+        return Count(len(verdicts), 1, [_show_failure("mutants", ended)])
+    return Count(len(verdicts) - len(survivors), len(survivors), survivors)
 
 
 def end_to_end(name, part):
@@ -187,14 +194,15 @@ def end_to_end(name, part):
     program = os.path.join(ROOT, "tests/e2e/run")
     ended = command.run(name, [program, "--part", part, "--build", os.path.join(ROOT, "build/release")], 3600)
     sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
-    for line in re.findall(r"^FAIL  .*(?:\n      .*)*", ended.output, re.MULTILINE):
-        print(line, flush=True)
+    causes = []
+    for text in re.findall(r"^FAIL  (.*(?:\n      .*)*)", ended.output, re.MULTILINE):
+        print("FAIL  " + text, flush=True)
+        causes.append(text)
     if not sums:
-        _show_failure(name, ended)
-        return Count(len(re.findall(r"^PASS  ", ended.output, re.MULTILINE)),
-                     1 + len(re.findall(r"^FAIL  ", ended.output, re.MULTILINE)))
+        causes.append(_show_failure(name, ended))
+        return Count(len(re.findall(r"^PASS  ", ended.output, re.MULTILINE)), len(causes), causes)
     passed, failed = (int(number) for number in sums[-1])
     measured = ended.output.find("measured (")
     if measured >= 0:
         print(ended.output[measured:].rstrip().rpartition("\n")[0], flush=True)
-    return Count(passed, max(failed, 0 if ended.ok else 1))
+    return Count(passed, max(failed, 0 if ended.ok else 1), causes)

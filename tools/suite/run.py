@@ -23,6 +23,7 @@ NOT_SANITIZED = (r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and
                  r"|flood: a thousand hostile connections .*|execd: a flood of output .*)$")
 FRESH_SECONDS = 300  # as many as fit in five minutes, at least a thousand
 FRESH_SEEDS = 1000
+CAUSES_SHOWN = 10  # of each part
 
 
 def _folder(preset):
@@ -79,10 +80,9 @@ def _run_parts(chosen, results, times):
         began = time.monotonic()
         broken = [need for need in needs if results[need].failed]
         say(f"{name}: not run, because of {', '.join(broken)}" if broken else f"{name} ...")
-        count = Count(failed=1) if broken else function()
+        count = Count(0, 1, ["not run"]) if broken else function()
         if count.passed + count.failed == 0:
-            say(f"  {name}: no test ran")
-            count.failed = 1
+            count = Count(0, 1, ["no test ran"])
         results[name], times[name] = count, time.monotonic() - began
         say(f"{name}: {count.passed} passed, {count.failed} failed in {_minutes(times[name])}")
 
@@ -107,6 +107,15 @@ def _prepare():
 
 def _minutes(seconds):
     return f"{int(seconds) // 60:2d}:{int(seconds) % 60:02d}"
+
+
+def _print_failures(results):
+    """Once more at the end: of an hour's output that is all that people see, and all that a build server keeps."""
+    for name, count in results.items():
+        if count.failed:
+            print(f"{name}: {count.failed} failed")
+            for cause in count.causes[:CAUSES_SHOWN]:
+                print("  " + " ".join(cause.split())[:350])
 
 
 def main(text):
@@ -134,5 +143,6 @@ def main(text):
     for name, seconds in times.items():
         print(f"  {_minutes(seconds)}  {name}")
     print(f"  {_minutes(time.monotonic() - command.BEGAN)}  all\n")
+    _print_failures(results)
     print(f"{total.passed} passed, {total.failed} failed", flush=True)
     return 1 if total.failed else 0
