@@ -132,6 +132,30 @@ TEST_CASE("activity: evidence against an older boot does not justify a start", "
         std::set<std::string>{"S1b"});
 }
 
+TEST_CASE("activity: a hello on the disk ends only the boots before it", "[checker][S1]") {
+  const auto noted = [](const std::string& boot) {
+    return runs_on_n1 + "7 n1/a power_off why=power\n7 n1/a truth_down resource=r\n7.2 n1/c boot\n" +
+           "7.5 n2/b commit_durable step=join target=1 target_boot=" + boot + "\n" + order_to_n2;
+  };
+  CHECK_FALSE(violated_by(noted("c")).contains("S1b"));
+  CHECK(violated_by(noted("a")).contains("S1b"));
+}
+
+TEST_CASE("activity: an order to oneself is void only if it has not come within its epoch", "[checker][S1]") {
+  const auto then_to_n2 = [](const std::string& op) {
+    return "9 n1/a msg_send body=order resource=r action=start target=2 op=" + op +
+           "\n9 n2/b msg_recv body=order resource=r action=start target=2 sender=1 sender_boot=a op=" + op +
+           "\n9.1 n2/b op_begin resource=r action=start run=9 mode=normal op=" + op + "\n";
+  };
+  const std::string on_its_way = both_joined + R"(
+  6.0 n1/a msg_send body=order resource=r action=start target=1 op=2.1.1
+  6.1 n2/b msg_recv body=order resource=r action=start target=1 op=2.1.1 sender=1 sender_boot=a
+)";
+  CHECK_FALSE(violated_by(on_its_way + then_to_n2("3.2.1")).contains("S1b"));
+  CHECK(violated_by(on_its_way + then_to_n2("2.2.1")).contains("S1b"));
+  CHECK(violated_by(runs_on_n1 + then_to_n2("3.2.1")).contains("S1b"));
+}
+
 TEST_CASE("activity: an order of an older epoch that a node refuses is void", "[checker][S1]") {
   const std::string refused = R"(
   8 n2/b msg_recv body=order resource=r action=start target=1 op=2.3.1 sender=1 sender_boot=a

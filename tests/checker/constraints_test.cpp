@@ -129,8 +129,8 @@ TEST_CASE("rest: who is alone and in charge is judged, who has no evidence is no
 }
 
 TEST_CASE("rest: what a node left running when it went may be up for all that is known", "[checker][S14]") {
-  const std::string gone = config_with("orders=r1>r2;", "6") + started("5.1", node2, "r1") +
-                           started("5.5", node1, "r2") +
+  const std::string rule = GENERATE("orders=r1>r2;", "together=r2>r1;");
+  const std::string gone = config_with(rule, "6") + started("5.1", node2, "r1") + started("5.5", node1, "r2") +
                            "7 n1/a view members=1 left=2 reason=leave ring=4\n7 n2/b power_off why=shutdown\n" +
                            truth("7", node2, "r1", "down");
   const std::string evidence = "8 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b";
