@@ -105,6 +105,13 @@ void take(Check& check, const StoreDevice& wire, duet::StoreDevice& value) {
   value.verified = wire.verified();
 }
 
+void put(StoreFork& wire, const duet::StoreFork& value) {
+  if (value.text) wire.set_text(display_text(*value.text, limits::text_length));
+}
+void take(Check& check, const StoreFork& wire, duet::StoreFork& value) {
+  if (wire.has_text()) check.text("text", wire.text(), limits::text_length, value.text.emplace());
+}
+
 template <RecordType type, class WireMessage>
 struct NumberedRecord {
   static constexpr RecordType number = type;
@@ -136,6 +143,8 @@ template <>
 struct RecordOf<duet::StoreFenceEvent> : NumberedRecord<RecordType::fence_event, StoreFenceEvent> {};
 template <>
 struct RecordOf<duet::StoreDevice> : NumberedRecord<RecordType::device, StoreDevice> {};
+template <>
+struct RecordOf<duet::StoreFork> : NumberedRecord<RecordType::fork, StoreFork> {};
 
 template <class Record>
 bool take_record_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) {
@@ -194,6 +203,8 @@ std::string_view to_string(RecordType type) {
       return "fence-event";
     case RecordType::device:
       return "device";
+    case RecordType::fork:
+      return "fork";
   }
   invariant_failed("RecordType out of range", __FILE__, __LINE__);
 }

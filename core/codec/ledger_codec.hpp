@@ -25,6 +25,7 @@ enum class RecordType : std::uint16_t {
   clear_overrides = 9,
   fence_event = 10,
   device = 11,
+  fork = 12,
 };
 
 [[nodiscard]] RecordType record_type(const StoreRecord& record);

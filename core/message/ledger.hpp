@@ -63,8 +63,14 @@ struct StoreDevice {
   bool verified = true;
 };
 
-using StoreRecord = std::variant<StoreEntry, StoreCommitted, StoreAbandon, StoreJoin, StoreEvidence, StoreSolo,
-                                 StoreStopFailed, StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice>;
+/// S3d: the configurations have forked, and nobody has chosen yet.
+struct StoreFork {
+  std::optional<std::string> text;  ///< names both branches; none: the fork is over
+};
+
+using StoreRecord =
+    std::variant<StoreEntry, StoreCommitted, StoreAbandon, StoreJoin, StoreEvidence, StoreSolo, StoreStopFailed,
+                 StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice, StoreFork>;
 
 /// The content of the store at start, verified (digests and chain). `damaged` is never empty when something was wrong.
 struct StoreImage {
@@ -77,6 +83,7 @@ struct StoreImage {
   std::vector<AdminRequest> overrides;
   std::vector<FenceEvent> fencing;
   std::vector<ObjectId> verified_devices;  ///< ascending
+  std::optional<std::string> fork;
   std::string damaged;
 };
 

@@ -273,6 +273,10 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
                   {"target_boot", join->incarnation.boot.get()}};
     return event;
   }
+  if (const auto* fork = std::get_if<StoreFork>(&record)) {
+    event.text["step"] = fork->text ? "fork" : "clear_fork";
+    return event;
+  }
   if (std::holds_alternative<StoreOverride>(record) || std::holds_alternative<StoreClearOverrides>(record)) {
     event.text["step"] = std::holds_alternative<StoreOverride>(record) ? "override" : "clear_overrides";
     return event;

@@ -84,6 +84,8 @@ void NodeCore::Impl::store_evidence(PendingEvidence pending) {
     solo = chain_.solo_record(me_.boot, evidence.id);
     records.emplace_back(solo);
   }
+  // His word chooses this branch: once it is answered, no restart brings the fork back.
+  if (evidence.kind == EvidenceKind::administrator && fork_mark_) records.emplace_back(StoreFork{});
   evidence_pending_ = std::move(pending);
   if (mutant::active("M32")) return evidence_stored(solo, true, {});
   persist(std::move(records), [this, solo](bool ok, const std::string& error) { evidence_stored(solo, ok, error); });
@@ -106,6 +108,7 @@ void NodeCore::Impl::evidence_stored(const StoreSolo& solo, bool ok, const std::
   if (ok && !opens && solo.epoch != 0) withdraw_solo_record();
   if (adopted) return answer(pending.client, AdminReply{std::nullopt, chain_.committed().position, {}, {}});
   fenced_event_.reset();
+  if (ok && fork_mark_) owe({StoreFork{fork_mark_}});  // a word that came too late has taken it off the disk
   answer_error(pending.client, ok ? Error{Errc::refused, "that node is back in the cluster", {}, {}}
                                   : Error{Errc::storage, "it could not be stored, nothing was changed", error,
                                           "see to the disk of this node, then repeat the command"});

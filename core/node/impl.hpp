@@ -144,6 +144,8 @@ class NodeCore::Impl {
   void welcome(NodeId node, const Incarnation& incarnation);
   void record_ended_boot(NodeId node, const BootId& boot);
   void start_snapshot(NodeId joiner, const Hello& hello);
+  void note_fork(const std::string& text);
+  void maintain_fork_mark();
   void install_snapshot(const Bytes& bytes);
   void after_new_state();
   void maintain_join();
@@ -400,6 +402,7 @@ class NodeCore::Impl {
   std::vector<StreamMessage> early_hellos_;  ///< of this view, before duet-execd told our boot
   bool syncing_ = false;
   NodeId donor_;
+  std::optional<std::string> fork_mark_;  ///< what the disk has of state_.fork, or is owed
   Bytes snapshot_bytes_;
   std::uint64_t snapshots_sent_ = 0;
   std::vector<StreamMessage> held_back_;

@@ -179,7 +179,7 @@ void NodeCore::Impl::start_snapshot(NodeId joiner, const Hello& hello) {
         fmt::format("the configurations of {} (commit {}.{}) and {} (commit {}.{}) have forked", identity_.name,
                     chain_.link().position.epoch, chain_.link().position.index, name_of(joiner),
                     hello.committed.position.epoch, hello.committed.position.index);
-    state_.fork = text;
+    note_fork(text);
     send(JoinRefused{joiner, text});
     return;
   }
@@ -205,9 +205,22 @@ void NodeCore::Impl::apply(NodeId sender, const JoinRefused& body, const StreamM
                                          "on {}: systemctl restart duetd",
                                          name_of(sender), body.reason, identity_.name));
   }
-  state_.fork = body.reason;
+  note_fork(body.reason);
   syncing_ = false;
-  log(Level::error, body.reason);
+}
+
+void NodeCore::Impl::note_fork(const std::string& text) {
+  state_.fork = text;
+  log(Level::error, text);
+  trace(TraceKind::join,
+        {{"member", std::to_string(identity_.id.get())}, {"member_boot", me_.boot.get()}, {"step", "forked"}});
+}
+
+/// A duetd that starts alone cannot find the fork anew: it would fence the other node, and so choose a branch (S3d).
+void NodeCore::Impl::maintain_fork_mark() {
+  if (fork_mark_ == state_.fork) return;
+  fork_mark_ = state_.fork;
+  owe({StoreFork{fork_mark_}});
 }
 
 void NodeCore::Impl::apply(NodeId, const SnapshotChunk& body, const StreamMessage&) {

@@ -69,6 +69,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, StoreImage stored)
   overrides_ = stored.overrides;
   if (damaged_.empty() && gave_up_branch()) damaged_ = "it was given up for that of the other node";
   state_.fencing = stored.fencing;
+  state_.fork = fork_mark_ = stored.fork;
   refresh_effective();
   sync_with_config(state_, effective_);
   for (const ObjectId& device : stored.verified_devices) {
@@ -134,6 +135,7 @@ void NodeCore::Impl::settle_once() {
   maintain_members();
   maintain_evidence();
   judge_transport();
+  maintain_fork_mark();  // before it: no join is on a disk that still tells of a fork
   maintain_join();
   maintain_commit();
   maintain_overrides();

@@ -94,7 +94,7 @@ class TraceText {
 ///   evidence:          id, evidence_kind (E3 .. E7), target, target_boot
 ///   commit_*:          epoch, index, hash, request; commit_ack: required (nodes), mode (joined | solo)
 ///   view:              members (comma separated), ring, quorate
-///   join:              member, member_boot, step (hello | snapshot | recorded | joined)
+///   join:              member, member_boot, step (hello | forked | snapshot | recorded | joined)
 ///   decision:          rule, what, why; rule=device_answered: device, run (its first good check, or after a bad one)
 ///   exec_begin/end:    the executor's truth: an agent really began, ended: resource, action, op, run, status, rc
 ///   msg_send/recv:     body (order | op_result | snapshot | evidence), sender, sender_boot, ring, resource, action,

@@ -90,6 +90,10 @@ class RecordWriter {
     return record.verified ? put(Table::marks, key) : rows_.erase(Table::marks, key);
   }
 
+  Result<void> operator()(const StoreFork& record) {
+    return record.text ? put(Table::marks, mark::fork) : rows_.erase(Table::marks, mark::fork);
+  }
+
  private:
   Result<void> put(Table table, const std::string& key) { return rows_.put(table, key, encode(record_)); }
 

@@ -86,6 +86,8 @@ Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
       }
     } else if (row.key == mark::solo) {
       if (const auto found = reader.one<StoreSolo>(Table::marks, row, RecordType::solo)) image.solo = *found;
+    } else if (row.key == mark::fork) {
+      if (const auto found = reader.one<StoreFork>(Table::marks, row, RecordType::fork)) image.fork = found->text;
     } else if (row.key.starts_with(mark::device)) {
       if (const auto found = reader.one<StoreDevice>(Table::marks, row, RecordType::device)) {
         image.verified_devices.push_back(found->device);
@@ -144,6 +146,7 @@ std::vector<StoreRecord> records_of(const StoreImage& image) {
   for (const AdminRequest& request : image.overrides) records.emplace_back(StoreOverride{request});
   for (const FenceEvent& event : image.fencing) records.emplace_back(StoreFenceEvent{event});
   for (const ObjectId& device : image.verified_devices) records.emplace_back(StoreDevice{device, true});
+  if (image.fork) records.emplace_back(StoreFork{image.fork});
   return records;
 }
 

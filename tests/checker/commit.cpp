@@ -207,13 +207,36 @@ class Monotonic final : public Checker {
   Position acknowledged_at_;
 };
 
-/// With truthful administrators and whole disks, two committed entries never share an index.
+/// Whether one node knows of a fork: it has found it, or its disk told it so, and no branch was chosen since.
+class KnownFork {
+ public:
+  void on(const TraceEvent& event) {
+    const auto is = [&](TraceKind kind, std::string_view name, std::string_view value) {
+      return event.kind == kind && event.get(name) == value;
+    };
+    if (is(TraceKind::join, "step", "forked")) known_ = true;
+    if (is(TraceKind::commit_durable, "step", "fork")) stored_ = true;
+    if (is(TraceKind::commit_durable, "step", "clear_fork")) stored_ = false;
+    if (event.kind == TraceKind::store_load) known_ = stored_ = stored_ && !event.text.contains("damaged");
+    const bool one_chain = is(TraceKind::msg_send, "body", "snapshot") || is(TraceKind::join, "step", "snapshot");
+    if (one_chain || is(TraceKind::evidence, "evidence_kind", "E6")) known_ = false;
+  }
+  [[nodiscard]] bool known() const { return known_; }
+
+ private:
+  bool known_ = false;
+  bool stored_ = false;
+};
+
+/// With truthful administrators and whole disks, two committed entries never share an index. Who knows that they do
+/// has nothing started.
 class Fork final : public Checker {
  public:
   explicit Fork(const ClusterModel& model) : Checker{"S3d"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
     disks_.on(event);
+    starts_nothing(now, event);
     const int ended = branches_.ended();
     const bool forked = branches_.forked();
     const bool chosen = branches_.chosen();
@@ -240,6 +263,13 @@ class Fork final : public Checker {
   }
 
  private:
+  void starts_nothing(Duration now, const TraceEvent& event) {
+    KnownFork& fork = forks_[event.node];
+    fork.on(event);
+    if (!fork.known() || event.kind != TraceKind::decision || !event.get("what").starts_with("start ")) return;
+    violated(now, fmt::format("n{} decides to {}, and knows of a fork", event.node, event.get("what")));
+  }
+
   /// Who has another branch is no member before somebody has chosen.
   void together(Duration now, const TraceEvent& event) {
     const std::string one = disks_.hash_at(1, disks_.committed(1));
@@ -252,6 +282,7 @@ class Fork final : public Checker {
   const ClusterModel& model_;
   Disks disks_;
   Branches branches_;
+  std::map<NodeNumber, KnownFork> forks_;
   std::map<NodeNumber, std::string> newest_;        ///< hash of the last entry that was committed there
   std::map<std::uint64_t, std::string> committed_;  ///< index -> hash
 };

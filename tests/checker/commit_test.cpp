@@ -110,3 +110,20 @@ TEST_CASE("commit: two committed entries at one index are caught", "[checker][S3
 )";
   CHECK(violated_by(pair_joined + fork) == std::set<std::string>{"S3d"});
 }
+
+TEST_CASE("commit: who knows of a fork has nothing started before a branch is chosen", "[checker][S3]") {
+  const auto caught = [](const std::string& since) {
+    return violated_by(pair_joined + "5 n1/a join member=1 member_boot=a step=forked\n" + since +
+                       "9 n1/a decision what=start~r~on~1\n")
+        .contains("S3d");
+  };
+  const std::string stored = "6 n1/a commit_durable step=fork\n";
+  const std::string restarted = "8 n1/a store_load epoch=0 index=0\n";
+  CHECK(caught(""));
+  CHECK(caught("7 n1/a evidence id=x evidence_kind=E3 target=2 target_boot=b\n"));
+  CHECK_FALSE(caught("7 n1/a evidence id=x evidence_kind=E6 target=2 target_boot=b\n"));
+  CHECK_FALSE(caught("7 n1/a join member=1 member_boot=a step=snapshot\n"));
+  CHECK(caught(stored + restarted));
+  CHECK_FALSE(caught(restarted));  // it ended before the disk had it
+  CHECK_FALSE(caught(stored + "7 n1/a commit_durable step=clear_fork\n" + restarted));
+}

@@ -2,6 +2,7 @@
 // Reads a trace script and feeds every checker.
 #include "tests/checker/trace_script.hpp"
 
+#include <algorithm>
 #include <sstream>
 
 #include "core/base/invariant.hpp"
@@ -29,6 +30,7 @@ TraceEvent parse(std::istringstream& words) {
   for (std::string word; words >> word;) {
     const auto equals = word.find('=');
     DUET_INVARIANT(equals != std::string::npos);
+    std::replace(word.begin(), word.end(), '~', ' ');
     event.text[word.substr(0, equals)] = word.substr(equals + 1);
   }
   return event;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small traces as text, for the tests of the checkers. One event for each line:
 //   SECONDS nN/BOOT[/START] KIND key=value key=value ...      ("--" in place of nN/BOOT: nobody's event)
+// In a value "~" stands for a space.
 #pragma once
 
 #include <set>

@@ -92,6 +92,10 @@ void StoreReducer::apply_one(const StoreDevice& record) {
   if (record.verified) image_.verified_devices.push_back(record.device);
 }
 
+void StoreReducer::apply_one(const StoreFork& record) {
+  image_.fork = record.text;
+}
+
 bool has_all_of(const StoreImage& one, const StoreImage& other) {
   const auto newest = [&](const ConfigEntry& entry) { return entry.position == other.committed; };
   const auto last = std::find_if(other.entries.begin(), other.entries.end(), newest);

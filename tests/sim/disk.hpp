@@ -28,6 +28,7 @@ class StoreReducer {
   void apply_one(const StoreClearOverrides& record);
   void apply_one(const StoreFenceEvent& record);
   void apply_one(const StoreDevice& record);
+  void apply_one(const StoreFork& record);
   StoreImage image_;
 };
 

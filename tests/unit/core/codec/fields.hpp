@@ -121,6 +121,7 @@ DUET_FIELDS(StoreStopFailed, 3);
 DUET_FIELDS(StoreOverride, 1);
 DUET_FIELDS(StoreFenceEvent, 1);
 DUET_FIELDS(StoreDevice, 2);
+DUET_FIELDS(StoreFork, 1);
 DUET_FIELDS(ExecHello, 2);
 DUET_FIELDS(RunAgent, 12);
 DUET_FIELDS(CancelRun, 1);

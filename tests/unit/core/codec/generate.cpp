@@ -533,8 +533,10 @@ StoreRecord Generator::record(std::size_t index) {
       return StoreClearOverrides{};
     case 9:
       return StoreFenceEvent{fence_event()};
-    default:
+    case 10:
       return StoreDevice{id(), flip()};
+    default:
+      return StoreFork{maybe<std::string>([this] { return text(); })};
   }
 }
 

@@ -196,7 +196,8 @@ Named<StoreRecord> sample_records() {
           {"override", StoreOverride{request()}},
           {"clear-overrides", StoreClearOverrides{}},
           {"fence-event", StoreFenceEvent{fence_event()}},
-          {"device", StoreDevice{"vmfence", true}}};
+          {"device", StoreDevice{"vmfence", true}},
+          {"fork", StoreFork{"2.41 here, 3.41 there"}}};
 }
 
 Named<ExecRequest> sample_exec_requests() {

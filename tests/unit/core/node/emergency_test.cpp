@@ -141,6 +141,8 @@ TEST_CASE("emergency: a fork ends when one node gives up its branch, nothing is 
   pair.meet();
   pair.advance(2s);
   CHECK_FALSE(pair.state(n1).fork);
+  CHECK_FALSE(pair.node(n1).disk.fork);
+  CHECK_FALSE(pair.node(n4).disk.fork);
   CHECK(pair.state(n1).joined().size() == 2);
   CHECK(pair.node(n4).core->committed().hash == pair.node(n1).core->committed().hash);
   CHECK(pair.node(n1).core->committed().config.properties.at("stonith-timeout") == "30s");
@@ -223,6 +225,49 @@ TEST_CASE("emergency: a fork ends with the word that the other node is down", "[
   CHECK_FALSE(pair.state(n4).fork);
   CHECK(pair.runs_on("VIP") == n4);
   CHECK_FALSE(pair.edit(n4, {SetAttributes{AttributeScope::properties, {{"stonith-timeout", "40s"}}}}).error);
+}
+
+TEST_CASE("emergency: a duetd that starts alone knows of the fork, and of its end", "[node][S3d]") {
+  Pair pair;
+  fork(pair);
+  const NodeId self = GENERATE(n1, n4);
+  const NodeId other = self == n1 ? n4 : n1;
+  pair.lose(other);
+  pair.restart(self);
+  pair.alone(self);
+  pair.advance(200s, 500ms);
+  CHECK(pair.state(self).fork);
+  CHECK(pair.powered_off.empty());
+  pair.node(other).running.clear();
+  pair.node(self).disk_slow = true;
+  AdminRequest confirm;
+  confirm.body = ClusterAction{ConfirmFenced{other}};
+  const auto client = pair.ask(self, confirm);
+  pair.flush_disk(self);  // this one write, nothing after it
+  pair.run();
+  REQUIRE_FALSE(pair.node(self).answers.at(client).error);
+  pair.node(self).disk_slow = false;
+  pair.restart(self);
+  pair.alone(self);
+  pair.advance(2s);
+  CHECK(pair.runs_on("VIP") == self);
+}
+
+TEST_CASE("emergency: a word that is overtaken by the other node's return leaves the fork on the disk", "[node][S3d]") {
+  Pair pair;
+  fork(pair);
+  pair.lose(n1);
+  pair.node(n4).disk_slow = true;
+  AdminRequest confirm;
+  confirm.body = ClusterAction{ConfirmFenced{n1}};
+  const auto client = pair.ask(n4, confirm);
+  pair.boot(n1, "next boot");
+  pair.meet();
+  pair.node(n4).disk_slow = false;
+  pair.flush_disk(n4);
+  pair.run();
+  REQUIRE(pair.node(n4).answers.at(client).error);
+  CHECK(pair.node(n4).disk.fork);
 }
 
 TEST_CASE("emergency: what was owed to the disk before does not delete the mark of a given-up branch", "[node][S3d]") {

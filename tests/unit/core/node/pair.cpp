@@ -175,6 +175,8 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
     disk.solo = *solo;
   } else if (const auto* mark = std::get_if<StoreStopFailed>(&record)) {
     disk.stop_failed.push_back(*mark);
+  } else if (const auto* fork = std::get_if<StoreFork>(&record)) {
+    disk.fork = fork->text;
   } else if (const auto* device = std::get_if<StoreDevice>(&record)) {
     std::erase(disk.verified_devices, device->device);
     if (device->verified) disk.verified_devices.push_back(device->device);

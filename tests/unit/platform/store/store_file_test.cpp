@@ -44,6 +44,7 @@ TEST_CASE("store: every kind of record comes back as it was written", "[store]")
   REQUIRE(image.fencing.size() == 1);
   CHECK(image.fencing[0].id == "F-1-1");
   CHECK(image.verified_devices == std::vector<ObjectId>{"vmfence"});
+  CHECK(image.fork == "two branches");
 }
 
 TEST_CASE("store: later records replace, clear and abandon earlier ones", "[store]") {
@@ -52,7 +53,7 @@ TEST_CASE("store: later records replace, clear and abandon earlier ones", "[stor
     StoreFile store = open_store(directory.path());
     REQUIRE(store.write(every_record()));
     REQUIRE(store.write({StoreJoin{NodeId{2}, {boot('c'), 1}}, StoreStopFailed{"web", boot('b'), false},
-                         StoreClearOverrides{}, StoreAbandon{{1, 2}}}));
+                         StoreClearOverrides{}, StoreFork{}, StoreAbandon{{1, 2}}}));
   }
   const StoreImage image = open_store(directory.path()).take_image();
   CHECK(image.damaged.empty());
@@ -60,6 +61,7 @@ TEST_CASE("store: later records replace, clear and abandon earlier ones", "[stor
   CHECK(image.joins.back().incarnation.boot == boot('c'));
   CHECK(image.stop_failed.empty());
   CHECK(image.overrides.empty());
+  CHECK_FALSE(image.fork);
 }
 
 TEST_CASE("store: a prepared entry of the same position is replaced", "[store]") {
