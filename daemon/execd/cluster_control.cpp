@@ -12,8 +12,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr const char* corosync = "corosync.service";
-
 /// How long a job may take is said in the units: these are only for a systemd that never tells its end. duetd leaves
 /// when its resources have moved or stopped, within 21 min.
 constexpr Duration start_limit{5min};
@@ -52,22 +50,23 @@ void ClusterControl::carry_out(ClusterVerb verb, Done done) {
 
 std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   using units::JobKind;
-  const std::vector<std::string> both{corosync, duetd_unit};
+  const std::vector<std::string> both{corosync_unit, duetd_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   switch (verb) {
     case ClusterVerb::start:
-      return {forgive(corosync), start(corosync), forgive(duetd_unit), start(duetd_unit)};
+      return {forgive(corosync_unit), start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
     case ClusterVerb::stop:
-      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync)};
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit)};
     case ClusterVerb::kill:
       // The stop afterwards keeps systemd from starting them again.
-      return {kill(duetd_unit), kill(corosync), job(JobKind::stop_now, duetd_unit), job(JobKind::stop_now, corosync)};
+      return {kill(duetd_unit), kill(corosync_unit), job(JobKind::stop_now, duetd_unit),
+              job(JobKind::stop_now, corosync_unit)};
     case ClusterVerb::enable:
       return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:
-      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync), disable,
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable,
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
   }
   return {};

@@ -27,7 +27,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr const char* drilled_corosync = "corosync.service";
 constexpr Duration undo_again{100ms};
 constexpr int nft_limit_ms = 10'000;
 
@@ -190,12 +189,12 @@ void DrillFaults::begin() {
     static_cast<void>(
         drill_worker().run([directory = settings_.fence_directory] { run_nft(directory, forget_cut + cut_rules()); }));
   } else if (order.fault == DrillFault::freeze) {
-    signal(drilled_corosync, SIGSTOP);
+    signal(corosync_unit, SIGSTOP);
     signal(duetd_unit, SIGSTOP);
   } else if (order.fault == DrillFault::resource) {
     if (const auto life = watches_.lifeline(order.resource)) hit(*life);
   } else {
-    signal(order.fault == DrillFault::corosync ? drilled_corosync : duetd_unit, SIGKILL);
+    signal(order.fault == DrillFault::corosync ? corosync_unit : duetd_unit, SIGKILL);
   }
 }
 
@@ -215,7 +214,7 @@ void DrillFaults::undo() {
   const DrillFault fault = std::exchange(order_, std::nullopt)->fault;
   unlink(note_.c_str());
   if (fault == DrillFault::freeze) {
-    signal(drilled_corosync, SIGCONT);
+    signal(corosync_unit, SIGCONT);
     signal(duetd_unit, SIGCONT);
   } else if (fault == DrillFault::corosync) {
     start_corosync_again();
@@ -226,7 +225,7 @@ void DrillFaults::undo() {
 
 /// Unless somebody has stopped it on purpose meanwhile.
 void DrillFaults::start_corosync_again() {
-  units_.query(drilled_corosync, [this](const Result<units::UnitState>& state) {
+  units_.query(corosync_unit, [this](const Result<units::UnitState>& state) {
     if (state && state->active_state == "failed") control_.carry_out(ClusterVerb::start, log_failure);
   });
 }
