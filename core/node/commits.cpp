@@ -192,6 +192,10 @@ void NodeCore::Impl::note_changed_parameters(const ClusterConfig& before) {
     const auto resource = state_.resources.find(now.id);
     if (was == nullptr || resource == state_.resources.end()) continue;
     if (was->agent != now.agent || was->parameters != now.parameters) forget_changed(resource->second);
+    // Another service under the old name: nobody has looked whether that one runs (S10).
+    if (was->agent != now.agent) {
+      for (auto& [node, place] : resource->second.on) place.probed = false;
+    }
     // A failure that was ignored up to now is told once only, and may ask for something from now on.
     if (was->operations != now.operations || defaults_changed) executor_.tell_again(now.id);
   }

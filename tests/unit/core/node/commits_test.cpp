@@ -212,3 +212,17 @@ TEST_CASE("commits: nothing is acknowledged without a node whose join is being w
   CHECK_FALSE(pair.node(active).answers[client].error);
   CHECK(pair.node(other).core->committed().hash == pair.node(active).core->committed().hash);
 }
+
+TEST_CASE("commits: a name that gets another agent is probed before it is started", "[node][S10]") {
+  Serving pair;
+  Primitive before = primitive("db");
+  before.meta["target-role"] = "Stopped";
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{before, {}}}).error);
+  pair.advance(2s);
+  Primitive after = primitive("db");
+  after.agent = {"systemd", "", "postgresql"};
+  pair.node(GENERATE(n1, n4)).running["db"] = true;  // nobody has asked this agent yet
+  REQUIRE_FALSE(pair.edit(n1, {DeleteObjects{{"db"}, false}, CreateResource{after, {}}}).error);
+  pair.advance(2s);
+  CHECK(pair.runs_on("db"));
+}
