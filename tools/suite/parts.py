@@ -14,7 +14,7 @@ from .command import ROOT, say
 
 
 class Count:
-    """Passed and failed tests of a part; `causes` has lines for the end of the output that say which failed, and why."""
+    """Passed and failed tests of a part; `causes`: lines that say which failed, and why."""
 
     def __init__(self, passed=0, failed=0, causes=()):
         self.passed, self.failed, self.causes = passed, failed, list(causes)

@@ -100,7 +100,8 @@ TEST_CASE("execd machine: a duet-execd killed while switching ends the switch wh
   const std::string own = executor.directory() + "/lib/duet-execd/";
   REQUIRE(rename((own + "staged").c_str(), (own + "switching").c_str()) == 0);
   executor.start();
-  // Before it serves anybody.
+  // Before it answers anybody; its socket is there earlier.
+  CHECK_FALSE(Admin{executor}.ask(ReadFile{FileKind::corosync_key}).error);
   CHECK(content_of(executor.directory() + "/etc/corosync/authkey") == long_key);
 }
 
