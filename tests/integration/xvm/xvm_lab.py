@@ -10,6 +10,7 @@ file. Names carry the pid, so that tests run side by side. Everything started he
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import tempfile
 import time
@@ -62,6 +63,7 @@ class Lab:
         self.key("key", bytes((7 * i + 3) % 256 for i in range(4096)))
 
     def __enter__(self):
+        signal.signal(signal.SIGTERM, signal.default_int_handler)  # a run that is ended leaves no namespace behind
         return self
 
     def __exit__(self, *_):
