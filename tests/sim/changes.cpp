@@ -100,10 +100,10 @@ std::optional<NamedRequest> fencing_change(const Plan& plan, const ClusterConfig
   const bool two_supplies = plan.option("topology") == 4;
   const NodeId node = any_node(rng);
   switch (rng.below(5)) {
-    case 0:
-      return edit(CreateDevice{device("fence-x", rng.chance(1, 2) ? "d1" : "d2",
-                                      rng.chance(1, 3) && !two_supplies ? "" : "n1:vm1;n2:vm2")},
-                  "stonith create fence-x");
+    case 0: {
+      const char* map = rng.chance(1, 3) && !two_supplies ? "" : "n1:vm1;n2:vm2";
+      return edit(CreateDevice{device("fence-x", rng.chance(1, 2) ? "d1" : "d2", map)}, "stonith create fence-x");
+    }
     case 1:
       return edit(DeleteObjects{{"fence-x"}, false}, "stonith delete fence-x");
     case 2: {

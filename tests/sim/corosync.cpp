@@ -341,7 +341,8 @@ void SimCorosync::deliver(int node, const Item& item) {
         return m.client->cpg_event(of_other_version(*item.message), rng_.between(5us, 60us));
       }
       if (item.from != node && scheduler_.now() < damage_until_ && rng_.chance(1, 20)) {
-        return m.client->cpg_event(damaged(*item.message, rng_.next()), rng_.between(5us, 60us));
+        const Duration delay = rng_.between(5us, 60us);
+        return m.client->cpg_event(damaged(*item.message, rng_.next()), delay);
       }
       return m.client->cpg_event(Delivered{*item.message}, rng_.between(5us, 60us));
     case ItemKind::join:

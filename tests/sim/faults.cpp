@@ -236,7 +236,7 @@ void World::apply_link_fault(const Fault& fault, Rng& rng) {
   if (fault.kind == "narrow-link") return corosync.narrow_until(end);
   if (fault.kind == "damage-messages") return corosync.damage_until(end);
   if (fault.kind == "link-down") return corosync.interrupt(fault.length);  // until corosync takes the other link
-  if (fault.kind == "packet-loss") return lose_packets(end, rng.below(51), rng);
+  if (fault.kind == "packet-loss") return lose_packets(end, Rng{rng}.below(51), rng);
   if (fault.kind == "flap") return flap(end, rng);
   if (fault.kind == "conflict") change_on_both_sides(fault, rng);
   corosync.set_path(0, false);

@@ -136,7 +136,7 @@ void SimKeys::replace(int node, std::uint64_t salt) {
   const bool unfinished = !former_.empty();
   const Offer offer{node, offers.life(), unfinished ? offers.key() : fmt::format("k{}", ++keys_)};
   for (SimAdmind& each : nodes_) each.end_before(rng.chance(1, 2) ? 1 + rng.below(steps_max) : 0);
-  world_.scheduler.after(rng.between(1s, 20s), [this, offer, rng] { fetch(offer, rng); });
+  world_.scheduler.after(Rng{rng}.between(1s, 20s), [this, offer, rng] { fetch(offer, rng); });
 }
 
 /// With the first change: a run without any has none of these events.

@@ -62,7 +62,7 @@ void World::end_for_memory(Duration until, int index, Rng rng) {
       one.in_boot(200ms, [&one] { one.exec()->set_running(true); });
     }
   }
-  scheduler.after(rng.between(1s, 10s), [this, until, index, rng, healed = healed_] {
+  scheduler.after(Rng{rng}.between(1s, 10s), [this, until, index, rng, healed = healed_] {
     if (healed == healed_ && scheduler.now() < until) end_for_memory(until, index, rng);
   });
 }

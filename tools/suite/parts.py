@@ -5,6 +5,7 @@ import os
 import re
 import sys
 import xml.etree.ElementTree
+from concurrent.futures import ThreadPoolExecutor
 
 from lab import rootfs
 from lab.settings import LabError
@@ -131,6 +132,10 @@ def threads():
     return count
 
 
+def _simulator(preset):
+    return os.path.join(ROOT, "build", preset, "tests/sim/duet-sim")
+
+
 def simulator(last_seed):
     """The seeds 1 to last_seed, the same ones in each run; each seed is a test."""
     return _simulate("simulator", ["--seeds", f"1..{last_seed}", "--keep-going", "--canary", "--self-check"], 1800)
@@ -148,16 +153,30 @@ def fresh_seeds(seconds, min_seeds):
     return _simulate("fresh seeds", what, seconds * 3 + 600)
 
 
+def _sanitized_seed(seed):
+    """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
+    sanitized, plain = (command.run(f"{preset} seed {seed}", [_simulator(preset), f"--seed={seed}"], 300)
+                        for preset in ("asan", "dev"))
+    if not sanitized.ok:
+        return Count(0, 1, [f"seed {seed}: " + _show_failure(f"seed {seed}", sanitized, r"^SIM FAIL|^.*(?i:error): ")])
+    if sanitized.output != plain.output:
+        return Count(0, 1, [f"by clang {sanitized.tail(1)}; by GCC {plain.tail(1)}"])
+    return Count(passed=1)
+
+
 def sanitized_seeds(last_seed):
     """A few seeds with the simulator built with sanitizers: the core as the daemons run it, every fault included."""
-    return _simulate("simulator with sanitizers", ["--seeds", f"1..{last_seed}", "--keep-going", "--self-check"], 900,
-                     "asan")
+    count = Count()
+    with ThreadPoolExecutor(int(_cores())) as pool:
+        for one in pool.map(_sanitized_seed, range(1, last_seed + 1)):
+            count.add(one)
+    return count
 
 
-def _simulate(name, what, limit, preset="dev"):
+def _simulate(name, what, limit):
     commit = command.run("commit", ["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], 10)
     words = commit.output.split()
-    program = os.path.join(ROOT, "build", preset, "tests/sim/duet-sim")
+    program = _simulator("dev")
     known = words[0] if commit.ok and words else "unknown"
     ended = command.run(name, [program, *what, "--shrink=200", "--plans", command.LOGS, "--commit", known], limit)
     match = re.search(r"(\d+) seeds, (\d+) failed", ended.output)
@@ -180,8 +199,7 @@ def mutants():
     if built.failed:
         return built
     runner = os.path.join(ROOT, "tests/sim/mutants.py")
-    program = os.path.join(folder, "tests/sim/duet-sim")
-    ended = command.run("mutants", [sys.executable, runner, program, "--jobs", _cores()], 3600)
+    ended = command.run("mutants", [sys.executable, runner, _simulator("mutants"), "--jobs", _cores()], 3600)
     verdicts = re.findall(r"^(ok  |FAIL) (\S+) (.*)$", ended.output, re.MULTILINE)
     survivors = [f"{name} survived: {how}" for verdict, name, how in verdicts if verdict == "FAIL"]
     if not ended.ok and not survivors:

@@ -59,7 +59,7 @@ def _stages(how):
         ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
         # Everything, for this is the second compiler, too.
         ("sanitizer build", (), lambda: parts.build("sanitizer build", "asan")),
-        ("simulator with sanitizers", ("sanitizer build",), lambda: parts.sanitized_seeds(SANITIZED_SEEDS)),
+        ("simulator with sanitizers", ("build", "sanitizer build"), lambda: parts.sanitized_seeds(SANITIZED_SEEDS)),
         ("thread sanitizer build", (), lambda: parts.build("thread sanitizer build", "tsan", parts.THREADED)),
         ("mutants", (), parts.mutants),
     ]
