@@ -174,7 +174,8 @@ class Finder {
     if (!node || needs_[i].stop[*node] || !picture_.carries(resource(i), *node)) return false;
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
-      return !edge.holds_back() || needs_[edge.first].founded;
+      const bool torn = edge.group && placed_[edge.first].node != node;  // by hand, where nobody manages it
+      return !edge.holds_back() || (needs_[edge.first].founded && !torn);
     });
   }
 
