@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/duration_text.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "daemon/duetd/cluster_check.hpp"
@@ -88,7 +89,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                {[this](const auto& info, const auto& votes) { opened(info, votes); },
                 [this](const std::string& why) {
                   log::write(log::Level::warning, "corosync is lost: " + why);
-                  links_.stop();
+                  health_.stop();
                   feed(StreamClosed{});
                 },
                 [this](const std::string& why) {
@@ -100,7 +101,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                 [this](const corosync::View& view) { view_changed(view); },
                 [this](const corosync::QuorumState& state) { quorum_changed(state); },
                 [this](NodeId sender, const Bytes& bytes) { message(sender, bytes); }}},
-      links_{loop, [this](const auto& down) { links_changed(down); }},
+      health_{loop, [this](const corosync::Health& health) { health_changed(health); }},
       notices_{loop,
                {[this](const DeriveNoticeKey& order) { static_cast<void>(exec_->send(encode(ExecRequest{order}))); },
                 [this](const xvm::Notice& notice) { feed(HostNoticed{notice}); },
@@ -164,7 +165,7 @@ void Driver::opened(const corosync::ClusterInfo& info, const corosync::VoteSetti
   for (const auto& node : info.nodes) {
     if (node.id != info.self) others.push_back(node.id);
   }
-  links_.start(std::move(others));
+  health_.start(std::move(others));
   // Without two_node a node alone is not quorate anyway.
   feed(StreamOpened{{.encrypted = info.encrypted(),
                      .waits_for_all = votes.wait_for_all || !votes.two_node,
@@ -221,8 +222,20 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
   feed(MessageRefused{sender, why});
 }
 
-/// Nothing is decided from this: the ring goes on over the other link. But it is the last one.
-void Driver::links_changed(const std::vector<corosync::LinkDown>& down) {
+/// Nothing is decided from this.
+void Driver::health_changed(const corosync::Health& health) {
+  tell_links(health.links_down);
+  const std::string stall = fmt::format(
+      "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stands still "
+      "longer is fenced; look at the load of this machine and of its host",
+      node_name_, std::chrono::duration<double>{health.stalled}.count(), format_duration(corosync::stall_told_for),
+      format_duration(info_.token));
+  warn("stall", health.stalled == Duration{0} ? "" : stall);
+  handlers_.changed();
+}
+
+/// The ring goes on over the other link. But it is the last one.
+void Driver::tell_links(const std::vector<corosync::LinkDown>& down) {
   std::string text;
   links_down_.clear();
   for (const corosync::LinkDown& link : down) {
@@ -234,7 +247,6 @@ void Driver::links_changed(const std::vector<corosync::LinkDown>& down) {
   const bool mended = text.empty() && warnings_.contains("links");
   warn("links", text.empty() ? text : "corosync's " + text);
   if (mended) log::write(log::Level::notice, "all links of corosync are up again");
-  handlers_.changed();
 }
 
 void Driver::exec_frame(const Bytes& bytes) {

@@ -16,7 +16,7 @@
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
 #include "daemon/duetd/tracer.hpp"
-#include "platform/corosync/link_watch.hpp"
+#include "platform/corosync/health_watch.hpp"
 #include "platform/corosync/session.hpp"
 #include "platform/ipc/channel.hpp"
 #include "platform/loop/loop.hpp"
@@ -66,7 +66,8 @@ class Driver {
   void view_changed(const corosync::View& view);
   void quorum_changed(const corosync::QuorumState& state);
   void message(NodeId sender, const Bytes& bytes);
-  void links_changed(const std::vector<corosync::LinkDown>& down);
+  void health_changed(const corosync::Health& health);
+  void tell_links(const std::vector<corosync::LinkDown>& down);
   void exec_frame(const Bytes& bytes);
   void exec_lost(const std::string& why);
   void warn(std::string key, std::string text);
@@ -81,7 +82,7 @@ class Driver {
   bool busy_ = false;
   Timer wakeup_;
   corosync::Session session_;
-  corosync::LinkWatch links_;
+  corosync::HealthWatch health_;
   std::unique_ptr<ipc::Channel> exec_;
   bool exec_welcomed_ = false;
   NoticeListener notices_;

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# platform/corosync: process group, quorum, configuration map, states of the links; reconnects by itself.
+# platform/corosync: process group, quorum, configuration map, its health; reconnects by itself.
 duet_library(corosync LAYER 3
-  SOURCES cluster_info.cpp cmap.cpp control.cpp cpg.cpp cs_error.cpp link_watch.cpp quorum.cpp session.cpp
+  SOURCES cluster_info.cpp cmap.cpp control.cpp cpg.cpp cs_error.cpp health_watch.cpp quorum.cpp session.cpp
           view_tracker.cpp
-  DEPENDS base model loop LINKS PkgConfig::COROSYNC)
+  DEPENDS base model clock loop LINKS PkgConfig::COROSYNC)

@@ -10,9 +10,22 @@
 
 namespace duet::corosync {
 
-Result<std::unique_ptr<Cmap>> Cmap::connect() {
+namespace {
+
+template <class Number>
+std::optional<Number> read_number(cs_error_t (*get)(cmap_handle_t, const char*, Number*), cmap_handle_t map,
+                                  const std::string& key) {
+  Number value = 0;
+  if (get(map, key.c_str(), &value) != CS_OK) return std::nullopt;
+  return value;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Cmap>> Cmap::connect(Map map) {
   cmap_handle_t handle = 0;
-  if (auto done = check(cmap_initialize(&handle), "cmap_initialize"); !done) return tl::unexpected{done.error()};
+  const cs_error_t result = cmap_initialize_map(&handle, map == Map::statistics ? CMAP_MAP_STATS : CMAP_MAP_ICMAP);
+  if (auto done = check(result, "cmap_initialize"); !done) return tl::unexpected{done.error()};
   return std::unique_ptr<Cmap>{new Cmap{handle}};
 }
 
@@ -29,9 +42,15 @@ std::optional<std::string> Cmap::text(const std::string& key) const {
 }
 
 std::optional<std::uint32_t> Cmap::number(const std::string& key) const {
-  std::uint32_t value = 0;
-  if (cmap_get_uint32(handle_, key.c_str(), &value) != CS_OK) return std::nullopt;
-  return value;
+  return read_number(cmap_get_uint32, handle_, key);
+}
+
+std::optional<std::uint64_t> Cmap::long_number(const std::string& key) const {
+  return read_number(cmap_get_uint64, handle_, key);
+}
+
+std::optional<float> Cmap::fraction(const std::string& key) const {
+  return read_number(cmap_get_float, handle_, key);
 }
 
 }  // namespace duet::corosync

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Cmap: reads corosync's configuration map.
+// Cmap: reads one of corosync's maps.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,9 @@ namespace duet::corosync {
 /// Every call waits for corosync's answer without a limit: not for the main loop's thread.
 class Cmap {
  public:
+  enum class Map : std::uint8_t { configuration, statistics };
   /// Error: Errc::try_again, Errc::backend (corosync is not there).
-  static Result<std::unique_ptr<Cmap>> connect();
+  static Result<std::unique_ptr<Cmap>> connect(Map map = Map::configuration);
   Cmap(const Cmap&) = delete;
   Cmap& operator=(const Cmap&) = delete;
   ~Cmap();
@@ -23,6 +24,8 @@ class Cmap {
   /// nullopt: there is no such key, or it has another type.
   [[nodiscard]] std::optional<std::string> text(const std::string& key) const;
   [[nodiscard]] std::optional<std::uint32_t> number(const std::string& key) const;
+  [[nodiscard]] std::optional<std::uint64_t> long_number(const std::string& key) const;
+  [[nodiscard]] std::optional<float> fraction(const std::string& key) const;
 
  private:
   explicit Cmap(std::uint64_t handle) : handle_{handle} {}

@@ -6,7 +6,7 @@
 // sequence; repetitions (F10) that may come in a later ring; and damaged messages (F12), which the codec refuses.
 // Nothing of A9 to A12 is here. Encryption (A9): trust_test.cpp; node ids and the cluster's name (A10):
 // cluster_check_test.cpp; a second process of a node (A11): view_tracker_test.cpp and session_test.cpp; a process that
-// was not scheduled (A12) is a pause like any other, corosync's warning of it is not made.
+// was not scheduled (A12) is a pause like any other, corosync's warning of it: health_test.cpp.
 //
 // What is modelled on purpose:
 //  - a message that its sender got delivered need not have reached the other (A1): delivery to each member has its own

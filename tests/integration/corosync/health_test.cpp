@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Two real corosyncs with two links between them, of which one is cut.
+// Two real corosyncs with two links between them, of which one is cut; one that stands still.
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/corosync/link_watch.hpp"
+#include "platform/corosync/health_watch.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"
@@ -94,12 +94,12 @@ class OtherNode {
 
 struct Watcher {
   std::unique_ptr<Loop> loop = std::move(*Loop::create());
-  std::vector<std::vector<LinkDown>> said;
-  LinkWatch links{*loop, [this](const std::vector<LinkDown>& down) { said.push_back(down); }, 100ms};
+  std::vector<Health> said;
+  HealthWatch health{*loop, [this](const Health& now) { said.push_back(now); }, 100ms};
 
   /// Waits until these are the links that are down.
   bool until(const std::vector<LinkDown>& down) {
-    return test::run_until(*loop, [&] { return !said.empty() && said.back() == down; });
+    return test::run_until(*loop, [&] { return !said.empty() && said.back().links_down == down; });
   }
 };
 
@@ -112,7 +112,7 @@ TEST_CASE("links: of two links the one that is cut is told while the node is the
   const OtherNode other;
   test::PrivateCorosync corosync{links_nodelist};
   Watcher watcher;
-  watcher.links.start({NodeId{8}});
+  watcher.health.start({NodeId{8}});
   test::ip({"link", "set", "own1", "down"});
   REQUIRE(watcher.until(link1));
   test::ip({"link", "set", "own1", "up"});
@@ -123,18 +123,33 @@ TEST_CASE("links: of two links the one that is cut is told while the node is the
     const Instant before = boot_now();
     watcher.loop->run_for(500ms);
     CHECK(boot_now() - before < test::at_once);
-    watcher.links.stop();
+    watcher.health.stop();
     corosync.resume();
   }
   SECTION("a new corosync is asked like the old one") {
     corosync.kill();
-    watcher.links.stop();
+    watcher.health.stop();
     watcher.loop->run_for(300ms);
     corosync.start();
-    watcher.links.start({NodeId{8}});
+    watcher.health.start({NodeId{8}});
     test::ip({"link", "set", "own0", "down"});
     REQUIRE(watcher.until(link0));
   }
+}
+
+TEST_CASE("health: that corosync was not scheduled is told, and forgotten with that corosync", "[corosync][A12]") {
+  if (!test::enter_sandbox()) return;
+  test::PrivateCorosync corosync;
+  Watcher watcher;
+  watcher.health.start({NodeId{8}});
+  watcher.loop->run_for(500ms);
+  corosync.pause();
+  watcher.loop->run_for(2s);  // two tokens
+  corosync.resume();
+  REQUIRE(test::run_until(*watcher.loop, [&] { return !watcher.said.empty() && watcher.said.back().stalled >= 2s; }));
+  CHECK(watcher.said.back().stalled < 1min);
+  watcher.health.stop();
+  CHECK(watcher.said.back() == Health{});
 }
 
 }  // namespace

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// Calls of libcfg, in their thread.
-#include "platform/corosync/link_watch.hpp"
+// Questions to libcfg and to the map of statistics, in their thread.
+#include "platform/corosync/health_watch.hpp"
 
 #include <corosync/cfg.h>
 
+#include <cmath>
 #include <mutex>
 #include <thread>
 #include <utility>
 
+#include "platform/clock/clock.hpp"
+#include "platform/corosync/cmap.hpp"
 #include "platform/corosync/cs_error.hpp"
 
 namespace duet::corosync {
@@ -20,13 +23,21 @@ std::string address(const char (&text)[CFG_MAX_HOST_LEN]) {  // NOLINT: the libr
   return std::string{whole.substr(0, whole.find('\0'))};
 }
 
+/// Number 0 is the newest; both of its values are milliseconds, the time of the wall clock.
+Duration recent_stall(const Cmap& statistics) {
+  const auto at = statistics.long_number("stats.schedmiss.0.timestamp");
+  if (!at || wall_now().unix_ms - static_cast<std::int64_t>(*at) > stall_told_for / 1ms) return Duration{0};
+  return std::chrono::milliseconds{std::lround(statistics.fraction("stats.schedmiss.0.delay").value_or(0))};
+}
+
 }  // namespace
 
-/// Outlives the LinkWatch while a question is open. Its connection is used by one thread at a time.
-struct LinkWatch::Inquiry {
+/// Outlives the HealthWatch while a question is open. Its connections are used by one thread at a time.
+struct HealthWatch::Inquiry {
   std::mutex mutex;
-  bool wanted = true;  ///< under the mutex: the LinkWatch and its loop are there
+  bool wanted = true;  ///< under the mutex: the HealthWatch and its loop are there
   corosync_cfg_handle_t handle = 0;
+  std::unique_ptr<Cmap> statistics;
 
   Inquiry() = default;
   Inquiry(const Inquiry&) = delete;
@@ -36,14 +47,15 @@ struct LinkWatch::Inquiry {
   void close() {
     if (handle != 0) static_cast<void>(corosync_cfg_finalize(handle));
     handle = 0;
+    statistics.reset();
   }
 
   /// Nothing if corosync cannot be asked: then Session knows more about it.
-  std::vector<LinkDown> ask(const std::vector<NodeId>& peers) {
-    std::vector<LinkDown> down;
+  Health ask(const std::vector<NodeId>& peers) {
+    Health health;
     if (handle == 0 && !check(corosync_cfg_initialize(&handle, nullptr), "corosync_cfg_initialize")) {
       handle = 0;
-      return down;
+      return health;
     }
     for (const NodeId peer : peers) {
       corosync_cfg_node_status_v1 status{};
@@ -55,58 +67,60 @@ struct LinkWatch::Inquiry {
       for (unsigned link = 0; link < CFG_MAX_LINKS; ++link) {
         const corosync_knet_link_status_v1& one = status.link_status[link];
         if (one.enabled == 0 || one.connected != 0) continue;
-        down.push_back({peer, link, address(one.src_ipaddr), address(one.dst_ipaddr)});
+        health.links_down.push_back({peer, link, address(one.src_ipaddr), address(one.dst_ipaddr)});
       }
     }
-    return down;
+    if (statistics == nullptr) statistics = Cmap::connect(Cmap::Map::statistics).value_or(nullptr);
+    if (statistics != nullptr) health.stalled = recent_stall(*statistics);
+    return health;
   }
 };
 
-LinkWatch::LinkWatch(Loop& loop, std::function<void(const std::vector<LinkDown>&)> changed, Duration interval)
+HealthWatch::HealthWatch(Loop& loop, std::function<void(const Health&)> changed, Duration interval)
     : loop_{loop},
       changed_{std::move(changed)},
       interval_{interval},
       again_{loop, [this] { ask(); }},
       inquiry_{std::make_shared<Inquiry>()} {}
 
-LinkWatch::~LinkWatch() {
+HealthWatch::~HealthWatch() {
   const std::lock_guard lock{inquiry_->mutex};
   inquiry_->wanted = false;
 }
 
-void LinkWatch::start(std::vector<NodeId> peers) {
+void HealthWatch::start(std::vector<NodeId> peers) {
   ++round_;
   peers_ = std::move(peers);
   if (!asking_) ask();
 }
 
-void LinkWatch::stop() {
+void HealthWatch::stop() {
   ++round_;
   peers_.clear();
   again_.cancel();
-  if (!std::exchange(down_, {}).empty()) changed_(down_);
+  if (std::exchange(health_, {}) != Health{}) changed_(health_);
 }
 
-void LinkWatch::ask() {
+void HealthWatch::ask() {
   asking_ = true;
   std::thread{[this, &loop = loop_, inquiry = inquiry_, peers = peers_, round = round_] {
-    std::vector<LinkDown> down = inquiry->ask(peers);
+    Health health = inquiry->ask(peers);
     const std::lock_guard lock{inquiry->mutex};
     if (!inquiry->wanted) return;
-    loop.post([this, inquiry, down = std::move(down), round] {
-      if (inquiry->wanted) answered(down, round);
+    loop.post([this, inquiry, health = std::move(health), round] {
+      if (inquiry->wanted) answered(health, round);
     });
   }}.detach();
 }
 
-void LinkWatch::answered(const std::vector<LinkDown>& down, std::uint64_t round) {
+void HealthWatch::answered(const Health& health, std::uint64_t round) {
   asking_ = false;
   if (peers_.empty()) return;
   if (round != round_) return ask();
   again_.arm_in(interval_);
-  if (down == down_) return;
-  down_ = down;
-  changed_(down_);
+  if (health == health_) return;
+  health_ = health;
+  changed_(health_);
 }
 
 }  // namespace duet::corosync
