@@ -229,6 +229,20 @@ Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
 
 ## AGENTS
 
+An _AGENT_ is one of these:
+
+*ocf:*_PROVIDER_*:*_TYPE_
+	An OCF agent, such as *ocf:heartbeat:Filesystem* of the package resource-agents, or Duet's own *ocf:duet:IPaddr2*.
+
+*systemd:*_UNIT_
+	A unit of systemd. Do not enable it: Duet starts it, and sees at once when it fails.
+
+*lsb:*_NAME_
+	The script _/etc/init.d/NAME_, called with *start*, *stop* and *status*.
+
+*service:*_NAME_
+	That script if there is one, else the unit.
+
 *duet resource list* [_FILTER_] [--nodesc]
 	List the agents that are installed here.
 

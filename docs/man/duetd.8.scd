@@ -24,7 +24,8 @@ socket, unless a fence device has *notice=yes*: then it listens on UDP port 1229
 *duet-virtd*(8) tells of its machines, at the multicast group of the device and at each address of the node.
 
 A stop by *systemctl stop duetd* moves the resources to the other node first and then leaves the cluster. When duetd is
-killed or crashes, what runs goes on running; the next duetd takes it up, as a rule within a second.
+killed or crashes, what runs goes on running; the next duetd takes it up, as a rule within a second. One that
+hangs is ended and started again by systemd's watchdog after 10 s.
 
 # OPTIONS
 
