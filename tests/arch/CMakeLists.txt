@@ -11,3 +11,9 @@ foreach(rule IN LISTS rules)
     --source "${PROJECT_SOURCE_DIR}" --build "${PROJECT_BINARY_DIR}")
   set_tests_properties(arch.${rule} PROPERTIES LABELS arch TIMEOUT 900)
 endforeach()
+
+# The build itself refuses a library that uses one of its own layer or above.
+add_test(NAME arch.layers_at_configure_time COMMAND "${CMAKE_COMMAND}" --fresh
+  -S "${CMAKE_CURRENT_SOURCE_DIR}/wrong_layer" -B "${CMAKE_CURRENT_BINARY_DIR}/wrong_layer" -G "${CMAKE_GENERATOR}")
+set_tests_properties(arch.layers_at_configure_time PROPERTIES LABELS arch
+  PASS_REGULAR_EXPRESSION "duet_library\\(wrong\\): layer 2 may not use above of layer 2")
