@@ -5,6 +5,7 @@ import re
 
 from harness.runner import expect, figure
 from harness.watch import Watch
+from lab.lab import LabError
 
 LIMIT = 0.7  # with the tutorial's monitors of 30 s and 60 s
 
@@ -26,6 +27,19 @@ def _recover(c, what, script, resource):
     text = c.duet("server4", "status").stdout
     expect("Failed Resource Actions:" in text, f"status shows no failed action:\n{text}")
     figure(f"gap: {what}", seen.gap(), LIMIT)
+
+
+def test_no_return_is_no_short_gap(c):
+    """The measurement itself: a service that stays away gets no figure that a bound could let pass."""
+    c.ready("server1")
+    with Watch(c) as watch:
+        c.duet("server1", "resource disable haproxy --wait")
+        seen = watch.stop(0.5)
+    c.duet("server1", "resource enable haproxy --wait")
+    try:
+        expect(False, f"a gap of {seen.gap():.3f} s")
+    except LabError as refused:
+        expect("nothing was served in the last" in str(refused), str(refused))
 
 
 def test_address_deleted(c):

@@ -88,11 +88,7 @@ def _during_start(c, *daemons):
     c.ready("server1")
     _slow(c, "start_delay=3")
     calls = _during(c, daemons, "start", "resource enable slow", lambda: c.where("slow", "server1") == "server1")
-    if "execd" not in daemons:
-        expect(calls == [("start", "begin"), ("start", "0")], f"not one start: {calls}")
-    # An executor that lost a start may have to repeat it; what it has got running is not stopped or started again.
-    expect(calls.count(("start", "0")) == 1 and calls[-1] == ("start", "0"), f"not one finished start: {calls}")
-    expect(calls.count(("start", "begin")) <= 2 and calls.count(("stop", "begin")) == 0, f"too much was done: {calls}")
+    expect(calls == [("start", "begin"), ("start", "0")], f"not one start: {calls}")
 
 
 def _during_stop(c, *daemons):
@@ -102,9 +98,7 @@ def _during_stop(c, *daemons):
     c.wait_started("slow", "server1", 15)
     c.sh("server1", "echo 3 >/run/puppet/slow/stop.delay")
     calls = _during(c, daemons, "stop", "resource disable slow", lambda: c.resource("slow")["role"] == "stopped")
-    if "execd" not in daemons:
-        expect(calls == [("stop", "begin"), ("stop", "0")], f"not one stop: {calls}")
-    expect(("stop", "0") in calls and ("start", "begin") not in calls, f"not stopped, or started again: {calls}")
+    expect(calls == [("stop", "begin"), ("stop", "0")], f"not one stop: {calls}")
     expect(c.sh("server1", "test -e /run/puppet/slow/running && echo up", check=False) == "", "slow still runs")
     expect(not c.resource("slow")["blocked"], "slow is blocked")
 
@@ -115,7 +109,7 @@ def test_duetd_killed_during_a_start(c):
 
 
 def test_execd_killed_during_a_start(c):
-    """execd dies while a resource starts: it runs in the end, nothing has failed, nobody is fenced."""
+    """execd dies while a resource starts: the agent goes on, and the next execd takes its result."""
     _during_start(c, "execd")
 
 

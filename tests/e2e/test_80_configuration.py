@@ -8,13 +8,9 @@ from harness.runner import expect, figure
 
 def identity(c, node):
     """What names the configuration that this node has: commit number and hash."""
-    status = c.status(node)
-    history = c.duet(node, "history -n 1 --output-format json", check=False).stdout
-    try:
-        last = json.loads(history)
-    except ValueError:
-        last = history
-    return status.get("epoch"), status["commit"], json.dumps(last, sort_keys=True)
+    [last] = json.loads(c.duet(node, "history -n 1 --output-format json").stdout)["commits"]
+    expect(last["hash"] and last["commit"] == c.status(node)["commit"], f"{node}: not its newest commit: {last}")
+    return last
 
 
 def same(c):
@@ -72,7 +68,7 @@ def test_disk_full_is_refused(c):
             break
         made.append(f"full{number}")
     expect(refused is not None, "200 changes were acknowledged with a full disk")
-    expect(refused.returncode not in (0, 70, 112), f"exit {refused.returncode}: {refused.stderr}")
+    expect(refused.returncode == 1, f"exit {refused.returncode}: {refused.stderr}")
     words = refused.stderr.lower()
     expect("error:" in words and any(word in words for word in ("disk", "space", "full", "store")),
            f"not a clear error: {refused.stderr}")

@@ -12,6 +12,7 @@ from . import fencehost, hypervisor, network, procs
 from .settings import VIP, LabError
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+STILL_SERVED = 30  # so many requests at the end may be without their answer yet, on a busy machine
 
 
 @dataclass
@@ -24,6 +25,7 @@ class Seen:
     both: int
     fence: list         # (time, line) of the fence host's log
     interval: float     # seconds between two requests
+    until: float        # when the client was told to end
 
     def served(self):
         """Ends of the requests that got their page, in order."""
@@ -40,17 +42,20 @@ class Seen:
                 ends.append(end)
         return ends
 
-    def gap(self, since=0.0):
+    def gap(self):
         """Longest time without a finished good request (s), less the client's own interval."""
-        ends = [end for end in self._served_in_turn() if end >= since]
+        begin, end = self.outage()
+        return max(0.0, end - begin - self.interval)
+
+    def outage(self):
+        """(last good end before the longest gap, first good end after it). A service that has not come back has
+        no such figure: it would only tell how long somebody has looked."""
+        ends = self._served_in_turn()
         if len(ends) < 2:
             raise LabError(f"only {len(ends)} requests were served; first words: "
                            f"{[word for _, _, word in self.requests[:5]]}")
-        return max(0.0, max(b - a for a, b in zip(ends, ends[1:])) - self.interval)
-
-    def outage(self):
-        """(last good end before the longest gap, first good end after it)."""
-        ends = self._served_in_turn()
+        if self.until - ends[-1] > STILL_SERVED * self.interval:
+            raise LabError(f"nothing was served in the last {self.until - ends[-1]:.3f} s")
         return max(zip(ends, ends[1:]), key=lambda pair: pair[1] - pair[0])
 
     def first_served_after(self, moment):
@@ -128,6 +133,7 @@ class Watch:
     def stop(self, settle=None):
         """Waits a moment, ends both and returns Seen."""
         time.sleep(self.settle if settle is None else settle)
+        until = time.time()
         for child in self.children:
             child.send_signal(signal.SIGTERM)
         for child in self.children:
@@ -148,5 +154,6 @@ class Watch:
                     fence.append((float(words[1]), line.rstrip("\n").split(" ", 2)[2]))
                 else:
                     pictures.append((float(words[0]), dict(zip(names, words[1:]))))
-        self.seen = Seen(self._requests(), pictures, int(last[0]), float(last[1]), int(last[2]), fence, self.interval)
+        self.seen = Seen(self._requests(), pictures, int(last[0]), float(last[1]), int(last[2]), fence, self.interval,
+                         until)
         return self.seen
