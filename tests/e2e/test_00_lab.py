@@ -4,6 +4,7 @@
 import os
 import subprocess
 import sys
+import tempfile
 import time
 
 from harness.lives import Lives
@@ -21,6 +22,26 @@ from lab.lab import Lab
 lab = Lab(sys.argv[2])
 lab.up(lab.lock())
 """
+MAKE_ROOT = """
+import sys
+sys.path.insert(0, sys.argv[1])
+from lab import rootfs
+rootfs.CACHE = sys.argv[2]
+rootfs.ensure("base")
+"""
+
+
+def test_killed_while_the_root_is_made(_):
+    """kill -9 of the script while it makes the nodes' file system: nothing goes on that would fill or mount it."""
+    with tempfile.TemporaryDirectory() as cache:
+        def at_work():
+            return procs.run(["pgrep", "-f", f"^[^ ]*perl .*mmdebstrap .*{cache}/"], check=False).stdout.split()
+        with subprocess.Popen([sys.executable, "-B", "-c", MAKE_ROOT, os.path.join(ROOT, "tools"), cache]) as script:
+            try:
+                procs.wait_until(lambda: len(at_work()) > 1, 60, "mmdebstrap has forked", 0.1)
+            finally:
+                script.kill()
+        procs.wait_until(lambda: not at_work(), 5, "mmdebstrap has ended", 0.1)
 
 
 def test_second_lab_and_nothing_left(c):

@@ -29,6 +29,8 @@ MASKED = """systemd-udevd.service systemd-udevd-control.socket systemd-udevd-ker
 systemd-logind.service getty.target console-getty.service systemd-networkd.service systemd-resolved.service
 systemd-timesyncd.service systemd-firstboot.service""".split()
 SKIPPED_PATHS = ("/usr/share/doc/*", "/usr/share/man/*", "/usr/share/locale/*", "/usr/share/info/*")
+# mmdebstrap forks, and mounts /proc, /sys and /dev into the root. All of that ends with us, however we end.
+CONTAINED = ["setpriv", "--pdeathsig=KILL", "unshare", "--pid", "--mount-proc", "--kill-child"]
 
 
 def machine_sources():
@@ -101,7 +103,7 @@ def _bootstrap(recipe, target):
     sources = os.path.join(CACHE, name)
     with open(sources, "w", encoding="utf-8") as out:
         out.write(text)
-    command = ["mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", "--quiet",
+    command = [*CONTAINED, "mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", "--quiet",
                "--include=" + ",".join(RECIPES[recipe])]
     command += [f"--aptopt={option}" for option in _apt_options()]
     command += [f"--dpkgopt=path-exclude={path}" for path in SKIPPED_PATHS]
