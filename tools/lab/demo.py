@@ -98,15 +98,14 @@ def do_down(lab, _):
 
 
 def do_status(lab, _):
-    """`status`: power of both nodes, the first running node's view, who serves."""
-    shown = False
+    """`status`: power of both nodes, the view of one whose duetd answers, who serves."""
     for node in lab.nodes.values():
         power = node.power() or "unknown"
         print(f"{node.name} ({node.spec.domain}): {power}")
-    for node in lab.nodes.values():
-        if not shown and node.power() == "running":
-            print(f"\n{node.name}# duet status\n{status(node)}")
-            shown = True
+    told = [(node.name, status(node)) for node in lab.nodes.values() if node.power() == "running"]
+    if told:  # right after a crash the first one is booting, and the other one knows what has happened
+        name, text = next((one for one in told if one[1].startswith("Cluster name:")), told[0])
+        print(f"\n{name}# duet status\n{text}")
     page = fetch(lab)
     print(f"\n{URL} " + (f"says: {page}" if page else "does not answer"))
     running = lab.journal().last_process("fence_virtd") is not None
