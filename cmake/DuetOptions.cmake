@@ -26,6 +26,15 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 12 CACHE STRING "Files that are compiled at onc
 # Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
 add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 
+# GCC collects its garbage less often where memory allows: the same code in a tenth less time. The presets keep this
+# option out of the compiler cache's keys.
+cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+math(EXPR mib_per_job "${memory_mib} / (${cores} + 2)")  # as many as Ninja starts
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND mib_per_job GREATER_EQUAL 2048)
+  add_compile_options(--param=ggc-min-heapsize=786432)  # KiB
+endif()
+
 add_library(duet_warnings INTERFACE)
 target_compile_options(duet_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum
