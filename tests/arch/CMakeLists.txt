@@ -13,7 +13,8 @@ foreach(rule IN LISTS rules)
 endforeach()
 
 # The build itself refuses a library that uses one of its own layer or above.
-add_test(NAME arch.layers_at_configure_time COMMAND "${CMAKE_COMMAND}" --fresh
-  -S "${CMAKE_CURRENT_SOURCE_DIR}/wrong_layer" -B "${CMAKE_CURRENT_BINARY_DIR}/wrong_layer" -G "${CMAKE_GENERATOR}")
+configure_file(wrong_layer.cmake.in wrong_layer/CMakeLists.txt @ONLY)
+add_test(NAME arch.layers_at_configure_time COMMAND "${CMAKE_COMMAND}" --fresh -G "${CMAKE_GENERATOR}"
+  -S wrong_layer -B wrong_layer/build)
 set_tests_properties(arch.layers_at_configure_time PROPERTIES LABELS arch
   PASS_REGULAR_EXPRESSION "duet_library\\(wrong\\): layer 2 may not use above of layer 2")
