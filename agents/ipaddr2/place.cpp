@@ -20,12 +20,15 @@ OcfResult<unsigned> choose_prefix(const net::Network& network, const Parameters&
 }  // namespace
 
 std::vector<Holding> find_holdings(const net::Network& network, const Target& target) {
+  // A stop that overlooked the address would let it start on the other node. A link-local one is another on each link.
+  const bool renamed = !target.ip.is_link_local() && network.find_link(std::string_view{target.nic}) == nullptr;
+  const bool anywhere = target.nic.empty() || renamed;
   std::vector<Holding> holdings;
   for (const net::Address& entry : network.addresses) {
     if (entry.address != target.ip) continue;
     const net::Link* link = network.find_link(entry.link_index);
     if (link == nullptr) continue;
-    if (target.nic.empty() ? !link->loopback : link->name == target.nic) holdings.push_back({&entry, link});
+    if (anywhere ? !link->loopback : link->name == target.nic) holdings.push_back({&entry, link});
   }
   return holdings;
 }

@@ -16,7 +16,8 @@ struct Holding {
   const net::Link* link = nullptr;
 };
 
-/// On the target's nic; without one on every interface but loopback, where an address says nothing about its network.
+/// On the target's nic. Without one, or if none has that name any more, on every interface but loopback, where an
+/// address says nothing about its network.
 [[nodiscard]] std::vector<Holding> find_holdings(const net::Network& network, const Target& target);
 
 struct Place {

@@ -48,6 +48,15 @@ TEST_CASE("ipaddr2 place: without nic the connected interface and its prefix are
   CHECK(choose_place(network, narrow)->prefix == 32);
 }
 
+TEST_CASE("ipaddr2 place: the address is found when its interface has got another name", "[ipaddr2][S1]") {
+  net::Network network = sample();
+  network.addresses.push_back({2, address_of("10.9.0.100"), 24});
+  network.addresses.push_back({2, address_of("fe80::100"), 64});
+  CHECK(find_holdings(network, parameters_for("10.9.0.100", "old0").target).size() == 1);
+  CHECK(find_holdings(network, parameters_for("10.9.0.100", "eth1").target).empty());
+  CHECK(find_holdings(network, parameters_for("fe80::100", "old0").target).empty());
+}
+
 TEST_CASE("ipaddr2 place: what does not fit this node is 'installed', so that the other node is tried", "[ipaddr2]") {
   const net::Network network = sample();
   for (const Parameters& parameters :
