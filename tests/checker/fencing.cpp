@@ -300,6 +300,7 @@ class NoLoop final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::fence_done && event.get("result") == "ok") {
       evaluated();
+      successes_.push_back(now);
       if (!succeeded_.insert(cause_key(event)).second) {
         violated(now, fmt::format("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
       }
@@ -308,7 +309,9 @@ class NoLoop final : public Checker {
     if (event.kind != TraceKind::expect || event.get("what") != "fenced_at_most") return;
     evaluated();
     const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
-    const auto count = std::count_if(fenced_.begin(), fenced_.end(), [&](Duration at) { return at >= since; });
+    const auto recent = [&](Duration at) { return at >= since; };
+    // A machine that is off can be fenced again and again, and one can be switched off without anybody's success.
+    const auto count = std::max(std::ranges::count_if(fenced_, recent), std::ranges::count_if(successes_, recent));
     if (count > static_cast<std::int64_t>(number(event, "count"))) {
       violated(now, fmt::format("{} nodes were fenced since {:.3f} s, {} may be", count,
                                 static_cast<double>(since.count()) / 1e9, event.get("count")));
@@ -317,6 +320,7 @@ class NoLoop final : public Checker {
 
  private:
   std::set<std::string> succeeded_;
+  std::vector<Duration> successes_;
   std::vector<Duration> fenced_;
 };
 

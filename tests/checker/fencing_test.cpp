@@ -170,4 +170,7 @@ TEST_CASE("fencing: a cause that succeeds twice, and more fencings than expected
   CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + expected + "1\n").empty());
   CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + off + fence_done + expected + "0\n") ==
         std::set<std::string>{"L2"});
+  const std::string once_more = "9 n1/a fence_done cause=F2 target=2 target_boot=b result=ok\n";  // it is off already
+  CHECK(duet::checker::violates(
+      "L2", both_up + peer_lost + loss_cause + dispatched + off + fence_done + once_more + expected + "1\n"));
 }

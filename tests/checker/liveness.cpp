@@ -24,15 +24,14 @@ class Bound final : public Checker {
     if (event.kind != TraceKind::expect || event.get("rule") != id()) return;
     evaluated();
     const std::string_view what = event.get("what");
-    if (what == "running") running(now, event);
-    if (what == "stopped") stopped(now, event);
-    if (what == "joined") joined(now);
-    if (what == "same_config") same_config(now);
-    if (what == "quiet") quiet(now, event);
-    if (what == "idle" && !open_.empty()) {
-      violated(now, fmt::format("an operation of {} still runs on n{}", open_.begin()->second, open_.begin()->first));
-    }
-    if (what == "false") violated(now, fmt::format("not so: {}", event.get("why")));
+    if (what == "running") return running(now, event);
+    if (what == "stopped") return stopped(now, event);
+    if (what == "joined") return joined(now);
+    if (what == "same_config") return same_config(now);
+    if (what == "quiet") return quiet(now, event);
+    if (what == "idle") return idle(now);
+    if (what == "false") return violated(now, fmt::format("not so: {}", event.get("why")));
+    if (what != "true") violated(now, fmt::format("nobody knows how to check \"{}\"", what));
   }
 
  private:
@@ -99,6 +98,11 @@ class Bound final : public Checker {
       });
     };
     if (!complete(1) && !complete(2)) violated(now, "neither node has joined the other");
+  }
+
+  void idle(Duration now) {
+    if (open_.empty()) return;
+    violated(now, fmt::format("an operation of {} still runs on n{}", open_.begin()->second, open_.begin()->first));
   }
 
   void same_config(Duration now) {

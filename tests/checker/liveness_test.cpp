@@ -75,6 +75,15 @@ TEST_CASE("liveness: a condition that the driver of the run has seen fail is cau
   CHECK(violated_by("9 -- expect rule=L4 what=false why=x\n") == std::set<std::string>{"L4"});
 }
 
+TEST_CASE("liveness: each bound has its checker, and what it cannot judge does not pass", "[checker]") {
+  for (const std::string rule : {"L1", "L3", "L4", "L5", "L6", "L7", "L10", "L11", "L12", "L14"}) {
+    const std::string expected = "9 -- expect rule=" + rule + " what=";
+    CHECK(violated_by(expected + "running resource=r nodes=1\n") == std::set{rule});
+    CHECK(violated_by(expected + "false why=x\n") == std::set{rule});
+    CHECK(violated_by(expected + "runing resource=r nodes=1\n") == std::set{rule});
+  }
+}
+
 TEST_CASE("liveness: a request without an answer is caught, unless its node went down", "[checker][L8]") {
   const std::string asked = "5 n1/a admin_req client=1 what=edit command=x\n";
   const std::string later = "40 n2/b boot\n";

@@ -22,6 +22,10 @@ std::set<std::string> requests_in(std::string_view words) {
   return all;
 }
 
+std::string position(const TraceEvent& event) {
+  return fmt::format("{}.{}", event.get("epoch"), event.get("index"));
+}
+
 class Promises final : public Checker {
  public:
   Promises() : Checker{"S21"} {}
@@ -71,6 +75,7 @@ class Promises final : public Checker {
     if (event.get("step") == "entry") {
       entries_[hash] = requests_in(event.get("command"));
       entries_to_[event.node] = number(event, "index");
+      for (const std::string& request : entries_[hash]) stored_.insert({request, position(event)});
     }
     if (event.get("step") != "committed") return;
     committed_on_[event.node] = hash;
@@ -116,7 +121,12 @@ class Promises final : public Checker {
         violated(now, fmt::format("request {} is answered with \"failed\", and was committed", client));
       }
     }
-    if (event.get("result") != "ok" || !event.text.contains("index") || event.text.contains("local")) return;
+    // With a code: nothing had to be changed. Local: an emergency change, which is no commit (S3b).
+    if (event.get("result") != "ok" || event.text.contains("code") || event.text.contains("local")) return;
+    if (!stored_.contains({client, position(event)})) {
+      violated(now, fmt::format("request {} is answered with \"done\", and commit {} is not that request", client,
+                                position(event)));
+    }
     if (branches_) return;
     const std::uint64_t index = number(event, "index");
     if (index <= asked_[client]) {
@@ -128,6 +138,7 @@ class Promises final : public Checker {
 
   std::map<std::string, std::set<std::string>> entries_;  ///< hash -> requests
   std::map<std::string, std::uint64_t> committed_;        ///< request -> index
+  std::set<std::pair<std::string, std::string>> stored_;  ///< request, and position of an entry with it on some disk
   std::set<std::string> refused_;
   std::map<std::string, std::uint64_t> asked_;  ///< request -> newest commit that was acknowledged by then
   std::uint64_t newest_ = 0;

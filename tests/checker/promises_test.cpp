@@ -20,8 +20,24 @@ std::string asks(const std::string& at, const std::string& client) {
 std::string says(const std::string& at, const std::string& client, const std::string& result) {
   return at + " n1/a admin_resp client=" + client + " what=edit result=" + result + "\n";
 }
+/// Asked, stored and answered within the second that begins at `at`.
+std::string done(const std::string& at, const std::string& client, const std::string& index) {
+  return asks(at + ".0", client) + at + ".1 n1/a commit_durable step=entry epoch=1 index=" + index + " hash=e" +
+         client + " command=update#" + client + "\n" + says(at + ".2", client, "ok epoch=1 index=" + index);
+}
 
 }  // namespace
+
+TEST_CASE("promises: done means that the commit which is named holds this very request", "[checker][S21]") {
+  const std::string asked = asks("1.0", "4");
+  CHECK_FALSE(violates("S21", asked + commit("2.0", "4", "2") + says("3.0", "4", "ok epoch=1 index=2")));
+  CHECK(violates("S21", asked + says("3.0", "4", "ok epoch=1 index=2")));
+  CHECK(violates("S21", asked + commit("2.0", "44", "2") + says("3.0", "4", "ok epoch=1 index=2")));
+  CHECK(violates("S21", asked + commit("2.0", "4", "2") + says("3.0", "4", "ok epoch=1 index=3")));
+  CHECK(violates("S21", asked + says("3.0", "4", "ok")));
+  CHECK_FALSE(violates("S21", asked + says("3.0", "4", "ok code=unchanged")));
+  CHECK_FALSE(violates("S21", asked + says("3.0", "4", "ok local=yes")));
+}
 
 TEST_CASE("promises: what failed has no effect, neither before the answer nor after it", "[checker][S21]") {
   CHECK(violates("S21", asks("1.0", "4") + commit("2.0", "4", "2") + says("3.0", "4", "failed")));
@@ -31,22 +47,19 @@ TEST_CASE("promises: what failed has no effect, neither before the answer nor af
 }
 
 TEST_CASE("promises: what was done before somebody asked comes before what he asked for", "[checker][S21]") {
-  const std::string first = asks("1.0", "4") + "2 n1/a admin_resp client=4 what=edit result=ok epoch=1 index=5\n";
-  CHECK(violates("S21", first + asks("3.0", "5") + "4 n1/a admin_resp client=5 what=edit result=ok epoch=1 index=5\n"));
-  CHECK_FALSE(
-      violates("S21", first + asks("3.0", "5") + "4 n1/a admin_resp client=5 what=edit result=ok epoch=1 index=6\n"));
+  CHECK(violates("S21", done("1", "4", "5") + done("3", "5", "5")));
+  CHECK_FALSE(violates("S21", done("1", "4", "5") + done("3", "5", "6")));
 }
 
 TEST_CASE("promises: a device that lied makes two branches, until both nodes have one chain again", "[checker][S21]") {
-  const std::string first = asks("1.0", "4") + "2 n1/a admin_resp client=4 what=edit result=ok epoch=1 index=5\n";
+  const std::string first = done("1", "4", "5");
   const std::string evidence = "2.2 n2/b evidence id=e evidence_kind=E3 target=1 target_boot=a left=\n";
   const std::string lie = "2.1 -- fault fault=lie about=a target=d1\n" + evidence;
-  const std::string second = asks("5.0", "5") + "6 n1/a admin_resp client=5 what=edit result=ok epoch=1 index=5\n";
+  const std::string second = done("5", "5", "5");
   CHECK(violates("S21", first + evidence + second));
   CHECK_FALSE(violates("S21", first + lie + second));
   const std::string same = " commit_durable step=committed epoch=1 index=6 hash=h6\n";
-  const std::string later = asks("7.0", "6") + "8 n1/a admin_resp client=6 what=edit result=ok epoch=1 index=7\n" +
-                            asks("9.0", "7") + "9.5 n1/a admin_resp client=7 what=edit result=ok epoch=1 index=7\n";
+  const std::string later = done("7", "6", "7") + done("9", "7", "7");
   CHECK(violates("S21", first + lie + second + "6.1 n1/a" + same + "6.2 n2/b" + same + later));
 }
 

@@ -40,7 +40,12 @@ void Suite::on(Duration now, const TraceEvent& event) {
 
 std::map<std::string, std::uint64_t> Suite::evaluations() const {
   std::map<std::string, std::uint64_t> counts;
-  for (const auto& checker : checkers_) counts[checker->id()] += checker->evaluations();
+  for (const auto& checker : checkers_) {
+    // Of two checkers of one invariant a busy one must not hide that the other one is idle.
+    std::string name = checker->id();
+    while (counts.contains(name)) name += '\'';
+    counts[name] = checker->evaluations();
+  }
   return counts;
 }
 
