@@ -72,7 +72,7 @@ std::string coverage_report(const Coverage& reached) {
   std::size_t met = 0;
   std::size_t often = 0;
   for (const FaultKind& kind : fault_kinds()) {
-    if (!is_accident(kind)) continue;
+    if (!is_drawn(kind)) continue;
     text += fmt::format("\n{:<22}", kind.name);
     for (const char* state : states) {
       const std::string pair = fmt::format("{}/{}", kind.name, state);

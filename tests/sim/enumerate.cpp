@@ -60,10 +60,10 @@ std::vector<Fault> faults(bool only_dozen) {
     const Duration length = std::clamp(Duration{8s}, kind.shortest, kind.longest);
     std::vector<std::string> targets{std::string{kind.target}};
     if (kind.target == "node") targets = {"n1", "n2"};
-    if (kind.target == "device") targets = {"d1"};
+    if (kind.target == "device") targets = {kind.name == "fence-partial" ? "d2" : "d1"};
     for (const std::string& target : targets) {
       all.push_back(
-          Fault{std::string{kind.name}, target, 0ms, std::chrono::floor<std::chrono::milliseconds>(length), 7, {}});
+          Fault{std::string{kind.name}, target, 0ms, std::chrono::floor<std::chrono::milliseconds>(length), 0, {}});
     }
   }
   return all;
@@ -78,6 +78,8 @@ bool counts_down(const Fault& fault) {
 /// That long after the last fault all is repaired, and must become well.
 Plan with(Plan plan, Fault fault, Duration at) {
   fault.at = at;
+  fault.salt = static_cast<std::uint64_t>(at / 1ms);  // what it draws, which agent and which code, differs by the step
+  if (fault.kind == "fence-partial") plan.options["topology"] = 4;  // the first supply is switched off, the second not
   plan.options["safety_s"] = (at + follow_up - 60s) / 1s + 1;
   plan.faults.push_back(std::move(fault));
   return plan;

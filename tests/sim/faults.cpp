@@ -15,14 +15,19 @@ int node_of(const std::string& target) {
 }
 
 DeviceFault device_fault(const std::string& kind) {
-  if (kind == "fence-fail") return DeviceFault::fails;
+  if (kind == "fence-fail" || kind == "fence-partial") return DeviceFault::fails;
   if (kind == "fence-hang") return DeviceFault::hangs;
   if (kind == "fence-slow") return DeviceFault::slow;
   if (kind == "fence-done-but-failed") return DeviceFault::done_but_failed;
-  if (kind == "fence-partial") return DeviceFault::partial;
   if (kind == "fence-lies") return DeviceFault::lies;
   DUET_INVARIANT(kind == "fence-host-down" || kind == "fence-host-dies");
   return DeviceFault::host_down;
+}
+
+/// With one device for both nodes there is no second one to fail; only of two supplies one can fail alone.
+bool finds_its_target(const Fault& fault, const Plan& plan) {
+  if (fault.kind == "fence-partial") return plan.option("topology") == 4;
+  return fault.target != "d2" || plan.option("topology") != 1;
 }
 
 }  // namespace
@@ -35,6 +40,8 @@ void World::schedule_faults() {
 
 void World::apply(const Fault& fault) {
   Rng rng{plan.seed + fault.salt, "fault"};
+  const std::string state = state_of(*this);
+  if (finds_its_target(fault, plan)) ++coverage[fmt::format("{}/{}", fault.kind, state)];
   if (fault.kind == "admin") return admin.random_step(node_of(fault.target), fault.salt);
   if (fault.kind == "change") return admin.random_change(node_of(fault.target), fault.salt);
   if (fault.kind == "word") return admin.random_word(node_of(fault.target), fault.salt);
@@ -43,8 +50,7 @@ void World::apply(const Fault& fault) {
   if (fault.kind == "by-hand") return work_by_hand(fault);
   TraceEvent event{TraceKind::fault, 0, {}, 0, {}};
   event.text = {{"fault", fault.kind}, {"target", fault.target}, {"length_ms", fmt::format("{}", fault.length / 1ms)}};
-  event.text["state"] = state_of(*this);
-  ++coverage[fmt::format("{}/{}", fault.kind, event.text["state"])];
+  event.text["state"] = state;
   record(std::move(event));
   if (fault.kind == "false-notice") return notices.pretend(node_of(fault.target), fault.salt);
   if (fault.target == "link" || fault.kind == "cut-one-way") {

@@ -96,9 +96,7 @@ void SimFence::execute(const Request& request, const Done& done) {
     if (!asks_only && rng_.chance(1, 2)) static_cast<void>(act(request));
     return answer(request, done, code_failed, "");
   }
-  if ((wrong == DeviceFault::fails || (wrong == DeviceFault::partial && request.device == "d2")) && !asks_only) {
-    return answer(request, done, code_failed, "");
-  }
+  if (wrong == DeviceFault::fails && !asks_only) return answer(request, done, code_failed, "");
   if (wrong == DeviceFault::lies && request.target >= 0) return lie(request, done);
   const int code = act(request);
   const bool hides = wrong == DeviceFault::done_but_failed && !asks_only;

@@ -27,7 +27,7 @@ class PowerGrid {
   [[nodiscard]] virtual std::string boot_of(int node) const = 0;  ///< empty: off, or not booted yet
 };
 
-enum class DeviceFault : std::uint8_t { none, fails, hangs, slow, done_but_failed, partial, host_down, lies };
+enum class DeviceFault : std::uint8_t { none, fails, hangs, slow, done_but_failed, host_down, lies };
 
 class SimFence {
  public:
