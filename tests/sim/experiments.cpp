@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/policy/plan.hpp"
 #include "tests/sim/requests.hpp"
 #include "tests/sim/scenario.hpp"
 
@@ -51,25 +52,53 @@ void Scenario::link_is_cut() {
   expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
 }
 
-void Scenario::stop_fails() {
-  // Without a device it is blocked; on-fail=block says the same.
-  if (world_.plan.option("stonith") == 0 || has_rule("stop", {OnFail::block})) return;
-  announce("L4: a stop fails");
-  const int victim = busy_node();
-  SimNode& node = world_.node(victim);
-  const Duration since = world_.scheduler.now();
+int Scenario::leave_with_failing_stops() {
+  SimNode& node = world_.node(busy_node());
   AgentFault fault;
   fault.kind = AgentFault::Kind::fails;
   fault.action = Action::stop;
-  fault.until = since + 120s;
+  fault.until = world_.scheduler.now() + 120s;
   node.agent_faults.push_back(fault);
   ask_anybody(edit_request({SetNodeAttributes{{node.id()}, {{"standby", "on"}}}}, "node standby"), "edit");
+  return node.index();
+}
+
+void Scenario::end_standby(int node) {
+  const NodeId id = world_.node(node).id();
+  ask_anybody(edit_request({SetNodeAttributes{{id}, {{"standby", ""}}}}, "node unstandby"), "edit");
+}
+
+void Scenario::stop_fails() {
+  if (world_.plan.option("stonith") == 0) return stop_fails_without_fencing();
+  if (has_rule("stop", {OnFail::block})) return;  // whether somebody is fenced depends on whose stop comes first
+  announce("L4: a stop fails");
+  const Duration since = world_.scheduler.now();
+  const int victim = leave_with_failing_stops();
   run_for(bounds_.delay + bounds_.fence + bounds_.start + bounds_.own);
-  node.agent_faults.clear();
+  world_.node(victim).agent_faults.clear();
   expect_resources("L4", {world_.node(1 - victim).id()});
   expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
   run_for(10s);
-  ask_anybody(edit_request({SetNodeAttributes{{node.id()}, {{"standby", ""}}}}, "node unstandby"), "edit");
+  end_standby(victim);
+}
+
+void Scenario::stop_fails_without_fencing() {
+  if (config() == nullptr || cluster_options(*config()).stonith_enabled) return;  // somebody has switched it on
+  announce("L14: a stop fails, and nobody may fence");
+  const Duration since = world_.scheduler.now();
+  const int victim = leave_with_failing_stops();
+  run_for(bounds_.start + bounds_.own);
+  expect_shown(1 - victim, "that what could not be stopped is blocked", [&](const ClusterView& view) {
+    const ::duet::Plan plan = make_plan({view.effective, view.state, view.quorate, {}});
+    return std::ranges::all_of(view.effective.primitives, [&](const Primitive& one) {
+      const ResourceOnNode* there = view.state.find(one.id, world_.node(victim).id());
+      return there == nullptr || !there->stop_failed || plan.blocked.contains(one.id);
+    });
+  });
+  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  world_.node(victim).agent_faults.clear();
+  ask_anybody(action_request(CleanupResource{}, "resource cleanup"), "cleanup");
+  end_standby(victim);
 }
 
 void Scenario::device_returns_late() {

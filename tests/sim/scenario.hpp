@@ -56,6 +56,7 @@ class Scenario {
   void node_dies();
   void link_is_cut();
   void stop_fails();
+  void stop_fails_without_fencing();
   void device_returns_late();
   void duetd_dies();
   void execd_dies();
@@ -77,6 +78,9 @@ class Scenario {
   void expect_shown(int node, const std::string& what, const std::function<bool(const ClusterView&)>& shown);
   void expect_quiet(const std::string& rule, Duration since);
 
+  /// Puts the busy node into standby while its stops fail; returns its index.
+  int leave_with_failing_stops();
+  void end_standby(int node);
   [[nodiscard]] bool has_rule(const std::string& action, std::initializer_list<OnFail> rules);
   [[nodiscard]] int busy_node();  ///< the one that runs something, else 0
   /// As an administrator sees it on the node with the newest configuration.
