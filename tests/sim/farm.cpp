@@ -32,8 +32,6 @@ namespace {
 constexpr unsigned most_jobs = 64;
 constexpr time_t hang_seconds = 300;  // of the processor, for one seed: the usual is 0.2, with sanitizers 20
 constexpr int status_crash = 10;
-constexpr int status_safety = 11;
-constexpr int status_not_deterministic = 13;
 constexpr int status_checker_idle = 14;
 
 std::int64_t real_ns() {
@@ -153,6 +151,7 @@ class Farm {
     const bool twice = options_.self_check && seed % 20 == 0;
     const bool with_noise = options_.self_check && seed % 10 == 5;
     const Outcome outcome = twice || with_noise ? run_plan(plan) : judge_plan(plan);
+    const std::string again = fmt::format("{}--seed {}", options_.family, seed);
     int status = outcome.exit_status();
     if (status != 0 && !options_.mutant.empty() && fails_anyway(plan)) status = 0;
     if (status != 0) {
@@ -160,7 +159,6 @@ class Farm {
       end_after(0);  // shrinking is many runs
       std::optional<Shrunk> shrunk;
       if (options_.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, options_.shrink_runs);
-      const std::string again = fmt::format("{}--seed {}", options_.family, seed);
       std::string text = report(plan, outcome, options_.commit, shrunk, again);
       if (shrunk && !options_.plan_directory.empty()) {
         const std::string path =
@@ -170,18 +168,9 @@ class Farm {
       }
       fmt::print("{}", text);
       static_cast<void>(std::fflush(stdout));
-    } else if (twice && run_plan(plan).trace_hash != outcome.trace_hash) {
-      fmt::print("SIM FAIL  seed={} commit={} class=not-deterministic  two runs gave two traces\n", seed,
-                 options_.commit);
-      static_cast<void>(std::fflush(stdout));
-      if (!options_.keep_going) shared_->stop = true;
-      status = status_not_deterministic;
-    } else if (with_noise && !needs_no_wall_clock(plan, outcome)) {
-      fmt::print("SIM FAIL  seed={} commit={} class=safety invariant=S13  another wall clock, another run\n", seed,
-                 options_.commit);
-      static_cast<void>(std::fflush(stdout));
-      if (!options_.keep_going) shared_->stop = true;
-      status = status_safety;
+    } else if (twice || with_noise) {
+      status = check_itself(plan, outcome, twice ? SelfCheck::twice : SelfCheck::with_noise, options_.commit, again);
+      if (status != 0 && !options_.keep_going) shared_->stop = true;
     }
     std::string line = fmt::format("{} {} {} {}", seed, status, outcome.events, outcome.virtual_time.count());
     for (const auto& [id, count] : outcome.evaluations) line += fmt::format(" {} {}", id, count);

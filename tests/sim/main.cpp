@@ -83,17 +83,20 @@ int run_one(const Plan& plan, const Arguments& arguments) {
   if (arguments.explain) story = [](const std::string& line) { std::cout << line << '\n'; };
   const Outcome outcome = run_plan(plan, trace, story);
   std::cout << std::flush;
+  const std::string again = arguments.plan.empty() ? fmt::format("{}--seed {}", family_of(arguments), arguments.seed)
+                                                   : "--plan " + arguments.plan;
   if (outcome.violation) {
     std::optional<Shrunk> shrunk;
     if (arguments.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, arguments.shrink_runs);
-    const std::string again = arguments.plan.empty() ? fmt::format("{}--seed {}", family_of(arguments), arguments.seed)
-                                                     : "--plan " + arguments.plan;
     std::cout << report(plan, outcome, arguments.commit, shrunk, again);
-    if (shrunk) std::cout << to_text(shrunk->plan);
   }
   fmt::print("seed {}: {} virtual s, {} events, trace {:016x}\n", plan.seed, outcome.virtual_time / 1s, outcome.events,
              outcome.trace_hash);
-  return outcome.exit_status();
+  int status = outcome.exit_status();
+  for (const SelfCheck check : {SelfCheck::twice, SelfCheck::with_noise}) {
+    if (status == 0 && arguments.self_check) status = check_itself(plan, outcome, check, arguments.commit, again);
+  }
+  return status;
 }
 
 void print_summary(const FarmResult& result) {
@@ -251,7 +254,8 @@ int main(int argc, char** argv) {
   app.add_flag("--canary", arguments.canary, "every 100th seed must show a mistake that was put into it");
   app.add_option("--print-plan", arguments.print_plan, "with --seed: its plan goes there");
   app.add_flag("--explain", arguments.explain, "with --seed or --plan: the story");
-  app.add_flag("--self-check", arguments.self_check, "every 20th seed twice; traces must be equal");
+  app.add_flag("--self-check", arguments.self_check,
+               "every 20th seed twice, every 10th with noise for a wall clock; --seed and --plan: both");
   app.add_flag("--keep-going", arguments.keep_going, "do not stop at the first failing seed");
   app.add_option("--shrink", arguments.shrink_runs, "shrink a failing plan with at most so many runs");
   app.add_option("--plans", arguments.plan_directory, "directory for shrunk plans");

@@ -37,6 +37,9 @@ def by_seeds(options, name, seeds):
     status, output = run([options.simulator, "--mutant", name, "--max-seeds", seeds, "--jobs", options.jobs],
                          options.seconds)
     how = output.strip().splitlines()[-1].partition(f"mutant {name} ")[2] if output else "took too long"
+    # One that crashes or hangs is not tried without the mutant by the simulator itself.
+    if status == 0 and run([options.simulator, "--seed", how.split()[-1]], options.seconds)[0] != 0:
+        return False, f"{how}, which fails without it", output
     return status == 0, how, output
 
 
@@ -59,7 +62,7 @@ def by_test(options, name, test):
     command = [str(paths[0]), "[" + tag]
     if run(command, options.seconds)[0] != 0:
         return False, f"{test} fails without it", ""
-    killed = run(command, options.seconds, name)[0] != 0
+    killed = run(command, options.seconds, name)[0] not in (0, None)
     return killed, f"killed by {test}" if killed else f"passes {test}", ""
 
 

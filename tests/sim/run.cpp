@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <utility>
 
 #include "tests/sim/scenario.hpp"
@@ -34,6 +35,12 @@ Outcome run_recorded(const Plan& plan, const checker::Suite& suite, Recorder& re
   return outcome;
 }
 
+bool needs_no_wall_clock(const Plan& plan, const Outcome& usual) {
+  Plan noisy = plan;
+  noisy.options["clock"] = 1;
+  return run_plan(noisy).behaviour_hash == usual.behaviour_hash;
+}
+
 }  // namespace
 
 Outcome run_plan(const Plan& plan, const Recorder::LineSink& trace, const Recorder::LineSink& story,
@@ -51,10 +58,16 @@ Outcome judge_plan(const Plan& plan) {
   return run_recorded(plan, suite, recorder);
 }
 
-bool needs_no_wall_clock(const Plan& plan, const Outcome& usual) {
-  Plan noisy = plan;
-  noisy.options["clock"] = 1;
-  return run_plan(noisy).behaviour_hash == usual.behaviour_hash;
+int check_itself(const Plan& plan, const Outcome& usual, SelfCheck check, const std::string& commit,
+                 const std::string& again) {
+  const bool twice = check == SelfCheck::twice;
+  if (twice ? run_plan(plan).trace_hash == usual.trace_hash : needs_no_wall_clock(plan, usual)) return 0;
+  fmt::print(
+      "SIM FAIL  seed={} commit={} class={}\nreplay:   duet-sim {} --self-check\n", plan.seed, commit,
+      twice ? "not-deterministic  two runs gave two traces" : "safety invariant=S13  another wall clock, another run",
+      again);
+  static_cast<void>(std::fflush(stdout));
+  return twice ? 13 : 11;
 }
 
 // ---- shrinking ------------------------------------------------------------------------------------------------------
@@ -159,7 +172,7 @@ std::string report(const Plan& plan, const Outcome& outcome, const std::string& 
   }
   text += "last decisions:\n";
   for (const std::string& line : outcome.last) text += "    " + line + "\n";
-  return text;
+  return shrunk ? text + to_text(shrunk->plan) : text;
 }
 
 }  // namespace duet::sim

@@ -37,8 +37,14 @@ struct Outcome {
 /// The same, quicker: the hashes of its outcome mean nothing.
 [[nodiscard]] Outcome judge_plan(const Plan& plan);
 
-/// S13: every reading of a wall clock is replaced by noise, and nothing else happens than in `usual`, of run_plan().
-[[nodiscard]] bool needs_no_wall_clock(const Plan& plan, const Outcome& usual);
+enum class SelfCheck : std::uint8_t {
+  twice,       ///< the same trace
+  with_noise,  ///< S13: every reading of a wall clock is replaced by noise, and nothing else happens
+};
+/// Runs the plan once more and compares with `usual`, of run_plan(). Returns the exit status: 0, or with a report on
+/// standard output 13 (not deterministic) or 11 (S13). `again`: what duet-sim is called with.
+[[nodiscard]] int check_itself(const Plan& plan, const Outcome& usual, SelfCheck check, const std::string& commit,
+                               const std::string& again);
 
 struct Shrunk {
   Plan plan;

@@ -19,6 +19,16 @@ TEST_CASE("run: the same plan gives the same trace twice", "[sim]") {
   }
 }
 
+TEST_CASE("run: the checks of the simulator itself see a run that is another one", "[sim][S13]") {
+  const Plan plan = *parse_plan("seed 21\nsmall\nfault 62.000s kill-duetd n1 1.000s 7\n");
+  const Outcome usual = run_plan(plan);
+  const Outcome later = run_plan(*parse_plan("seed 21\nsmall\nfault 62.001s kill-duetd n1 1.000s 7\n"));
+  CHECK(check_itself(plan, usual, SelfCheck::twice, "", "") == 0);
+  CHECK(check_itself(plan, usual, SelfCheck::with_noise, "", "") == 0);
+  CHECK(check_itself(plan, later, SelfCheck::twice, "", "") == 13);
+  CHECK(check_itself(plan, later, SelfCheck::with_noise, "", "") == 11);
+}
+
 TEST_CASE("run: a cluster without faults and without an administrator violates nothing", "[sim]") {
   Plan plan = draw_plan(5);
   plan.faults.clear();
