@@ -84,7 +84,8 @@ class Farm {
     result_.real_time = Duration{real_ns() - begin_};
     for (const auto& [id, count] : result_.evaluations) {
       if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0) continue;
-      if (options_.ends_early && id.starts_with('L')) continue;
+      // No liveness phase, and in the enumeration no maintenance that ends: S11's second checker is about that.
+      if (options_.ends_early && (id.starts_with('L') || id == "S11'")) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }
