@@ -202,17 +202,6 @@ def test_corosync_killed_on_the_active_node(c):
     figure("corosync killed on the active node: outage", seen.gap(), 15)
 
 
-def test_corosync_stands_still_for_a_moment(c):
-    """corosync is stopped for less than it takes to lose a node: nothing happens, and the status warns (A12)."""
-    c.ready("server1")
-    boots, served = c.boots(), c.unit_start("server1")
-    c.sh("server1", "pid=$(pidof corosync); kill -STOP $pid; sleep 2.6; kill -CONT $pid")
-    c.wait(lambda: "corosync on server1 was not scheduled for" in c.duet("server1", "status").stdout, 15, "the warning")
-    c.wait_online(20)
-    expect(c.boots() == boots, "a node was fenced")
-    expect(c.unit_start("server1") == served, "haproxy was restarted")
-
-
 def test_corosync_killed_begins_no_start(c):
     """corosync killed while an order of two starts is half done: the second does not begin before the node is back."""
     c.ready("server1")
@@ -291,3 +280,15 @@ def test_corosync_restarted_by_the_survivor(c):
     c.server4.start()
     c.wait_online(60)
     expect(c.unit_start("server1") == served, "haproxy was restarted by the return of server4")
+
+
+# The last one of this file: its warning stays for ten minutes.
+def test_corosync_stands_still_for_a_moment(c):
+    """corosync is stopped for less than it takes to lose a node: nothing happens, and the status warns (A12)."""
+    c.ready("server1")
+    boots, served = c.boots(), c.unit_start("server1")
+    c.sh("server1", "pid=$(pidof corosync); kill -STOP $pid; sleep 2.6; kill -CONT $pid")
+    c.wait(lambda: "corosync on server1 was not scheduled for" in c.duet("server1", "status").stdout, 15, "the warning")
+    c.wait_online(20)
+    expect(c.boots() == boots, "a node was fenced")
+    expect(c.unit_start("server1") == served, "haproxy was restarted")

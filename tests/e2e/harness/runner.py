@@ -5,7 +5,8 @@ A test is a function test_*(c) in a file test_*.py, where c is the Cluster. Its 
 Each file begins with a fresh lab, and so does the test after one that failed. `fresh = True` on a test asks for one,
 too. `machines` instead asks for two machines that have the programs and are in no cluster. `recipe` names the root
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
-kernel of their own, in place of containers. `long = True` keeps a test out of the usual run.
+kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
+as if its file were in ALONE.
 """
 
 import argparse
@@ -25,8 +26,8 @@ HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 FIGURES = {}
 # Files with bounds of some milliseconds, and emulated machines: tools/test runs nothing beside these.
-ALONE = ("test_40_power", "test_42_drills", "test_70_slow_and_failing", "test_80_configuration", "test_90_agents",
-         "test_94_kernels")
+ALONE = ("test_20_recovery", "test_40_power", "test_42_drills", "test_59_fence_matrix", "test_70_slow_and_failing",
+         "test_80_configuration", "test_90_agents", "test_94_kernels")
 PAUSE = 0.3  # seconds: what a busy machine may add to an answer when nothing happens to the service
 
 
@@ -103,7 +104,8 @@ def main():
     args = parser.parse_args()
     tests = discover(args.k, args.long)
     if args.part:
-        tests = [test for test in tests if (test[0] in ALONE) == (args.part == "alone")]
+        tests = [(file, name, function) for file, name, function in tests
+                 if getattr(function, "alone", file in ALONE) == (args.part == "alone")]
     if args.list or not tests:
         for file, name, function in tests:
             print(f"{file}.{name}: {(function.__doc__ or '').strip().splitlines()[0]}")
