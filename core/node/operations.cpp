@@ -48,7 +48,7 @@ void NodeCore::Impl::maintain_orders() {
   for (const PlannedOp& op : plan_.operations) {
     const bool out_of_turn =
         (mutant::active("M27") && op.action == Action::stop) ||
-        (mutant::active("M18") && op.action == Action::start && op.waits_for.front().rule == "stop");
+        (mutant::active("M18") && op.action == Action::start && !op.ready && op.waits_for.front().rule == "stop");
     if (!op.ready && !out_of_turn) continue;
     // A node that has just been asleep may be out of date about everything (S12).
     if (op.action == Action::start && must_prove_fresh_ && !solo_stream_ && !mutant::active("M12")) continue;
