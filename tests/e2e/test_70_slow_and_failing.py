@@ -120,7 +120,7 @@ def _power_cut(c, what, served):
         seen = watch.stop(1)
     seen.check_exclusive()
     detected = c.learnt_of_loss("server4", cut)
-    figure(f"power cut with {what}: fencing dispatched after detection", c.dispatched("server4", cut) - detected, 0.5)
+    figure(f"power cut with {what}: fencing dispatched after detection", c.dispatched("server4", cut) - detected, 0.2)
     figure(f"power cut with {what}: served after detection", seen.outage()[1] - detected, served)
 
 
@@ -182,7 +182,7 @@ def test_very_slow_disk_delays_no_fencing(c):
     c.wait(lambda: c.boots()["server1"] is not None, 30, "server1 fenced, so switched on again")
     detected = c.learnt_of_loss("server4", cut)
     figure("power cut with a slow disk (30 s): fencing dispatched after detection",
-           c.dispatched("server4", cut) - detected, 0.5)
+           c.dispatched("server4", cut) - detected, 0.2)
     expect(c.sh("server4", "systemctl show -p MainPID --value duetd") == pid, "duetd was restarted")
     c.sh("server4", "rm /run/slow-disk")
     c.wait_online(90)
