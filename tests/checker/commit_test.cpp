@@ -19,8 +19,8 @@ const std::string pair_joined = R"(
   3 n1/a join member=2 member_boot=b step=hello
   4 n1/a join member=2 member_boot=b step=joined
 )";
-const std::string on_n1 = "5 n1/a commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1\n";
-const std::string on_n2 = "6 n2/b commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1\n";
+const std::string on_n1 = "5 n1/a commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1 command=x#1\n";
+const std::string on_n2 = "6 n2/b commit_durable step=entry epoch=1 index=2 hash=h2 previous_hash=h1 command=x#1\n";
 const std::string edit_answered = "7 n1/a admin_resp client=1 what=edit result=ok epoch=1 index=2\n";
 const std::string peer_left = "4.5 n1/a view members=1 left=2 reason=node_down ring=4\n";
 
