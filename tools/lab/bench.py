@@ -314,6 +314,8 @@ class Bench:
         """Medians of every question and of every kind of change; only Duet's words are known here."""
         if self.pair.name != "duet":
             return
+        if self.settled().name != "server1":  # where the tables expect the group; the rounds have left it anywhere
+            self.tool("server1", "resource", "move", "hagroup", "server1", "--wait=30")
         for what, table in (("a question", commands.READS), ("a change acknowledged", commands.CHANGES)):
             times = commands.measure(self.settled(), table, turns)
             slow = sorted(times, key=lambda words, times=times: statistics.median(times[words]))[-3:]
