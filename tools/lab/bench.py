@@ -314,7 +314,7 @@ class Bench:
         """Medians of every question and of every kind of change; only Duet's words are known here."""
         if self.pair.name != "duet":
             return
-        if self.settled().name != "server1":  # where the tables expect the group; the rounds have left it anywhere
+        if self.settled().name != "server1":  # where the tables expect the group
             self.tool("server1", "resource", "move", "hagroup", "server1", "--wait=30")
         for what, table in (("a question", commands.READS), ("a change acknowledged", commands.CHANGES)):
             times = commands.measure(self.settled(), table, turns)
@@ -341,10 +341,10 @@ class Bench:
         """haproxy dies."""
         self.outage("haproxy killed", self.kill_service)
 
-    ONCE = ("memory", "status_time")
+    ONCE = ("memory", "status_time", "questions_and_changes")  # while the history still has its first commit
     EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "standby", "power_cut",
                   "power_cut_told", "failed_stop", "slow_start")
-    LAST = ("questions_and_changes", "many_resources", "forming")
+    LAST = ("many_resources", "forming")
 
     def all(self, rounds, only=()):
         """Every measurement (or those that `only` names), `rounds` times where that is cheap."""
