@@ -184,6 +184,12 @@ class Stepper {
     if (!resource(i).on[n]->probed) {
       waits.push_back({"probe", fmt::format("it has not been probed on {} yet", node.name)});
     }
+    // A second copy would block it. That holds while the other node joins anew, too.
+    const bool blocks = resource(i).options.multiple_active == MultipleActive::block;
+    for (std::size_t m = 0; blocks && m < nodes(); ++m) {
+      if (m == n || !picture_.unknown(resource(i), m)) continue;
+      waits.push_back({"probe", fmt::format("it has not been probed on {} yet", picture_.nodes[m].name)});
+    }
     wait_for_dependants(i, n, false, waits);
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
