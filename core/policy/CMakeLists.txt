@@ -4,3 +4,9 @@ duet_library(policy LAYER 4
   SOURCES dependence.cpp failure.cpp favoured.cpp forecast.cpp leaving.cpp monitors.cpp picture.cpp placement.cpp
           plan.cpp recovery.cpp starting.cpp steps.cpp trouble.cpp verdict.cpp
   DEPENDS model base)
+
+# A release is optimised for size. A decision has a budget (1 ms for 100 resources), and would take more than twice as
+# long.
+foreach(library IN ITEMS duet_policy duet_model)
+  target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O2>)
+endforeach()
