@@ -159,6 +159,17 @@ class Stepper {
     }
   }
 
+  /// With multiple-active=block a copy on another node than `n` would block it, and what comes after it. That holds
+  /// while the other node joins anew, too.
+  void wait_for_second_copy(std::size_t i, std::size_t n, std::vector<Why>& waits) const {
+    if (resource(i).options.multiple_active != MultipleActive::block) return;
+    for (std::size_t m = 0; m < nodes(); ++m) {
+      if (m == n || !picture_.unknown(resource(i), m)) continue;
+      waits.push_back(
+          {"probe", fmt::format("{} has not been probed on {} yet", resource(i).id(), picture_.nodes[m].name)});
+    }
+  }
+
   void stops(std::size_t i) {
     std::vector<std::vector<Why>> waits(nodes());
     for (std::size_t n = 0; n < nodes(); ++n) {
@@ -184,12 +195,7 @@ class Stepper {
     if (!resource(i).on[n]->probed) {
       waits.push_back({"probe", fmt::format("it has not been probed on {} yet", node.name)});
     }
-    // A second copy would block it. That holds while the other node joins anew, too.
-    const bool blocks = resource(i).options.multiple_active == MultipleActive::block;
-    for (std::size_t m = 0; blocks && m < nodes(); ++m) {
-      if (m == n || !picture_.unknown(resource(i), m)) continue;
-      waits.push_back({"probe", fmt::format("it has not been probed on {} yet", picture_.nodes[m].name)});
-    }
+    wait_for_second_copy(i, n, waits);
     wait_for_dependants(i, n, false, waits);
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
@@ -243,6 +249,7 @@ class Stepper {
       return;
     }
     const auto place = placed_[edge.first].node;
+    if (place) wait_for_second_copy(edge.first, *place, waits);
     if (needs_[edge.first].founded && (!edge.group || place == n)) return;
     const bool runs = place && picture_.carries(resource(edge.first), *place) && !needs_[edge.first].stop[*place];
     waits.push_back({rule, runs && !(edge.group && place != n) ? fmt::format("what comes before {} must run first", id)
