@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // duetd as a process, with a real corosync and a real store; only the executor is played by the test.
 #include <fcntl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@
 #include "platform/ipc/server.hpp"
 #include "platform/log/log.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
+#include "tests/integration/daemon/hardship.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::test {
@@ -51,6 +53,10 @@ class Process {
     signal(number);
     return wait();
   }
+  [[nodiscard]] bool has_ended() const {
+    siginfo_t info{};
+    return waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_pid != 0;
+  }
   int wait() {
     int status = 0;
     waitpid(pid_, &status, 0);
@@ -62,7 +68,8 @@ class Process {
   pid_t pid_;
 };
 
-int run_duetd() {
+/// noexcept: as in the program, where nobody is there to catch anything.
+int run_duetd() noexcept {
   DuetdOptions options;
   options.state_directory = state_directory;
   options.socket = request_socket;
@@ -117,9 +124,13 @@ struct Node {
   Process executor{run_executor};
   std::unique_ptr<Process> duetd = std::make_unique<Process>(run_duetd);
 
-  void restart_duetd() {
+  /// `before` is called in the new process.
+  void restart_duetd(const std::function<void()>& before = [] {}) {
     duetd.reset();
-    duetd = std::make_unique<Process>(run_duetd);
+    duetd = std::make_unique<Process>([&] {
+      before();
+      return run_duetd();
+    });
   }
 };
 
@@ -160,6 +171,15 @@ ClusterView view_when(ipc::Client& client, const std::function<bool(const Cluste
 
 bool is_up(const ClusterView& view) {
   return view.corosync_connected && view.executor_connected && view.quorate;
+}
+
+bool is_joined(const ClusterView& view) {
+  return is_up(view) && view.state.joined().size() == 1;
+}
+
+std::string logged() {
+  std::ifstream log{"/run/duet-test/duetd.log"};
+  return {std::istreambuf_iterator<char>{log}, {}};
 }
 
 TEST_CASE("duetd: answers before corosync is there, and says what it waits for", "[duetd]") {
@@ -283,13 +303,54 @@ TEST_CASE("duetd: makes way for the next one without leaving the cluster", "[due
     REQUIRE(is_up(view_when(client, is_up)));
   }
   CHECK(node.duetd->stop(SIGHUP) == 0);
-  std::ifstream log{"/run/duet-test/duetd.log"};
-  const std::string text{std::istreambuf_iterator<char>{log}, {}};
+  const std::string text = logged();
   CHECK(text.find("asked to make way") != std::string::npos);
   CHECK(text.find("leaving the cluster") == std::string::npos);
   node.restart_duetd();
   ipc::Client client = connect();
   CHECK(view_when(client, is_up).state.nodes.at(NodeId{7}).incarnation.start == 2);
+}
+
+TEST_CASE("duetd: wherever memory is refused it ends at once, and the next one finds a sound store", "[duetd][F64]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  for (std::int64_t number = 1; number < 10'000; number += number / 8 + 1) {
+    node.restart_duetd([number] {
+      const rlimit no_core{0, 0};
+      setrlimit(RLIMIT_CORE, &no_core);
+      fail_allocation(number);
+    });
+    // When it has started and joined, questions make it go on allocating.
+    for (const Instant end = boot_now() + patience; !node.duetd->has_ended() && boot_now() < end; usleep(20'000)) {
+      auto client = ipc::Client::connect(request_socket, {0});
+      if (client && client->send(encode(IpcRequest{7, GetCluster{}}), end)) static_cast<void>(client->receive(end));
+    }
+    INFO("allocation " << number);
+    REQUIRE(node.duetd->stop(SIGKILL) == 128 + SIGABRT);
+  }
+  node.restart_duetd();
+  ipc::Client client = connect();
+  CHECK(is_joined(view_when(client, is_joined)));
+  CHECK(logged().find("damaged") == std::string::npos);
+}
+
+TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writes have no effect", "[duetd][F65]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  node.duetd.reset();
+  fs::remove("/run/duet-test/duetd.log");
+  node.restart_duetd(interrupt_everything);
+  ipc::Client client = connect();
+  const ClusterView joined = view_when(client, is_joined);
+  REQUIRE(is_joined(joined));
+  for (const Instant end = boot_now() + 3s; boot_now() < end;) {  // some ticks go through corosync meanwhile
+    const ClusterView now = view(client, {joined.generation + 1000, 20});
+    REQUIRE(is_joined(now));
+    REQUIRE(now.state.stream_epoch == joined.state.stream_epoch);
+  }
+  CHECK(node.duetd->stop(SIGTERM) == 0);
+  CHECK_THAT(logged(), Catch::Contains("left the cluster cleanly") && !Catch::Contains("is lost") &&
+                           !Catch::Contains("is gone") && !Catch::Contains("cannot write"));
 }
 
 TEST_CASE("duetd: root, its own user and the group are administrators, nobody else", "[duetd][V4]") {
