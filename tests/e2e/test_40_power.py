@@ -4,6 +4,7 @@
 import json
 import time
 
+from harness import checkers
 from harness.runner import PAUSE, expect, figure
 from harness.watch import Watch
 
@@ -73,6 +74,10 @@ def test_power_cut_that_the_host_tells(c):
     expect(stayed, "the address moved again when corosync had seen it")
     expect("reported by its host" in c.duet("server4", "events").stdout, "events does not tell who said it")
     rejoined(c, "server1")
+    # The checkers pass a lab that traces nothing, too: duetd, duet-execd and observer must have given them work.
+    judged = checkers.judge(c)
+    idle = [name for name in ("S1a", "S1b", "S4", "S7", "S9", "S16", "S20") if judged is not None and not judged[name]]
+    expect(not idle, f"the traces of a take-over have nothing for the checkers {idle}")
 
 
 def test_power_cut_of_the_active_node(c):

@@ -2,7 +2,9 @@
 """The simulator's checkers over what the daemons of a lab have traced (trace*.conf) and what observer.py has seen from
 outside: tests/checker/duet-check."""
 
+import collections
 import os
+import re
 import subprocess
 
 from lab import hypervisor, procs
@@ -38,17 +40,22 @@ def files(cluster):
 
 
 def judge(cluster):
-    """Raises AssertionError with what they have found."""
+    """Raises AssertionError with what they have found. Returns how often each invariant was put to the test since the
+    lab is up; None if nothing can be judged."""
     traces = files(cluster)
     if not traces:
-        return
+        return None if cluster.lab.settings.vm else collections.Counter()
     builds = (cluster.build_dir, os.path.join(ROOT, "build", "dev"))
     programs = [os.path.join(build, "tests/checker/duet-check") for build in builds]
     program = next(filter(os.path.exists, programs), None)
     if program is None:
         if os.environ.get("DUET_TEST_STRICT"):
             raise AssertionError("no duet-check: ninja -C build/dev duet-check")
-        return
+        return None
     done = subprocess.run([program, *traces], capture_output=True, text=True, timeout=60, check=False)
     if done.returncode != 0:
         raise AssertionError(f"the traces of the nodes violate an invariant:\n{done.stdout[:4000]}{done.stderr[:1000]}")
+    counts = collections.Counter()
+    for name, count in re.findall(r" (\w+)=(\d+)", done.stdout):
+        counts[name] += int(count)
+    return counts
