@@ -45,6 +45,7 @@ void Executor::want_monitors(std::vector<WantedMonitor> wanted, Instant now) {
   for (auto& [resource, jobs] : by_resource) {
     if (jobs.empty()) continue;
     Lane& lane = lanes_[resource];
+    lane.deleted = false;
     for (auto& [interval, monitor] : jobs) {
       auto& job = monitor.job;
       const auto [slot, added] = lane.monitors.try_emplace(interval);
@@ -53,6 +54,14 @@ void Executor::want_monitors(std::vector<WantedMonitor> wanted, Instant now) {
       slot->second.job = std::move(job);
     }
   }
+  std::erase_if(lanes_, [](const auto& item) {
+    const Lane& lane = item.second;
+    return lane.deleted && !lane.running && !lane.queued && !lane.untold;
+  });
+}
+
+void Executor::forget(const ObjectId& resource) {
+  if (const auto lane = lanes_.find(resource); lane != lanes_.end()) lane->second.deleted = true;
 }
 
 void Executor::accept(const Order& order, RunAgent job, Instant) {
@@ -62,7 +71,7 @@ void Executor::accept(const Order& order, RunAgent job, Instant) {
   if (lane.queued) void_order(lane, "superseded by a later order");
   job.op = order.id;
   lane.queued = std::move(job);
-  lane.hinted = false;
+  lane.hinted = lane.deleted = false;
   const bool monitor_runs = lane.running && !is_order(lane.running->job);
   if (monitor_runs && !lane.running->cancelled) {
     lane.running->cancelled = true;
@@ -188,7 +197,7 @@ void Executor::delivered(const OpResult& message) {
            same_result(own.outcome, message.outcome);
   };
   for (const Result& result : results_) {
-    if (same(result) && result.run != 0) outbox_.emplace_back(AckResult{result.run});
+    if (same(result) && result.run != 0) acknowledge(result.run, message.resource, message.action);
   }
   std::erase_if(results_, same);
   const auto lane = lanes_.find(message.resource);
@@ -202,6 +211,24 @@ void Executor::delivered(const OpResult& message) {
     slot->second.reported = true;
     slot->second.last = message.outcome;
   }
+}
+
+void Executor::acknowledge(std::uint64_t run, const ObjectId& resource, Action action) {
+  if (const auto held = held_.find(resource); held != held_.end() && action == Action::stop) {
+    held->second.push_back(run);
+  } else {
+    outbox_.emplace_back(AckResult{run});
+  }
+}
+
+void Executor::hold_stops(const ObjectId& resource) {
+  held_.try_emplace(resource);
+}
+
+void Executor::release_stops(const ObjectId& resource) {
+  const auto held = held_.extract(resource);
+  if (held.empty()) return;
+  for (const std::uint64_t run : held.mapped()) outbox_.emplace_back(AckResult{run});
 }
 
 void Executor::tell_again(const ObjectId& resource) {

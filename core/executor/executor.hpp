@@ -60,6 +60,11 @@ class Executor {
   void delivered(const OpResult& result);
   /// Messages in flight were lost with the old epoch: propose again.
   void forget_in_flight();
+  /// duet-execd goes on keeping the results of its stops, also when the stream has them, until release_stops().
+  void hold_stops(const ObjectId& resource);
+  void release_stops(const ObjectId& resource);
+  /// It is configured no longer: nothing is remembered of it once its last operation has ended.
+  void forget(const ObjectId& resource);
 
   /// For the join report. Kept results of before this process are part of it and are not proposed.
   [[nodiscard]] std::vector<ReportedOp> report() const;
@@ -67,6 +72,10 @@ class Executor {
   void report_delivered();
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
   [[nodiscard]] bool is_connected() const { return connected_; }
+  /// Resources of which something is remembered.
+  [[nodiscard]] std::size_t lanes() const { return lanes_.size(); }
+  /// Results that duet-execd or the stream has yet to hear of.
+  [[nodiscard]] std::size_t results_kept() const { return results_.size() + kept_.size() + held_.size(); }
 
  private:
   struct Running {
@@ -84,6 +93,7 @@ class Executor {
     std::optional<RunAgent> queued;
     std::map<Duration, MonitorSlot> monitors;
     bool hinted = false;
+    bool deleted = false;  ///< its resource
     OpId highest;
     /// An order that ran and whose result the stream does not have yet. What is to be watched follows from the shared
     /// state, which does not know what this order did: a monitor behind a stop would call it a failure.
@@ -100,6 +110,8 @@ class Executor {
   void finish_order(Lane& lane, const RunAgent& job, const OpOutcome& outcome);
   void finish_monitor(Lane& lane, const RunAgent& job, const OpOutcome& outcome, Instant now);
   void void_order(Lane& lane, const std::string& why);
+  void acknowledge(std::uint64_t run, const ObjectId& resource, Action action);
+  [[nodiscard]] bool is_needed(const KeptRun& kept) const;
   void adopt(const ExecWelcome& welcome);
   void compare(const ExecWelcome& welcome, Instant now);
   void never_begun(Lane& lane);
@@ -109,8 +121,9 @@ class Executor {
   std::uint64_t next_run_ = 1;
   std::map<ObjectId, Lane> lanes_;
   std::vector<Result> results_;
-  std::vector<KeptRun> kept_;        ///< ended before this process; reported at the join
-  std::vector<ExecRequest> outbox_;  ///< cancels and acknowledgements of the moment
+  std::vector<KeptRun> kept_;                            ///< ended before this process; reported at the join
+  std::map<ObjectId, std::vector<std::uint64_t>> held_;  ///< runs of stops whose acknowledgement waits
+  std::vector<ExecRequest> outbox_;                      ///< cancels and acknowledgements of the moment
   std::vector<ExecutorNote> notes_;
 };
 

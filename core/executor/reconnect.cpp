@@ -45,7 +45,7 @@ void Executor::adopt(const ExecWelcome& welcome) {
 }
 
 void Executor::report_delivered() {
-  for (const KeptRun& kept : std::exchange(kept_, {})) outbox_.emplace_back(AckResult{kept.run});
+  for (const KeptRun& kept : std::exchange(kept_, {})) acknowledge(kept.run, kept.resource, kept.action);
 }
 
 void Executor::compare(const ExecWelcome& welcome, Instant now) {
@@ -67,11 +67,15 @@ void Executor::compare(const ExecWelcome& welcome, Instant now) {
   // The rest is done with, but the acknowledgement was lost. A failed stop that is kept for ever would be told by the
   // next duetd as if it were new.
   for (const KeptRun& kept : welcome.runs) {
-    const auto same = [&](const auto& other) { return other.run == kept.run; };
-    const bool needed =
-        std::any_of(results_.begin(), results_.end(), same) || std::any_of(kept_.begin(), kept_.end(), same);
-    if (kept.outcome && !needed) outbox_.emplace_back(AckResult{kept.run});
+    if (kept.outcome && !is_needed(kept)) outbox_.emplace_back(AckResult{kept.run});
   }
+}
+
+bool Executor::is_needed(const KeptRun& kept) const {
+  const auto same = [&](const auto& other) { return other.run == kept.run; };
+  const auto held = held_.find(kept.resource);
+  return std::ranges::any_of(results_, same) || std::ranges::any_of(kept_, same) ||
+         (held != held_.end() && std::ranges::count(held->second, kept.run) != 0);
 }
 
 /// duet-execd writes an order down before it begins it: what it does not know was lost with the connection, and that is
@@ -91,6 +95,11 @@ void Executor::never_begun(Lane& lane) {
 std::vector<ReportedOp> Executor::report() const {
   std::vector<ReportedOp> report;
   for (const KeptRun& kept : kept_) report.push_back({kept.resource, kept.op, kept.action, true, kept.outcome});
+  // Nobody in the new state waits for such a result: that the stop has failed would be lost (S2).
+  for (const Result& result : results_) {
+    const OpResult& ended = result.message;
+    if (ended.action == Action::stop) report.push_back({ended.resource, ended.id, ended.action, true, ended.outcome});
+  }
   for (const auto& [resource, lane] : lanes_) {
     if (lane.running && lane.running->job.op.valid()) {
       report.push_back({resource, lane.running->job.op, lane.running->job.action, true, std::nullopt});

@@ -273,6 +273,13 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
                   {"target_boot", join->incarnation.boot.get()}};
     return event;
   }
+  if (const auto* mark = std::get_if<StoreStopFailed>(&record)) {
+    event.text = {{"step", "stop_failed"},
+                  {"resource", mark->resource},
+                  {"failed", mark->failed ? "yes" : "no"},
+                  {"target_boot", mark->boot.get()}};
+    return event;
+  }
   if (const auto* fork = std::get_if<StoreFork>(&record)) {
     event.text["step"] = fork->text ? "fork" : "clear_fork";
     return event;

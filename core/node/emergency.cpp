@@ -141,8 +141,7 @@ void NodeCore::Impl::give_up_branch(std::uint64_t client, const AdminRequest& re
   }
   const auto end = [this, client, other = name_of(*other)] {
     answer(client, AdminReply{});
-    stopped_ = true;
-    out_.emplace_back(Stopped{fmt::format("joining again, with the configuration of {}", other)});
+    end_process(fmt::format("joining again, with the configuration of {}", other));
   };
   const std::vector<StoreRecord> mark{StoreClearOverrides{}, StoreOverride{request}};
   persist(mark, [this, client, mark, end](bool ok, const std::string& error) {

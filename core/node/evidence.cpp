@@ -67,6 +67,8 @@ void NodeCore::Impl::load_ledger(const StoreImage& stored) {
 /// not complete: then nobody has to prove anything about us (E7). Only the administrator's word overrides that (S3d).
 bool NodeCore::Impl::opens_solo(EvidenceKind kind) const {
   if (kind == EvidenceKind::fencing_disabled) return false;
+  // A damaged store commits nothing, and its epoch would outrank the only good one (S3f).
+  if (!damaged_.empty() && !gave_up_branch()) return false;
   return joined_with_peer_ || kind == EvidenceKind::administrator;
 }
 

@@ -17,6 +17,11 @@ namespace {
 
 constexpr Duration self_fence_interval = 1s;
 
+/// Between the last message and the loss, above corosync's own times: a tick's interval, and a loaded machine.
+constexpr Duration usual_lateness = 3s;
+/// What must be left of the other node's delay for it to be off before that ends; libvirt takes 1.7 s in the lab.
+constexpr Duration usual_fencing = 2s;
+
 /// Of the delay, for the node that is not the coordinator, where both must be fenced: apart by two delays (S5).
 constexpr int mutual_wait_factor = 3;
 
@@ -41,7 +46,15 @@ NodeId NodeCore::Impl::favoured_now() {
 void NodeCore::Impl::note_favoured() {
   const NodeId now = favoured_now();
   if (now == NodeId{}) return;
-  favoured_ = is_agreed(now) ? std::optional{now == identity_.id} : std::nullopt;
+  const bool first = now == identity_.id;
+  favoured_ = is_agreed(now) && !(first && is_told_late()) ? std::optional{first} : std::nullopt;
+}
+
+/// This node or its corosync has stood still since the stream fell silent. The other one has known of the loss for a
+/// while, and its delay may end just now: to fence at once would switch both off (S5).
+bool NodeCore::Impl::is_told_late() const {
+  if (transport_.gives_up_after == Duration{0}) return false;
+  return now_ - last_delivery_ > transport_.gives_up_after + std::max(usual_lateness, fence_delay() - usual_fencing);
 }
 
 bool NodeCore::Impl::is_agreed(NodeId favoured) const {
@@ -127,12 +140,12 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
 /// The plan wants it, of a node that is in the view: a failed stop, or on-fail=fence.
 std::optional<FenceRequest> NodeCore::Impl::demanded_cause(NodeId target) const {
   const auto demand_of = [this](NodeId node) {
-    return std::find_if(plan_.fences.begin(), plan_.fences.end(), [&](const auto& d) { return d.target == node; });
+    return std::find_if(fence_demands_.begin(), fence_demands_.end(), [&](const auto& d) { return d.target == node; });
   };
   const auto demand = demand_of(target);
-  if (demand == plan_.fences.end()) return std::nullopt;
+  if (demand == fence_demands_.end()) return std::nullopt;
   FenceRequest request{target, name_of(target), demand->boot, demand->cause, demand->why};
-  request.delayed = demand_of(identity_.id) != plan_.fences.end();
+  request.delayed = demand_of(identity_.id) != fence_demands_.end();
   // Both have a stop that failed: whose was demanded first is being switched off by now, and if it is not, the two
   // do not shoot at the same moment (S5).
   request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * fence_delay();
@@ -172,8 +185,8 @@ std::optional<FenceRequest> NodeCore::Impl::current_cause() const {
   const bool in_charge = may_decide() || mutant::active("M16");
   if (!options_.stonith_enabled || !in_charge || options_.maintenance_mode || effective_.primitives.empty())
     return request;
-  if (!node->second.evidence && !must_prove_fresh_) request = demanded_cause(*target);
-  if (!request) request = notice_cause();
+  request = notice_cause();  // first: who is off is not waited for
+  if (!request && !node->second.evidence && !must_prove_fresh_) request = demanded_cause(*target);
   if (!request) request = lost_cause(*target, node->second);
   const auto begun = fencer_.begun();
   const bool same_boot = begun && begun->target == *target && begun->boot == node->second.incarnation.boot;

@@ -14,6 +14,7 @@
 // - requests.cpp, emergency.cpp: administrators
 // - leave.cpp: clean shutdown
 // - cluster_view.cpp, story.cpp: what status and events show
+// - resource_use.cpp: how much is kept in memory
 #pragma once
 
 #include <deque>
@@ -44,6 +45,7 @@ class NodeCore::Impl {
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
   [[nodiscard]] ClusterView view(Instant now, WallTime wall) const;
   [[nodiscard]] std::vector<HistoryItem> history(std::uint32_t count) const;
+  [[nodiscard]] TraceText resource_use() const;
   [[nodiscard]] const Timeline& timeline() const { return timeline_; }
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
   [[nodiscard]] const ClusterState& state() const { return state_; }
@@ -72,6 +74,8 @@ class NodeCore::Impl {
   void settle();
   void settle_once();
   void wake_at(Instant at);
+  /// What runs goes on, and the next duetd finds it. `reason` is empty after a clean leave.
+  void end_process(std::string reason);
   void execute(ExecRequest request) { out_.emplace_back(Execute{std::move(request)}); }
   void log(Level level, std::string text) { out_.emplace_back(LogLine{level, std::move(text)}); }
   void trace(TraceKind kind, TraceText text);
@@ -180,6 +184,7 @@ class NodeCore::Impl {
 
   // ---- operations.cpp
   void refresh_plan();
+  [[nodiscard]] PolicyInput policy_input() const;
   void maintain_orders();
   void give_order(const PlannedOp& op);
   void maintain_executor();
@@ -227,6 +232,7 @@ class NodeCore::Impl {
   [[nodiscard]] NodeId favoured_now();
   void note_favoured();
   [[nodiscard]] bool is_agreed(NodeId favoured) const;
+  [[nodiscard]] bool is_told_late() const;
   void hasten_tick();
   void set_turn(FenceRequest& request) const;
   [[nodiscard]] Duration fence_delay() const;
@@ -328,15 +334,17 @@ class NodeCore::Impl {
   std::string damaged_;  ///< why the own configuration does not count: a damaged store, or it was given up
   std::vector<AdminRequest> overrides_;
   std::map<ObjectId, BootId> stop_failed_;  ///< marks in our ledger, with the boot that failed
+  std::multiset<ObjectId> marks_owed_;      ///< one for each change of them that is not on the disk yet
 
   // ---- shared state and what is derived from it
   ClusterState state_;
-  ClusterConfig effective_;  ///< committed plus overrides
-  ClusterOptions options_;   ///< of `effective_`
-  Plan plan_;
+  ClusterConfig effective_;   ///< committed plus overrides
+  ClusterOptions options_;    ///< of `effective_`
+  std::optional<Plan> plan_;  ///< made when somebody may act on it: by the coordinator, between two rounds of orders
+  std::vector<FenceDemand> fence_demands_;  ///< the part of it that concerns both nodes
   bool plan_dirty_ = true;
   std::optional<NodeId> favoured_by_plan_;  ///< each tick asks for it; it holds as long as the plan does
-  bool plan_is_new_ = true;                 ///< made in this round: what is watched here is derived anew, too
+  bool plan_is_new_ = true;                 ///< outdated in this round: what is watched here is derived anew, too
 
   // ---- moment
   Instant now_;
@@ -359,6 +367,7 @@ class NodeCore::Impl {
   std::uint64_t sequence_ = 0;
   std::uint64_t settled_sequence_ = 0;  ///< own messages up to here have come back, or their epoch is over
   std::map<NodeId, Instant> heard_;
+  Instant last_delivery_;  ///< of anybody; unlike heard_ it does not forget a pause
   Instant tick_due_;
   std::uint64_t tick_number_ = 0;
   std::optional<std::pair<std::uint64_t, Instant>> tick_out_;  ///< the oldest tick that has not come back, when sent

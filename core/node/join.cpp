@@ -232,9 +232,7 @@ void NodeCore::Impl::apply(NodeId, const SnapshotChunk& body, const StreamMessag
   const Bytes bytes = std::exchange(snapshot_bytes_, {});
   if (to_hex(sha256(bytes)) != body.sha256) {
     log(Level::error, "the snapshot is damaged: joining again");
-    stopped_ = true;
-    out_.emplace_back(Stopped{"damaged snapshot"});
-    return;
+    return end_process("damaged snapshot");
   }
   install_snapshot(bytes);
 }
@@ -244,9 +242,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   if (!snapshot || snapshot->entries.empty()) {
     log(Level::error,
         "the snapshot cannot be read: " + (snapshot ? "it holds no configuration" : snapshot.error().what));
-    stopped_ = true;
-    out_.emplace_back(Stopped{"unreadable snapshot"});
-    return;
+    return end_process("unreadable snapshot");
   }
   std::vector<StoreRecord> records = chain_.adopt(snapshot->entries, snapshot->solo_base);
   state_ = std::move(snapshot->state);

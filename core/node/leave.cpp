@@ -43,19 +43,15 @@ void NodeCore::Impl::handle(const StopWanted&) {
 
 void NodeCore::Impl::maintain_leave() {
   if (!stop_wanted_ || stopped_) return;
-  const auto end = [&](std::string reason) {
-    stopped_ = true;
-    out_.emplace_back(Stopped{std::move(reason)});
-  };
   const NodeState& self = state_.nodes[identity_.id];
   if (!can_send() || self.membership == Membership::absent) {
-    return end("no connection to the cluster: what runs here is left running");
+    return end_process("no connection to the cluster: what runs here is left running");
   }
-  if (now_ >= stop_deadline_) return end("the resources could not be stopped in time");
+  if (now_ >= stop_deadline_) return end_process("the resources could not be stopped in time");
   const bool undecided = state_.fork || !damaged_.empty() || awaiting_hellos_ || syncing_;
   if (undecided) {  // no stop is ordered in this state: waiting longer only holds up the shutdown of the machine
     const Instant patience = stop_since_ + undecided_limit;
-    if (now_ >= patience) return end("this node has no state to leave by: what runs here is left running");
+    if (now_ >= patience) return end_process("this node has no state to leave by: what runs here is left running");
     wake_at(patience);
   }
   wake_at(stop_deadline_);
@@ -74,7 +70,7 @@ void NodeCore::Impl::maintain_leave() {
       stop_deadline_ = now_ + leave_answer;
     }
   }
-  if (clean_leave_sent_ && present_nodes(state_).size() == 1) end("");
+  if (clean_leave_sent_ && present_nodes(state_).size() == 1) end_process("");
 }
 
 void NodeCore::Impl::apply(NodeId sender, const LeaveWanted&, const StreamMessage&) {
@@ -121,9 +117,7 @@ void NodeCore::Impl::apply(NodeId sender, const CleanLeave& body, const StreamMe
 
 void NodeCore::Impl::apply(NodeId, const LeaveRecorded& body, const StreamMessage&) {
   if (body.member == identity_.id && body.incarnation == me_) {
-    stopped_ = true;
-    out_.emplace_back(Stopped{""});
-    return;
+    return end_process("");
   }
   if (leave_evidence_ && leave_evidence_->node == body.member) {
     trace_evidence(*leave_evidence_);

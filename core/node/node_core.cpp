@@ -55,6 +55,9 @@ std::vector<HistoryItem> NodeCore::history(std::uint32_t count) const {
 std::uint64_t NodeCore::state_digest() const {
   return impl_->state().digest();
 }
+TraceText NodeCore::resource_use() const {
+  return impl_->resource_use();
+}
 const ClusterState& NodeCore::state() const {
   return impl_->state();
 }
@@ -117,6 +120,10 @@ void NodeCore::Impl::wake_at(Instant at) {
   if (!wakeup_ || at < *wakeup_) wakeup_ = at;
 }
 
+void NodeCore::Impl::end_process(std::string reason) {
+  if (!std::exchange(stopped_, true)) out_.emplace_back(Stopped{std::move(reason)});
+}
+
 void NodeCore::Impl::settle() {
   for (int round = 0; round < settle_rounds; ++round) {
     settle_once();
@@ -155,6 +162,7 @@ void NodeCore::Impl::settle_once() {
 
 void NodeCore::Impl::handle(const Delivered& event) {
   if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
+  last_delivery_ = now_;
   notice_gap(event.message);
   deliver(event.message);
 }

@@ -43,6 +43,8 @@ class NodeCore {
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;
   /// Digest of the shared state; equal on joined nodes at the same place of the stream (S16).
   [[nodiscard]] std::uint64_t state_digest() const;
+  /// Lengths of all that could grow, by name (S22): the text of a TraceKind::resource_use.
+  [[nodiscard]] TraceText resource_use() const;
   [[nodiscard]] const ClusterState& state() const;
   [[nodiscard]] const ConfigEntry& committed() const;
 

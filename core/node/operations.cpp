@@ -29,10 +29,14 @@ void give_up_move(ClusterState& state, const ClusterConfig& config, const Object
 
 }  // namespace
 
+PolicyInput NodeCore::Impl::policy_input() const {
+  return {effective_, state_, may_decide(), unsafe_.empty() ? std::string{} : unsafe_.front().text};
+}
+
 void NodeCore::Impl::refresh_plan() {
   if (!plan_dirty_) return;
-  plan_ =
-      make_plan(PolicyInput{effective_, state_, may_decide(), unsafe_.empty() ? std::string{} : unsafe_.front().text});
+  plan_.reset();
+  fence_demands_ = fence_demands(policy_input());
   plan_dirty_ = false;
   plan_is_new_ = true;
   favoured_by_plan_.reset();
@@ -41,11 +45,12 @@ void NodeCore::Impl::refresh_plan() {
 /// The coordinator's part. Orders of one round are given together; the next round waits until all of them have been
 /// delivered, so a decision is never made beside an order that is still on its way.
 void NodeCore::Impl::maintain_orders() {
-  if (plan_.operations.empty()) return;
+  if (plan_ && plan_->operations.empty()) return;
   const bool may_decide = acting_coordinator(state_) == identity_.id && can_send() && !awaiting_hellos_ && !syncing_ &&
                           !state_.fork && damaged_.empty() && orders_in_flight_.empty();
   if (!may_decide) return;
-  for (const PlannedOp& op : plan_.operations) {
+  if (!plan_) plan_ = make_plan(policy_input());
+  for (const PlannedOp& op : plan_->operations) {
     const bool out_of_turn =
         (mutant::active("M27") && op.action == Action::stop) ||
         (mutant::active("M18") && op.action == Action::start && !op.ready && op.waits_for.front().rule == "stop");
@@ -150,8 +155,8 @@ void NodeCore::Impl::trace_operations() {
 }
 
 void NodeCore::Impl::apply(NodeId sender, const OpResult& body, const StreamMessage&) {
-  if (sender == identity_.id) executor_.delivered(body);
   apply_outcome(sender, body);
+  if (sender == identity_.id) executor_.delivered(body);  // after it: a failed stop is held by now
   if (body.id.valid()) hasten_tick();
 }
 
@@ -216,15 +221,22 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   }
 }
 
-/// The mark of a failed stop survives everything but evidence (S2), so it goes to the disk of its node.
+/// The mark of a failed stop survives everything but evidence (S2), so it goes to the disk of its node. Until it is
+/// there duet-execd keeps the result: a duetd that dies meanwhile learns of it again (S20).
 void NodeCore::Impl::note_stop_failed(const ObjectId& resource, bool failed) {
   if (stop_failed_.contains(resource) == failed) return;
   if (failed) {
     stop_failed_.insert_or_assign(resource, me_.boot);
+    if (!mutant::active("PM6")) executor_.hold_stops(resource);
   } else {
     stop_failed_.erase(resource);
+    executor_.release_stops(resource);
   }
-  owe({StoreStopFailed{resource, me_.boot, failed}});
+  marks_owed_.insert(resource);
+  owe({StoreStopFailed{resource, me_.boot, failed}}, [this, resource] {
+    marks_owed_.erase(marks_owed_.find(resource));
+    if (!marks_owed_.contains(resource)) executor_.release_stops(resource);
+  });
 }
 
 void NodeCore::Impl::maintain_monitors() {

@@ -16,8 +16,8 @@ namespace {
 /// Ticks whose digests are remembered: the peer's comparison arrives within a few of them.
 constexpr std::size_t digests_kept = 16;
 constexpr std::size_t lives_remembered = 8;  ///< more than systemd starts in five minutes (StartLimitBurst)
+constexpr std::size_t held_back_max = 4096;  ///< messages during a snapshot: half an hour of ticks
 constexpr Duration tick_soon = 50ms;         ///< many results at once are one reason to hurry
-constexpr std::size_t held_back_max = 4096;
 
 /// Most messages are ticks and devices that are as they were: nothing is decided anew because of them.
 bool is_no_news(const ClusterState& state, const StreamMessage& message) {
@@ -118,10 +118,8 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
     if (state_.nodes[message.sender].incarnation.boot == message.incarnation.boot) fencer_.heard_from_target();
     if (hello) notice_new_life(message);
     if (outlived_evidence(message)) {
-      stopped_ = true;
-      out_.emplace_back(
-          Stopped{fmt::format("{} is alive although it was declared down: joining again", name_of(message.sender))});
-      return;
+      return end_process(
+          fmt::format("{} is alive although it was declared down: joining again", name_of(message.sender)));
     }
     // The sender is understood, and ahead of us: what is awaited of it came, and could not be read (R16). Each message
     // of a join is sent once for a view; a new duetd makes a new one.
@@ -131,13 +129,13 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
     const bool unannounced = solo_stream_ && evidence && evidence->boot != message.incarnation.boot;
     const bool behind = awaiting_hellos_ || syncing_ || unannounced || message.epoch > state_.stream_epoch;
     if (torn && behind && std::holds_alternative<Tick>(message.body)) {
-      stopped_ = true;
-      out_.emplace_back(Stopped{"a message of the join was damaged: joining again"});
-      return;
+      return end_process("a message of the join was damaged: joining again");
     }
   }
   if (syncing_ && !chunk && !hello && !refused) {
-    if (held_back_.size() < held_back_max) held_back_.push_back(message);
+    // None may be missing when the snapshot has come.
+    if (held_back_.size() == held_back_max) return end_process("the snapshot is too long in coming: joining again");
+    held_back_.push_back(message);
     return;
   }
   if (syncing_ && (chunk || refused)) {
@@ -270,8 +268,7 @@ void NodeCore::Impl::check_digest(NodeId sender, const Tick& body) {
   trace(TraceKind::assert_fail, {{"what", "state digests differ"}, {"with", std::to_string(sender.get())}});
   digests_.clear();
   if (acting_coordinator(state_) == identity_.id) return;
-  stopped_ = true;
-  out_.emplace_back(Stopped{"the shared state differs from the coordinator's: joining again"});
+  end_process("the shared state differs from the coordinator's: joining again");
 }
 
 }  // namespace duet

@@ -20,6 +20,7 @@ class Timeline {
   [[nodiscard]] bool has(const ClusterEvent& event) const;
   /// Ascending.
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const;
+  [[nodiscard]] std::size_t size() const { return events_.size(); }
 
  private:
   std::deque<ClusterEvent> events_;

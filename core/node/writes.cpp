@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // What must reach the disk, whatever it says now: written in order, one after the other, again until it is there.
+#include "core/base/limits.hpp"
 #include "core/node/impl.hpp"
 
 namespace duet {
 
+namespace {
+/// Each resource may fail to stop, and be cleaned up, while the disk refuses.
+constexpr std::size_t owed_max = 4 * limits::resources;
+}  // namespace
+
 void NodeCore::Impl::owe(std::vector<StoreRecord> records, std::function<void()> then) {
+  // Nothing relies on what is owed: the next duetd gets it again from duet-execd and from the other node.
+  if (owed_.size() == owed_max) return end_process("the disk has refused too much of what must be stored");
   owed_.push_back({std::move(records), std::move(then)});
   write_owed();
 }

@@ -2,6 +2,8 @@
 // Troubles, then places, then steps.
 #include "core/policy/plan.hpp"
 
+#include <algorithm>
+
 #include "core/policy/placement.hpp"
 #include "core/policy/steps.hpp"
 #include "core/policy/trouble.hpp"
@@ -25,6 +27,14 @@ Plan make_plan(const PolicyInput& input) {
     if (resource.blocked) plan.blocked.emplace(resource.id(), *resource.blocked);
   }
   return plan;
+}
+
+std::vector<FenceDemand> fence_demands(const PolicyInput& input) {
+  const auto has_failed = [](const auto& place) { return place.second.stop_failed || !place.second.failures.empty(); };
+  const auto anywhere = [&](const auto& resource) { return std::ranges::any_of(resource.second.on, has_failed); };
+  if (std::ranges::none_of(input.state.resources, anywhere)) return {};
+  policy::Picture picture{input};
+  return policy::assess(picture);
 }
 
 }  // namespace duet

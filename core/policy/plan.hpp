@@ -11,4 +11,7 @@ namespace duet {
 /// resource; a start is `ready` only if S1, S10, S14 and S18 hold. At most 1 ms for 100 resources.
 [[nodiscard]] Plan make_plan(const PolicyInput& input);
 
+/// The `fences` of that plan alone. Next to no time while nothing has failed.
+[[nodiscard]] std::vector<FenceDemand> fence_demands(const PolicyInput& input);
+
 }  // namespace duet

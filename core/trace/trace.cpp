@@ -123,6 +123,10 @@ std::string_view to_string(TraceKind kind) {
       return "exec_begin";
     case TraceKind::exec_end:
       return "exec_end";
+    case TraceKind::exec_drop:
+      return "exec_drop";
+    case TraceKind::resource_use:
+      return "resource_use";
     case TraceKind::fault:
       return "fault";
     case TraceKind::expect:

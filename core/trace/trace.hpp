@@ -48,6 +48,8 @@ enum class TraceKind : std::uint8_t {
   decision,
   exec_begin,
   exec_end,
+  exec_drop,
+  resource_use,
   fault,
   expect,
   digest,
@@ -97,10 +99,13 @@ class TraceText {
 ///   join:              member, member_boot, step (hello | forked | snapshot | recorded | joined)
 ///   decision:          rule, what, why; rule=device_answered: device, run (its first good check, or after a bad one)
 ///   exec_begin/end:    the executor's truth: an agent really began, ended: resource, action, op, run, status, rc
+///   exec_drop:         duet-execd keeps the result of this stop no longer: as exec_end
+///   resource_use:      lengths of what duetd keeps (core/node/resource_use.cpp); rest: nothing is under way
 ///   msg_send/recv:     body (order | op_result | snapshot | evidence), sender, sender_boot, ring, resource, action,
 ///                      target, op, highest, status, rc
 ///   commit_durable:    also step (entry | committed | solo): the transaction is on this node's disk; of an entry
-///                      previous_hash, and devices: the fence devices with the nodes that they cover ("a:1,2;")
+///                      previous_hash, and devices: the fence devices with the nodes that they cover ("a:1,2;");
+///                      step=stop_failed: resource, failed (yes | no), target_boot
 ///   store_load:        epoch, index, hash of the newest committed entry, damaged
 ///   admin_req/resp:    client, what, target, result (ok | failed | unknown), code, epoch, index
 ///   dev_result:        device, action, target, target_boot (what the device really did it to), run, rc, took_ms (since

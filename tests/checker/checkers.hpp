@@ -16,7 +16,11 @@ using Checkers = std::vector<std::unique_ptr<Checker>>;
 void add_activity_checkers(Checkers& all, const ClusterModel& model);
 /// S3a, S3b, S3c, S3d: the configuration never goes back.
 void add_commit_checkers(Checkers& all, const ClusterModel& model);
-/// S4, S5, S7, S8, L2: fencing.
+/// L2: no fence loop.
+void add_loop_checkers(Checkers& all);
+/// S22: nothing grows.
+void add_bounded_checker(Checkers& all);
+/// S4, S5, S7, S8: fencing.
 void add_fencing_checkers(Checkers& all, const ClusterModel& model);
 /// S9, S10, S12: operations. S16: equal states.
 void add_operation_checkers(Checkers& all, const ClusterModel& model);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// S4: only for a cause that is still true. S5: one winner. S7: a success is a success. S8: aimed at one boot. L2: no
-// loop.
+// S4: only for a cause that is still true. S5: one winner. S7: a success is a success. S8: aimed at one boot.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,11 +16,6 @@ constexpr Duration silence = 30s - observed_later;  // S4(c)
 constexpr Duration request_life = 600s;             // an administrator's request may have been tried for a while
 constexpr Duration answer_life = 2s;                // S4(g): the device was asked now, not at some time
 constexpr Duration told_within = 10s;               // a node hears of what another one has done, on a slow network too
-
-/// Cause ids are unique in one life of a daemon only.
-std::string cause_key(const TraceEvent& event) {
-  return fmt::format("{}/{}/{}", event.boot, event.start, event.get("cause"));
-}
 
 class TrueCause final : public Checker {
  public:
@@ -166,7 +160,11 @@ class OneWinner final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     const std::string_view fault = event.get("fault");
-    if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") device_fault_ = now;
+    if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") {
+      device_fault_ = std::max(device_fault_, now + std::chrono::milliseconds{number(event, "length_ms")});
+    }
+    if (event.kind == TraceKind::fence_cause)
+      wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
     if (event.kind == TraceKind::fence_dispatch && event.get("cause_kind") == "administrator") {
       asked_.insert(event.boot);
     }
@@ -179,16 +177,23 @@ class OneWinner final : public Checker {
     killed_by_[event.boot] = killer;
     const auto back = killed_by_.find(killer);
     const bool mutual = back != killed_by_.end() && back->second == event.boot;
-    const bool excused = asked_.contains(killer) || asked_.contains(event.boot) || now - device_fault_ < excuse;
+    // A device that is slower than F_max, or fails, while the two are at it is outside the promise.
+    const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
+    const bool excused = asked_.contains(killer) || asked_.contains(event.boot) || device_fault_ >= began;
     if (mutual && !excused)
       violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
   }
 
  private:
-  static constexpr Duration excuse = 400s;  // latency above F_max is outside the promise
+  [[nodiscard]] Duration wanted_since(const std::string& by, const std::string& target, Duration now) const {
+    const auto found = wanted_.find({by, target});
+    return found == wanted_.end() ? now : found->second;
+  }
+
+  std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
   std::map<std::string, std::string> killed_by_;
   std::set<std::string> asked_;
-  Duration device_fault_{-1000s};
+  Duration device_fault_{-1};  ///< the end of the last one
 };
 
 class RealSuccess final : public Checker {
@@ -292,38 +297,6 @@ class Aimed final : public Checker {
   std::set<std::string> left_;
 };
 
-/// Each cause gives at most one success; the counts over a whole fault are in the `expect` events of rule L2.
-class NoLoop final : public Checker {
- public:
-  NoLoop() : Checker{"L2"} {}
-
-  void on(Duration now, const TraceEvent& event) override {
-    if (event.kind == TraceKind::fence_done && event.get("result") == "ok") {
-      evaluated();
-      successes_.push_back(now);
-      if (!succeeded_.insert(cause_key(event)).second) {
-        violated(now, fmt::format("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
-      }
-    }
-    if (event.kind == TraceKind::power_off && event.get("why").starts_with("fenced")) fenced_.push_back(now);
-    if (event.kind != TraceKind::expect || event.get("what") != "fenced_at_most") return;
-    evaluated();
-    const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
-    const auto recent = [&](Duration at) { return at >= since; };
-    // A machine that is off can be fenced again and again, and one can be switched off without anybody's success.
-    const auto count = std::max(std::ranges::count_if(fenced_, recent), std::ranges::count_if(successes_, recent));
-    if (count > static_cast<std::int64_t>(number(event, "count"))) {
-      violated(now, fmt::format("{} nodes were fenced since {:.3f} s, {} may be", count,
-                                static_cast<double>(since.count()) / 1e9, event.get("count")));
-    }
-  }
-
- private:
-  std::set<std::string> succeeded_;
-  std::vector<Duration> successes_;
-  std::vector<Duration> fenced_;
-};
-
 }  // namespace
 
 void add_fencing_checkers(Checkers& all, const ClusterModel& model) {
@@ -331,7 +304,6 @@ void add_fencing_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<OneWinner>());
   all.push_back(std::make_unique<RealSuccess>(model));
   all.push_back(std::make_unique<Aimed>(model));
-  all.push_back(std::make_unique<NoLoop>());
 }
 
 }  // namespace duet::checker

@@ -110,7 +110,11 @@ TEST_CASE("fencing: two nodes that kill each other are caught, unless a device w
   CHECK(violated_by(both_up + n2_dies).empty());
   CHECK(violated_by(both_up + n2_dies + n1_dies) == std::set<std::string>{"S5"});
   CHECK(violated_by(both_up + n2_dies + "8 n1/a power_off why=fenced_by_n2_boot_c\n").empty());
-  CHECK(violated_by(both_up + "6 -- fault fault=fence-slow target=d1\n" + n2_dies + n1_dies).empty());
+  const auto slow = [](const std::string& ms) {
+    return "4 -- fault fault=fence-slow target=d1 length_ms=" + ms + "\n";
+  };
+  CHECK_FALSE(violated_by(both_up + slow("2000") + loss_cause + n2_dies + n1_dies).contains("S5"));
+  CHECK(violated_by(both_up + slow("1000") + loss_cause + n2_dies + n1_dies).contains("S5"));  // it was over
 }
 
 TEST_CASE("fencing: a success is caught when the boot is running, or no device said so", "[checker][S7]") {
@@ -173,4 +177,18 @@ TEST_CASE("fencing: a cause that succeeds twice, and more fencings than expected
   const std::string once_more = "9 n1/a fence_done cause=F2 target=2 target_boot=b result=ok\n";  // it is off already
   CHECK(duet::checker::violates(
       "L2", both_up + peer_lost + loss_cause + dispatched + off + fence_done + once_more + expected + "1\n"));
+}
+
+TEST_CASE("fencing: more successes than faults are caught, and a cut that lasts is one fault", "[checker][L2]") {
+  using duet::checker::violates;
+  const auto fault = [](const std::string& kind) {
+    return "0 -- fault fault=phase target=set-up\n1 -- fault length_ms=100000 fault=" + kind + "\n";
+  };
+  const std::string first = "10 n1/a fence_done cause=F1 target=2 target_boot=b result=ok\n";
+  const std::string second = "50 n1/a fence_done cause=F2 target=2 target_boot=c result=ok\n";
+  CHECK_FALSE(violates("L2", fault("cut-link") + first));
+  CHECK(violates("L2", fault("cut-link") + first + second));
+  CHECK_FALSE(violates("L2", fault("cut-link") + first + "20 n1/a admin_req what=fence target=2\n" + second));
+  CHECK_FALSE(violates("L2", fault("flap") + first + second));
+  CHECK(violates("L2", fault("clock-step") + first));
 }

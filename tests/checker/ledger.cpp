@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "tests/checker/checkers.hpp"
 
@@ -20,7 +21,7 @@ class DurableFirst final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     switch (event.kind) {
       case TraceKind::store_load:
-        if (event.text.contains("damaged")) disks_[event.node] = {};
+        if (event.text.contains("damaged")) lost_joins_[event.node].merge(std::exchange(disks_[event.node], {}).joins);
         return;
       case TraceKind::commit_durable:
         return durable(event);
@@ -77,7 +78,8 @@ class DurableFirst final : public Checker {
     for (const NodeNumber node : {1U, 2U}) {
       const bool greeted = self.view.contains(node) && self.greeted.contains(node);
       const bool here = node == event.node || (greeted && !disks_[event.node].down.contains(self.greeted.at(node)));
-      if (here && !disks_[node].joins.contains(join)) {
+      const bool lost_since = node != event.node && lost_joins_[node].contains(join);  // which this one cannot know
+      if (here && !disks_[node].joins.contains(join) && !lost_since) {
         violated(now, fmt::format("n{} counts {} as joined, n{} has not recorded it", event.node, join, node));
       }
     }
@@ -95,7 +97,35 @@ class DurableFirst final : public Checker {
 
   const ClusterModel& model_;
   std::map<NodeNumber, Disk> disks_;
+  std::map<NodeNumber, std::set<std::string>> lost_joins_;  ///< of a store that was damaged later
   std::map<NodeNumber, Duration> fenced_;
+};
+
+/// The next duetd must hear of a stop that failed, from duet-execd or from the disk.
+class MarkFirst final : public Checker {
+ public:
+  MarkFirst() : Checker{"S20"} {}
+
+  void on(Duration now, const TraceEvent& event) override {
+    const auto key = [&] { return std::pair{event.boot, std::string{event.get("resource")}}; };
+    if (event.kind == TraceKind::commit_durable && event.get("step") == "stop_failed") {
+      if (event.get("failed") == "yes") marked_.insert(key());
+      if (event.get("failed") == "no") marked_.erase(key());
+    }
+    if (event.kind == TraceKind::exec_end && event.get("action") == "stop") failed_[key()] = !says_stopped(event);
+    // A probe has looked again: what it has found counts from now on.
+    if (event.kind == TraceKind::exec_end && event.get("action") == "probe") failed_.erase(key());
+    if (event.kind != TraceKind::exec_drop || says_stopped(event) || !failed_[key()]) return;
+    evaluated();
+    if (marked_.contains(key())) return;
+    violated(now,
+             fmt::format("n{} forgets the failed stop of {} before its mark is durable", event.node, key().second));
+  }
+
+ private:
+  using Key = std::pair<std::string, std::string>;  ///< boot, resource
+  std::map<Key, bool> failed_;                      ///< its last stop
+  std::set<Key> marked_;
 };
 
 class BrokenStore final : public Checker {
@@ -149,6 +179,7 @@ class StaleBoot final : public Checker {
 
 void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<DurableFirst>(model));
+  all.push_back(std::make_unique<MarkFirst>());
   all.push_back(std::make_unique<BrokenStore>());
   all.push_back(std::make_unique<StaleBoot>());
 }

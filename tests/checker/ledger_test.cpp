@@ -60,6 +60,16 @@ TEST_CASE("ledger: commits alone are made in an epoch that is on the disk", "[ch
   CHECK(violates("S20", ledgers_up + ack));
 }
 
+TEST_CASE("ledger: duet-execd keeps a failed stop until its mark is on the disk", "[checker][S20]") {
+  const std::string failed = ledgers_up + "5 n1/a exec_end resource=r action=stop run=3 status=done rc=1\n";
+  const std::string dropped = "7 n1/a exec_drop resource=r action=stop run=3 status=done rc=1\n";
+  const std::string mark = "6 n1/a commit_durable step=stop_failed resource=r failed=";
+  CHECK(violates("S20", failed + dropped));
+  CHECK_FALSE(violates("S20", failed + mark + "yes\n" + dropped));
+  CHECK(violates("S20", failed + mark + "yes\n" + mark + "no\n" + dropped));
+  CHECK_FALSE(violates("S20", failed + "6 n1/a exec_end resource=r action=probe run=4 status=done rc=7\n" + dropped));
+}
+
 TEST_CASE("ledger: a node with a damaged store does nothing before it has the other one's copy", "[checker][S3f]") {
   const std::string damaged = "5 n1/a store_load epoch=0 index=0 damaged=yes\n";
   const std::string snapshot = "6 n1/a join member=1 member_boot=a step=snapshot\n";

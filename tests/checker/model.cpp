@@ -56,6 +56,10 @@ std::uint64_t number(const TraceEvent& event, std::string_view key) {
   return to_number(event.get(key));
 }
 
+std::string cause_key(const TraceEvent& event) {
+  return event.boot + '/' + std::to_string(event.start) + '/' + std::string{event.get("cause")};
+}
+
 /// Codes of a probe that mean "not running": cluster-semantics 5.1 (2 and 5 are masked).
 bool says_stopped(const TraceEvent& event) {
   if (event.get("status") == "not_installed") return event.get("action") == "probe";

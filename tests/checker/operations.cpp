@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// S9: one operation at a time, in order, once. S10: probe first. S12: fresh decisions. S16: equal states. S22: bounded.
+// S9: one operation at a time, in order, once. S10: probe first. S12: fresh decisions. S16: equal states.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -188,22 +188,6 @@ class FreshDecision final : public Checker {
   std::map<std::string, std::pair<Duration, NodeNumber>> sent_;       ///< by operation: when, to whom
 };
 
-/// duet-execd keeps a run until its result is in the stream: what it keeps does not grow with time.
-class Bounded final : public Checker {
- public:
-  Bounded() : Checker{"S22"} {}
-
-  void on(Duration now, const TraceEvent& event) override {
-    if (event.kind != TraceKind::exec_begin || !event.text.contains("kept")) return;
-    evaluated();
-    if (number(event, "kept") <= most) return;
-    violated(now, fmt::format("duet-execd of n{} keeps {} runs", event.node, event.get("kept")));
-  }
-
- private:
-  static constexpr std::uint64_t most = 100;  ///< ten resources with an order and a few monitors each
-};
-
 class EqualStates final : public Checker {
  public:
   EqualStates() : Checker{"S16"} {}
@@ -238,7 +222,6 @@ void add_operation_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<ProbeFirst>());
   all.push_back(std::make_unique<FreshDecision>(model));
   all.push_back(std::make_unique<EqualStates>());
-  all.push_back(std::make_unique<Bounded>());
 }
 
 }  // namespace duet::checker

@@ -133,11 +133,3 @@ TEST_CASE("states: different digests at one place of the stream are caught", "[c
   CHECK(violated_by(mine + missed + "6" + other).empty());
   CHECK(violated_by(mine + missed + "16" + other) == std::set<std::string>{"S16"});
 }
-
-TEST_CASE("operations: what duet-execd keeps does not grow", "[checker][S22]") {
-  const auto begin = [](const std::string& kept) {
-    return lone_node + "5 n1/a exec_begin resource=r action=monitor run=3 kept=" + kept + "\n";
-  };
-  CHECK(violated_by(begin("12")).empty());
-  CHECK(violated_by(begin("101")) == std::set<std::string>{"S22"});
-}

@@ -99,6 +99,7 @@ class AtRest final : public Checker {
         return !monitor || (event.kind == TraceKind::exec_end && event.get("rc") != "0");
       }
       case TraceKind::digest:
+      case TraceKind::resource_use:
       case TraceKind::msg_send:
       case TraceKind::msg_recv:
       case TraceKind::expect:

@@ -9,7 +9,9 @@ Checkers make_checkers(const ClusterModel& model) {
   add_activity_checkers(all, model);
   add_commit_checkers(all, model);
   add_fencing_checkers(all, model);
+  add_loop_checkers(all);
   add_operation_checkers(all, model);
+  add_bounded_checker(all);
   add_order_checker(all, model);
   add_rest_checker(all, model);
   add_timely_checker(all);

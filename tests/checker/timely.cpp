@@ -31,7 +31,7 @@ class Timely final : public Checker {
     if (event.node == 0) {
       // As good as asleep; or it knows nothing of the other one, and a wait begins anew.
       const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
-      if (stalled) nodes_[event.get("target") == "n2" ? 2 : 1].forget();
+      if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
       if (event.get("target") == "link" || event.get("fault") == "cut-one-way") {
         link_troubled_ = std::max(link_troubled_, now + std::chrono::milliseconds{number(event, "length_ms")});
       }
@@ -50,7 +50,7 @@ class Timely final : public Checker {
       case TraceKind::fence_cancel:
         self.dropped = std::exchange(self.request, std::nullopt);
         // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
-        if (self.ring_of_two && now <= link_troubled_) self.dropped.reset();
+        if ((self.ring_of_two && now <= link_troubled_) || now <= self.stalled_until) self.dropped.reset();
         return;
       case TraceKind::config:
         for (auto& [node, each] : nodes_) each.forget();  // a device, a rule, fencing itself may be others now
@@ -76,11 +76,19 @@ class Timely final : public Checker {
     std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
     bool execd = true;
     bool ring_of_two = false;
+    Duration stalled_until{-1};
     void forget() {
       request.reset();
       dropped.reset();
     }
   };
+
+  /// What corosync had told before may still arrive, and be a cause. That the own messages were late shows afterwards.
+  static void stall(Duration now, const TraceEvent& event, Node& self) {
+    self.forget();
+    self.stalled_until =
+        std::max(self.stalled_until, now + std::chrono::milliseconds{number(event, "length_ms")} + bound);
+  }
 
   void overdue(Duration now, NodeNumber node, Node& self) {
     if (!self.request || !self.request->due || !self.execd || now <= *self.request->due + bound) return;

@@ -18,9 +18,10 @@ namespace duet::sim {
 
 namespace {
 
-constexpr std::uint32_t busy_limit = 5000;  // steps at one instant: the core asks for wake-ups without end
-constexpr Duration wake_late_max = 20ms;    // a real timer fires when the machine gets to it, never early
-constexpr Duration wake_late_busy = 150ms;  // F50: with a high weight, but not alone
+constexpr std::uint32_t busy_limit = 5000;       // steps at one instant: the core asks for wake-ups without end
+constexpr std::uint64_t use_traced_every = 256;  // steps: once a minute at rest, many times a second in a loop
+constexpr Duration wake_late_max = 20ms;         // a real timer fires when the machine gets to it, never early
+constexpr Duration wake_late_busy = 150ms;       // F50: with a high weight, but not alone
 
 /// Everything that leaves the process goes through its codec: what is not encoded, or what the receiver would refuse,
 /// is noticed here.
@@ -117,7 +118,8 @@ void Driver::connect_corosync() {
     return in_process(node_.rng.between(50ms, 200ms), [this] { connect_corosync(); });
   }
   attached_ = true;
-  cpg_event(StreamOpened{}, Duration{0});
+  const Plan& plan = node_.world().plan;
+  cpg_event(StreamOpened{{.gives_up_after = plan.ms("token_ms") + plan.ms("consensus_ms")}}, Duration{0});
   attached_ = node_.world().corosync.attach(node_.index(), *this);
   if (!attached_) in_process(node_.rng.between(50ms, 200ms), [this] { connect_corosync(); });
 }
@@ -196,6 +198,7 @@ void Driver::feed(const Event& event) {
     }
   }
   if (auto digest = digest_event(event, *core_)) emit(std::move(*digest));
+  if (steps_ % use_traced_every == 0) trace_use(false);
   arm_timer();
 }
 
@@ -333,6 +336,12 @@ void Driver::trace_refusal(const MessageRefused& refused, std::uint64_t before) 
                    {"why", refused.why},
                    {"unreadable", "yes"},
                    {"effect", same ? "none" : "some"}}});
+}
+
+void Driver::trace_use(bool at_rest) {
+  TraceEvent event{TraceKind::resource_use, 0, {}, 0, core_->resource_use()};
+  if (at_rest) event.text["rest"] = "yes";
+  emit(std::move(event));
 }
 
 /// The configuration that is in force, whenever it is another one than before.

@@ -27,6 +27,8 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
 
   void ask(std::uint64_t client, const AdminRequest& request);
   void want_stop();
+  /// S22: how much the core keeps. `at_rest`: nothing should be under way.
+  void trace_use(bool at_rest);
   /// A datagram of the host, if this duetd listens for them.
   void notice(const xvm::Notice& notice);
   /// SIGSTOP and SIGCONT: what comes meanwhile waits.

@@ -77,7 +77,10 @@ void SimExec::handle(const ExecHello&) {}
 
 void SimExec::handle(const AckResult& ack) {
   const auto found = table_.find(ack.run);
-  if (found != table_.end() && found->second.outcome) table_.erase(found);
+  if (found == table_.end() || !found->second.outcome) return;
+  const Run& run = found->second;
+  if (run.begun && run.order.action == Action::stop) trace_run(TraceKind::exec_drop, run);
+  table_.erase(found);
 }
 
 void SimExec::handle(const WatchResource& watch) {

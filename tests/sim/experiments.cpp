@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/policy/plan.hpp"
+#include "tests/sim/request_parts.hpp"
 #include "tests/sim/requests.hpp"
 #include "tests/sim/scenario.hpp"
 
@@ -188,7 +189,10 @@ void Scenario::resource_dies() {
   announce("L12: a resource dies");
   const Duration since = world_.scheduler.now();
   const bool told = world_.plan.option("hints") != 0;
-  if (!told) run_for(2s);  // until every monitor has its first result
+  if (!told) {
+    run_for(2s);  // until every monitor has its first result
+    describe_resources_anew();
+  }
   world_.node(busy_node()).exec()->kill_resource();
   run_for((told ? 0s : longest_monitor()) + bounds_.start + bounds_.own + 1s);
   // At its migration-threshold it may be allowed nowhere.
@@ -201,6 +205,15 @@ void Scenario::resource_dies() {
   const bool fences = has_rule("monitor", {OnFail::fence}) || has_rule("start", {OnFail::fence});
   expect("L2", "fenced_at_most", {{"count", fences ? "1" : "0"}, {"since_ns", fmt::format("{}", since.count())}});
   ask_anybody(action_request(CleanupResource{}, "resource cleanup"), "cleanup");
+}
+
+/// No reason to restart anything, nor for a monitor to lose its time (M20).
+void Scenario::describe_resources_anew() {
+  if (config() == nullptr || config()->primitives.empty()) return;
+  const std::string text = fmt::format("text {}", ++harmless_);
+  std::vector<ConfigEdit> edits;
+  for (const Primitive& one : config()->primitives) edits.emplace_back(meta_update(one.id, "description", text));
+  ask_anybody(edit_request(std::move(edits), "resource meta"), "edit");
 }
 
 Duration Scenario::longest_monitor() {

@@ -84,8 +84,9 @@ class Farm {
     result_.real_time = Duration{real_ns() - begin_};
     for (const auto& [id, count] : result_.evaluations) {
       if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0) continue;
-      // No liveness phase, and in the enumeration no maintenance that ends: S11's second checker is about that.
-      if (options_.ends_early && (id.starts_with('L') || id == "S11'")) continue;
+      // No liveness phase; nor need there be a maintenance that ends, or a stop that fails, as the second checkers of
+      // S11 and S20 want it.
+      if (options_.ends_early && (id.starts_with('L') || id == "S11'" || id == "S20'")) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }

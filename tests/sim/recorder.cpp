@@ -17,7 +17,7 @@ bool is_noise(const TraceEvent& event) {
   const TraceKind kind = event.kind;
   const bool monitor = event.get("action") == "monitor" && event.get("rc") != "1";
   return monitor || kind == TraceKind::digest || kind == TraceKind::msg_recv || kind == TraceKind::commit_durable ||
-         kind == TraceKind::config;
+         kind == TraceKind::config || kind == TraceKind::resource_use;
 }
 
 }  // namespace

@@ -275,6 +275,9 @@ void Scenario::expect_converged(const std::string& rule) {
   expect(rule, "joined", {{"nodes", "1,2"}});
   expect(rule, "same_config", {{"nodes", "1,2"}});
   expect(rule, "idle");
+  for (int i = 0; i < 2 && !world_.scheduler.stopped(); ++i) {
+    if (Driver* duetd = world_.node(i).duetd(); duetd != nullptr) duetd->trace_use(true);
+  }
   expect_resources(rule, {NodeId{1}, NodeId{2}});
 }
 

@@ -64,6 +64,7 @@ class Scenario {
   void both_lose_power();
   void leaves_cleanly();
   void resource_dies();
+  void describe_resources_anew();
   void short_freeze();
   void change_on_trial();
   void disk_is_full();

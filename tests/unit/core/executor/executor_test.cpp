@@ -208,3 +208,35 @@ TEST_CASE("executor: an order that was never begun does not end the watching", "
   bench.executor.ended(monitor.run, outcome(0, OpStatus::cancelled), bench.now);
   CHECK(bench.run(10s).action == Action::monitor);
 }
+
+TEST_CASE("executor: a stop that is held is not acknowledged, also not to a new duet-execd", "[executor][S20]") {
+  ExecutorBench bench;
+  const auto acknowledged = [&] {
+    return std::ranges::count_if(bench.executor.advance(bench.now),
+                                 [](const ExecRequest& one) { return std::holds_alternative<AckResult>(one); });
+  };
+  const OpId id = bench.order(Action::stop);
+  const RunAgent stop = bench.run();
+  bench.executor.ended(stop.run, outcome(1), bench.now);
+  bench.executor.hold_stops("VIP");
+  bench.executor.delivered(bench.executor.to_propose().at(0));
+  CHECK(acknowledged() == 0);
+  bench.executor.lost();
+  bench.executor.connected({1, BootId{"b"}, 1, {{stop.run, id, "VIP", Action::stop, 0s, outcome(1)}}}, bench.now);
+  CHECK(acknowledged() == 0);
+  bench.executor.release_stops("VIP");
+  CHECK(acknowledged() == 1);
+}
+
+TEST_CASE("executor: a resource that was deleted is forgotten when its last result is told", "[executor][S22]") {
+  ExecutorBench bench;
+  bench.order(Action::probe);
+  const RunAgent probe = bench.run();
+  bench.executor.forget("VIP");
+  bench.executor.want_monitors({}, bench.now);
+  CHECK(bench.executor.lanes() == 1);
+  bench.executor.ended(probe.run, outcome(7), bench.now);
+  bench.executor.delivered(bench.executor.to_propose().at(0));
+  bench.executor.want_monitors({}, bench.now);
+  CHECK(bench.executor.lanes() == 0);
+}

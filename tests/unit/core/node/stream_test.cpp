@@ -64,3 +64,24 @@ TEST_CASE("stream: a message that comes twice counts once", "[node][SEC-CPG]") {
   CHECK(once == 1);
   CHECK(pair.state(n1).resources.at("VIP").on.at(where).fail_count() == 1);
 }
+
+TEST_CASE("stream: who cannot hold back more for its snapshot joins again, and loses nothing in silence",
+          "[node][S22]") {
+  Serving pair;
+  pair.lose(pair.other, LeaveReason::process_down);
+  pair.restart(pair.other);
+  std::optional<StreamMessage> chunk;
+  pair.spy = [&](const StreamMessage& message) {
+    if (!std::holds_alternative<SnapshotChunk>(message.body)) return;
+    chunk = message;
+    pair.wire_cut = true;
+  };
+  pair.meet();
+  REQUIRE(chunk);
+  StreamMessage tick = *chunk;
+  tick.body = Tick{};
+  for (int i = 0; i < 5000 && !pair.node(pair.other).stopped; ++i, ++tick.sequence) {
+    pair.step(pair.other, Delivered{tick});
+  }
+  CHECK(pair.node(pair.other).stopped == "the snapshot is too long in coming: joining again");
+}

@@ -69,3 +69,19 @@ TEST_CASE("writes: what was owed before does not take back the solo epoch that h
   pair.alone(stays);
   CHECK(pair.state(stays).solo);
 }
+
+TEST_CASE("writes: what is owed to a disk that refuses has a maximum, at which duetd begins anew", "[node][S22]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}}}).error);
+  PairNode& node = pair.node(pair.active);
+  node.next_exit["haproxy stop"] = 1;
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.active}, {{"standby", "on"}}}}).error);
+  node.disk_fails = true;
+  for (int i = 0; i < 2100 && !node.stopped; ++i) {  // each takes the mark of the failed stop away, and sets it again
+    node.next_exit["haproxy stop"] = 1;
+    AdminRequest request;
+    request.body = ClusterAction{CleanupResource{ObjectId{"haproxy"}, std::nullopt, false, false}};
+    pair.ask(pair.other, request);
+  }
+  CHECK(node.stopped == "the disk has refused too much of what must be stored");
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// L2: no fence loop. Each cause gives at most one success, and there are no more of them than faults.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "tests/checker/checkers.hpp"
+
+namespace duet::checker {
+
+namespace {
+
+/// Each cause gives at most one success; the counts over a whole fault are in the `expect` events of rule L2.
+class NoLoop final : public Checker {
+ public:
+  NoLoop() : Checker{"L2"} {}
+
+  void on(Duration now, const TraceEvent& event) override {
+    if (event.kind == TraceKind::fence_done && event.get("result") == "ok") {
+      evaluated();
+      successes_.push_back(now);
+      if (!succeeded_.insert(cause_key(event)).second) {
+        violated(now, fmt::format("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
+      }
+    }
+    if (event.kind == TraceKind::power_off && event.get("why").starts_with("fenced")) fenced_.push_back(now);
+    if (event.kind != TraceKind::expect || event.get("what") != "fenced_at_most") return;
+    evaluated();
+    const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
+    const auto recent = [&](Duration at) { return at >= since; };
+    // A machine that is off can be fenced again and again, and one can be switched off without anybody's success.
+    const auto count = std::max(std::ranges::count_if(fenced_, recent), std::ranges::count_if(successes_, recent));
+    if (count > static_cast<std::int64_t>(number(event, "count"))) {
+      violated(now, fmt::format("{} nodes were fenced since {:.3f} s, {} may be", count,
+                                static_cast<double>(since.count()) / 1e9, event.get("count")));
+    }
+  }
+
+ private:
+  std::set<std::string> succeeded_;
+  std::vector<Duration> successes_;
+  std::vector<Duration> fenced_;
+};
+
+/// Over a whole phase of a run, whose faults nobody has counted: each of them, and each wish of an administrator, may
+/// cost one fencing. A cut is one fault, however long it lasts.
+class OnePerFault final : public Checker {
+ public:
+  OnePerFault() : Checker{"L2"} {}
+
+  void on(Duration now, const TraceEvent& event) override {
+    if (event.kind == TraceKind::fault) fault(now, event);
+    if (event.kind == TraceKind::admin_req && event.get("what") == "fence") ++allowed_;
+    if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
+    evaluated();
+    if (now <= striking_until_) return;
+    if (--allowed_ < 0) violated(now, fmt::format("n{} fences once more than there were faults", event.node));
+  }
+
+ private:
+  /// No node is fenced for these.
+  static bool is_harmless(std::string_view kind) {
+    static const std::set<std::string_view> kinds{"clock-step", "clock-strobe", "duplicate",     "false-notice",
+                                                  "disk-full",  "disk-slow",    "blind-monitor", "probe-slow"};
+    return kinds.contains(kind) || (kind.starts_with("fence-") && kind != "fence-race");
+  }
+  /// These are many faults: as long as they last they strike again, also a node that has just come back.
+  static bool strikes_again(std::string_view kind) {
+    static const std::set<std::string_view> kinds{"flap",       "packet-loss",  "stop-fail",
+                                                  "agent-fail", "agent-hang",   "probe-fail",
+                                                  "kill-agent", "memory-short", "no-processes"};
+    return kinds.contains(kind);
+  }
+
+  void fault(Duration now, const TraceEvent& event) {
+    const std::string_view kind = event.get("fault");
+    if (kind == "phase") {
+      faults_are_told_ = true;
+      if (event.get("target") != "heal") allowed_ = event.get("target") == "set-up" ? 0 : 1;  // an experiment
+      return;
+    }
+    if (!is_harmless(kind)) ++allowed_;
+    const Duration end = now + std::chrono::milliseconds{number(event, "length_ms")};
+    if (strikes_again(kind)) striking_until_ = std::max(striking_until_, end);
+  }
+
+  bool faults_are_told_ = false;  ///< not in the trace of a lab
+  std::int64_t allowed_ = 0;
+  Duration striking_until_{-1};
+};
+
+}  // namespace
+
+void add_loop_checkers(Checkers& all) {
+  all.push_back(std::make_unique<NoLoop>());
+  all.push_back(std::make_unique<OnePerFault>());
+}
+
+}  // namespace duet::checker

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// The lengths that a node tells of itself are those of what it keeps.
+#include "pair.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+TEST_CASE("resource use: a change waits in the queues until the disks have it", "[node][S22]") {
+  Serving pair;
+  const auto length = [&](std::string_view name) { return std::string{pair.node(n1).core->resource_use().get(name)}; };
+  CHECK(length("resources") == "2");
+  pair.node(n1).disk_slow = true;
+  AdminRequest request;
+  request.body = timeout_edit("31s");
+  pair.ask(n1, request);
+  CHECK(length("writes") == "1");
+  CHECK(length("requests") == "1");
+  pair.node(n1).disk_slow = false;
+  pair.flush_disk(n1);
+  pair.run();
+  CHECK(length("writes") == "0");
+  CHECK(length("requests") == "0");
+}
