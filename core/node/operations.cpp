@@ -129,7 +129,9 @@ std::optional<RunAgent> NodeCore::Impl::make_job(const ObjectId& resource, Actio
 void NodeCore::Impl::maintain_executor() {
   for (ExecRequest& request : executor_.advance(now_)) execute(std::move(request));
   trace_operations();
-  if (can_send() && !syncing_ && !awaiting_hellos_ && state_.nodes[identity_.id].membership != Membership::absent) {
+  // Not before the join report: until then nobody waits for a result, and a failed stop would be lost (S2).
+  const NodeState& self = state_.nodes[identity_.id];
+  if (can_send() && !syncing_ && !awaiting_hellos_ && self.membership != Membership::absent && self.reported) {
     for (const OpResult& result : executor_.to_propose()) send(result);
   }
   if (const auto next = executor_.next_wakeup(); next) wake_at(*next);

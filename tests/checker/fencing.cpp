@@ -165,8 +165,10 @@ class OneWinner final : public Checker {
     }
     if (event.kind == TraceKind::fence_cause)
       wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
-    if (event.kind == TraceKind::fence_dispatch && event.get("cause_kind") == "administrator") {
-      asked_.insert(event.boot);
+    // What a device has got while it was at fault may strike at any time, also a later boot.
+    const bool late = now <= device_fault_;
+    if (event.kind == TraceKind::fence_dispatch && (late || event.get("cause_kind") == "administrator")) {
+      excused_.insert(event.boot);
     }
     if (event.kind != TraceKind::power_off) return;
     const std::string_view why = event.get("why");
@@ -179,7 +181,7 @@ class OneWinner final : public Checker {
     const bool mutual = back != killed_by_.end() && back->second == event.boot;
     // A device that is slower than F_max, or fails, while the two are at it is outside the promise.
     const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
-    const bool excused = asked_.contains(killer) || asked_.contains(event.boot) || device_fault_ >= began;
+    const bool excused = excused_.contains(killer) || excused_.contains(event.boot) || device_fault_ >= began;
     if (mutual && !excused)
       violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
   }
@@ -192,8 +194,8 @@ class OneWinner final : public Checker {
 
   std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
   std::map<std::string, std::string> killed_by_;
-  std::set<std::string> asked_;
-  Duration device_fault_{-1};  ///< the end of the last one
+  std::set<std::string> excused_;  ///< boots
+  Duration device_fault_{-1};      ///< the end of the last one
 };
 
 class RealSuccess final : public Checker {

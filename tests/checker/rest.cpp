@@ -84,7 +84,9 @@ class AtRest final : public Checker {
       if (in_charge()) look(now);
     }
     if (is_change(event)) {
-      changed_ = now;
+      // While corosync stands still no result and no order gets through, and nobody is told.
+      const bool stalls = event.kind == TraceKind::fault && event.get("fault") == "stall-corosync";
+      changed_ = std::max(changed_, now + std::chrono::milliseconds{stalls ? number(event, "length_ms") : 0});
       looked_ = false;
     }
     take(now, event);

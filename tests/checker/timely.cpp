@@ -174,6 +174,9 @@ class Timely final : public Checker {
       case TraceKind::admin_req:  // a cleanup takes a failed stop back; a request to fence ends by itself
         for (auto& [node, each] : nodes_) each.dropped.reset();
         return;
+      case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
+        if (event.get("what") == "confirm") self.dropped.reset();
+        return;
       case TraceKind::join:
         self.dropped.reset();
         return;

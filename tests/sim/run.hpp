@@ -15,6 +15,11 @@
 
 namespace duet::sim {
 
+/// Exit status of duet-sim.
+inline constexpr int status_safety = 11;
+inline constexpr int status_liveness = 12;
+inline constexpr int status_not_deterministic = 13;
+
 struct Outcome {
   std::optional<checker::Violation> violation;
   std::uint64_t trace_hash = 0;
@@ -25,7 +30,7 @@ struct Outcome {
   std::map<std::string, std::uint64_t> coverage;  ///< "fault/state" -> how often
   std::vector<std::string> last;                  ///< newest decisions and faults
 
-  /// 0 fine, 11 safety, 12 liveness.
+  /// 0, status_safety or status_liveness.
   [[nodiscard]] int exit_status() const;
 };
 
