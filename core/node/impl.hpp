@@ -129,6 +129,7 @@ class NodeCore::Impl {
   [[nodiscard]] bool tick_is_overdue() const;
   void notice_new_life(const StreamMessage& hello);
   bool outlived_evidence(const StreamMessage& message);
+  void maintain_solo();
 
   // ---- members.cpp
   void change_view(const ViewChanged& event);
@@ -361,6 +362,7 @@ class NodeCore::Impl {
   bool stream_open_ = false;
   bool solo_stream_ = false;            ///< messages are applied at once, the dead peer is still in corosync's view
   std::optional<Instant> talks_since_;  ///< the first message of that dead peer in solo
+  std::optional<Instant> stays_since_;  ///< a fenced peer is in the view, for as long as we have been awake
   std::vector<StreamMessage> local_queue_;
   std::set<NodeId> view_members_;
   std::uint64_t ring_ = 0;

@@ -96,6 +96,7 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
     // Who sleeps hears nobody: silence is counted anew.
     for (auto& [node, at] : heard_) at = now_;
     if (daemon_gone_) daemon_gone_ = now_;
+    stays_since_.reset();
   }
   if (paused) {
     must_prove_fresh_ = true;
@@ -139,6 +140,7 @@ void NodeCore::Impl::settle_once() {
   wakeup_.reset();
   maintain_writes();
   maintain_ticks();
+  maintain_solo();
   maintain_members();
   maintain_evidence();
   judge_transport();

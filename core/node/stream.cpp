@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t digests_kept = 16;
 constexpr std::size_t lives_remembered = 8;  ///< more than systemd starts in five minutes (StartLimitBurst)
 constexpr std::size_t held_back_max = 4096;  ///< messages during a snapshot: half an hour of ticks
+constexpr Duration ring_forming = 10s;       ///< on a network that loses much, beside the times of corosync
 constexpr Duration tick_soon = 50ms;         ///< many results at once are one reason to hurry
 
 /// Most messages are ticks and devices that are as they were: nothing is decided anew because of them.
@@ -162,6 +163,18 @@ bool NodeCore::Impl::outlived_evidence(const StreamMessage& message) {
   if (!solo_stream_ || !evidence || evidence->boot != message.incarnation.boot) return false;
   if (!talks_since_) talks_since_ = now_;
   return now_ - *talks_since_ > 2 * limits::tick_interval;
+}
+
+/// A device has called both nodes off: each is alone by evidence and says nothing, so that neither would ever hear of
+/// it. But corosync would have given up a machine that is off.
+void NodeCore::Impl::maintain_solo() {
+  const auto other = solo_stream_ && stream_open_ ? peer() : std::nullopt;
+  const auto* evidence = other && in_view(*other) ? &state_.nodes[*other].evidence : nullptr;
+  if (evidence == nullptr || !*evidence || (*evidence)->kind != EvidenceKind::fenced) return stays_since_.reset();
+  if (!stays_since_) stays_since_ = now_;
+  const Duration usual = transport_.gives_up_after;
+  if (usual == Duration{0} || now_ - *stays_since_ < 2 * usual + ring_forming) return;
+  end_process(fmt::format("corosync still has {}, although it was fenced: joining again", name_of(*other)));
 }
 
 void NodeCore::Impl::apply_message(const StreamMessage& message) {

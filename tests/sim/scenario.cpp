@@ -94,6 +94,9 @@ bool Scenario::calm() {
     if (!node.booted() || node.duetd() == nullptr || node.stopping() || !world_.corosync.running(i)) return false;
     if (!node.exec()->running() || !node.exec()->idle() || !node.exec()->fence_runs().empty()) return false;
   }
+  // Each was called off and was not: that shows when corosync should long have given the other one up.
+  const auto alone = [this](int i) { return world_.node(i).duetd()->core().state().solo; };
+  if (world_.fence.has_lied() && alone(0) && alone(1)) return false;
   // Who has joined may still be fenced, by a try that waits since the device failed; when it comes is L5's affair.
   return !is_fencing();
 }
