@@ -58,11 +58,12 @@ class OnePerFault final : public Checker {
   }
 
  private:
-  /// No node is fenced for these.
+  /// No node is fenced for these. Not so a device that is slow or hangs: its order may strike when all is well again.
   static bool is_harmless(std::string_view kind) {
     static const std::set<std::string_view> kinds{"clock-step", "clock-strobe", "duplicate",     "false-notice",
                                                   "disk-full",  "disk-slow",    "blind-monitor", "probe-slow"};
-    return kinds.contains(kind) || (kind.starts_with("fence-") && kind != "fence-race");
+    const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
+    return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
@@ -80,6 +81,7 @@ class OnePerFault final : public Checker {
       return;
     }
     if (!is_harmless(kind)) ++allowed_;
+    if (kind == "lie") ++allowed_;  // who was called off may fence back, and is lost once more when he hears of it (S6)
     const Duration end = now + std::chrono::milliseconds{number(event, "length_ms")};
     if (strikes_again(kind)) striking_until_ = std::max(striking_until_, end);
   }

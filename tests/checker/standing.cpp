@@ -3,6 +3,7 @@
 // corosync begins nothing but a restart in place.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 
 #include "tests/checker/checkers.hpp"
@@ -26,11 +27,15 @@ class Standing final : public Checker {
     }
     switch (event.kind) {
       case TraceKind::evidence:
-        if (event.get("evidence_kind") == "E3") fenced_.insert({event.node, std::string{event.get("target_boot")}});
+        if (event.get("evidence_kind") != "E3") return;
+        fenced_.try_emplace({event.node, std::string{event.get("target_boot")}}, rings_[event.node]);
+        return;
+      case TraceKind::view:
+        rings_[event.node] = std::max(rings_[event.node], number(event, "ring"));
         return;
       case TraceKind::store_load:  // what it had recorded is gone
         if (!event.text.contains("damaged")) return;
-        std::erase_if(fenced_, [&](const auto& record) { return record.first == event.node; });
+        std::erase_if(fenced_, [&](const auto& record) { return record.first.first == event.node; });
         return;
       case TraceKind::join:
         if (event.get("step") == "hello") heard(now, event);
@@ -64,12 +69,13 @@ class Standing final : public Checker {
     return end.get("action") != "stop" && end.get("status") == "done" && end.get("rc") == "0";
   }
 
-  /// The hello of a node that holds the record says so.
+  /// The hello of a node that holds the record says so, unless it is of a ring before the record.
   void heard(Duration now, const TraceEvent& event) {
     const auto holder = static_cast<NodeNumber>(number(event, "member"));
     const auto& held = model_.node(holder).evidence;
-    const bool about_me =
-        held.contains(fmt::format("{}/{}", event.node, event.boot)) && fenced_.contains({holder, event.boot});
+    const auto record = fenced_.find({holder, event.boot});
+    const bool about_me = held.contains(fmt::format("{}/{}", event.node, event.boot)) && record != fenced_.end() &&
+                          rings_[event.node] >= record->second;
     if (about_me && !told_[event.node]) told_[event.node] = now;
   }
 
@@ -106,9 +112,11 @@ class Standing final : public Checker {
   }
 
   const ClusterModel& model_;
-  std::set<std::pair<NodeNumber, std::string>> fenced_;  ///< who has recorded the fencing (E3) of which boot
-  std::set<std::string> ran_;                            ///< "resource/boot"
-  bool ignores_quorum_ = false;                          ///< no-quorum-policy=ignore, now or earlier
+  /// Who has recorded the fencing (E3) of which boot: in which ring.
+  std::map<std::pair<NodeNumber, std::string>, std::uint64_t> fenced_;
+  std::map<NodeNumber, std::uint64_t> rings_;  ///< the newest that each was told of
+  std::set<std::string> ran_;                  ///< "resource/boot"
+  bool ignores_quorum_ = false;                ///< no-quorum-policy=ignore, now or earlier
   std::map<NodeNumber, std::optional<Duration>> told_;
 };
 

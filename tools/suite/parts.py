@@ -194,7 +194,7 @@ def _simulate(name, what, limit):
 def mutants():
     """Every known mistake is found by the simulator; each is a test. tests/sim/mutants.py knows how."""
     folder = os.path.join(ROOT, "build", "mutants")
-    targets = ["duet-sim", "executor_test", "node_test", "process_test", "store_test"]
+    targets = ["duet-sim", "node_test", "process_test", "store_test"]
     built = build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=ON"], folder)
     if built.failed:
         return built

@@ -169,6 +169,15 @@ TEST_CASE("emergency: two nodes that give up their branches at the same moment k
     CHECK(pair.node(n1).core->committed().hash == first);
     CHECK_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"stonith-timeout", "40s"}}}}).error);
   }
+  SECTION("beside a damaged store the one that exists is kept") {
+    pair.node(n1).disk = StoreImage{};
+    pair.node(n1).disk.damaged = "row 1 of entries is damaged";
+    pair.restart(n1);
+    pair.meet();
+    pair.advance(2s);
+    CHECK(pair.node(n1).core->committed().hash == second);
+    CHECK(pair.node(n4).core->committed().hash == second);
+  }
   SECTION("together they go on with the same one") {
     pair.meet();
     pair.advance(2s);
