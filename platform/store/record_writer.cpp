@@ -17,7 +17,12 @@ class RecordWriter {
  public:
   RecordWriter(Rows& rows, const StoreRecord& record) : rows_{rows}, record_{record} {}
 
-  Result<void> operator()(const StoreEntry& record) { return put(Table::entries, entry_key(record.entry.position)); }
+  /// One of an older epoch that could not be struck off would stand in the chain once this one is committed.
+  Result<void> operator()(const StoreEntry& record) {
+    const std::string key = entry_key(record.entry.position);
+    if (auto done = rows_.erase_keys_ending(Table::entries, key.substr(key.find('.'))); !done) return done;
+    return put(Table::entries, key);
+  }
 
   Result<void> operator()(const StoreCommitted&) {
     if (auto done = put(Table::marks, mark::committed); !done) return done;

@@ -208,8 +208,15 @@ Result<void> Rows::erase(Table table, std::string_view key) {
 
 Result<void> Rows::keep_newest(Table table, std::size_t count, Order order) {
   const char* const column = order == Order::by_key ? "key" : "sequence";
-  auto query = database_.prepare(
-      fmt::format("SELECT key FROM {} ORDER BY {} DESC LIMIT -1 OFFSET {}", to_string(table), column, count));
+  return erase_selected(table, fmt::format("ORDER BY {} DESC LIMIT -1 OFFSET {}", column, count));
+}
+
+Result<void> Rows::erase_keys_ending(Table table, std::string_view end) {
+  return erase_selected(table, fmt::format("WHERE key GLOB '*{}'", end));
+}
+
+Result<void> Rows::erase_selected(Table table, const std::string& which) {
+  auto query = database_.prepare(fmt::format("SELECT key FROM {} {}", to_string(table), which));
   if (!query) return error_of(query);
   std::vector<std::string> old;
   for (;;) {

@@ -48,6 +48,8 @@ class Rows {
   /// Replaces the row with this key.
   Result<void> put(Table table, std::string_view key, ByteView body);
   Result<void> erase(Table table, std::string_view key);
+  /// `end`: digits and dots.
+  Result<void> erase_keys_ending(Table table, std::string_view end);
   /// Keeps the `count` rows with the highest keys (or, `by_age`, the newest) and erases the rest.
   enum class Order : std::uint8_t { by_key, by_age };
   Result<void> keep_newest(Table table, std::size_t count, Order order);
@@ -76,6 +78,8 @@ class Rows {
   };
   explicit Rows(Sqlite database) : database_{std::move(database)} {}
   Result<void> prepare();
+  /// `which` follows "SELECT key FROM table".
+  Result<void> erase_selected(Table table, const std::string& which);
   Result<void> load_state();
   Result<void> save_state();
 

@@ -22,14 +22,11 @@ void StoreReducer::damage() {
 
 void StoreReducer::apply_one(const StoreEntry& record) {
   auto& entries = image_.entries;
+  std::erase_if(entries, [&](const ConfigEntry& entry) { return entry.position.index == record.entry.position.index; });
   const auto place =
       std::lower_bound(entries.begin(), entries.end(), record.entry.position,
                        [](const ConfigEntry& entry, const ConfigPosition& at) { return entry.position < at; });
-  if (place != entries.end() && place->position == record.entry.position) {
-    *place = record.entry;
-  } else {
-    entries.insert(place, record.entry);
-  }
+  entries.insert(place, record.entry);
   if (entries.size() > entries_kept) entries.erase(entries.begin());
 }
 

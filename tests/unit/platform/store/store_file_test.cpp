@@ -64,13 +64,14 @@ TEST_CASE("store: later records replace, clear and abandon earlier ones", "[stor
   CHECK_FALSE(image.fork);
 }
 
-TEST_CASE("store: a prepared entry of the same position is replaced", "[store]") {
+TEST_CASE("store: a prepared entry of the same index is replaced, also by one of a later epoch", "[store]") {
   const TemporaryDirectory directory;
   auto entries = chain(2);
   {
     StoreFile store = open_store(directory.path());
     REQUIRE(store.write({StoreEntry{entries[0]}, StoreCommitted{{1, 1}}, StoreEntry{entries[1]}}));
     entries[1].command = "another one";
+    entries[1].position.epoch = GENERATE(1U, 2U);
     entries[1].hash = entry_hash(entries[1]);
     REQUIRE(store.write({StoreEntry{entries[1]}}));
   }
