@@ -14,7 +14,7 @@
 
 namespace duet {
 
-/// Durable, not yet committed. Replaces an earlier prepared entry of the same position.
+/// Durable, not yet committed. Replaces an earlier prepared entry of the same index, in whichever epoch.
 struct StoreEntry {
   ConfigEntry entry;
 };

@@ -408,7 +408,7 @@ class NodeCore::Impl {
 
   // ---- join
   bool awaiting_hellos_ = false;
-  Instant hello_wait_since_;  ///< with awaiting_hellos_
+  Instant hello_wait_since_;  ///< the last change of the view
   std::map<NodeId, StreamMessage> hellos_;
   std::vector<StreamMessage> early_hellos_;  ///< of this view, before duet-execd told our boot
   bool syncing_ = false;

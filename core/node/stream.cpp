@@ -168,9 +168,11 @@ bool NodeCore::Impl::outlived_evidence(const StreamMessage& message) {
 /// A device has called both nodes off: each is alone by evidence and says nothing, so that neither would ever hear of
 /// it. But corosync would have given up a machine that is off.
 void NodeCore::Impl::maintain_solo() {
-  const auto other = solo_stream_ && stream_open_ ? peer() : std::nullopt;
-  const auto* evidence = other && in_view(*other) ? &state_.nodes[*other].evidence : nullptr;
-  if (evidence == nullptr || !*evidence || (*evidence)->kind != EvidenceKind::fenced) return stays_since_.reset();
+  if (!solo_stream_ || !stream_open_) return stays_since_.reset();
+  const auto other = peer();
+  if (!other || !in_view(*other)) return stays_since_.reset();
+  const auto& evidence = state_.nodes[*other].evidence;
+  if (!evidence || evidence->kind != EvidenceKind::fenced) return stays_since_.reset();
   if (!stays_since_) stays_since_ = now_;
   const Duration usual = transport_.gives_up_after;
   if (usual == Duration{0} || now_ - *stays_since_ < 2 * usual + ring_forming) return;

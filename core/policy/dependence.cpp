@@ -32,6 +32,12 @@ bool left_failed(const Picture& picture, const Resource& first) {
   return (first.blocked || picture.hands_off(first, *node)) && !picture.carries(first, *node);
 }
 
+/// A node has left it running and is gone: until that one is back nothing can start after it.
+bool left_behind(const Picture& picture, const Resource& first) {
+  const auto node = picture.held(first);
+  return node && picture.nodes[*node].state->evidence;
+}
+
 /// Why it cannot run while those do not for which `down` holds.
 template <class Down>
 std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down& down) {
@@ -40,7 +46,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     const OrderEdge& edge = picture.orders[index];
     if (!edge.holds_back()) continue;
     const Resource& first = picture.resources[edge.first];
-    const bool left = left_failed(picture, first);
+    const bool left = left_failed(picture, first) || (left_behind(picture, first) && !picture.held(resource));
     if (!left && !down(edge.first)) continue;
     if (runs(picture, resource) && (left || !edge.symmetrical || people_decide(first))) continue;
     return Why{edge.group ? "group" : "order", fmt::format("it comes after {}, which does not run", first.id())};

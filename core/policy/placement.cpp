@@ -186,6 +186,7 @@ class Placer {
     std::vector<std::size_t> chain;
     std::optional<std::size_t> cut;
     bool people_decide = false;
+    std::optional<std::size_t> stays;  // where the members behind the cut are
     const bool served = served_here(unit);
     for (const std::size_t i : unit.members) {
       const Resource& member = resource(i);
@@ -198,7 +199,8 @@ class Placer {
         continue;
       }
       if (cut) {
-        after_cut(i, *cut, people_decide);
+        after_cut(i, *cut, people_decide, stays);
+        if (placed_[i].node) stays = placed_[i].node;
         continue;
       }
       if (member.nowhere || member.blocked || member.unmanaged) {
@@ -213,7 +215,7 @@ class Placer {
     return chain;
   }
 
-  void after_cut(std::size_t i, std::size_t cut, bool people_decide) {
+  void after_cut(std::size_t i, std::size_t cut, bool people_decide, std::optional<std::size_t> others_on) {
     const Resource& member = resource(i);
     if (member.nowhere) {
       placed_[i].why = *member.nowhere;
@@ -223,9 +225,14 @@ class Placer {
     const std::string& before = resource(cut).id();
     placed_[i].why = Why{"group", fmt::format("it comes after {}, which does not run", before)};
     if (!people_decide) return;
-    // What people have taken out of our hands takes nothing down with it: what runs behind it stays.
+    // What people have taken out of our hands takes nothing down with it: what runs behind it stays, together.
     for (std::size_t n = 0; n < nodes(); ++n) {
       if (!picture_.active(member, n) || !placed_[i].verdicts[n].allowed) continue;
+      if (others_on && n != *others_on) {
+        placed_[i].why = Why{"group", fmt::format("its group is on {}, and nothing starts behind {}",
+                                                  picture_.nodes[*others_on].name, before)};
+        continue;
+      }
       fix_at(i, n, {"group", fmt::format("it stays while nobody manages {}", before)});
       return;
     }

@@ -6,6 +6,8 @@
 #include <qb/qblog.h>
 
 #include <cstdio>
+#include <cstdlib>
+#include <new>
 
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
@@ -62,6 +64,12 @@ void put(Level level, std::string_view text, const std::string& suffix) {
                               line.c_str());
 }
 
+/// No exception: on its way up it would destroy what is half made, and Protobuf's messages do not survive that.
+[[noreturn]] void out_of_memory() {
+  static_cast<void>(std::fputs("out of memory\n", stderr));
+  std::abort();
+}
+
 }  // namespace
 
 void open(const Options& options) {
@@ -86,6 +94,7 @@ void open(const Options& options) {
   }
   log.open = true;
   set_invariant_hook(&dump_blackbox);
+  std::set_new_handler(&out_of_memory);
 }
 
 void close() {

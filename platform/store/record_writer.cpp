@@ -19,9 +19,9 @@ class RecordWriter {
 
   /// One of an older epoch that could not be struck off would stand in the chain once this one is committed.
   Result<void> operator()(const StoreEntry& record) {
-    const std::string key = entry_key(record.entry.position);
-    if (auto done = rows_.erase_keys_ending(Table::entries, key.substr(key.find('.'))); !done) return done;
-    return put(Table::entries, key);
+    const ConfigPosition position = record.entry.position;
+    if (auto done = rows_.erase_keys_ending(Table::entries, entry_key_end(position)); !done) return done;
+    return put(Table::entries, entry_key(position));
   }
 
   Result<void> operator()(const StoreCommitted&) {

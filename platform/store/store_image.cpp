@@ -102,7 +102,11 @@ Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
 }  // namespace
 
 std::string entry_key(ConfigPosition position) {
-  return fmt::format("{:010}.{:020}", position.epoch, position.index);
+  return fmt::format("{:010}{}", position.epoch, entry_key_end(position));
+}
+
+std::string entry_key_end(ConfigPosition position) {
+  return fmt::format(".{:020}", position.index);
 }
 
 Result<LoadedImage> read_image(Rows& rows) {

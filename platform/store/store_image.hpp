@@ -22,6 +22,8 @@ inline constexpr const char* device = "device/";   ///< and its id: verified at 
 
 /// Sorts as the positions do.
 [[nodiscard]] std::string entry_key(ConfigPosition position);
+/// What the keys of this index have in common, in whichever epoch.
+[[nodiscard]] std::string entry_key_end(ConfigPosition position);
 
 struct LoadedImage {
   StoreImage image;   ///< what could be verified; `damaged` names what could not

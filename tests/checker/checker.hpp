@@ -13,10 +13,16 @@
 
 namespace duet::checker {
 
+/// Exit status of a program that has found a violation.
+inline constexpr int status_safety = 11;
+inline constexpr int status_liveness = 12;
+
 struct Violation {
   std::string invariant;  ///< S1a, L3, ...
   Duration at{0};         ///< on the recorder's clock
   std::string text;
+
+  [[nodiscard]] int exit_status() const { return invariant.front() == 'S' ? status_safety : status_liveness; }
 };
 
 class Checker {
@@ -30,6 +36,9 @@ class Checker {
   virtual void on(Duration now, const TraceEvent& event) = 0;
   /// Most events are the digests of ticks. They are for who compares them, and a clock for who has a deadline.
   [[nodiscard]] virtual bool wants_digests() const { return false; }
+
+  /// Runs that end early, without a liveness phase, may have nothing for it to judge.
+  [[nodiscard]] virtual bool needs_whole_runs() const { return id_.starts_with('L'); }
 
   [[nodiscard]] const std::string& id() const { return id_; }
   /// How often the invariant was really put to the test. 0 over a whole run of seeds is itself a failure.

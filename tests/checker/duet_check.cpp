@@ -12,8 +12,6 @@ namespace {
 
 using namespace duet::checker;
 
-constexpr int status_safety = 11;
-constexpr int status_liveness = 12;
 constexpr int status_usage = 64;
 
 int report(const Trace& trace) {
@@ -23,7 +21,7 @@ int report(const Trace& trace) {
     counts += fmt::format(" {}={}", checker.id, checker.evaluations);
     for (const Violation& one : checker.violations) {
       fmt::print("{} at {:.3f}: {}\n", one.invariant, static_cast<double>(one.at.count()) / 1e9, one.text);
-      if (status != status_safety) status = one.invariant.front() == 'S' ? status_safety : status_liveness;
+      if (status != status_safety) status = one.exit_status();
     }
   }
   fmt::print("{} events, evaluations:{}\n", trace.size(), counts);

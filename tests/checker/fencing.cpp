@@ -128,7 +128,7 @@ class TrueCause final : public Checker {
 
   [[nodiscard]] bool is_silent(Duration now, NodeNumber target, const TraceEvent& event) const {
     const NodeModel& peer = model_.node(target);
-    if (!peer.on) return true;
+    if (model_.is_over(target, std::string{event.get("target_boot")})) return true;
     // Started a moment ago, and not in the view yet: nobody can have heard it.
     const auto gone = gone_.find(target);
     const bool unheard = now - peer.daemon_changed < 1s && !model_.node(event.node).view.contains(target);
@@ -153,7 +153,8 @@ class TrueCause final : public Checker {
   std::map<NodeNumber, Duration> gone_;  ///< when the last duetd ended
 };
 
-/// Two nodes that powered each other off, in the same boots.
+/// Two nodes that powered each other off, in the same boots. Outside the promise is what happens, while the two are at
+/// it, to a device that is slower than F_max or fails, and by an order of an administrator.
 class OneWinner final : public Checker {
  public:
   OneWinner() : Checker{"S5"} {}
@@ -161,14 +162,14 @@ class OneWinner final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     const std::string_view fault = event.get("fault");
     if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") {
-      device_fault_ = std::max(device_fault_, now + std::chrono::milliseconds{number(event, "length_ms")});
+      device_fault_ = std::max(device_fault_, fault_end(now, event));
+      excuse_until(device_fault_);
     }
     if (event.kind == TraceKind::fence_cause)
       wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
-    // What a device has got while it was at fault may strike at any time, also a later boot.
-    const bool late = now <= device_fault_;
-    if (event.kind == TraceKind::fence_dispatch && (late || event.get("cause_kind") == "administrator")) {
-      excused_.insert(event.boot);
+    if (event.kind == TraceKind::fence_dispatch) {  // an order may strike a later boot, too
+      if (now <= device_fault_) excuse_until(now + latest_order);
+      if (event.get("cause_kind") == "administrator") excuse_until(now + usual_order);
     }
     if (event.kind != TraceKind::power_off) return;
     const std::string_view why = event.get("why");
@@ -179,14 +180,16 @@ class OneWinner final : public Checker {
     killed_by_[event.boot] = killer;
     const auto back = killed_by_.find(killer);
     const bool mutual = back != killed_by_.end() && back->second == event.boot;
-    // A device that is slower than F_max, or fails, while the two are at it is outside the promise.
     const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
-    const bool excused = excused_.contains(killer) || excused_.contains(event.boot) || device_fault_ >= began;
-    if (mutual && !excused)
+    if (mutual && began > excused_until_)
       violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
   }
 
  private:
+  static constexpr Duration usual_order = 2500ms;  // F_max
+  static constexpr Duration latest_order = 100s;   // of a device that hangs, tests/sim/fence.cpp
+
+  void excuse_until(Duration end) { excused_until_ = std::max(excused_until_, end); }
   [[nodiscard]] Duration wanted_since(const std::string& by, const std::string& target, Duration now) const {
     const auto found = wanted_.find({by, target});
     return found == wanted_.end() ? now : found->second;
@@ -194,8 +197,8 @@ class OneWinner final : public Checker {
 
   std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
   std::map<std::string, std::string> killed_by_;
-  std::set<std::string> excused_;  ///< boots
-  Duration device_fault_{-1};      ///< the end of the last one
+  Duration device_fault_{-1};  ///< the end of the last one
+  Duration excused_until_{-1};
 };
 
 class RealSuccess final : public Checker {

@@ -106,6 +106,8 @@ class MarkFirst final : public Checker {
  public:
   MarkFirst() : Checker{"S20"} {}
 
+  [[nodiscard]] bool needs_whole_runs() const override { return true; }  // and a stop that fails in them
+
   void on(Duration now, const TraceEvent& event) override {
     const auto key = [&] { return std::pair{event.boot, std::string{event.get("resource")}}; };
     if (event.kind == TraceKind::commit_durable && event.get("step") == "stop_failed") {

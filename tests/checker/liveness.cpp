@@ -148,8 +148,7 @@ class Answered final : public Checker {
     }
     if (event.kind == TraceKind::fault && event.get("fault") == "stall-duetd") {
       const NodeNumber stalled = event.get("target") == "n2" ? 2 : 1;
-      stalled_until_[stalled] =
-          now + std::min<Duration>(watchdog, std::chrono::milliseconds{number(event, "length_ms")});
+      stalled_until_[stalled] = std::min<Duration>(now + watchdog, fault_end(now, event));
       for (auto& [id, question] : open_) {
         if (question.node == stalled) question.until += watchdog;
       }

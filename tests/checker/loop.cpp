@@ -82,8 +82,7 @@ class OnePerFault final : public Checker {
     }
     if (!is_harmless(kind)) ++allowed_;
     if (kind == "lie") ++allowed_;  // who was called off may fence back, and is lost once more when he hears of it (S6)
-    const Duration end = now + std::chrono::milliseconds{number(event, "length_ms")};
-    if (strikes_again(kind)) striking_until_ = std::max(striking_until_, end);
+    if (strikes_again(kind)) striking_until_ = std::max(striking_until_, fault_end(now, event));
   }
 
   bool faults_are_told_ = false;  ///< not in the trace of a lab

@@ -56,6 +56,10 @@ std::uint64_t number(const TraceEvent& event, std::string_view key) {
   return to_number(event.get(key));
 }
 
+Duration fault_end(Duration now, const TraceEvent& fault) {
+  return now + std::chrono::milliseconds{number(fault, "length_ms")};
+}
+
 std::string cause_key(const TraceEvent& event) {
   return event.boot + '/' + std::to_string(event.start) + '/' + std::string{event.get("cause")};
 }

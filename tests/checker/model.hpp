@@ -29,6 +29,8 @@ struct OpNumber {
 
 [[nodiscard]] std::uint64_t number(const TraceEvent& event, std::string_view key);
 [[nodiscard]] std::vector<std::string> split(std::string_view text, char separator);
+/// Of a fault that begins `now`.
+[[nodiscard]] Duration fault_end(Duration now, const TraceEvent& fault);
 /// Of an event of a fencing: ids of causes are unique in one life of a daemon only.
 [[nodiscard]] std::string cause_key(const TraceEvent& event);
 /// The end of a stop or a probe that proves that the resource does not run there.

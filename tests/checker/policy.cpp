@@ -128,6 +128,8 @@ class LooksAgain final : public Checker {
  public:
   LooksAgain() : Checker{"S11"} {}
 
+  [[nodiscard]] bool needs_whole_runs() const override { return true; }  // and a maintenance that ends in them
+
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::config) {
       const auto nodes = split(event.get("maintenance"), ',');

@@ -86,7 +86,7 @@ class AtRest final : public Checker {
     if (is_change(event)) {
       // While corosync stands still no result and no order gets through, and nobody is told.
       const bool stalls = event.kind == TraceKind::fault && event.get("fault") == "stall-corosync";
-      changed_ = std::max(changed_, now + std::chrono::milliseconds{stalls ? number(event, "length_ms") : 0});
+      changed_ = std::max(changed_, stalls ? fault_end(now, event) : now);
       looked_ = false;
     }
     take(now, event);

@@ -40,14 +40,20 @@ void Suite::on(Duration now, const TraceEvent& event) {
   }
 }
 
-std::map<std::string, std::uint64_t> Suite::evaluations() const {
-  std::map<std::string, std::uint64_t> counts;
+std::map<std::string, const Checker*> Suite::by_name() const {
+  std::map<std::string, const Checker*> named;
   for (const auto& checker : checkers_) {
     // Of two checkers of one invariant a busy one must not hide that the other one is idle.
     std::string name = checker->id();
-    while (counts.contains(name)) name += '\'';
-    counts[name] = checker->evaluations();
+    while (named.contains(name)) name += '\'';
+    named[name] = checker.get();
   }
+  return named;
+}
+
+std::map<std::string, std::uint64_t> Suite::evaluations() const {
+  std::map<std::string, std::uint64_t> counts;
+  for (const auto& [name, checker] : by_name()) counts[name] = checker->evaluations();
   return counts;
 }
 

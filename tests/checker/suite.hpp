@@ -20,7 +20,9 @@ class Suite {
   void on(Duration now, const TraceEvent& event);
   /// The first violation that was found, if any.
   [[nodiscard]] const std::optional<Violation>& violation() const { return first_; }
-  /// Checker id -> how often it was evaluated.
+  /// Each checker by its id; the second one of an invariant has a ' after it.
+  [[nodiscard]] std::map<std::string, const Checker*> by_name() const;
+  /// That name -> how often it was evaluated.
   [[nodiscard]] std::map<std::string, std::uint64_t> evaluations() const;
 
  private:

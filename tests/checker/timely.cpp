@@ -20,6 +20,7 @@ constexpr Duration question = 1s;       // the longest wait for one answer about
 constexpr Duration backoff_first = 1s;  // L5
 constexpr Duration backoff_max = 60s;
 constexpr Duration reconnected = 500ms;  // an agent can be run again so long after execd's start
+constexpr Duration token_missed = 3s;    // by then a node has noticed that its own ticks do not come back
 
 class Timely final : public Checker {
  public:
@@ -33,10 +34,12 @@ class Timely final : public Checker {
       const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
       if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
       if (event.get("target") == "link" || event.get("fault") == "cut-one-way") {
-        link_troubled_ = std::max(link_troubled_, now + std::chrono::milliseconds{number(event, "length_ms")});
+        link_troubled_ = std::max(link_troubled_, fault_end(now, event));
       }
       return;
     }
+    // The token goes with a machine. One that boots quickly is in the next ring, and no view tells of it.
+    if (event.kind == TraceKind::power_off) link_troubled_ = std::max(link_troubled_, now + token_missed);
     Node& self = nodes_[event.node];
     switch (event.kind) {
       case TraceKind::fence_cause:
@@ -86,8 +89,7 @@ class Timely final : public Checker {
   /// What corosync had told before may still arrive, and be a cause. That the own messages were late shows afterwards.
   static void stall(Duration now, const TraceEvent& event, Node& self) {
     self.forget();
-    self.stalled_until =
-        std::max(self.stalled_until, now + std::chrono::milliseconds{number(event, "length_ms")} + bound);
+    self.stalled_until = std::max(self.stalled_until, fault_end(now, event) + bound);
   }
 
   void overdue(Duration now, NodeNumber node, Node& self) {
@@ -198,11 +200,13 @@ class Timely final : public Checker {
 
 /// L5: a fencing that fails is tried again after 1, 2, 4 ... 60 s, not at once: a device that is not well is not helped
 /// by more questions. A few more are allowed for what makes a try worth it at once: a device that is healthy again.
+/// The back-off is in the memory of duetd; how often that one is restarted is bounded by its unit (F16).
 class BackOff final : public Checker {
  public:
   BackOff() : Checker{"L5"} {}
 
   void on(Duration now, const TraceEvent& event) override {
+    if (event.kind == TraceKind::proc_start && event.get("process") == "duetd") failures_.erase(event.node);
     if (event.kind != TraceKind::fence_done || event.get("result") != "failed") return;
     evaluated();
     auto& times = failures_[event.node];

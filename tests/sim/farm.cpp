@@ -23,6 +23,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "tests/checker/suite.hpp"
 #include "tests/sim/run.hpp"
 
 namespace duet::sim {
@@ -84,9 +85,7 @@ class Farm {
     result_.real_time = Duration{real_ns() - begin_};
     for (const auto& [id, count] : result_.evaluations) {
       if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0) continue;
-      // No liveness phase; nor need there be a maintenance that ends, or a stop that fails, as the second checkers of
-      // S11 and S20 want it.
-      if (options_.ends_early && (id.starts_with('L') || id == "S11'" || id == "S20'")) continue;
+      if (options_.ends_early && checker::Suite{}.by_name().at(id)->needs_whole_runs()) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }

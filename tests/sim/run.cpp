@@ -13,8 +13,7 @@
 namespace duet::sim {
 
 int Outcome::exit_status() const {
-  if (!violation) return 0;
-  return violation->invariant.front() == 'S' ? status_safety : status_liveness;
+  return violation ? violation->exit_status() : 0;
 }
 
 namespace {
@@ -67,7 +66,7 @@ int check_itself(const Plan& plan, const Outcome& usual, SelfCheck check, const 
       twice ? "not-deterministic  two runs gave two traces" : "safety invariant=S13  another wall clock, another run",
       again);
   static_cast<void>(std::fflush(stdout));
-  return twice ? status_not_deterministic : status_safety;
+  return twice ? status_not_deterministic : checker::status_safety;
 }
 
 // ---- shrinking ------------------------------------------------------------------------------------------------------
@@ -158,7 +157,7 @@ std::string report(const Plan& plan, const Outcome& outcome, const std::string& 
   std::string text = fmt::format(
       "SIM FAIL  seed={} commit={} class={} invariant={}  {} at t={}.{:03}s\n"
       "replay:   duet-sim {} --trace out.jsonl          story: duet-sim {} --explain\n",
-      plan.seed, commit, outcome.exit_status() == status_safety ? "safety" : "liveness", violation.invariant,
+      plan.seed, commit, outcome.exit_status() == checker::status_safety ? "safety" : "liveness", violation.invariant,
       violation.text, ms / 1000, ms % 1000, again, again);
   const Plan& shown = shrunk ? shrunk->plan : plan;
   if (shrunk) {

@@ -15,9 +15,7 @@
 
 namespace duet::sim {
 
-/// Exit status of duet-sim.
-inline constexpr int status_safety = 11;
-inline constexpr int status_liveness = 12;
+/// Exit status of duet-sim, beside those of a violation.
 inline constexpr int status_not_deterministic = 13;
 
 struct Outcome {
@@ -30,7 +28,7 @@ struct Outcome {
   std::map<std::string, std::uint64_t> coverage;  ///< "fault/state" -> how often
   std::vector<std::string> last;                  ///< newest decisions and faults
 
-  /// 0, status_safety or status_liveness.
+  /// 0, or that of the violation.
   [[nodiscard]] int exit_status() const;
 };
 

@@ -325,12 +325,13 @@ TEST_CASE("duetd: wherever memory is refused it ends at once, and the next one f
       auto client = ipc::Client::connect(request_socket, {0});
       if (client && client->send(encode(IpcRequest{7, GetCluster{}}), end)) static_cast<void>(client->receive(end));
     }
-    INFO("allocation " << number);
+    INFO("allocation " << number << "; the log:\n" << logged());
     REQUIRE(node.duetd->stop(SIGKILL) == 128 + SIGABRT);
   }
   node.restart_duetd();
   ipc::Client client = connect();
   CHECK(is_joined(view_when(client, is_joined)));
+  CHECK(logged().find("out of memory") != std::string::npos);
   CHECK(logged().find("damaged") == std::string::npos);
 }
 

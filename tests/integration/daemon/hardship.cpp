@@ -49,8 +49,9 @@ ssize_t __real_send(int socket, const void* data, std::size_t size, int flags);
 ssize_t __real_recv(int socket, void* data, std::size_t size, int flags);
 
 void* __wrap__Znwm(std::size_t size) {
-  if (--allocations_left == 0) throw std::bad_alloc{};
-  return __real__Znwm(size);
+  if (--allocations_left != 0) return __real__Znwm(size);
+  if (const std::new_handler handler = std::get_new_handler(); handler != nullptr) handler();  // as the real one does
+  throw std::bad_alloc{};
 }
 
 ssize_t __wrap_send(int socket, const void* data, std::size_t size, int flags) {

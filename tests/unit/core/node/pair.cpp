@@ -153,7 +153,7 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
   node.written.push_back(record);
   StoreImage& disk = node.disk;
   if (const auto* entry = std::get_if<StoreEntry>(&record)) {
-    std::erase_if(disk.entries, [&](const ConfigEntry& e) { return e.position == entry->entry.position; });
+    std::erase_if(disk.entries, [&](const ConfigEntry& e) { return e.position.index == entry->entry.position.index; });
     disk.entries.push_back(entry->entry);
   } else if (const auto* committed = std::get_if<StoreCommitted>(&record)) {
     disk.committed = committed->position;
