@@ -153,22 +153,23 @@ def fresh_seeds(seconds, min_seeds):
     return _simulate("fresh seeds", what, seconds * 3 + 600)
 
 
-def _sanitized_seed(seed):
+def _sanitized_seed(seed, storm):
     """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
-    sanitized, plain = (command.run(f"{preset} seed {seed}", [_simulator(preset), f"--seed={seed}"], 300)
-                        for preset in ("asan", "dev"))
+    name = f"{'storm' if storm else 'seed'} {seed}"
+    how = [f"--seed={seed}", *(["--storm"] if storm else [])]
+    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300) for preset in ("asan", "dev"))
     if not sanitized.ok:
-        return Count(0, 1, [f"seed {seed}: " + _show_failure(f"seed {seed}", sanitized, r"^SIM FAIL|^.*(?i:error): ")])
+        return Count(0, 1, [f"{name}: " + _show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])
     if sanitized.output != plain.output:
         return Count(0, 1, [f"by clang {sanitized.tail(1)}; by GCC {plain.tail(1)}"])
     return Count(passed=1)
 
 
-def sanitized_seeds(last_seed):
-    """A few seeds with the simulator built with sanitizers: the core as the daemons run it, every fault included."""
+def sanitized_seeds(seeds, storms):
+    """So many seeds, and storms after them, with the simulator built with sanitizers."""
     count = Count()
     with ThreadPoolExecutor(int(_cores())) as pool:
-        for one in pool.map(_sanitized_seed, range(1, last_seed + 1)):
+        for one in pool.map(lambda seed: _sanitized_seed(seed, seed > seeds), range(1, seeds + storms + 1)):
             count.add(one)
     return count
 
@@ -191,13 +192,15 @@ def _simulate(name, what, limit):
     return Count(seeds - failed, max(failed, 0 if ended.ok else 1), causes)
 
 
-def mutants():
-    """Every known mistake is found by the simulator; each is a test. tests/sim/mutants.py knows how."""
+def mutants_build():
+    """The programs that find mutants, with the switch that puts them in."""
     folder = os.path.join(ROOT, "build", "mutants")
     targets = ["duet-sim", "node_test", "process_test", "store_test"]
-    built = build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=ON"], folder)
-    if built.failed:
-        return built
+    return build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=ON"], folder)
+
+
+def mutants():
+    """Every known mistake is found by the simulator; each is a test. tests/sim/mutants.py knows how."""
     runner = os.path.join(ROOT, "tests/sim/mutants.py")
     ended = command.run("mutants", [sys.executable, runner, _simulator("mutants"), "--jobs", _cores()], 3600)
     verdicts = re.findall(r"^(ok  |FAIL) (\S+) (.*)$", ended.output, re.MULTILINE)

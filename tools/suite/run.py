@@ -17,12 +17,17 @@ from .parts import Count
 
 QUICK_SEEDS = 100
 PAIRS = 3000  # of the pairs of faults; any slice of them has all kinds
-SANITIZED_SEEDS = 30
+SANITIZED_SEEDS = 5
+SANITIZED_STORMS = 25  # as many faults as a seed, at a fifth of its cost there
 # Pacemaker's root has no library of a sanitizer; the others judge speed and memory, which are the sanitizer's then.
 NOT_SANITIZED = (r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_not_closed"
                  r"|flood: a thousand hostile connections .*|execd: a flood of output .*)$")
-FRESH_SECONDS = 300  # as many as fit in five minutes, at least a thousand
-FRESH_SEEDS = 1000
+# The simulator has eight minutes of the suite. What its fixed parts leave goes to fresh seeds; half a minute is for
+# its tests under ctest and for the seeds that run when the time is over.
+SIMULATOR_SECONDS = 450
+SIMULATED = ("each fault", "pairs of faults", "simulator with sanitizers", "mutants", "fresh seeds")
+FRESH_SEEDS = 200  # at least: two canaries
+SEEDS_ALONE_SECONDS = 300
 CAUSES_SHOWN = 10  # of each part
 
 
@@ -34,12 +39,21 @@ def _ctest(name, needs, preset, arguments, timeout):
     return name, needs, lambda: parts.ctest(name, _folder(preset), arguments, str(os.cpu_count() or 2), timeout)
 
 
-def _stages(how):
+def _simulated_seconds(times):
+    return sum(times.get(name, 0) for name in SIMULATED)
+
+
+def _fresh_seeds(seconds):
+    """`seconds` is asked when the part begins."""
+    return "fresh seeds", ("build",), lambda: parts.fresh_seeds(max(1, int(seconds())), FRESH_SEEDS)
+
+
+def _stages(how, times):
     """[(parts, parts beside them)]; a part is (name, names of parts that must have passed before, function). Tests of
     real nodes mostly wait: what only computes runs beside those that can bear it."""
-    fresh = ("fresh seeds", ("build",), lambda: parts.fresh_seeds(FRESH_SECONDS, FRESH_SEEDS))
     if how == "seeds":
-        return [([("build", (), lambda: parts.build("build", "dev", ["duet-sim"])), fresh], [])]
+        build = ("build", (), lambda: parts.build("build", "dev", ["duet-sim"]))
+        return [([build, _fresh_seeds(lambda: SEEDS_ALONE_SECONDS)], [])]
     root = "nodes' file system"  # corosync of the integration tests comes from there, too
     first = [
         ("build", (), lambda: parts.build("build", "dev")),
@@ -54,14 +68,16 @@ def _stages(how):
         ("end to end", ("release build", root), lambda: parts.end_to_end("end to end", "beside")),
     ]
     computing = [
-        fresh,
         ("each fault", ("build",), lambda: parts.enumerated("each fault", 1)),
         ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
         # Everything, for this is the second compiler, too.
         ("sanitizer build", (), lambda: parts.build("sanitizer build", "asan")),
-        ("simulator with sanitizers", ("build", "sanitizer build"), lambda: parts.sanitized_seeds(SANITIZED_SEEDS)),
+        ("simulator with sanitizers", ("build", "sanitizer build"),
+         lambda: parts.sanitized_seeds(SANITIZED_SEEDS, SANITIZED_STORMS)),
         ("thread sanitizer build", (), lambda: parts.build("thread sanitizer build", "tsan", parts.THREADED)),
-        ("mutants", (), parts.mutants),
+        ("mutants build", (), parts.mutants_build),
+        ("mutants", ("mutants build",), parts.mutants),
+        _fresh_seeds(lambda: SIMULATOR_SECONDS - _simulated_seconds(times)),
     ]
     last = [
         ("end to end alone", ("release build", root), lambda: parts.end_to_end("end to end alone", "alone")),
@@ -133,7 +149,7 @@ def main(text):
         return 2
     total, results, times = Count(), {}, {}
     try:
-        _run_stages(_stages(arguments.how), results, times)
+        _run_stages(_stages(arguments.how, times), results, times)
     except KeyboardInterrupt:
         say("interrupted")
         total.failed += 1
@@ -142,6 +158,8 @@ def main(text):
     print("\nminutes of each part; some ran side by side:")
     for name, seconds in times.items():
         print(f"  {_minutes(seconds)}  {name}")
+    if arguments.how is None:
+        print(f"  {_minutes(_simulated_seconds(times))}  the simulator's parts together")
     print(f"  {_minutes(time.monotonic() - command.BEGAN)}  all\n")
     _print_failures(results)
     print(f"{total.passed} passed, {total.failed} failed", flush=True)
