@@ -97,8 +97,6 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
     for (auto& [node, at] : heard_) at = now_;
     if (daemon_gone_) daemon_gone_ = now_;
     stays_since_.reset();
-  }
-  if (paused) {
     must_prove_fresh_ = true;
     proving_tick_ = 0;
     tick_due_ = now_;
@@ -164,7 +162,7 @@ void NodeCore::Impl::settle_once() {
 
 void NodeCore::Impl::handle(const Delivered& event) {
   if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
-  last_delivery_ = now_;
+  if (!must_prove_fresh_) last_delivery_ = now_;  // what has waited for this process may be of any age
   notice_gap(event.message);
   deliver(event.message);
 }

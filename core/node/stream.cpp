@@ -82,7 +82,9 @@ void NodeCore::Impl::notice_gap(const StreamMessage& message) {
 
 void NodeCore::Impl::reject(const StreamMessage& message, const std::string& why) {
   ++rejected_;
-  trace(TraceKind::msg_reject, {{"from", std::to_string(message.sender.get())}, {"why", why}});
+  const bool operation = std::holds_alternative<Order>(message.body) || std::holds_alternative<OpResult>(message.body);
+  trace(TraceKind::msg_reject,
+        {{"from", std::to_string(message.sender.get())}, {"of", operation ? "operation" : "other"}, {"why", why}});
 }
 
 /// Empty: the message is applied.

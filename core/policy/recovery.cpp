@@ -175,7 +175,7 @@ class Finder {
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
       const bool torn = edge.group && placed_[edge.first].node != node;  // by hand, where nobody manages it
-      return !edge.holds_back() || (needs_[edge.first].founded && !torn);
+      return !edge.pulls_down() || (needs_[edge.first].founded && !torn);
     });
   }
 

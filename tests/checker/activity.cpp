@@ -103,7 +103,7 @@ class JustifiedStart final : public Checker {
   }
   void rejected(Duration now, const TraceEvent& event) {
     Undo& undo = undo_[event.node];
-    if (undo.at != now || undo.sender != event.get("from")) return;
+    if (undo.at != now || undo.sender != event.get("from") || event.get("of") != "operation") return;
     known_[event.node][undo.key] = undo.before;
     undo.at = Duration{-1};
   }
@@ -201,8 +201,15 @@ class FailedStop final : public Checker {
       if (says_stopped(event)) {
         failed_.erase(key);
       } else if (event.get("action") == "stop" && event.get("status") != "voided") {
-        failed_.insert(key);
+        const bool alone = !model_.node(event.node).view.contains(3 - event.node);
+        if (failed_.insert(key).second && alone && !up_.contains(key)) untold_.insert(key);
       }
+      if (!failed_.contains(key)) untold_.erase(key);
+    }
+    if (event.kind == TraceKind::truth_up) up_.insert({std::string{event.get("resource")}, event.node, event.boot});
+    if (event.kind == TraceKind::truth_down) up_.erase({std::string{event.get("resource")}, event.node, event.boot});
+    if (event.kind == TraceKind::join && event.get("step") == "joined" && model_.node(event.node).view.size() > 1) {
+      untold_.clear();
     }
     if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;
     evaluated();
@@ -210,6 +217,7 @@ class FailedStop final : public Checker {
       if (resource != event.get("resource")) continue;
       // A boot that never joined here has no part in anything (E7), as for S1b.
       if (node != event.node && !model_.recorded(event.node, node).contains(boot)) continue;
+      if (node != event.node && untold_.contains({resource, node, boot})) continue;
       const bool excused =
           node == event.node ? model_.node(node).boot != boot : model_.excluded(event.node, node, boot, resource);
       if (!excused) {
@@ -222,6 +230,9 @@ class FailedStop final : public Checker {
   using Key = std::tuple<std::string, NodeNumber, std::string>;
   const ClusterModel& model_;
   std::set<Key> failed_;
+  std::set<Key> up_;
+  /// Failed behind a cut, where the resource does not run: the other node cannot know, and S1b judges what it does.
+  std::set<Key> untold_;
 };
 
 }  // namespace

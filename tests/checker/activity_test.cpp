@@ -94,6 +94,20 @@ TEST_CASE("activity: a stop that failed is no evidence, and nothing starts after
   CHECK(violated_by(runs_on_n1 + failed + order_to_n2) == std::set<std::string>{"S1b", "S2"});
 }
 
+TEST_CASE("activity: a stop that fails behind a cut counts where the resource runs, or once they have met",
+          "[checker][S2]") {
+  const auto cut_off = [](const std::string& node, const std::string& number) {
+    return "7 " + node + " view members=" + number + " ring=4\n8 " + node +
+           " exec_end resource=r action=stop op=2.2.1 status=done rc=1\n";
+  };
+  const std::string met =
+      "8.5 n2/b view members=1,2 joined=1 ring=5\n8.6 n2/b join member=2 member_boot=b step=joined\n";
+  const std::string again = "9 n1/a op_begin resource=r action=start op=3.1.1 run=6 mode=normal\n";
+  CHECK(violated_by(runs_on_n1 + cut_off("n1/a", "1") + order_to_n2).contains("S2"));
+  CHECK_FALSE(violated_by(runs_on_n1 + cut_off("n2/b", "2") + again).contains("S2"));
+  CHECK(violated_by(runs_on_n1 + cut_off("n2/b", "2") + met + again).contains("S2"));
+}
+
 TEST_CASE("activity: evidence against the boot justifies a start, also after a failed stop", "[checker][S1][S2]") {
   const std::string fenced = R"(
   8.0 n1/a exec_end resource=r action=stop op=2.2.1 status=done rc=1
@@ -159,7 +173,7 @@ TEST_CASE("activity: an order to oneself is void only if it has not come within 
 TEST_CASE("activity: an order of an older epoch that a node refuses is void", "[checker][S1]") {
   const std::string refused = R"(
   8 n2/b msg_recv body=order resource=r action=start target=1 op=2.3.1 sender=1 sender_boot=a
-  8 n2/b msg_reject from=1 why=older
+  8 n2/b msg_reject from=1 of=operation why=older
 )";
   const std::string stop = R"(
   7 n2/b msg_recv body=op_result sender=1 sender_boot=a resource=r action=stop op=2.2.1 highest=2.2.1 status=done rc=0

@@ -34,7 +34,7 @@ class Timely final : public Checker {
       const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
       if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
       if (event.get("target") == "link" || event.get("fault") == "cut-one-way") {
-        link_troubled_ = std::max(link_troubled_, fault_end(now, event));
+        link_troubled_ = std::max(link_troubled_, fault_end(now, event) + token_missed);
       }
       return;
     }
