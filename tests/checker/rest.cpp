@@ -174,6 +174,7 @@ class AtRest final : public Checker {
     }
     running_.erase(here);
     if (!good) failed_.insert(here.first);
+    if (good && event.get("action") != "stop" && !up_.contains(here)) dead_.insert(here);  // while its agent ran
     if (event.get("action") != "stop") return;
     if (good) stuck_.erase(here);
     if (!good) stuck_.insert(here);
