@@ -89,12 +89,14 @@ void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
                                     {"hash", prepared.entry.hash},
                                     {"request", std::to_string(body.request)}});
   if (prepared.entry.hash == prepared_here_) prepared_here_.clear();  // withdrawn, and asked for again
+  refusable_ = prepared.entry.hash;
   state_.prepared = std::move(prepared);
   if (const auto client = clients_.find(body.request); mine && client != clients_.end()) client->second.accepted = true;
 }
 
 void NodeCore::Impl::maintain_commit() {
   if (!state_.prepared || syncing_ || chain_writes_owed_ > 0) return;
+  if (prepare_retry_ && now_ < *prepare_retry_) return wake_at(*prepare_retry_);
   const std::string hash = state_.prepared->entry.hash;
   if (prepared_here_ != hash && preparing_ != hash) persist_prepared();
   const bool durable = prepared_here_ == hash || mutant::active("M08");
@@ -103,6 +105,7 @@ void NodeCore::Impl::maintain_commit() {
   }
 }
 
+/// What has outlived a duetd or a view may have been acknowledged: it is never given up for a disk that refuses (S3c).
 void NodeCore::Impl::persist_prepared() {
   const std::string hash = state_.prepared->entry.hash;
   preparing_ = hash;
@@ -114,6 +117,10 @@ void NodeCore::Impl::persist_prepared() {
             if (ok) stored_tail_ = hash;
             if (write != prepare_write_) return;
             preparing_.clear();
+            if (!ok && hash != refusable_) {
+              prepare_retry_ = now_ + write_retry;
+              return;
+            }
             prepared_here_ = hash;
             if (!ok) prepare_error_ = error.empty() ? "the store refused it" : error;
           });
@@ -213,7 +220,7 @@ void NodeCore::Impl::withdraw_prepared(const std::string& error) {
   // Tried once: a late one would take away what was prepared after it. The next entry of this place replaces it anyway.
   const Prepared gone{prepared.entry.position, prepared.entry.hash, struck_off};
   persist({StoreAbandon{chain_.link().position}}, [this, gone](bool ok, const std::string&) {
-    if (ok || stored_tail_ != gone.hash) send(gone);
+    if ((ok || stored_tail_ != gone.hash) && chain_writes_owed_ == 0) send(gone);  // a snapshot's write may have it
   });
   const auto client = clients_.find(prepared.request);
   if (prepared.origin != identity_.id || client == clients_.end()) return;

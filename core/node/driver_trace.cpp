@@ -128,6 +128,7 @@ TraceText rules_text(const ClusterConfig& config) {
           {"banned", banned_text(config)},
           {"nodes", nodes},
           {"devices", devices_text(config)},
+          {"no_quorum", cluster_options(config).no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
           {"stonith", cluster_options(config).stonith_enabled ? "yes" : "no"}};
 }
 
@@ -341,7 +342,6 @@ TraceEvent config_event(const ConfigEntry& entry) {
                 {"fences", fences},
                 {"maintenance", maintenance},
                 {"maintenance_mode", options.maintenance_mode ? "yes" : "no"},
-                {"no_quorum", options.no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
                 {"startup_wait_ms", fmt::format("{}", options.startup_fence_wait / 1ms)}};
   event.text.merge(rules_text(config));
   return event;

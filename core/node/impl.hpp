@@ -197,6 +197,7 @@ class NodeCore::Impl {
                                                  Duration timeout) const;
   void apply_outcome(NodeId node, const OpResult& result);
   void note_stop_failed(const ObjectId& resource, bool failed);
+  [[nodiscard]] static bool is_failed_stop(Action action, const OpOutcome& outcome);
   [[nodiscard]] std::string evidence_text() const;
   [[nodiscard]] bool fresh_for_start() const;
 
@@ -442,8 +443,10 @@ class NodeCore::Impl {
   std::string preparing_;            ///< hash that is being written
   std::uint64_t prepare_write_ = 0;  ///< number of the write that counts
   std::string prepare_error_;
-  std::string stored_tail_;              ///< hash of the last entry that the disk took, whatever became of it
-  std::size_t overrides_in_flight_ = 0;  ///< how many of them are proposed
+  std::string refusable_;                 ///< hash of an entry that nobody can have acknowledged: it is new here
+  std::optional<Instant> prepare_retry_;  ///< the disk has refused one that may have been
+  std::string stored_tail_;               ///< hash of the last entry that the disk took, whatever became of it
+  std::size_t overrides_in_flight_ = 0;   ///< how many of them are proposed
 
   // ---- operations
   Executor executor_;

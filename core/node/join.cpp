@@ -246,6 +246,10 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   }
   std::vector<StoreRecord> records = chain_.adopt(snapshot->entries, snapshot->solo_base);
   state_ = std::move(snapshot->state);
+  // It may have been acknowledged: not for a moment is it on one disk only (S3a).
+  if (state_.prepared && state_.prepared->entry.hash == stored_tail_ && prepare_error_.empty()) {
+    records.emplace_back(StoreEntry{state_.prepared->entry});
+  }
   if (gave_up_branch()) {
     overrides_.clear();
     records.emplace_back(StoreClearOverrides{});
@@ -265,6 +269,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
 /// The shared state was replaced or begun: everything derived from it is made anew.
 void NodeCore::Impl::after_new_state() {
   if (prepare_error_.empty()) prepared_here_.clear();  // what could not be stored stays refused
+  refusable_.clear();
   preparing_.clear();
   ++prepare_write_;
   refresh_effective();
@@ -294,8 +299,7 @@ JoinReport NodeCore::Impl::make_report() const {
   std::set<ObjectId> failed;
   for (const auto& [resource, boot] : stop_failed_) failed.insert(resource);
   for (const ReportedOp& op : report.operations) {
-    const bool bad = op.outcome && (op.outcome->status != OpStatus::done || op.outcome->exit_code != 0);
-    if (op.action == Action::stop && bad && op.outcome->status != OpStatus::voided) failed.insert(op.resource);
+    if (op.outcome && is_failed_stop(op.action, *op.outcome)) failed.insert(op.resource);
   }
   report.stop_failed.assign(failed.begin(), failed.end());
   return report;

@@ -156,8 +156,17 @@ void NodeCore::Impl::trace_operations() {
   }
 }
 
+bool NodeCore::Impl::is_failed_stop(Action action, const OpOutcome& outcome) {
+  if (action != Action::stop || outcome.status == OpStatus::voided) return false;
+  return outcome.status != OpStatus::done || outcome.exit_code != 0;
+}
+
 void NodeCore::Impl::apply(NodeId sender, const OpResult& body, const StreamMessage&) {
   apply_outcome(sender, body);
+  // By a damaged store nobody knows the resource, but its stop has failed all the same (S2).
+  if (sender == identity_.id && !damaged_.empty() && is_failed_stop(body.action, body.outcome)) {
+    note_stop_failed(body.resource, true);
+  }
   if (sender == identity_.id) executor_.delivered(body);  // after it: a failed stop is held by now
   if (body.id.valid()) hasten_tick();
 }

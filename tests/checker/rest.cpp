@@ -121,7 +121,11 @@ class AtRest final : public Checker {
         banned_by_[newest_] = configs_.back().second.banned;
         return;
       case TraceKind::commit_durable:  // acted on before the disk has called it committed
-        if (event.get("step") == "entry") prepared_.emplace_back(now, parse(event));
+        if (event.get("step") == "entry") {
+          prepared_.emplace_back(now, parse(event));
+          tails_[event.node] = prepared_.back().second.banned;
+        }
+        if (event.get("step") == "committed" || event.get("step") == "abandon") tails_.erase(event.node);
         std::erase_if(prepared_, [now](const auto& config) { return now - config.first > settled; });
         return;
       case TraceKind::truth_up:
@@ -193,6 +197,8 @@ class AtRest final : public Checker {
   /// What a node was never told it cannot obey: one that was down when the ban was made, and comes back alone, forks
   /// the configuration (S3d judges that).
   [[nodiscard]] bool knows_ban(const std::pair<std::string, NodeNumber>& here) const {
+    const auto tail = tails_.find(here.second);
+    if (tail != tails_.end() && !tail->second.contains(here)) return false;  // committed when it is alone, however late
     const auto rules = banned_by_.find(model_.node(here.second).stored);
     return rules == banned_by_.end() || rules->second.contains(here);
   }
@@ -320,6 +326,7 @@ class AtRest final : public Checker {
   std::vector<std::pair<Duration, Rules>> configs_;
   std::vector<std::pair<Duration, Rules>> prepared_;
   std::map<std::string, std::set<std::pair<std::string, NodeNumber>>> banned_by_;  ///< each configuration, by its hash
+  std::map<NodeNumber, std::set<std::pair<std::string, NodeNumber>>> tails_;       ///< bans of what each has prepared
   std::string newest_;                                                             ///< hash
   Duration changed_{0};
   bool looked_ = false;

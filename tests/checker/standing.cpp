@@ -54,6 +54,7 @@ class Standing final : public Checker {
       case TraceKind::truth_up:
         ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot));
         return;
+      case TraceKind::commit_durable:  // acted on before the disk has called it committed
       case TraceKind::config:
         if (event.get("no_quorum") == "ignore") ignores_quorum_ = true;
         return;

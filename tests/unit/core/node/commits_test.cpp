@@ -119,9 +119,8 @@ TEST_CASE("commits: what was acknowledged is there after both lost power", "[nod
   CHECK(pair.node(n1).core->committed().config.properties.at("stonith-timeout") == "77s");
 }
 
-TEST_CASE("commits: an acknowledged change outlives a power cut of both before the marker is on any disk",
-          "[node][S3]") {
-  Pair pair;
+/// Both lose their power between the answer to a change and its marker.
+static void acknowledge_without_marker(Pair& pair) {
   pair.meet();
   pair.node(n1).disk_slow = pair.node(n4).disk_slow = true;
   const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
@@ -134,11 +133,37 @@ TEST_CASE("commits: an acknowledged change outlives a power cut of both before t
     pair.node(id).disk_slow = false;
   }
   pair.separate();
+}
+
+TEST_CASE("commits: an acknowledged change outlives a power cut of both before the marker is on any disk",
+          "[node][S3]") {
+  Pair pair;
+  acknowledge_without_marker(pair);
+  pair.node(n1).disk_fails = GENERATE(false, true);
   pair.boot(n1, "boot1-again");
   pair.boot(n4, "boot4-again");
   pair.meet();
+  pair.advance(3s);
+  pair.node(n1).disk_fails = false;
+  pair.advance(3s);
   CHECK(pair.node(n1).core->committed().position.index == 2);
   CHECK(pair.node(n1).core->committed().hash == pair.node(n4).core->committed().hash);
+}
+
+TEST_CASE("commits: a join never takes an acknowledged change off a disk, not even for one write", "[node][S3]") {
+  Pair pair;
+  acknowledge_without_marker(pair);
+  pair.boot(n1, "boot1-again");
+  pair.boot(n4, "boot4-again");
+  pair.node(n4).disk_slow = true;
+  pair.meet();
+  while (!pair.node(n4).unanswered.empty()) {
+    pair.flush_disk(n4);
+    REQUIRE_FALSE(pair.node(n4).disk.entries.empty());
+    CHECK(pair.node(n4).disk.entries.back().position.index == 2);
+    pair.run();
+  }
+  CHECK(pair.node(n4).core->committed().position.index == 2);
 }
 
 TEST_CASE("commits: what only one node had prepared is given up when the other went on alone", "[node][S3][PM3]") {
