@@ -179,6 +179,7 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   const bool order = result.id.valid();
   if (order && (!on.pending || on.pending->id != result.id) && !mutant::active("PM2")) return;
   if (!order && (on.pending || result.highest < on.highest_op)) return;  // an order has overtaken this monitor
+  if (!order && !on.probed) return;  // a probe comes first: under maintenance it may have been moved (S11)
   on.highest_op = std::max(on.highest_op, result.highest);
   if (order) on.pending.reset();
   const Node* config_node = chain_.committed().config.node(node);

@@ -33,7 +33,8 @@ class Timely final : public Checker {
       // As good as asleep; or it knows nothing of the other one, and a wait begins anew.
       const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
       if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
-      if (event.get("target") == "link" || event.get("fault") == "cut-one-way") {
+      const bool holds_token = event.get("fault") == "cut-one-way" || event.get("fault") == "stall-corosync";
+      if (event.get("target") == "link" || holds_token) {
         link_troubled_ = std::max(link_troubled_, fault_end(now, event) + token_missed);
       }
       return;

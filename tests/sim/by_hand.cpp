@@ -21,10 +21,11 @@ void World::work_by_hand(const Fault& fault) {
   });
 }
 
-/// Under maintenance by its own word, a member, and no agent is at work.
+/// Under maintenance by its own word, a member that stays, and no agent is at work. What he starts on a node that has
+/// left nobody can know (O3).
 bool World::rests(int index) {
   SimNode& one = node(index);
-  if (one.duetd() == nullptr || one.paused() || !one.exec()->idle()) return false;
+  if (one.duetd() == nullptr || one.paused() || one.stopping() || !one.exec()->idle()) return false;
   const NodeCore& core = one.duetd()->core();
   return core.state().joined().size() == 2 && cluster_options(core.committed().config).maintenance_mode;
 }
