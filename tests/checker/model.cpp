@@ -34,6 +34,23 @@ NodeModel booted(NodeModel before, const std::string& boot, Duration now) {
   return node;
 }
 
+void on_evidence(NodeModel& node, const TraceEvent& event) {
+  const auto target = static_cast<NodeNumber>(number(event, "target"));
+  const std::string key = boot_key(target, event.get("target_boot"));
+  const bool known = node.evidence.contains(key);
+  const auto left = split(event.get("left"), ',');
+  node.evidence[key] = {left.begin(), left.end()};
+  if (event.get("evidence_kind") != "off") {
+    node.assumed.erase(key);
+  } else if (!known) {
+    node.assumed.insert(key);
+  }
+  // Fenced amid this node's join: that ends without it.
+  const auto hello = node.greeted.find(target);
+  const bool has_greeted = hello != node.greeted.end() && hello->second == event.get("target_boot");
+  if (has_greeted && event.get("evidence_kind") == "E3") node.greeted.erase(hello);
+}
+
 }  // namespace
 
 std::vector<std::string> split(std::string_view text, char separator) {
@@ -122,18 +139,8 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       return on_view(now, node, event);
     case TraceKind::join:
       return on_join(node, event);
-    case TraceKind::evidence: {
-      const std::string key = boot_key(static_cast<NodeNumber>(number(event, "target")), event.get("target_boot"));
-      const bool known = node.evidence.contains(key);
-      const auto left = split(event.get("left"), ',');
-      node.evidence[key] = {left.begin(), left.end()};
-      if (event.get("evidence_kind") != "off") {
-        node.assumed.erase(key);
-      } else if (!known) {
-        node.assumed.insert(key);
-      }
-      return;
-    }
+    case TraceKind::evidence:
+      return on_evidence(node, event);
     default:
       return;
   }

@@ -162,13 +162,15 @@ class LooksAgain final : public Checker {
     std::map<std::string, Duration> probed;
   };
 
-  static void durable(Duration now, const TraceEvent& event, Node& node) {
+  void durable(Duration now, const TraceEvent& event, Node& node) {
     const std::string hash{event.get("hash")};
     if (event.get("step") == "entry") node.prepared[hash] = now;
     if (event.get("step") != "committed") return;
-    // From the entry on it may have been in force: the marker of that comes later.
+    // From the entry on it may have been in force: the marker of that comes later. A node that is still joining may
+    // write the entry when the other one has long committed it.
+    const Duration first_marker = marked_.try_emplace(hash, now).first->second;
     const auto since = node.prepared.find(hash);
-    node.committed.emplace_back(hash, since == node.prepared.end() ? now : since->second);
+    node.committed.emplace_back(hash, std::min(first_marker, since == node.prepared.end() ? now : since->second));
     node.prepared.clear();
   }
   /// What a configuration says is told after it has become durable somewhere.
@@ -183,6 +185,7 @@ class LooksAgain final : public Checker {
   }
 
   std::map<std::string, Maintenance> known_;
+  std::map<std::string, Duration> marked_;  ///< as committed, on any node
   std::map<NodeNumber, Node> nodes_;
 };
 
