@@ -109,6 +109,7 @@ void NodeCore::Impl::maintain_commit() {
 void NodeCore::Impl::persist_prepared() {
   const std::string hash = state_.prepared->entry.hash;
   preparing_ = hash;
+  prepared_here_.clear();
   prepare_error_.clear();
   // Counted, not compared by hash: the same change may be withdrawn and asked for again while the first write is on its
   // way.
@@ -118,9 +119,11 @@ void NodeCore::Impl::persist_prepared() {
             if (write != prepare_write_) return;
             preparing_.clear();
             if (!ok && hash != refusable_) {
+              if (!prepare_retry_) log(Level::error, "the disk refuses a change; it is tried again: " + error);
               prepare_retry_ = now_ + write_retry;
               return;
             }
+            prepare_retry_.reset();
             prepared_here_ = hash;
             if (!ok) prepare_error_ = error.empty() ? "the store refused it" : error;
           });
@@ -220,7 +223,7 @@ void NodeCore::Impl::withdraw_prepared(const std::string& error) {
   // Tried once: a late one would take away what was prepared after it. The next entry of this place replaces it anyway.
   const Prepared gone{prepared.entry.position, prepared.entry.hash, struck_off};
   persist({StoreAbandon{chain_.link().position}}, [this, gone](bool ok, const std::string&) {
-    if ((ok || stored_tail_ != gone.hash) && chain_writes_owed_ == 0) send(gone);  // a snapshot's write may have it
+    if (ok || stored_tail_ != gone.hash) send(gone);
   });
   const auto client = clients_.find(prepared.request);
   if (prepared.origin != identity_.id || client == clients_.end()) return;

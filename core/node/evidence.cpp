@@ -185,7 +185,7 @@ void NodeCore::Impl::load_prepared(const StoreImage& stored) {
   if (!damaged_.empty() && !gave_up_branch()) return;
   auto entry = prepared_tail(stored, chain_);
   if (!entry) return;
-  stored_tail_ = entry->hash;
+  stored_tail_ = prepared_here_ = entry->hash;
   state_.prepared = PreparedEntry{std::move(*entry), identity_.id, 0, {}};
 }
 

@@ -145,19 +145,15 @@ std::optional<FenceRequest> NodeCore::Impl::demanded_cause(NodeId target) const 
   const auto demand = demand_of(target);
   if (demand == fence_demands_.end()) return std::nullopt;
   FenceRequest request{target, name_of(target), demand->boot, demand->cause, demand->why};
-  if (demand_of(identity_.id) != fence_demands_.end()) {
-    // Both have a stop that failed: whose was demanded first is being switched off by now, and if it is not, the two
-    // do not shoot at the same moment (S5).
-    request.delayed = true;
-    request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * fence_delay();
-  } else if (const auto heard = heard_.find(target);
-             heard != heard_.end() && heard->second < hello_wait_since_ + fence_delay() / 2) {
-    // An order against this node that the other one took back when they met may strike for F_max yet (S5). Its first
-    // message after that ends the wait: a timer could end it amid a new cut, which takes two ticks to show.
-    request.delayed = true;
-    request.wait = fence_delay() + limits::tick_interval;
-    request.wait_why = "the nodes have only just met";
-  }
+  request.delayed = demand_of(identity_.id) != fence_demands_.end();
+  // Both have a stop that failed: whose was demanded first is being switched off by now, and if it is not, the two
+  // do not shoot at the same moment (S5).
+  request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * fence_delay();
+  // An order against this node that the other one took back when they met may strike for F_max yet (S5). Its first
+  // message after that ends the wait: a timer could end it amid a new cut.
+  const auto heard = heard_.find(target);
+  const bool just_met = heard != heard_.end() && heard->second < hello_wait_since_ + fence_delay() / 2;
+  if (just_met && !request.delayed && !fencer_.begun()) return std::nullopt;
   return request;
 }
 

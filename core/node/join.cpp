@@ -244,11 +244,15 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
         "the snapshot cannot be read: " + (snapshot ? "it holds no configuration" : snapshot.error().what));
     return end_process("unreadable snapshot");
   }
+  const auto& tail = snapshot->state.prepared;
+  const bool keeps_tail = tail && tail->entry.hash == prepared_here_ && prepare_error_.empty() && damaged_.empty() &&
+                          chain_.follows(tail->entry);
   std::vector<StoreRecord> records = chain_.adopt(snapshot->entries, snapshot->solo_base);
   state_ = std::move(snapshot->state);
-  // It may have been acknowledged: not for a moment is it on one disk only (S3a).
-  if (state_.prepared && state_.prepared->entry.hash == stored_tail_ && prepare_error_.empty()) {
-    records.emplace_back(StoreEntry{state_.prepared->entry});
+  if (keeps_tail) {  // it may have been acknowledged: not for a moment is it on one disk only (S3a)
+    std::erase_if(records, [](const StoreRecord& record) { return std::holds_alternative<StoreAbandon>(record); });
+  } else if (prepare_error_.empty()) {  // what could not be stored stays refused
+    prepared_here_.clear();
   }
   if (gave_up_branch()) {
     overrides_.clear();
@@ -268,7 +272,6 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
 
 /// The shared state was replaced or begun: everything derived from it is made anew.
 void NodeCore::Impl::after_new_state() {
-  if (prepare_error_.empty()) prepared_here_.clear();  // what could not be stored stays refused
   refusable_.clear();
   preparing_.clear();
   ++prepare_write_;

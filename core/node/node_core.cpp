@@ -162,7 +162,8 @@ void NodeCore::Impl::settle_once() {
 
 void NodeCore::Impl::handle(const Delivered& event) {
   if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
-  if (!must_prove_fresh_) last_delivery_ = now_;  // what has waited for this process may be of any age
+  // What has waited for this process, or in a corosync that stood still, may be of any age.
+  if (!must_prove_fresh_ && !tick_is_overdue()) last_delivery_ = now_;
   notice_gap(event.message);
   deliver(event.message);
 }

@@ -33,9 +33,11 @@ bool left_failed(const Picture& picture, const Resource& first) {
 }
 
 /// A node has left it running and is gone: until that one is back nothing can start after it.
-bool left_behind(const Picture& picture, const Resource& first) {
-  const auto node = picture.held(first);
-  return node && picture.nodes[*node].state->evidence;
+bool left_behind(const Picture& picture, const Resource& resource) {
+  for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+    if (picture.nodes[n].state->evidence && resource.on[n]->may_run) return !runs(picture, resource);
+  }
+  return false;
 }
 
 /// Why it cannot run while those do not for which `down` holds.
@@ -46,7 +48,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     const OrderEdge& edge = picture.orders[index];
     if (!edge.holds_back()) continue;
     const Resource& first = picture.resources[edge.first];
-    const bool left = left_failed(picture, first) || (left_behind(picture, first) && !picture.held(resource));
+    const bool left = left_failed(picture, first) || (left_behind(picture, first) && !left_behind(picture, resource));
     if (!left && !down(edge.first)) continue;
     if (runs(picture, resource) && (left || !edge.symmetrical || people_decide(first))) continue;
     return Why{edge.group ? "group" : "order", fmt::format("it comes after {}, which does not run", first.id())};

@@ -208,7 +208,8 @@ class FailedStop final : public Checker {
     }
     if (event.kind == TraceKind::truth_up) up_.insert({std::string{event.get("resource")}, event.node, event.boot});
     if (event.kind == TraceKind::truth_down) up_.erase({std::string{event.get("resource")}, event.node, event.boot});
-    if (event.kind == TraceKind::join && event.get("step") == "joined" && model_.node(event.node).view.size() > 1) {
+    if (event.kind == TraceKind::msg_recv && event.get("body") == "join_report" &&
+        number(event, "sender") != event.node) {
       untold_.clear();
     }
     if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;

@@ -100,8 +100,7 @@ TEST_CASE("activity: a stop that fails behind a cut counts where the resource ru
     return "7 " + node + " view members=" + number + " ring=4\n8 " + node +
            " exec_end resource=r action=stop op=2.2.1 status=done rc=1\n";
   };
-  const std::string met =
-      "8.5 n2/b view members=1,2 joined=1 ring=5\n8.6 n2/b join member=2 member_boot=b step=joined\n";
+  const std::string met = "8.5 n1/a msg_recv body=join_report sender=2 sender_boot=b\n";
   const std::string again = "9 n1/a op_begin resource=r action=start op=3.1.1 run=6 mode=normal\n";
   CHECK(violated_by(runs_on_n1 + cut_off("n1/a", "1") + order_to_n2).contains("S2"));
   CHECK_FALSE(violated_by(runs_on_n1 + cut_off("n2/b", "2") + again).contains("S2"));

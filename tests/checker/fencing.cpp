@@ -83,7 +83,7 @@ class TrueCause final : public Checker {
     if (kind != "administrator" && !returned && model_.proved(event.node, target, cause->second)) {
       return wrong("it is known to be down");
     }
-    if (kind == "stop_failed" && !has_failed_stop(now, cause->second, self.view.contains(target)))
+    if (kind == "stop_failed" && !has_failed_stop(self.view.contains(target) ? now : self.view_at, cause->second))
       return wrong("no stop has failed in that boot");
     if (kind == "notice" && !says_off(now, event)) return wrong("its device does not say that it is off");
     if (kind == "resource_rule" && !failed_by_rule_.contains(std::string{event.get("target_boot")})) {
@@ -107,12 +107,12 @@ class TrueCause final : public Checker {
     return confirmed_.contains(cause_key(event));
   }
 
-  /// Now, or until a moment ago. What has become of it behind a cut is not told.
-  [[nodiscard]] bool has_failed_stop(Duration now, const std::string& boot, bool heard) const {
+  /// When that boot was last heard, or until a moment before. What has become of it behind a cut is not told.
+  [[nodiscard]] bool has_failed_stop(Duration heard, const std::string& boot) const {
     const auto failed = failed_stops_.find(boot);
     if (failed == failed_stops_.end()) return false;
     return std::any_of(failed->second.begin(), failed->second.end(),
-                       [&](const auto& stop) { return !stop.second || !heard || now - *stop.second <= told_within; });
+                       [&](const auto& stop) { return !stop.second || heard - *stop.second <= told_within; });
   }
 
   /// Configured with on-fail=fence, now or earlier, and not a success (7 is one for a probe only).

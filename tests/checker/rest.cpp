@@ -280,7 +280,21 @@ class AtRest final : public Checker {
         held.insert(first);
       }
     }
+    add_waiting(rules, held);
     return held;
+  }
+  /// What is down behind one that is up and cannot be restarted may have to wait for that. Its followers stay.
+  void add_waiting(const Rules& rules, std::set<std::string>& held) const {
+    const auto up = [this](const std::string& resource) { return is_up(resource, 1) || is_up(resource, 2); };
+    std::set<std::string> waiting;
+    for (std::size_t round = 0; round < rules.orders.size() + rules.in_group.size(); ++round) {
+      for (const Pairs* pairs : {&rules.orders, &rules.in_group}) {
+        for (const auto& [first, then] : *pairs) {
+          if (!up(then) && (waiting.contains(first) || (held.contains(first) && up(first)))) waiting.insert(then);
+        }
+      }
+    }
+    held.merge(waiting);
   }
 
   void look(Duration now) {

@@ -20,7 +20,6 @@ n1 stop of r1 failed
 n2 boots
 n2 has joined
 n2 wants to fence n1: r1 on n1: stop timed out
-n2 waits: the nodes have only just met: waiting 6s
 n1 is switched off by the other node
 n1 r1 is down
 n2 has fenced n1

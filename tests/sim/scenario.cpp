@@ -24,6 +24,8 @@ Scenario::Scenario(World& world)
   const Duration agent = plan.ms("agent_ms") * 2;
   bounds_.detect = plan.ms("token_ms") + plan.ms("consensus_ms") + plan.ms("detect_skew_ms") + 100ms;
   bounds_.delay = 5s + 1s;  // W after asking for the power state, which may take 1 s
+  // Told 3 s after the last tick, the favoured node must fear that the other one's delay is ending: it comes last (S5).
+  if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 2 * 5s;
   bounds_.fence = world.fence.action_time() * (plan.option("topology") >= 3 ? 2 : 1) + 200ms;
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   bounds_.own = 1s;
