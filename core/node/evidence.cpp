@@ -225,6 +225,7 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
   next_epoch();
   if (!was_solo && solo_stream_) executor_.void_unbegun(false, "decided anew: the peer is down");
   lost_seen_ = false;
+  leave_evidence_.reset();  // it went down amid its leave: this is the newer word
   daemon_gone_.reset();
   admin_fence_.reset();
   plan_dirty_ = true;

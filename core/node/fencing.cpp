@@ -47,7 +47,10 @@ void NodeCore::Impl::note_favoured() {
   const NodeId now = favoured_now();
   if (now == NodeId{}) return;
   const bool first = now == identity_.id;
-  favoured_ = is_agreed(now) && !(first && is_told_late()) ? std::optional{first} : std::nullopt;
+  // For a failed operation here the other one's order may be in the device already.
+  const bool targeted =
+      std::ranges::any_of(fence_demands_, [&](const auto& one) { return one.target == identity_.id; });
+  favoured_ = is_agreed(now) && !(first && (targeted || is_told_late())) ? std::optional{first} : std::nullopt;
 }
 
 /// This node or its corosync has stood still since the stream fell silent. The other one has known of the loss for a

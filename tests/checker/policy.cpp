@@ -171,7 +171,8 @@ class LooksAgain final : public Checker {
     const Duration first_marker = marked_.try_emplace(hash, now).first->second;
     const auto since = node.prepared.find(hash);
     node.committed.emplace_back(hash, std::min(first_marker, since == node.prepared.end() ? now : since->second));
-    node.prepared.clear();
+    node.prepared.erase(hash);
+    for (auto& [other, at] : node.prepared) at = now;  // what a join leaves prepared was not in force up to here
   }
   /// What a configuration says is told after it has become durable somewhere.
   void follow(NodeNumber number, Node& node) {
