@@ -260,8 +260,9 @@ void Driver::perform_one(const Persist& command) {
   Duration takes = node_.rng.between(100us, node_.world().plan.ms("disk_ms"));
   if (now < node_.disk_slow_until) takes = node_.rng.between(300ms, 5s);
   last_durable_ = std::max(last_durable_, now) + takes;
-  const bool power_fails = std::exchange(lose_power_in_write_, false);
-  in_process(last_durable_ - now, [this, command, power_fails] {
+  if (std::exchange(lose_power_in_write_, false) && !fatal_write_) fatal_write_ = command.token;
+  in_process(last_durable_ - now, [this, command] {
+    const bool power_fails = fatal_write_ == command.token;
     // F46: the transaction is there as a whole or not at all, and nobody has heard which.
     if (!power_fails || node_.rng.chance(1, 2)) make_durable(command);
     if (power_fails) node_.power_off("power lost during a write");

@@ -36,7 +36,10 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   /// Dies (or takes the whole node along) after so many commands, counted over all steps from now.
   void crash_after(std::uint32_t commands, bool with_node);
   /// The node loses its power while the next transaction is being written.
-  void lose_power_in_write(bool wanted) { lose_power_in_write_ = wanted; }
+  void lose_power_in_write(bool wanted) {
+    lose_power_in_write_ = wanted;
+    if (!wanted) fatal_write_.reset();
+  }
   [[nodiscard]] const NodeCore& core() const { return *core_; }
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
 
@@ -96,6 +99,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   std::uint32_t crash_countdown_ = 0;
   bool crash_with_node_ = false;
   bool lose_power_in_write_ = false;
+  std::optional<std::uint64_t> fatal_write_;  ///< token of the write in which the power is lost
 };
 
 }  // namespace duet::sim
