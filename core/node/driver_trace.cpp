@@ -123,13 +123,14 @@ TraceText rules_text(const ClusterConfig& config) {
   }
   std::string nodes;
   for (const Node& node : config.nodes) nodes += fmt::format("{},", node.id.get());
+  const ClusterOptions options = cluster_options(config);
   return {{"groups", groups},
           {"orders", orders},
           {"banned", banned_text(config)},
           {"nodes", nodes},
           {"devices", devices_text(config)},
-          {"no_quorum", cluster_options(config).no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
-          {"stonith", cluster_options(config).stonith_enabled ? "yes" : "no"}};
+          {"no_quorum", options.no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
+          {"stonith", options.stonith_enabled ? "yes" : "no"}};
 }
 
 TraceEvent view_event(const ViewChanged& view) {

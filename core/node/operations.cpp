@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/failure.hpp"
@@ -157,8 +158,7 @@ void NodeCore::Impl::trace_operations() {
 }
 
 bool NodeCore::Impl::is_failed_stop(Action action, const OpOutcome& outcome) {
-  if (action != Action::stop || outcome.status == OpStatus::voided) return false;
-  return outcome.status != OpStatus::done || outcome.exit_code != 0;
+  return action == Action::stop && outcome.status != OpStatus::voided && !exited_with(outcome, 0);
 }
 
 void NodeCore::Impl::apply(NodeId sender, const OpResult& body, const StreamMessage&) {

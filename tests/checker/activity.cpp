@@ -200,11 +200,11 @@ class FailedStop final : public Checker {
       const Key key{std::string{event.get("resource")}, event.node, event.boot};
       if (says_stopped(event)) {
         failed_.erase(key);
+        untold_.erase(key);
       } else if (event.get("action") == "stop" && event.get("status") != "voided") {
         const bool alone = !model_.node(event.node).view.contains(3 - event.node);
         if (failed_.insert(key).second && alone && !up_.contains(key)) untold_.insert(key);
       }
-      if (!failed_.contains(key)) untold_.erase(key);
     }
     if (event.kind == TraceKind::truth_up) up_.insert({std::string{event.get("resource")}, event.node, event.boot});
     if (event.kind == TraceKind::truth_down) up_.erase({std::string{event.get("resource")}, event.node, event.boot});
