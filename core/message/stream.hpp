@@ -30,7 +30,7 @@ struct Hello {
   std::uint16_t minor = stream_minor;
   std::string node_name;
   bool has_state = false;          ///< joined before in this incarnation: may be donor of volatile state
-  std::uint64_t joined_at = 0;     ///< join number if has_state; else 1 if this boot may have joined before
+  std::uint64_t joined_at = 0;     ///< join number if has_state; else 1 if this boot may have joined, or can alone
   std::uint32_t stream_epoch = 0;  ///< the sender's, so that both continue above the higher
   ChainLink committed;
   std::optional<ChainLink> prepared;

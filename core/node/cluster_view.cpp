@@ -28,11 +28,16 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
   if (!transport_.encrypted && unsafe_.empty()) {
     view.warnings.emplace_back(
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anybody on its "
-        "network "
-        "can command this cluster");
+        "network can command this cluster");
   }
   for (const auto& [node, text] : blocked_) view.warnings.push_back(text);
   if (!damaged_.empty()) view.warnings.push_back("the configuration of this node does not count: " + damaged_);
+  if (state_.prepared && tail_.retry()) {
+    view.warnings.push_back(
+        fmt::format("the disk of {} refuses commit {} ({}): nothing can be changed until it takes it; "
+                    "free space there, it is tried again every second",
+                    identity_.name, state_.prepared->entry.position.index, tail_.retry()->error));
+  }
   if (state_.fork) view.warnings.push_back(*state_.fork);
   if (const auto other = peer(); other && fencing_is_stopped(*other)) {
     view.warnings.push_back(

@@ -88,45 +88,32 @@ void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
                                     {"index", std::to_string(prepared.entry.position.index)},
                                     {"hash", prepared.entry.hash},
                                     {"request", std::to_string(body.request)}});
-  if (prepared.entry.hash == prepared_here_) prepared_here_.clear();  // withdrawn, and asked for again
-  refusable_ = prepared.entry.hash;
+  tail_.proposed(prepared.entry.hash);
   state_.prepared = std::move(prepared);
   if (const auto client = clients_.find(body.request); mine && client != clients_.end()) client->second.accepted = true;
 }
 
 void NodeCore::Impl::maintain_commit() {
   if (!state_.prepared || syncing_ || chain_writes_owed_ > 0) return;
-  if (prepare_retry_ && now_ < *prepare_retry_) return wake_at(*prepare_retry_);
-  const std::string hash = state_.prepared->entry.hash;
-  if (prepared_here_ != hash && preparing_ != hash) persist_prepared();
-  const bool durable = prepared_here_ == hash || mutant::active("M08");
-  if (durable && prepared_said_ != hash && send(Prepared{state_.prepared->entry.position, hash, prepare_error_})) {
-    prepared_said_ = hash;
+  if (tail_.retry() && now_ < tail_.retry()->at) return wake_at(tail_.retry()->at);
+  const ConfigEntry& entry = state_.prepared->entry;
+  if (tail_.needs_write(entry.hash)) persist_prepared();
+  const bool settled = tail_.is_settled(entry.hash) || mutant::active("M08");
+  if (settled && prepared_said_ != entry.hash && send(Prepared{entry.position, entry.hash, tail_.error()})) {
+    prepared_said_ = entry.hash;
   }
 }
 
-/// What has outlived a duetd or a view may have been acknowledged: it is never given up for a disk that refuses (S3c).
 void NodeCore::Impl::persist_prepared() {
-  const std::string hash = state_.prepared->entry.hash;
-  preparing_ = hash;
-  prepared_here_.clear();
-  prepare_error_.clear();
-  // Counted, not compared by hash: the same change may be withdrawn and asked for again while the first write is on its
-  // way.
-  persist({StoreEntry{state_.prepared->entry}},
-          [this, hash, write = ++prepare_write_](bool ok, const std::string& error) {
-            if (ok) stored_tail_ = hash;
-            if (write != prepare_write_) return;
-            preparing_.clear();
-            if (!ok && hash != refusable_) {
-              if (!prepare_retry_) log(Level::error, "the disk refuses a change; it is tried again: " + error);
-              prepare_retry_ = now_ + write_retry;
-              return;
-            }
-            prepare_retry_.reset();
-            prepared_here_ = hash;
-            if (!ok) prepare_error_ = error.empty() ? "the store refused it" : error;
-          });
+  const ConfigEntry& entry = state_.prepared->entry;
+  persist({StoreEntry{entry}}, [this, write = tail_.begin_write(entry.hash)](bool ok, const std::string& error) {
+    if (ok) return tail_.write_done(write);
+    const bool told = tail_.retry().has_value();
+    tail_.write_failed(write, {now_ + write_retry, error});
+    if (told || !tail_.retry()) return;
+    log(Level::error, "the disk refuses a change; it is tried again: " + error);
+    ++generation_;
+  });
 }
 
 void NodeCore::Impl::apply(NodeId sender, const Prepared& body, const StreamMessage&) {
@@ -164,7 +151,7 @@ void NodeCore::Impl::commit_prepared() {
   const ClusterConfig before = chain_.committed().config;
   chain_.commit(prepared.entry);
   // Nothing is prepared before the marker is there: of two entries without one a restart would find only the first.
-  if (prepared_here_ == prepared.entry.hash && prepare_error_.empty()) {
+  if (tail_.is_stored(prepared.entry.hash)) {
     owe_chain({StoreCommitted{prepared.entry.position}});
   } else {  // it was not required here
     owe_chain({StoreEntry{prepared.entry}, StoreCommitted{prepared.entry.position}});
@@ -214,16 +201,12 @@ void NodeCore::Impl::note_changed_parameters(const ClusterConfig& before) {
 void NodeCore::Impl::withdraw_prepared(const std::string& error) {
   const PreparedEntry prepared = std::move(*state_.prepared);
   state_.prepared.reset();
-  // Refused from now on: whoever restarts before it is off the disk there offers it once more.
-  prepared_here_ = prepared.entry.hash;
-  if (prepare_error_.empty()) prepare_error_ = "it was given up";
-  preparing_.clear();
-  ++prepare_write_;
+  tail_.withdrawn(prepared.entry.hash);
   prepared_said_.clear();
   // Tried once: a late one would take away what was prepared after it. The next entry of this place replaces it anyway.
   const Prepared gone{prepared.entry.position, prepared.entry.hash, struck_off};
   persist({StoreAbandon{chain_.link().position}}, [this, gone](bool ok, const std::string&) {
-    if (ok || stored_tail_ != gone.hash) send(gone);
+    if (ok || !tail_.was_written(gone.hash)) send(gone);
   });
   const auto client = clients_.find(prepared.request);
   if (prepared.origin != identity_.id || client == clients_.end()) return;

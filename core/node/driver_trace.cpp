@@ -266,7 +266,7 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
     return event;
   }
   if (const auto* evidence = std::get_if<StoreEvidence>(&record)) {
-    event.text = {{"step", "evidence"}, {"id", evidence->evidence.id}};
+    event.text = {{"step", "evidence"}, {"id", evidence->evidence.id}, {"target_boot", evidence->evidence.boot.get()}};
     return event;
   }
   if (const auto* join = std::get_if<StoreJoin>(&record)) {

@@ -33,8 +33,8 @@ void NodeCore::Impl::confirm_fenced(std::uint64_t client, NodeId target) {
   }
   const std::string name = name_of(target);
   const auto heard = heard_.find(target);
-  const bool mute = awaiting_hellos_ && now_ - hello_wait_since_ >= limits::peer_silence;
-  if (in_view(target) && !solo_stream_ && !(mute && (heard == heard_.end() || heard->second < hello_wait_since_))) {
+  const bool mute = awaiting_hellos_ && now_ - view_changed_ >= limits::peer_silence;
+  if (in_view(target) && !solo_stream_ && !(mute && (heard == heard_.end() || heard->second < view_changed_))) {
     return answer_error(client, {Errc::refused, fmt::format("{} is in the cluster and speaks", name), {}, {}});
   }
   // Evidence that opened no solo epoch (fencing switched off, our own restart since): the word opens one. What a node

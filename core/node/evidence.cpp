@@ -31,6 +31,16 @@ std::optional<Evidence> doubt_old_evidence(ClusterState& state, NodeId self, con
   return doubted;
 }
 
+/// This node was set up alone, and no boot of the other one has ever joined here. One may have got the configuration
+/// all the same, and gone on without us: E7 is about a boot that we have heard.
+void doubt_unknown_boot(ClusterState& state, NodeId id) {
+  NodeState& node = state.nodes[id];
+  if (node.in_ledger || node.evidence) return;
+  node.in_ledger = true;
+  mark_lost(state, id, true, "not seen since this node started");
+  node.unclean = true;
+}
+
 }  // namespace
 
 /// Never used twice, in no other life of this node either: records cite it.
@@ -89,6 +99,7 @@ void NodeCore::Impl::store_evidence(PendingEvidence pending) {
   // His word chooses this branch: once it is answered, no restart brings the fork back.
   if (evidence.kind == EvidenceKind::administrator && fork_mark_) records.emplace_back(StoreFork{});
   evidence_pending_ = std::move(pending);
+  has_stored_evidence_ = true;
   if (mutant::active("M32")) return evidence_stored(solo, true, {});
   persist(std::move(records), [this, solo](bool ok, const std::string& error) { evidence_stored(solo, ok, error); });
 }
@@ -169,9 +180,11 @@ void NodeCore::Impl::resume_solo() {
   doubted_ = doubt_old_evidence(state_, identity_.id, me_.boot);
   const auto other = peer();
   if (!damaged_.empty() || !other) return;
+  if (!chain_.is_genesis()) doubt_unknown_boot(state_, *other);
   const auto& evidence = state_.nodes[*other].evidence;
   if (!evidence) return;
   trace_evidence(*evidence);
+  has_stored_evidence_ = true;
   favoured_ = true;  // as when it was adopted
   if (stored_solo_.boot != me_.boot || evidence->id != stored_solo_.evidence) return;
   state_.solo = true;
@@ -185,7 +198,7 @@ void NodeCore::Impl::load_prepared(const StoreImage& stored) {
   if (!damaged_.empty() && !gave_up_branch()) return;
   auto entry = prepared_tail(stored, chain_);
   if (!entry) return;
-  stored_tail_ = prepared_here_ = entry->hash;
+  tail_.found(entry->hash);
   state_.prepared = PreparedEntry{std::move(*entry), identity_.id, 0, {}};
 }
 

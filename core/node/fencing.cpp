@@ -48,8 +48,7 @@ void NodeCore::Impl::note_favoured() {
   if (now == NodeId{}) return;
   const bool first = now == identity_.id;
   // For a failed operation here the other one's order may be in the device already.
-  const bool targeted =
-      std::ranges::any_of(fence_demands_, [&](const auto& one) { return one.target == identity_.id; });
+  const bool targeted = demand_against(identity_.id) != nullptr;
   favoured_ = is_agreed(now) && !(first && (targeted || is_told_late())) ? std::optional{first} : std::nullopt;
 }
 
@@ -101,7 +100,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
   // Back in the view: its hello tells within moments which boot it is. Only silence is a cause then.
   if (in_view(target) && node.membership == Membership::absent) {
     // While not even our own messages come back a hello cannot either: that time does not count.
-    const Instant since = std::max(hello_wait_since_, stalled_until_);
+    const Instant since = std::max(view_changed_, stalled_until_);
     if (!awaiting_hellos_ || tick_is_overdue() || now_ - since < limits::peer_silence || unmanaged_there(target))
       return std::nullopt;
     return request(CauseKind::silent, "its duetd is in the group and has said nothing for 30s");
@@ -140,22 +139,24 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
   return request(CauseKind::lost, node.why);
 }
 
+const FenceDemand* NodeCore::Impl::demand_against(NodeId node) const {
+  const auto found = std::ranges::find(fence_demands_, node, &FenceDemand::target);
+  return found == fence_demands_.end() ? nullptr : &*found;
+}
+
 /// The plan wants it, of a node that is in the view: a failed stop, or on-fail=fence.
 std::optional<FenceRequest> NodeCore::Impl::demanded_cause(NodeId target) const {
-  const auto demand_of = [this](NodeId node) {
-    return std::find_if(fence_demands_.begin(), fence_demands_.end(), [&](const auto& d) { return d.target == node; });
-  };
-  const auto demand = demand_of(target);
-  if (demand == fence_demands_.end()) return std::nullopt;
+  const FenceDemand* demand = demand_against(target);
+  if (demand == nullptr) return std::nullopt;
   FenceRequest request{target, name_of(target), demand->boot, demand->cause, demand->why};
-  request.delayed = demand_of(identity_.id) != fence_demands_.end();
+  request.delayed = demand_against(identity_.id) != nullptr;
   // Both have a stop that failed: whose was demanded first is being switched off by now, and if it is not, the two
   // do not shoot at the same moment (S5).
   request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * fence_delay();
   // An order against this node that the other one took back when they met may strike for F_max yet (S5). Its first
   // message after that ends the wait: a timer could end it amid a new cut.
   const auto heard = heard_.find(target);
-  const bool just_met = heard != heard_.end() && heard->second < hello_wait_since_ + fence_delay() / 2;
+  const bool just_met = heard != heard_.end() && heard->second < view_changed_ + fence_delay() / 2;
   if (just_met && !request.delayed && !fencer_.begun()) return std::nullopt;
   return request;
 }
@@ -249,7 +250,7 @@ void NodeCore::Impl::maintain_fencing() {
   maintain_device_ledger();
   if (const auto next = fencer_.next_wakeup(); next) wake_at(*next);
   if (daemon_gone_) wake_at(*daemon_gone_ + limits::peer_silence);
-  if (awaiting_hellos_) wake_at(std::max(hello_wait_since_, stalled_until_) + limits::peer_silence);
+  if (awaiting_hellos_) wake_at(std::max(view_changed_, stalled_until_) + limits::peer_silence);
   if (admin_fence_) wake_at(admin_fence_->until);
   if (const auto heard = heard_.find(*target); heard != heard_.end() && in_view(*target)) {
     wake_at(heard->second + limits::peer_silence);

@@ -34,6 +34,7 @@
 #include "core/policy/failure.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/replica/chain.hpp"
+#include "core/replica/disk_tail.hpp"
 
 namespace duet {
 
@@ -238,6 +239,7 @@ class NodeCore::Impl {
   void hasten_tick();
   void set_turn(FenceRequest& request) const;
   [[nodiscard]] Duration fence_delay() const;
+  [[nodiscard]] const FenceDemand* demand_against(NodeId node) const;
   [[nodiscard]] std::optional<FenceRequest> demanded_cause(NodeId target) const;
   void self_fence(const std::string& why);
   void insist_on_self_fence();
@@ -367,6 +369,7 @@ class NodeCore::Impl {
   std::vector<StreamMessage> local_queue_;
   std::set<NodeId> view_members_;
   std::uint64_t ring_ = 0;
+  Instant view_changed_;
   std::uint64_t sequence_ = 0;
   std::uint64_t settled_sequence_ = 0;  ///< own messages up to here have come back, or their epoch is over
   std::map<NodeId, Instant> heard_;
@@ -409,7 +412,6 @@ class NodeCore::Impl {
 
   // ---- join
   bool awaiting_hellos_ = false;
-  Instant hello_wait_since_;  ///< the last change of the view
   std::map<NodeId, StreamMessage> hellos_;
   std::vector<StreamMessage> early_hellos_;  ///< of this view, before duet-execd told our boot
   bool syncing_ = false;
@@ -438,15 +440,9 @@ class NodeCore::Impl {
   int chain_writes_owed_ = 0;          ///< committed entries, not yet on disk
 
   // ---- commits
-  std::string prepared_here_;        ///< hash of the prepared entry that is durable here
-  std::string prepared_said_;        ///< hash that we told the stream
-  std::string preparing_;            ///< hash that is being written
-  std::uint64_t prepare_write_ = 0;  ///< number of the write that counts
-  std::string prepare_error_;
-  std::string refusable_;                 ///< hash of an entry that nobody can have acknowledged: it is new here
-  std::optional<Instant> prepare_retry_;  ///< the disk has refused one that may have been
-  std::string stored_tail_;               ///< hash of the last entry that the disk took, whatever became of it
-  std::size_t overrides_in_flight_ = 0;   ///< how many of them are proposed
+  DiskTail tail_;
+  std::string prepared_said_;            ///< hash that we told the stream
+  std::size_t overrides_in_flight_ = 0;  ///< how many of them are proposed
 
   // ---- operations
   Executor executor_;
@@ -533,6 +529,7 @@ class NodeCore::Impl {
 
   // ---- evidence
   std::uint64_t evidence_serial_ = 0;
+  bool has_stored_evidence_ = false;  ///< in this boot, or tried to: the next duetd may find it, whatever is known now
   struct PendingEvidence {
     Evidence evidence;
     Instant asked;         ///< of the disk
@@ -572,6 +569,7 @@ class NodeCore::Impl {
   Instant stop_deadline_;
   bool leave_sent_ = false;
   bool clean_leave_sent_ = false;
+  bool left_first_ = false;  ///< the own clean leave is in the stream: the other node records it, this one none
 
   // ---- story: numbers of events that others follow from; 0: none
   Timeline timeline_;

@@ -44,7 +44,9 @@ void NodeCore::Impl::say_hello() {
   hello.has_state = self.membership == Membership::joined && self.joined_at != 0 && damaged_.empty();
   // An earlier duetd of this boot may have joined, and what it started runs on. A damaged ledger cannot deny it.
   const bool joined_before = !damaged_.empty() || (self.in_ledger && self.incarnation.boot == me_.boot);
-  hello.joined_at = hello.has_state ? self.joined_at : joined_before ? 1 : 0;
+  // With evidence against the last boot that it knows it joins alone, should it never hear of the next one: no E7.
+  const bool needs_nobody = (has_stored_evidence_ || fencer_.begun()) && !mutant::active("PM8");
+  hello.joined_at = hello.has_state ? self.joined_at : joined_before || needs_nobody ? 1 : 0;
   hello.stream_epoch = state_.stream_epoch;
   hello.committed = chain_.link();
   // A damaged store offers nothing: its node takes over what the other has, or waits for the administrator (S3f).
@@ -129,11 +131,13 @@ void NodeCore::Impl::hellos_complete() {
     static_cast<void>(begin_incarnation(state_, identity_.id, me_));
   }
   if (self.joined_at == 0) self.joined_at = ++state_.join_counter;
+  // After a cut it completes its join alone, and relies on E7 against the other one: that one must not do the same.
+  if (!mutant::active("PM7")) self.in_ledger = true;
   // What a boot may run by what was ordered up to now belongs to the epochs before: a probe of the new one settles it.
   state_.stream_epoch = epoch;
   for (const auto& [id, message] : hellos_) {
     if (id == identity_.id) continue;
-    // It had joined before, without us: what it ran then we know when it has reported, so E7 does not hold for it.
+    // It has joined without us, or can: what it runs we know when it has reported, so E7 does not hold for it.
     const bool joined_before = std::get<Hello>(message.body).joined_at != 0;
     if (joined_before) owe({StoreJoin{id, message.incarnation}});  // before the end of its last boot, as above
     welcome(id, message.incarnation);
@@ -167,6 +171,7 @@ void NodeCore::Impl::record_ended_boot(NodeId node, const BootId& boot) {
   Evidence ended{EvidenceKind::new_boot,          node, boot, new_evidence_id(EvidenceKind::new_boot),
                  "it said hello with a new boot", {}};
   trace_evidence(ended);
+  has_stored_evidence_ = true;
   tell_turn({.kind = EventKind::node, .node = node, .text = "has booted anew: nothing of its last boot runs"});
   owe({StoreEvidence{std::move(ended)}});
 }
@@ -244,16 +249,14 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
         "the snapshot cannot be read: " + (snapshot ? "it holds no configuration" : snapshot.error().what));
     return end_process("unreadable snapshot");
   }
-  const auto& tail = snapshot->state.prepared;
-  const bool keeps_tail = tail && tail->entry.hash == prepared_here_ && prepare_error_.empty() && damaged_.empty() &&
-                          chain_.follows(tail->entry);
-  std::vector<StoreRecord> records = chain_.adopt(snapshot->entries, snapshot->solo_base);
+  // It may have been acknowledged: not for a moment is it on one disk only (S3a).
+  const auto& prepared = snapshot->state.prepared;
+  const bool keeps =
+      prepared && tail_.is_stored(prepared->entry.hash) && damaged_.empty() && chain_.follows(prepared->entry);
+  if (!keeps) tail_.abandoned();
+  std::vector<StoreRecord> records =
+      chain_.adopt(snapshot->entries, snapshot->solo_base, keeps ? Tail::keep : Tail::abandon);
   state_ = std::move(snapshot->state);
-  if (keeps_tail) {  // it may have been acknowledged: not for a moment is it on one disk only (S3a)
-    std::erase_if(records, [](const StoreRecord& record) { return std::holds_alternative<StoreAbandon>(record); });
-  } else if (prepare_error_.empty()) {  // what could not be stored stays refused
-    prepared_here_.clear();
-  }
   if (gave_up_branch()) {
     overrides_.clear();
     records.emplace_back(StoreClearOverrides{});
@@ -272,9 +275,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
 
 /// The shared state was replaced or begun: everything derived from it is made anew.
 void NodeCore::Impl::after_new_state() {
-  refusable_.clear();
-  preparing_.clear();
-  ++prepare_write_;
+  tail_.begin_anew();
   refresh_effective();
   sync_with_config(state_, effective_);
   configuration_changed();

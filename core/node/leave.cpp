@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/replica/membership.hpp"
@@ -93,7 +94,9 @@ void NodeCore::Impl::apply(NodeId sender, const CleanLeave& body, const StreamMe
     if (sender == identity_.id) clean_leave_sent_ = false;
     return;
   }
-  if (sender == identity_.id || !leave_recording_.empty()) return;
+  // Of two that leave at once only the first is recorded: each with evidence against the other, both could start alone.
+  if (sender == identity_.id) left_first_ = !mutant::active("PM9");
+  if (sender == identity_.id || left_first_ || !leave_recording_.empty()) return;
   Evidence evidence{EvidenceKind::clean_leave,
                     sender,
                     body.incarnation.boot,

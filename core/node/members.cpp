@@ -54,6 +54,7 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
   view_members_ = members;
   if (gained) {  // who has left may run things again
     leave_recording_.clear();
+    left_first_ = false;
     if (std::exchange(leave_evidence_, std::nullopt)) withdraw_solo_record();
   }
   if (evidence_pending_ && gained && members.contains(evidence_pending_->evidence.node))
@@ -77,7 +78,7 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
   if (!was_solo) must_prove_fresh_ = true;
   tick_due_ = now_;
   awaiting_hellos_ = !alone && !solo_stream_;
-  hello_wait_since_ = now_;
+  view_changed_ = now_;
   if (me_.boot.get().empty()) return;
   if (alone) become_member_alone();
   if (awaiting_hellos_) say_hello();

@@ -101,6 +101,7 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
     proving_tick_ = 0;
     tick_due_ = now_;
     executor_.void_unbegun(true, "duetd was not scheduled for more than 1s");
+    if (notice_) drop_notice("this node has stood still, and what its fence device says may be of any age");
   }
   std::visit([this](const auto& e) { handle(e); }, event);
   if (!stopped_) settle();

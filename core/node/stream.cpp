@@ -127,7 +127,7 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
     // The sender is understood, and ahead of us: what is awaited of it came, and could not be read (R16). Each message
     // of a join is sent once for a view; a new duetd makes a new one.
     const auto unread = refused_lately_.find(message.sender);
-    const bool torn = unread != refused_lately_.end() && unread->second.back() >= hello_wait_since_;
+    const bool torn = unread != refused_lately_.end() && unread->second.back() >= view_changed_;
     const auto& evidence = state_.nodes[message.sender].evidence;
     const bool unannounced = solo_stream_ && evidence && evidence->boot != message.incarnation.boot;
     const bool behind = awaiting_hellos_ || syncing_ || unannounced || message.epoch > state_.stream_epoch;

@@ -104,16 +104,17 @@ std::vector<ConfigEntry> ConfigChain::missing_after(const ChainLink& joiner) con
   return missing;
 }
 
-std::vector<StoreRecord> ConfigChain::adopt(const std::vector<ConfigEntry>& entries, ConfigPosition solo_base) {
+std::vector<StoreRecord> ConfigChain::adopt(const std::vector<ConfigEntry>& entries, ConfigPosition solo_base,
+                                            Tail tail) {
   std::vector<StoreRecord> records;
   DUET_INVARIANT(!entries.empty());
   const bool replaces = committed().hash != entries.front().hash && committed().hash != entries.front().previous_hash;
-  if (solo_base > solo_base_ ||
-      replaces) {  // of a branch that is replaced nothing stays, the number of its epoch neither
+  // Of a branch that is replaced nothing stays, the number of its epoch neither.
+  if (solo_base > solo_base_ || replaces) {
     records.emplace_back(StoreSolo{solo_base.epoch, {0, solo_base.index}, {}, {}});
     solo_base_ = solo_base;
   }
-  records.emplace_back(StoreAbandon{replaces ? ConfigPosition{} : committed().position});
+  if (tail == Tail::abandon) records.emplace_back(StoreAbandon{replaces ? ConfigPosition{} : committed().position});
   if (replaces) entries_.clear();
   for (const ConfigEntry& entry : entries) {
     if (!entries_.empty() && entry.position <= committed().position) continue;

@@ -14,6 +14,8 @@ namespace duet {
 
 /// How the chain of a joiner stands to the donor's.
 enum class ChainRelation { prefix, fork };
+/// What becomes of the entry that a joiner has prepared on its disk.
+enum class Tail { keep, abandon };
 
 /// Holds committed entries only; what is prepared is in ClusterState. Never empty: entry 1 ("genesis") is made from
 /// corosync's node list and is equal on both nodes.
@@ -49,8 +51,9 @@ class ConfigChain {
   /// Entries that a node with this newest commit lacks, ascending; never empty: our newest is always among them. Of a
   /// long history the newest limits::snapshot_history bytes.
   [[nodiscard]] std::vector<ConfigEntry> missing_after(const ChainLink& joiner) const;
-  /// Takes over the donor's entries. Returns what must be stored.
-  std::vector<StoreRecord> adopt(const std::vector<ConfigEntry>& entries, ConfigPosition solo_base);
+  /// Takes over the donor's entries. Returns what must be stored. Tail::keep requires that none of them is new.
+  std::vector<StoreRecord> adopt(const std::vector<ConfigEntry>& entries, ConfigPosition solo_base,
+                                 Tail tail = Tail::abandon);
 
  private:
   [[nodiscard]] std::optional<Unconfirmed> unconfirmed_after(const AdminRequest& request) const;

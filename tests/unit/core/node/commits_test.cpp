@@ -251,3 +251,31 @@ TEST_CASE("commits: a name that gets another agent is probed before it is starte
   pair.advance(2s);
   CHECK(pair.runs_on("db"));
 }
+
+TEST_CASE("commits: what may have been acknowledged waits for a disk that refuses it, and the status says so",
+          "[node][S3][L10][L14]") {
+  Pair pair;
+  pair.meet();
+  pair.node(n4).disk_slow = true;
+  pair.ask(n1, edit_request(timeout_edit("30s")));
+  pair.node(n4).unanswered.clear();
+  pair.lose(n4, LeaveReason::process_down);
+  pair.restart(n4);
+  pair.meet();
+  while (!std::holds_alternative<StoreEntry>(pair.node(n4).unanswered.at(0).records.at(0))) {
+    pair.flush_disk(n4);  // the join and the snapshot come first
+    pair.run();
+  }
+  pair.node(n4).disk_slow = false;
+  pair.node(n4).disk_fails = true;
+  pair.flush_disk(n4);
+  pair.advance(5s);
+  const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
+  REQUIRE(pair.state(n1).prepared);
+  REQUIRE(warnings().size() == 1);
+  CHECK_THAT(warnings()[0], Catch::StartsWith("the disk of server4 refuses commit 2 (disk full)"));
+  pair.node(n4).disk_fails = false;
+  pair.advance(3s);
+  CHECK(warnings().empty());
+  for (const NodeId id : {n1, n4}) CHECK(pair.node(id).core->committed().position.index == 2);
+}

@@ -182,3 +182,27 @@ TEST_CASE("evidence: with fencing switched off, a peer that is back before the r
   CHECK_FALSE(pair.state(n1).nodes.at(n4).evidence);
   CHECK(pair.state(n1).joined().size() == 2);
 }
+
+TEST_CASE("evidence: a node that was set up alone does not take the other one for down in its next boot",
+          "[node][S3e]") {
+  Pair pair;
+  pair.node(n4).up = false;
+  pair.alone(n1);
+  REQUIRE_FALSE(pair.act(n1, ConfirmFenced{n4}).error);
+  pair.tutorial();
+  REQUIRE(pair.runs_on("VIP") == n1);
+  pair.boot(n1, "boot1-again");
+  pair.alone(n1);
+  pair.advance(200s, 1s);
+  CHECK_FALSE(pair.runs_on("VIP"));
+  CHECK(pair.state(n1).nodes.at(n4).unclean);
+  SECTION("until somebody says so again") {
+    CHECK_FALSE(pair.act(n1, ConfirmFenced{n4}).error);
+  }
+  SECTION("until that one has joined") {
+    pair.restart(n4);
+    pair.meet();
+  }
+  pair.advance(2s);
+  CHECK(pair.runs_on("VIP"));
+}

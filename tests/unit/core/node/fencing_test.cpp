@@ -171,8 +171,8 @@ TEST_CASE("fencing: with stonith-enabled=false a lost peer counts as down, but n
   CHECK_FALSE(pair.state(other).solo);
 }
 
-TEST_CASE("fencing: stops that fail on both nodes have one of them switched off, not both", "[node][S5]") {
-  Pair pair;
+/// One resource on each node, whose next stop fails.
+static void stuck_on_both(Pair& pair) {
   pair.meet();
   pair.tutorial();
   REQUIRE_FALSE(
@@ -184,13 +184,69 @@ TEST_CASE("fencing: stops that fail on both nodes have one of them switched off,
   REQUIRE(pair.runs_on("b") == n4);
   pair.node(n1).next_exit["a stop"] = 1;
   pair.node(n4).next_exit["b stop"] = 1;
-  pair.fence_is_slow = true;
+}
+
+static void stop_both(Pair& pair) {
   static_cast<void>(pair.edit(n1, {UpdateResource{"a", {}, {{"target-role", "Stopped"}}, {}},
                                    UpdateResource{"b", {}, {{"target-role", "Stopped"}}, {}}}));
+}
+
+static auto offs(Pair& pair, NodeId by) {
+  return std::ranges::count_if(pair.node(by).fence_calls,
+                               [](const std::string& call) { return call.starts_with("off "); });
+}
+
+TEST_CASE("fencing: stops that fail on both nodes have one of them switched off, not both", "[node][S5]") {
+  Pair pair;
+  stuck_on_both(pair);
+  pair.fence_is_slow = true;
+  stop_both(pair);
   pair.advance(1s);
-  const auto offs = [&](NodeId node) {
-    const auto& calls = pair.node(node).fence_calls;
-    return std::count_if(calls.begin(), calls.end(), [](const std::string& call) { return call.starts_with("off "); });
+  CHECK(offs(pair, n1) + offs(pair, n4) == 1);
+}
+
+TEST_CASE("fencing: when stops fail on both nodes right after they have met, one shoots a delay before the other",
+          "[node][S5]") {
+  Pair pair;
+  stuck_on_both(pair);
+  pair.lose(n4, LeaveReason::process_down);
+  pair.restart(n4);
+  pair.meet();
+  pair.fence_works = false;  // both live, to show when each would have shot
+  stop_both(pair);
+  std::map<NodeId, Instant> shot;
+  for (const Instant end = pair.now + 30s; pair.now < end; pair.advance(100ms)) {
+    for (const NodeId id : {n1, n4}) {
+      if (offs(pair, id) > 0) shot.try_emplace(id, pair.now);
+    }
+  }
+  REQUIRE(shot.size() == 2);
+  CHECK(std::chrono::abs(shot.at(n1) - shot.at(n4)) >= 5s);
+}
+
+TEST_CASE("fencing: messages that a corosync has kept while it stood still do not make its node go first",
+          "[node][S5]") {
+  Pair pair;
+  pair.transport.gives_up_after = 2s;
+  pair.restart(n1);
+  pair.restart(n4);
+  pair.meet();
+  pair.tutorial();
+  pair.advance(3s);
+  const NodeId active = *pair.runs_on("VIP");
+  const NodeId other = active == n1 ? n4 : n1;
+  std::optional<StreamMessage> kept;
+  pair.spy = [&](const StreamMessage& message) {
+    if (!kept && message.sender == other) kept = message;
   };
-  CHECK(offs(n1) + offs(n4) == 1);
+  pair.wire_cut = true;
+  pair.advance(7s);  // the other one has known of the loss for 5 s: its delay is over
+  REQUIRE(kept);
+  pair.step(active, Delivered{*kept});
+  pair.wire_cut = false;
+  pair.lose(other);
+  pair.advance(9s);
+  CHECK(pair.powered_off.empty());
+  pair.advance(9s);
+  CHECK(pair.powered_off.contains(other));
 }

@@ -299,3 +299,59 @@ TEST_CASE("join: a new life with the number of an old one is no echo of it", "[n
   pair.meet();
   CHECK(pair.state(pair.active).nodes.at(other).membership == Membership::joined);
 }
+
+/// The link is cut and nobody can fence. Each learns of it, and then its slow probe ends.
+static void cut_amid_probes(Pair& pair) {
+  pair.fence_works = false;
+  for (const auto& [stays, lost] : {std::pair{n1, n4}, std::pair{n4, n1}}) {
+    pair.node(stays).up = true;
+    pair.lose(lost);
+    pair.node(stays).hanging.clear();
+    pair.let_go(stays);
+    pair.advance(3s);
+    REQUIRE(pair.state(stays).nodes.at(stays).membership == Membership::joined);
+  }
+}
+
+TEST_CASE("join: of two nodes that are cut before either has joined only the donor starts", "[node][S1][PM7]") {
+  Serving pair;
+  pair.separate();
+  for (const NodeId id : {n1, n4}) {
+    pair.node(id).hanging = {"VIP probe"};
+    pair.boot(id, id == n1 ? "boot1-again" : "boot4-again");
+  }
+  pair.meet();
+  REQUIRE(pair.state(n1).joined().empty());
+  cut_amid_probes(pair);
+  CHECK(pair.runs_on("VIP") == n1);
+}
+
+TEST_CASE("join: who has fenced its donor before it had joined is waited for by the next boot of that",
+          "[node][S1][PM8]") {
+  Serving pair;
+  pair.lose(n4);
+  pair.advance(20s);
+  pair.node(n4).hanging = {"VIP probe"};
+  pair.boot(n4, "boot4-again");
+  pair.meet();
+  const bool late = GENERATE(false, true);  // the evidence reaches the disk when that boot is there, and only the disk
+  pair.node(n4).disk_slow = late;
+  pair.powered_off.insert(n1);
+  pair.lose(n1);
+  REQUIRE(pair.state(n4).nodes.at(n1).evidence.has_value() == !late);
+  REQUIRE(pair.state(n4).joined().empty());
+  pair.node(n1).hanging = {"VIP probe"};
+  pair.boot(n1, "boot1-again");
+  pair.spy = [&](const StreamMessage& message) {  // its hello gets through, and nothing comes back
+    if (message.sender == n4 && std::holds_alternative<Hello>(message.body)) pair.node(n4).up = false;
+  };
+  pair.meet();
+  REQUIRE(pair.state(n1).nodes.at(n4).membership == Membership::present);
+  pair.spy = [](const StreamMessage&) {};
+  pair.node(n4).disk_slow = false;
+  pair.flush_disk(n4);
+  pair.run();
+  pair.restart(n4);
+  cut_amid_probes(pair);
+  CHECK(pair.runs_on("VIP") == n4);
+}

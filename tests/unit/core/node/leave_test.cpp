@@ -219,3 +219,47 @@ TEST_CASE("leave: a record of it that the disk took late does not hide that the 
   CHECK(pair.state(stays).nodes.at(leaves).evidence->kind == EvidenceKind::fenced);
   CHECK(pair.state(stays).solo);
 }
+
+TEST_CASE("leave: nothing is started beside what has to wait for a resource that was left running", "[node][S14]") {
+  Serving pair;
+  const auto [active, other] = std::pair{pair.active, pair.other};
+  REQUIRE_FALSE(pair.edit(active, {CreateResource{primitive("logs"), {}},
+                                   AddColocation{{"c", "logs", "haproxy", Score::infinity()}},
+                                   UpdateResource{"VIP", {}, {{"is-managed", "false"}}, {}}})
+                    .error);
+  pair.advance(1s);
+  REQUIRE(pair.runs_on("logs") == active);
+  pair.step(active, StopWanted{});
+  pair.advance(3s);
+  pair.lose(active, LeaveReason::leave);
+  if (GENERATE(false, true)) {  // the next duetd knows of it by the evidence alone
+    pair.restart(other);
+    pair.alone(other);
+  }
+  REQUIRE_FALSE(pair.edit(other, {UpdateResource{"VIP", {}, {{"is-managed", ""}}, {}}}).error);
+  pair.advance(10s);
+  CHECK(pair.runs_on("VIP") == active);
+  CHECK_FALSE(pair.runs_on("haproxy"));
+  CHECK_FALSE(pair.runs_on("logs"));
+}
+
+TEST_CASE("leave: of two nodes that leave at once only one may start alone afterwards", "[node][S1][PM9]") {
+  Serving pair;
+  for (const NodeId id : {n1, n4}) {
+    pair.node(id).disk_slow = true;
+    pair.step(id, StopWanted{});
+  }
+  pair.advance(1s);
+  for (const NodeId id : {n1, n4}) {
+    pair.node(id).disk_slow = false;
+    pair.flush_disk(id);
+  }
+  pair.advance(1s);
+  pair.fence_works = false;
+  for (const NodeId id : {n1, n4}) CHECK(pair.node(id).stopped == "");
+  for (const NodeId id : {n1, n4}) {
+    pair.restart(id);
+    pair.alone(id);
+  }
+  CHECK(pair.runs_on("VIP"));
+}

@@ -171,3 +171,16 @@ TEST_CASE("notice: a node with two supplies is off when both are", "[node][S4][S
   CHECK(std::count(pair.node(pair.other).fence_calls.begin(), pair.node(pair.other).fence_calls.end(),
                    "off " + pair.vm) == 1);
 }
+
+TEST_CASE("notice: an answer that has waited while this node stood still is no cause", "[node][S4][S12]") {
+  Noticed pair;
+  pair.cut();
+  pair.fence_is_slow = true;
+  pair.notice(pair.vm);
+  pair.now = pair.now + 18s;  // time enough to boot
+  pair.fence_is_slow = false;
+  pair.wire_cut = false;
+  pair.answer_fencing();
+  pair.advance(500ms);
+  CHECK(pair.node(pair.other).fence_calls == std::vector<std::string>{"status " + pair.vm});
+}
