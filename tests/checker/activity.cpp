@@ -19,20 +19,15 @@ class TruthOverlap final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::config && event.get("stonith") == "no") fencing_off_ = true;
-    if (event.kind == TraceKind::truth_down) up_[std::string{event.get("resource")}].erase(event.node);
     if (event.kind != TraceKind::truth_up) return;
-    auto& nodes = up_[std::string{event.get("resource")}];
-    nodes.insert(event.node);
     evaluated();
-    const bool lied = std::any_of(nodes.begin(), nodes.end(),
-                                  [this](NodeNumber node) { return model_.lied_about(model_.node(node).boot); });
-    if (nodes.size() > 1 && !fencing_off_ && !lied)
-      violated(now, fmt::format("{} is up on n1 and n2", event.get("resource")));
+    const bool twice = model_.is_up(std::string{event.get("resource")}, 3 - event.node);
+    const bool lied = model_.lied_about(model_.node(1).boot) || model_.lied_about(model_.node(2).boot);
+    if (twice && !fencing_off_ && !lied) violated(now, fmt::format("{} is up on n1 and n2", event.get("resource")));
   }
 
  private:
   const ClusterModel& model_;
-  std::map<std::string, std::set<NodeNumber>> up_;
   bool fencing_off_ = false;  ///< S18: once the administrator has done without fencing, doubles are not excluded
 };
 
@@ -203,11 +198,9 @@ class FailedStop final : public Checker {
         untold_.erase(key);
       } else if (event.get("action") == "stop" && event.get("status") != "voided") {
         const bool alone = !model_.node(event.node).view.contains(3 - event.node);
-        if (failed_.insert(key).second && alone && !up_.contains(key)) untold_.insert(key);
+        if (failed_.insert(key).second && alone && !model_.is_up(std::get<0>(key), event.node)) untold_.insert(key);
       }
     }
-    if (event.kind == TraceKind::truth_up) up_.insert({std::string{event.get("resource")}, event.node, event.boot});
-    if (event.kind == TraceKind::truth_down) up_.erase({std::string{event.get("resource")}, event.node, event.boot});
     if (event.kind == TraceKind::msg_recv && event.get("body") == "join_report" &&
         number(event, "sender") != event.node) {
       untold_.clear();
@@ -231,7 +224,6 @@ class FailedStop final : public Checker {
   using Key = std::tuple<std::string, NodeNumber, std::string>;
   const ClusterModel& model_;
   std::set<Key> failed_;
-  std::set<Key> up_;
   /// Failed behind a cut, where the resource does not run: the other node cannot know, and S1b judges what it does.
   std::set<Key> untold_;
 };

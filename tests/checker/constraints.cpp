@@ -3,16 +3,12 @@
 // it, so that what was ordered before a change of the configuration is no violation.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <deque>
-
 #include "tests/checker/checkers.hpp"
+#include "tests/checker/rule_book.hpp"
 
 namespace duet::checker {
 
 namespace {
-
-constexpr Duration settled = 30s;
 
 /// `first` must be up before `then` starts, and `then` down before `first` stops.
 struct Pair {
@@ -24,25 +20,16 @@ struct Pair {
 
 class RightOrder final : public Checker {
  public:
-  explicit RightOrder(const ClusterModel& model) : Checker{"S14"}, model_{model} {}
+  explicit RightOrder(const ClusterModel& model) : Checker{"S14"}, model_{model}, book_{model, parse} {}
 
   void on(Duration now, const TraceEvent& event) override {
+    book_.on(now, event);
     const std::string resource{event.get("resource")};
     switch (event.kind) {
-      case TraceKind::config:
-        configs_.emplace_back(now, parse(event));
-        by_hash_[std::string{event.get("hash")}] = configs_.back().second;
-        return;
-      case TraceKind::commit_durable:
-        if (event.get("step") == "entry") prepared_.emplace_back(now, parse(event));
-        while (!prepared_.empty() && now - prepared_.front().first > settled) prepared_.pop_front();
-        return;
       case TraceKind::truth_up:
-        up_[resource].insert(event.node);
         died_.erase({resource, event.node});
         return;
       case TraceKind::truth_down:
-        up_[resource].erase(event.node);
         if (!stopping_.contains({resource, event.node})) died_.insert({resource, event.node});
         return;
       case TraceKind::exec_begin:
@@ -77,61 +64,37 @@ class RightOrder final : public Checker {
     return pairs;
   }
 
-  [[nodiscard]] bool holds(Duration now, const Pair& pair) const {
-    if (configs_.empty()) return false;
-    if (now - configs_.front().first < settled && configs_.size() == 1) return false;
-    const auto has = [&](const auto& config) { return config.second.contains(pair); };
-    const auto wanted = [&](const auto& config) { return now - config.first > settled || has(config); };
-    return std::all_of(configs_.begin(), configs_.end(), has) &&
-           std::all_of(prepared_.begin(), prepared_.end(), wanted);
-  }
-  /// What a node was never told it cannot obey; whether it may act at all then is for S3e to say.
-  [[nodiscard]] bool knows(NodeNumber node, const Pair& pair) const {
-    const auto pairs = by_hash_.find(model_.node(node).stored);
-    return pairs == by_hash_.end() || pairs->second.contains(pair);
-  }
-  [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node, bool same_node) const {
-    const auto found = up_.find(resource);
-    if (found == up_.end()) return false;
-    return same_node ? found->second.contains(node) : !found->second.empty();
-  }
-
-  /// What was replaced long ago excuses nothing.
-  void forget_old(Duration now) {
-    while (configs_.size() > 1 && now - configs_[1].first > settled) configs_.pop_front();
+  [[nodiscard]] bool binds(Duration now, NodeNumber node, const Pair& pair) const {
+    return book_.binds(now, node, [&](const std::set<Pair>& pairs) { return pairs.contains(pair); });
   }
   void before_start(Duration now, const TraceEvent& event, const std::string& resource) {
-    if (configs_.empty()) return;
-    forget_old(now);
-    for (const Pair& pair : configs_.back().second) {
-      if (pair.then != resource || !holds(now, pair) || !knows(event.node, pair)) continue;
+    if (book_.newest() == nullptr) return;
+    for (const Pair& pair : *book_.newest()) {
+      if (pair.then != resource || !binds(now, event.node, pair)) continue;
       evaluated();
       const bool excused = died_.contains({pair.first, 1U}) || died_.contains({pair.first, 2U});
-      if (!excused && !is_up(pair.first, event.node, pair.same_node)) {
+      const bool up = pair.same_node ? model_.is_up(pair.first, event.node) : model_.is_up(pair.first);
+      if (!excused && !up) {
         violated(now, fmt::format("n{} starts {} while {} is not up", event.node, resource, pair.first));
       }
     }
   }
   void before_stop(Duration now, const TraceEvent& event, const std::string& resource) {
-    if (configs_.empty()) return;
-    forget_old(now);
-    for (const Pair& pair : configs_.back().second) {
-      if (pair.first != resource || !holds(now, pair) || !knows(event.node, pair)) continue;
+    if (book_.newest() == nullptr) return;
+    for (const Pair& pair : *book_.newest()) {
+      if (pair.first != resource || !binds(now, event.node, pair)) continue;
       evaluated();
-      if (!is_up(resource, event.node, true)) continue;  // nothing is taken away from anybody
-      if (is_up(pair.then, event.node, true)) {
+      if (!model_.is_up(resource, event.node)) continue;  // nothing is taken away from anybody
+      if (model_.is_up(pair.then, event.node)) {
         violated(now, fmt::format("n{} stops {} while {} is still up", event.node, resource, pair.then));
       }
     }
   }
 
   const ClusterModel& model_;
-  std::deque<std::pair<Duration, std::set<Pair>>> configs_;
-  std::deque<std::pair<Duration, std::set<Pair>>> prepared_;  ///< acted on before the disk has called it committed
-  std::map<std::string, std::set<Pair>> by_hash_;
-  std::map<std::string, std::set<NodeNumber>> up_;
-  std::set<std::pair<std::string, NodeNumber>> died_;
-  std::set<std::pair<std::string, NodeNumber>> stopping_;
+  RuleBook<std::set<Pair>> book_;
+  std::set<Place> died_;
+  std::set<Place> stopping_;
 };
 
 }  // namespace

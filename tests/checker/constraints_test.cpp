@@ -21,6 +21,7 @@ const std::string pair_ready = R"(
   2 n2/b view corosync=1,2 quorate=yes
   4 n1/a join member=2 member_boot=b step=joined
   4 n2/b join member=2 member_boot=b step=joined
+  4 n1/a config stonith=yes
 )";
 
 std::string config_with(const std::string& rules, const std::string& at = "5") {

@@ -164,13 +164,13 @@ class OneWinner final : public Checker {
     const std::string_view fault = event.get("fault");
     if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") {
       device_fault_ = std::max(device_fault_, fault_end(now, event));
-      excuse_until(device_fault_);
     }
     if (event.kind == TraceKind::fence_cause)
       wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
-    if (event.kind == TraceKind::fence_dispatch) {  // an order may strike a later boot, too
-      if (now <= device_fault_) excuse_until(now + latest_order);
-      if (event.get("cause_kind") == "administrator") excuse_until(now + usual_order);
+    if (event.kind == TraceKind::fence_dispatch) {  // it may strike a later boot of its target, too
+      Duration& open = excused_order_[event.boot];
+      if (now <= device_fault_) open = std::max(open, now + latest_order);
+      if (event.get("cause_kind") == "administrator") open = std::max(open, now + usual_order);
     }
     if (event.kind != TraceKind::power_off) return;
     const std::string_view why = event.get("why");
@@ -182,7 +182,7 @@ class OneWinner final : public Checker {
     const auto back = killed_by_.find(killer);
     const bool mutual = back != killed_by_.end() && back->second == event.boot;
     const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
-    if (mutual && began > excused_until_)
+    if (mutual && began > std::max({device_fault_, excused_order_[killer], excused_order_[event.boot]}))
       violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
   }
 
@@ -190,7 +190,6 @@ class OneWinner final : public Checker {
   static constexpr Duration usual_order = 2500ms;  // F_max
   static constexpr Duration latest_order = 100s;   // of a device that hangs, tests/sim/fence.cpp
 
-  void excuse_until(Duration end) { excused_until_ = std::max(excused_until_, end); }
   [[nodiscard]] Duration wanted_since(const std::string& by, const std::string& target, Duration now) const {
     const auto found = wanted_.find({by, target});
     return found == wanted_.end() ? now : found->second;
@@ -198,8 +197,8 @@ class OneWinner final : public Checker {
 
   std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
   std::map<std::string, std::string> killed_by_;
-  Duration device_fault_{-1};  ///< the end of the last one
-  Duration excused_until_{-1};
+  Duration device_fault_{-1};                      ///< the end of the last one
+  std::map<std::string, Duration> excused_order_;  ///< boot: until when such an order of it may strike
 };
 
 class RealSuccess final : public Checker {

@@ -115,13 +115,14 @@ TEST_CASE("fencing: two nodes that kill each other are caught, unless a device w
   };
   CHECK_FALSE(violated_by(both_up + slow("2000") + loss_cause + n2_dies + n1_dies).contains("S5"));
   CHECK(violated_by(both_up + slow("1000") + loss_cause + n2_dies + n1_dies).contains("S5"));  // it was over
-  const auto earlier_order = [&](const std::string& cause_at) {
-    return both_up + slow("1000") + "4.5 n1/a fence_dispatch target=2\n" + cause_at +
+  const auto earlier_order = [&](const std::string& cause_at, const std::string& by = "n1/a") {
+    return both_up + slow("1000") + "4.5 " + by + " fence_dispatch target=2\n" + cause_at +
            " n1/a fence_cause target_boot=b\n200 n2/b power_off why=fenced_by_n1_boot_a\n"
            "201 n1/a power_off why=fenced_by_n2_boot_b\n";
   };
   CHECK_FALSE(violated_by(earlier_order("104")).contains("S5"));
-  CHECK(violated_by(earlier_order("105")).contains("S5"));  // no device keeps an order so long
+  CHECK(violated_by(earlier_order("105")).contains("S5"));          // no device keeps an order so long
+  CHECK(violated_by(earlier_order("104", "n1/z")).contains("S5"));  // that order has switched off neither
 }
 
 TEST_CASE("fencing: a success is caught when the boot is running, or no device said so", "[checker][S7]") {

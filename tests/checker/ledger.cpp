@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S20: nothing relies on a record that is not on the disk. S3f: a damaged store is never taken for a good one. S3e: who
-// has booted and neither met the other one nor proved that the other one is down starts nothing.
+// has booted and neither met the other one nor proved that the other one is down starts nothing. S1b: never do both
+// disks let their nodes start alone.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -177,6 +178,39 @@ class StaleBoot final : public Checker {
   std::map<NodeNumber, std::string> entitled_;  ///< boot
 };
 
+/// A ledger whose newest boot of the other node is down by evidence of the own, running boot lets a duetd start alone.
+/// If both do, a double start needs no more than a cut and new duetds: too rare a chance to wait for.
+class OneGoesAlone final : public Checker {
+ public:
+  explicit OneGoesAlone(const ClusterModel& model) : Checker{"S1b"}, model_{model} {}
+
+  [[nodiscard]] bool needs_whole_runs() const override { return true; }  // and a node that goes down in them
+
+  void on(Duration now, const TraceEvent& event) override {
+    const bool damaged = event.kind == TraceKind::store_load && event.text.contains("damaged");
+    if (event.kind == TraceKind::power_off || event.kind == TraceKind::boot || damaged) down_[event.node].clear();
+    if (event.kind != TraceKind::commit_durable) return;
+    const std::string boot{event.get("target_boot")};
+    if (event.get("step") == "join") down_[event.node].erase(boot);
+    if (event.get("step") != "evidence" || !is_proof(event.get("id")) || model_.lied_about(boot)) return;
+    down_[event.node].insert(boot);
+    evaluated();
+    if (goes_alone(1) && goes_alone(2)) violated(now, "each node has evidence against the other one on its disk");
+  }
+
+ private:
+  /// Not an administrator's word, nor what fencing that is switched off makes of a loss.
+  static bool is_proof(std::string_view id) { return id.starts_with("E") && !id.starts_with("E6"); }
+  [[nodiscard]] bool goes_alone(NodeNumber node) {
+    const auto& noted = model_.node(node).noted;
+    const auto newest = noted.find(3 - node);
+    return newest != noted.end() && down_[node].contains(newest->second);
+  }
+
+  const ClusterModel& model_;
+  std::map<NodeNumber, std::set<std::string>> down_;  ///< boots, by the disk of that node
+};
+
 }  // namespace
 
 void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
@@ -184,6 +218,7 @@ void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<MarkFirst>());
   all.push_back(std::make_unique<BrokenStore>());
   all.push_back(std::make_unique<StaleBoot>());
+  all.push_back(std::make_unique<OneGoesAlone>(model));
 }
 
 }  // namespace duet::checker

@@ -87,3 +87,19 @@ TEST_CASE("ledger: a boot that has neither met the other one nor proved anything
   const std::string proof = "8 n1/c evidence id=x evidence_kind=E3 target=2 target_boot=b\n";
   CHECK_FALSE(violates("S3e", ledgers_up + again + proof + there));
 }
+
+TEST_CASE("ledger: two disks that each let their node go on alone are caught", "[checker][S1]") {
+  const std::string noted = ledgers_up + recorded_here + "3 n2/b commit_durable step=join target=1 target_boot=a\n";
+  const std::string first = noted + "5 n1/a commit_durable step=evidence id=E5-1 target_boot=b\n";
+  const auto second = [](const std::string& by, const std::string& id) {
+    return "8 " + by + " commit_durable step=evidence id=" + id + " target_boot=a\n";
+  };
+  CHECK_FALSE(violates("S1b", first));
+  CHECK(violates("S1b", first + second("n2/b", "E5-2")));
+  CHECK_FALSE(violates("S1b", first + second("n2/b", "E6-2")));
+  CHECK_FALSE(violates("S1b", first + "6 n1/a power_off\n" + second("n2/b", "E3-2")));
+  for (const std::string boot : {"b", "c"}) {  // it is back, or its next boot is
+    const std::string back = "6 n1/a commit_durable step=join target=2 target_boot=" + boot + "\n";
+    CHECK_FALSE(violates("S1b", first + back + second("n2/" + boot, "E5-2")));
+  }
+}

@@ -39,18 +39,13 @@ class Bound final : public Checker {
     const auto resource = [&] { return std::string{event.get("resource")}; };
     switch (event.kind) {
       case TraceKind::truth_up:
-        up_[resource()].insert(event.node);
         change_ = {now, resource(), "came up on", event.node};
         return;
       case TraceKind::truth_down:
-        up_[resource()].erase(event.node);
         change_ = {now, resource(), "went down on", event.node};
         return;
       case TraceKind::fence_dispatch:
         change_ = {now, "a fencing", "was begun by", event.node};
-        return;
-      case TraceKind::commit_durable:
-        if (event.get("step") == "committed") committed_[event.node] = std::string{event.get("hash")};
         return;
       case TraceKind::exec_begin:
         if (event.get("interval_ms").empty()) open_.insert({event.node, resource()});
@@ -68,20 +63,19 @@ class Bound final : public Checker {
 
   void running(Duration now, const TraceEvent& event) {
     const std::string resource{event.get("resource")};
-    const auto& on = up_[resource];
-    const auto allowed = split(event.get("nodes"), ',');
-    const auto is_allowed = [&](NodeNumber node) {
-      return std::find(allowed.begin(), allowed.end(), std::to_string(node)) != allowed.end();
-    };
-    const auto count = std::count_if(on.begin(), on.end(), is_allowed);
+    const auto count = std::ranges::count_if(split(event.get("nodes"), ','), [&](const std::string& node) {
+      return model_.is_up(resource, static_cast<NodeNumber>(std::stoul(node)));
+    });
     if (count == 1) return;
     violated(now, fmt::format("{} should run on n{}, it runs on {} of them", resource, event.get("nodes"), count));
   }
 
   void stopped(Duration now, const TraceEvent& event) {
     const std::string resource{event.get("resource")};
-    if (!up_[resource].empty())
-      violated(now, fmt::format("{} should be stopped, it is up on n{}", resource, *up_[resource].begin()));
+    for (const NodeNumber node : {1U, 2U}) {
+      if (model_.is_up(resource, node))
+        return violated(now, fmt::format("{} should be stopped, it is up on n{}", resource, node));
+    }
   }
 
   /// The join of one of them, the later one, is complete on both, in the view that both are in.
@@ -106,7 +100,8 @@ class Bound final : public Checker {
   }
 
   void same_config(Duration now) {
-    if (committed_[1].empty() || committed_[1] != committed_[2])
+    const std::string& first = model_.node(1).disk.committed;
+    if (first.empty() || first != model_.node(2).disk.committed)
       violated(now, "the nodes have not the same configuration");
   }
 
@@ -125,9 +120,7 @@ class Bound final : public Checker {
   };
   static constexpr NodeNumber both_[] = {1, 2};
   const ClusterModel& model_;
-  std::map<std::string, std::set<NodeNumber>> up_;
   std::optional<Change> change_;  ///< the newest
-  std::map<NodeNumber, std::string> committed_;
   std::set<std::pair<NodeNumber, std::string>> open_;
 };
 

@@ -9,6 +9,8 @@ namespace duet::checker {
 
 namespace {
 
+constexpr Duration order_life = 2s;  // an order that was given before a change may still begin
+
 std::uint64_t to_number(std::string_view text) {
   std::uint64_t value = 0;
   std::from_chars(text.data(), text.data() + text.size(), value);
@@ -29,9 +31,21 @@ NodeModel booted(NodeModel before, const std::string& boot, Duration now) {
   node.evidence = std::move(before.evidence);
   node.assumed = std::move(before.assumed);
   node.noted = std::move(before.noted);
-  node.stored = std::move(before.stored);
+  node.disk = std::move(before.disk);
   node.daemon_changed = node.quorate_changed = now;
   return node;
+}
+
+void on_durable(Duration now, DiskModel& disk, const TraceEvent& event) {
+  const std::string_view step = event.get("step");
+  if (step == "entry") disk.prepared = event.get("hash");
+  if (step == "committed" && event.get("hash") != disk.committed) {
+    std::erase_if(disk.former, [now](const auto& one) { return now - one.first >= order_life; });
+    disk.former.emplace_back(now, std::exchange(disk.committed, event.get("hash")));
+  }
+  if (disk.prepared == disk.committed || step == "abandon") disk.prepared.clear();
+  if (step == "override") disk.overridden = true;
+  if (step == "clear_overrides") disk.overridden = false;
 }
 
 void on_evidence(NodeModel& node, const TraceEvent& event) {
@@ -114,10 +128,16 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
     case TraceKind::store_load:  // what it still holds is traced anew; a damaged disk may have lost the rest
       node.evidence.clear();
       node.assumed.clear();
-      node.stored = event.get("hash");
+      node.disk.committed = event.get("hash");
+      return;
+    case TraceKind::truth_up:
+      up_.emplace(event.get("resource"), event.node);
+      return;
+    case TraceKind::truth_down:
+      up_.erase({std::string{event.get("resource")}, event.node});
       return;
     case TraceKind::commit_durable:
-      if (event.get("step") == "committed") node.stored = event.get("hash");
+      on_durable(now, node.disk, event);
       if (event.get("step") == "join")
         node.noted[static_cast<NodeNumber>(number(event, "target"))] = event.get("target_boot");
       return;
@@ -203,6 +223,16 @@ const NodeModel& ClusterModel::node(NodeNumber id) const {
   static const NodeModel unknown;
   const auto found = nodes_.find(id);
   return found == nodes_.end() ? unknown : found->second;
+}
+
+std::vector<std::string> ClusterModel::in_force(Duration now, NodeNumber id) const {
+  const DiskModel& disk = node(id).disk;
+  std::vector<std::string> hashes{disk.committed};
+  if (!disk.prepared.empty()) hashes.push_back(disk.prepared);
+  for (const auto& [until, hash] : disk.former) {
+    if (now - until < order_life) hashes.push_back(hash);
+  }
+  return hashes;
 }
 
 bool ClusterModel::is_over(NodeNumber id, const std::string& boot) const {

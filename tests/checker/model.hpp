@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the trace says about nodes: power, boots, daemons, views, joins. Kept once for all checkers, from events only.
+// What the trace says about nodes: power, boots, daemons, views, joins, disks, what is up. Kept once for all checkers,
+// from events only.
 #pragma once
 
 #include <array>
@@ -8,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -38,6 +40,17 @@ struct OpNumber {
 /// The health check of a fence device: nothing has happened to the cluster.
 [[nodiscard]] bool is_device_check(const TraceEvent& event);
 
+/// The configuration on a node's disk; entries by their hash.
+struct DiskModel {
+  std::string committed;                                 ///< empty: not known
+  std::string prepared;                                  ///< may be in force: the marker of that is written later
+  std::vector<std::pair<Duration, std::string>> former;  ///< committed until then
+  bool overridden = false;                               ///< by an emergency command (S3b)
+};
+
+/// A resource on a node.
+using Place = std::pair<std::string, NodeNumber>;
+
 struct NodeModel {
   bool on = false;
   std::string boot;                ///< of the running boot, or the last one
@@ -57,7 +70,7 @@ struct NodeModel {
   std::map<std::string, std::set<std::string>> evidence;
   std::set<std::string> assumed;            ///< those of them that only stonith-enabled=false is the reason for
   std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
-  std::string stored;                       ///< hash of the committed configuration on its disk; empty: not known
+  DiskModel disk;
 };
 
 class ClusterModel {
@@ -78,6 +91,13 @@ class ClusterModel {
   [[nodiscard]] const std::map<NodeNumber, NodeModel>& nodes() const { return nodes_; }
   /// A fence device has called this boot off while it ran (O1): what follows from that is excused.
   [[nodiscard]] bool lied_about(const std::string& boot) const { return lied_about_.contains(boot); }
+  /// Hashes of the configurations by which the node may act now: the committed one first, the prepared one, and those
+  /// of the last 2 s, whose orders may still begin.
+  [[nodiscard]] std::vector<std::string> in_force(Duration now, NodeNumber id) const;
+  /// In truth, whatever the cluster believes.
+  [[nodiscard]] const std::set<Place>& up() const { return up_; }
+  [[nodiscard]] bool is_up(const std::string& resource, NodeNumber id) const { return up_.contains({resource, id}); }
+  [[nodiscard]] bool is_up(const std::string& resource) const { return is_up(resource, 1) || is_up(resource, 2); }
 
  private:
   [[nodiscard]] bool excluded(NodeNumber holder, NodeNumber id, const std::string& boot, const std::string* resource,
@@ -87,6 +107,7 @@ class ClusterModel {
   std::map<NodeNumber, NodeModel> nodes_;
   std::map<std::pair<NodeNumber, NodeNumber>, std::set<std::string>> recorded_;
   std::set<std::string> lied_about_;
+  std::set<Place> up_;
 };
 
 }  // namespace duet::checker

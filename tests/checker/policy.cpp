@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S11: what is in maintenance or not managed is left alone. S18: without fencing nobody is fenced, and nothing is said
-// to be so; with fencing nothing starts before a fence device of each node has answered. What a node has to keep to is
-// the configuration on its own disk; an order that was given before a change may still begin, so a configuration counts
-// from two seconds after it became durable. A change that is on the disk and waits for the other node's may be in force
-// at any moment: until then each of the two configurations is good.
+// to be so; with fencing nothing starts before a fence device of each node has answered. What forbids something must
+// forbid it by each configuration that may be in force on that node.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,14 +9,12 @@
 #include <utility>
 
 #include "tests/checker/checkers.hpp"
+#include "tests/checker/rule_book.hpp"
 
 namespace duet::checker {
 
 namespace {
 
-constexpr Duration settled = 2s;
-
-/// What config events say, by the hash of the entry.
 struct Rules {
   std::set<std::string> unmanaged;  ///< resources
   std::set<NodeNumber> maintenance;
@@ -26,64 +22,23 @@ struct Rules {
   bool stonith = true;
 };
 
-class LocalRules {
- public:
-  void on(Duration now, const TraceEvent& event) {
-    if (event.kind == TraceKind::config) {
-      Rules& rules = known_[std::string{event.get("hash")}];
-      for (const std::string& resource : split(event.get("unmanaged"), ',')) rules.unmanaged.insert(resource);
-      for (const std::string& node : split(event.get("maintenance"), ',')) {
-        rules.maintenance.insert(static_cast<NodeNumber>(std::stoul(node)));
-      }
-      rules.maintenance_mode = event.get("maintenance_mode") == "yes";
-      rules.stonith = event.get("stonith") != "no";
-    }
-    if (event.kind != TraceKind::commit_durable) return;
-    Local& local = nodes_[event.node];
-    if (event.get("step") == "entry") {  // may be committed before the marker of that is durable
-      local.since = now;
-      local.prepared = std::string{event.get("hash")};
-    }
-    if (event.get("step") == "committed") {
-      local.since = now;
-      local.hash = std::string{event.get("hash")};
-    }
-    if (event.get("step") == "committed" || event.get("step") == "abandon") local.prepared.clear();
-    if (event.get("step") == "override") local.overridden = true;
-    if (event.get("step") == "clear_overrides") local.overridden = false;
+Rules parse_rules(const TraceEvent& event) {
+  Rules rules;
+  for (const std::string& resource : split(event.get("unmanaged"), ',')) rules.unmanaged.insert(resource);
+  for (const std::string& node : split(event.get("maintenance"), ',')) {
+    rules.maintenance.insert(static_cast<NodeNumber>(std::stoul(node)));
   }
-  /// What forbids something forbids it by each of these. Empty: not known, or about to change, or overridden by an
-  /// emergency command on that node (S3b).
-  [[nodiscard]] std::vector<const Rules*> of(Duration now, NodeNumber node) const {
-    const auto local = nodes_.find(node);
-    if (local == nodes_.end() || local->second.overridden || now - local->second.since < settled) return {};
-    std::vector<const Rules*> all;
-    for (const std::string& hash : {local->second.hash, local->second.prepared}) {
-      if (hash.empty()) continue;
-      const auto rules = known_.find(hash);
-      if (rules == known_.end()) return {};
-      all.push_back(&rules->second);
-    }
-    return all;
-  }
-
- private:
-  struct Local {
-    std::string hash;
-    std::string prepared;  ///< on the disk, perhaps in force
-    Duration since{0};
-    bool overridden = false;
-  };
-  std::map<std::string, Rules> known_;
-  std::map<NodeNumber, Local> nodes_;
-};
+  rules.maintenance_mode = event.get("maintenance_mode") == "yes";
+  rules.stonith = event.get("stonith") != "no";
+  return rules;
+}
 
 class HandsOff final : public Checker {
  public:
-  HandsOff() : Checker{"S11"} {}
+  explicit HandsOff(const ClusterModel& model) : Checker{"S11"}, book_{model, parse_rules} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    local_.on(now, event);
+    book_.on(now, event);
     if (event.kind == TraceKind::op_begin) operation(now, event);
     if (event.kind == TraceKind::fence_dispatch) fencing(now, event);
   }
@@ -96,7 +51,7 @@ class HandsOff final : public Checker {
   }
   void operation(Duration now, const TraceEvent& event) {
     const std::string_view action = event.get("action");
-    const auto rules = local_.of(now, event.node);
+    const auto rules = book_.in_force(now, event.node);
     if ((action != "start" && action != "stop") || rules.empty()) return;
     evaluated();
     const std::string resource{event.get("resource")};
@@ -108,7 +63,7 @@ class HandsOff final : public Checker {
     violated(now, fmt::format("n{} begins {} of {}: {}", event.node, action, resource, why));
   }
   void fencing(Duration now, const TraceEvent& event) {
-    const auto rules = local_.of(now, event.node);
+    const auto rules = book_.in_force(now, event.node);
     if (rules.empty() || event.get("cause_kind") == "administrator") return;
     evaluated();
     const bool maintenance =
@@ -119,7 +74,7 @@ class HandsOff final : public Checker {
     }
   }
 
-  LocalRules local_;
+  RuleBook<Rules> book_;
 };
 
 /// Under maintenance people start and stop by hand, also where nothing is watched. When it ends a node looks at
@@ -192,15 +147,15 @@ class LooksAgain final : public Checker {
 
 class FencingOff final : public Checker {
  public:
-  FencingOff() : Checker{"S18"} {}
+  explicit FencingOff(const ClusterModel& model) : Checker{"S18"}, book_{model, parse_rules} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    local_.on(now, event);
+    book_.on(now, event);
     const bool asked = event.get("cause_kind") == "administrator";
     const bool fences = event.kind == TraceKind::fence_dispatch && !asked;
     const bool assumed = event.kind == TraceKind::evidence && event.get("evidence_kind") == "off";
     if (!fences && !assumed) return;
-    const auto rules = local_.of(now, event.node);
+    const auto rules = book_.in_force(now, event.node);
     if (rules.empty()) return;
     evaluated();
     const auto on = [](const Rules* one) { return one->stonith; };
@@ -214,7 +169,7 @@ class FencingOff final : public Checker {
   }
 
  private:
-  LocalRules local_;
+  RuleBook<Rules> book_;
 };
 
 /// What an agent has said is taken from duet-execd; duetd only tells of which device that run was a check. A device
@@ -222,10 +177,10 @@ class FencingOff final : public Checker {
 /// count. A restart ends nothing, so that what duetd has in its ledger must be true.
 class ProvenFencing final : public Checker {
  public:
-  ProvenFencing() : Checker{"S18"} {}
+  explicit ProvenFencing(const ClusterModel& model) : Checker{"S18"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    if (event.kind == TraceKind::commit_durable) durable(now, event);
+    if (event.kind == TraceKind::commit_durable && event.get("step") == "entry") learn(event);
     if (event.kind == TraceKind::dev_result && event.get("rc") == "0") good_runs_.insert(run_key(event));
     if (event.kind == TraceKind::decision && event.get("rule") == "device_answered") answered(event);
     if (event.kind == TraceKind::op_begin && event.get("action") == "start") check(now, event);
@@ -241,35 +196,12 @@ class ProvenFencing final : public Checker {
     std::vector<std::string> nodes;
     std::map<std::string, Device> devices;
   };
-  struct Node {
-    std::string committed;                                 ///< hash of the entry, as the others
-    std::string prepared;                                  ///< on the disk, perhaps in force
-    std::vector<std::pair<Duration, std::string>> former;  ///< until when; orders of that time may still begin
-    bool overridden = false;                               ///< by an emergency command: perhaps with another device
-  };
 
   static std::string run_key(const TraceEvent& event) { return fmt::format("{}/{}", event.boot, event.get("run")); }
 
-  void durable(Duration now, const TraceEvent& event) {
-    Node& node = nodes_[event.node];
-    const std::string hash{event.get("hash")};
-    const std::string_view step = event.get("step");
-    if (step == "entry") {
-      learn(hash, event);
-      node.prepared = hash;
-    }
-    if (step == "committed" && hash != node.committed) {
-      std::erase_if(node.former, [now](const auto& entry) { return now - entry.first >= settled; });
-      if (!node.committed.empty()) node.former.emplace_back(now, node.committed);
-      node.committed = hash;
-    }
-    if (step == "committed" || step == "abandon") node.prepared.clear();
-    if (step == "override") node.overridden = true;
-    if (step == "clear_overrides") node.overridden = false;
-  }
-
-  void learn(const std::string& hash, const TraceEvent& event) {
+  void learn(const TraceEvent& event) {
     constexpr std::uint64_t first_commit = 2;  // the first entry is made by each node itself, and has no devices
+    const std::string hash{event.get("hash")};
     const auto [known, added] = entries_.try_emplace(hash);
     if (!added) return;
     Entry& entry = known->second;
@@ -293,8 +225,8 @@ class ProvenFencing final : public Checker {
   void answered(const TraceEvent& event) {
     if (!good_runs_.contains(run_key(event))) return;
     const std::string id{event.get("device")};
-    const Node& node = nodes_[event.node];
-    for (const std::string& hash : {node.prepared, node.committed}) {
+    const DiskModel& disk = model_.node(event.node).disk;
+    for (const std::string& hash : {disk.prepared, disk.committed}) {
       const auto entry = entries_.find(hash);
       const Device* device = entry == entries_.end() ? nullptr : find(entry->second, id);
       if (device == nullptr) continue;
@@ -320,17 +252,12 @@ class ProvenFencing final : public Checker {
   }
 
   void check(Duration now, const TraceEvent& event) {
-    const Node& node = nodes_[event.node];
-    if (node.overridden || node.committed.empty()) return;
-    std::vector<std::string> in_force{node.committed};
-    if (!node.prepared.empty()) in_force.push_back(node.prepared);
-    for (const auto& [until, hash] : node.former) {
-      if (now - until < settled) in_force.push_back(hash);
-    }
+    const DiskModel& disk = model_.node(event.node).disk;
+    if (disk.overridden || !entries_.contains(disk.committed)) return;  // an override may have brought another device
     std::string without;
-    for (const std::string& hash : in_force) {
+    for (const std::string& hash : model_.in_force(now, event.node)) {
       const auto entry = entries_.find(hash);
-      if (entry == entries_.end()) return;
+      if (entry == entries_.end()) continue;  // the first one, which has no resources
       without = unproven(entry->second);
       if (without.empty()) break;
     }
@@ -340,7 +267,7 @@ class ProvenFencing final : public Checker {
                               event.get("resource"), without));
   }
 
-  std::map<NodeNumber, Node> nodes_;
+  const ClusterModel& model_;
   std::map<std::string, Entry> entries_;                  ///< by hash
   std::set<std::string> good_runs_;                       ///< of fence agents
   std::set<std::pair<std::string, std::string>> proven_;  ///< device, by which entry it was made
@@ -348,11 +275,11 @@ class ProvenFencing final : public Checker {
 
 }  // namespace
 
-void add_policy_checkers(Checkers& all) {
-  all.push_back(std::make_unique<HandsOff>());
+void add_policy_checkers(Checkers& all, const ClusterModel& model) {
+  all.push_back(std::make_unique<HandsOff>(model));
   all.push_back(std::make_unique<LooksAgain>());
-  all.push_back(std::make_unique<FencingOff>());
-  all.push_back(std::make_unique<ProvenFencing>());
+  all.push_back(std::make_unique<FencingOff>(model));
+  all.push_back(std::make_unique<ProvenFencing>(model));
 }
 
 }  // namespace duet::checker

@@ -59,6 +59,8 @@ TEST_CASE("policy: a change that waits for the other node's disk may be in force
   const std::string prepared = "5 n1/a commit_durable step=entry epoch=1 index=3 hash=h2\n";
   const std::string free = "9 n2/x config hash=h2 maintenance_mode=no\n";
   CHECK(violated_by(before + prepared + free + ordered_start("10")).empty());
+  const std::string joins = "6 n1/a commit_durable step=committed epoch=1 index=2 hash=h\n";  // and keeps it
+  CHECK(violated_by(before + prepared + joins + free + ordered_start("10")).empty());
   const std::string withdrawn = "6 n1/a commit_durable step=abandon epoch=1 index=2\n";
   CHECK(violated_by(before + prepared + withdrawn + free + ordered_start("10")) == std::set<std::string>{"S11"});
   const std::string both = "9 n2/x config hash=h2 unmanaged=r,\n";

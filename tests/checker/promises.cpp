@@ -57,7 +57,12 @@ class Promises final : public Checker {
         newest_ = 0;
         return;
       case TraceKind::evidence:  // both nodes may go on alone (O1): each has commits of its own
-        branches_ = branches_ || lied_about_.contains(std::string{event.get("target_boot")});
+        if (!lied_about_.contains(std::string{event.get("target_boot")})) return;
+        branches_ = true;
+        met_ = false;
+        return;
+      case TraceKind::join:
+        met_ = met_ || event.get("step") == "snapshot";
         return;
       case TraceKind::expect:
         if (event.get("rule") != id()) return;
@@ -79,7 +84,7 @@ class Promises final : public Checker {
     }
     if (event.get("step") != "committed") return;
     committed_on_[event.node] = hash;
-    if (branches_ && committed_on_[1] == committed_on_[2]) {  // one chain again
+    if (branches_ && met_ && committed_on_[1] == committed_on_[2]) {  // one chain again
       branches_ = false;
       asked_.clear();
       newest_ = 0;
@@ -144,6 +149,7 @@ class Promises final : public Checker {
   std::uint64_t newest_ = 0;
   std::set<std::string> lied_about_;  ///< boots that a fence device called off, and that lived
   bool branches_ = false;             ///< because of such a lie
+  bool met_ = false;                  ///< since then; apart they may both commit what both had prepared
   std::map<NodeNumber, std::string> committed_on_;
   std::map<NodeNumber, std::uint64_t> entries_to_;  ///< index of the newest entry on each disk
   std::map<NodeNumber, std::string> running_;       ///< boots

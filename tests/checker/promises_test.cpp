@@ -60,7 +60,9 @@ TEST_CASE("promises: a device that lied makes two branches, until both nodes hav
   CHECK_FALSE(violates("S21", first + lie + second));
   const std::string same = " commit_durable step=committed epoch=1 index=6 hash=h6\n";
   const std::string later = done("7", "6", "7") + done("9", "7", "7");
-  CHECK(violates("S21", first + lie + second + "6.1 n1/a" + same + "6.2 n2/b" + same + later));
+  const std::string both = "6.1 n1/a" + same + "6.2 n2/b" + same;
+  CHECK(violates("S21", first + lie + second + "6 n2/b join step=snapshot\n" + both + later));
+  CHECK_FALSE(violates("S21", first + lie + second + both + later));  // each has committed it alone
 }
 
 TEST_CASE("promises: who is told that a node was fenced finds its boot ended", "[checker][S21]") {

@@ -11,13 +11,13 @@
 #include <algorithm>
 
 #include "tests/checker/checkers.hpp"
+#include "tests/checker/rule_book.hpp"
 
 namespace duet::checker {
 
 namespace {
 
-constexpr Duration quiet = 10s;    // longer than anything in a run takes without leaving a trace: a slow disk's 5 s
-constexpr Duration settled = 30s;  // a ban counts for a begin when every configuration of this time has it
+constexpr Duration quiet = 10s;  // longer than anything in a run takes without leaving a trace: a slow disk's 5 s
 
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
@@ -26,7 +26,7 @@ struct Rules {
   Pairs apart;
   Pairs orders;    ///< (first, then)
   Pairs in_group;  ///< the same, neighbours of a group
-  std::set<std::pair<std::string, NodeNumber>> banned;
+  std::set<Place> banned;
   std::set<std::string> hands_off;  ///< unmanaged
   std::set<std::string> tolerant;   ///< with an on-fail under which a failed one stays where it is
   std::set<std::string> blocks;     ///< "resource/action" with on-fail=block, "resource/multiple-active" with that
@@ -75,11 +75,12 @@ Rules parse(const TraceEvent& event) {
 
 class AtRest final : public Checker {
  public:
-  explicit AtRest(const ClusterModel& model) : Checker{"S14"}, model_{model} {}
+  explicit AtRest(const ClusterModel& model) : Checker{"S14"}, model_{model}, book_{model, parse} {}
 
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
-    if (!looked_ && now - changed_ >= quiet) {
+    const bool rest_is_over = event.kind == TraceKind::truth_up || event.kind == TraceKind::truth_down;  // in the model
+    if (!looked_ && now - changed_ >= quiet && !rest_is_over) {
       looked_ = true;
       if (in_charge()) look(now);
     }
@@ -112,28 +113,16 @@ class AtRest final : public Checker {
   }
 
   void take(Duration now, const TraceEvent& event) {
-    const std::string resource{event.get("resource")};
-    const std::pair<std::string, NodeNumber> here{resource, event.node};
+    book_.on(now, event);
+    const Place here{event.get("resource"), event.node};
     switch (event.kind) {
       case TraceKind::config:
-        configs_.emplace_back(now, parse(event));
         newest_ = event.get("hash");
-        banned_by_[newest_] = configs_.back().second.banned;
-        return;
-      case TraceKind::commit_durable:  // acted on before the disk has called it committed
-        if (event.get("step") == "entry") {
-          prepared_.emplace_back(now, parse(event));
-          tails_[event.node] = prepared_.back().second.banned;
-        }
-        if (event.get("step") == "committed" || event.get("step") == "abandon") tails_.erase(event.node);
-        std::erase_if(prepared_, [now](const auto& config) { return now - config.first > settled; });
         return;
       case TraceKind::truth_up:
-        up_.insert(here);
         dead_.erase(here);
         return;
       case TraceKind::truth_down:
-        up_.erase(here);
         if (!running_.contains(here) && model_.node(event.node).on) dead_.insert(here);
         return;
       case TraceKind::exec_begin:
@@ -141,7 +130,7 @@ class AtRest final : public Checker {
         running_.insert(here);
         dead_.erase(here);
         failure_.erase(here);
-        if (event.get("action") == "start") begin(now, event, here);
+        if (event.get("action") == "start") begin(now, here);
         return;
       case TraceKind::exec_end:
         return ended(event, here);
@@ -168,7 +157,7 @@ class AtRest final : public Checker {
     }
   }
 
-  void ended(const TraceEvent& event, const std::pair<std::string, NodeNumber>& here) {
+  void ended(const TraceEvent& event, const Place& here) {
     const bool good = event.get("status") == "done" && event.get("rc") == "0";
     if (!good) failure_[here] = fmt::format("{}/{}", here.first, event.get("action"));
     if (!event.get("interval_ms").empty()) {
@@ -178,7 +167,8 @@ class AtRest final : public Checker {
     }
     running_.erase(here);
     if (!good) failed_.insert(here.first);
-    if (good && event.get("action") != "stop" && !up_.contains(here)) dead_.insert(here);  // while its agent ran
+    if (good && event.get("action") != "stop" && !model_.up().contains(here))
+      dead_.insert(here);  // while its agent ran
     if (event.get("action") != "stop") return;
     if (good) stuck_.erase(here);
     if (!good) stuck_.insert(here);
@@ -194,42 +184,29 @@ class AtRest final : public Checker {
     execd_[node] = false;
   }
 
-  /// What a node was never told it cannot obey: one that was down when the ban was made, and comes back alone, forks
-  /// the configuration (S3d judges that).
-  [[nodiscard]] bool knows_ban(const std::pair<std::string, NodeNumber>& here) const {
-    const auto tail = tails_.find(here.second);
-    if (tail != tails_.end() && !tail->second.contains(here)) return false;  // committed when it is alone, however late
-    const auto rules = banned_by_.find(model_.node(here.second).stored);
-    return rules == banned_by_.end() || rules->second.contains(here);
-  }
-
-  void begin(Duration now, const TraceEvent& event, const std::pair<std::string, NodeNumber>& here) {
-    while (configs_.size() > 1 && now - configs_[1].first > settled) configs_.erase(configs_.begin());
-    if (configs_.empty() || now - configs_.front().first < settled || !knows_ban(here)) return;
-    const auto has = [&](const auto& config) { return config.second.banned.contains(here); };
-    if (!configs_.back().second.banned.empty()) evaluated();
-    const auto wanted = [&](const auto& config) { return now - config.first > settled || has(config); };
-    if (std::all_of(configs_.begin(), configs_.end(), has) && std::all_of(prepared_.begin(), prepared_.end(), wanted)) {
-      violated(now, fmt::format("n{} starts {}, which is banned from there", event.node, here.first));
+  void begin(Duration now, const Place& here) {
+    if (book_.newest() != nullptr && !book_.newest()->banned.empty()) evaluated();
+    if (book_.binds(now, here.second, [&](const Rules& rules) { return rules.banned.contains(here); })) {
+      violated(now, fmt::format("n{} starts {}, which is banned from there", here.second, here.first));
     }
   }
 
   /// Nothing is left to do that waits for somebody else.
   [[nodiscard]] bool in_charge() const {
-    if (configs_.empty() || !running_.empty() || !stuck_.empty() || !fencing_.empty()) return false;
+    if (book_.newest() == nullptr || !running_.empty() || !stuck_.empty() || !fencing_.empty()) return false;
     const NodeModel& one = model_.node(1);
     const NodeModel& two = model_.node(2);
     if (works(1) && works(2)) {
       return (joined(one, 2) && joined(two, 2)) || (joined(one, 1) && joined(two, 1));
     }
-    const Rules& rules = configs_.back().second;
+    const Rules& rules = *book_.newest();
     if (!rules.fencing) return false;  // nobody is sure who is in charge
     return (works(1) && knows_newest(1) && !two.on && model_.proved(1, 2, two.boot)) ||
            (works(2) && knows_newest(2) && !one.on && model_.proved(2, 1, one.boot));
   }
   [[nodiscard]] bool knows_newest(NodeNumber number) const {
-    const std::string& stored = model_.node(number).stored;
-    return stored == newest_ || !banned_by_.contains(stored);
+    const std::string& stored = model_.node(number).disk.committed;
+    return stored == newest_ || book_.find(stored) == nullptr;
   }
   [[nodiscard]] bool works(NodeNumber number) const {
     const NodeModel& node = model_.node(number);
@@ -243,7 +220,7 @@ class AtRest final : public Checker {
 
   /// As the cluster can know it.
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node) const {
-    return up_.contains({resource, node}) || dead_.contains({resource, node});
+    return model_.is_up(resource, node) || dead_.contains({resource, node});
   }
   /// Left running by a node that is gone: what its leave proves is not about this resource.
   [[nodiscard]] bool may_run_on(const std::string& resource, NodeNumber gone) const {
@@ -263,7 +240,7 @@ class AtRest final : public Checker {
     for (const std::string& resource : rules.tolerant) {
       if (failed_.contains(resource)) held.insert(resource);
     }
-    for (const auto& [resource, node] : up_) {
+    for (const auto& [resource, node] : model_.up()) {
       const bool twice = is_up(resource, 3 - node) && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);
     }
@@ -298,7 +275,7 @@ class AtRest final : public Checker {
   }
 
   void look(Duration now) {
-    const Rules& rules = configs_.back().second;
+    const Rules& rules = *book_.newest();
     if (rules.maintenance_mode) return;
     const std::set<std::string> held = out_of_hands(rules);
     const auto checked = [&](const std::pair<std::string, std::string>& pair, NodeNumber node) {
@@ -337,19 +314,15 @@ class AtRest final : public Checker {
   }
 
   const ClusterModel& model_;
-  std::vector<std::pair<Duration, Rules>> configs_;
-  std::vector<std::pair<Duration, Rules>> prepared_;
-  std::map<std::string, std::set<std::pair<std::string, NodeNumber>>> banned_by_;  ///< each configuration, by its hash
-  std::map<NodeNumber, std::set<std::pair<std::string, NodeNumber>>> tails_;       ///< bans of what each has prepared
-  std::string newest_;                                                             ///< hash
+  RuleBook<Rules> book_;
+  std::string newest_;  ///< hash
   Duration changed_{0};
   bool looked_ = false;
-  std::set<std::pair<std::string, NodeNumber>> up_;
-  std::set<std::pair<std::string, NodeNumber>> dead_;     ///< unnoticed
-  std::set<std::pair<std::string, NodeNumber>> running_;  ///< operations
-  std::set<std::pair<std::string, NodeNumber>> stuck_;    ///< a stop has failed
+  std::set<Place> dead_;     ///< unnoticed
+  std::set<Place> running_;  ///< operations
+  std::set<Place> stuck_;    ///< a stop has failed
   std::set<std::string> failed_;
-  std::map<std::pair<std::string, NodeNumber>, std::string> failure_;  ///< "resource/action", until it is acted upon
+  std::map<Place, std::string> failure_;  ///< "resource/action", until it is acted upon
   std::set<NodeNumber> fencing_;
   std::map<NodeNumber, bool> execd_;
 };

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "tests/checker/checkers.hpp"
+#include "tests/checker/rule_book.hpp"
 
 namespace duet::checker {
 
@@ -16,10 +17,11 @@ constexpr Duration goes_down_within = 1s;
 
 class Standing final : public Checker {
  public:
-  explicit Standing(const ClusterModel& model) : Checker{"S6"}, model_{model} {}
+  explicit Standing(const ClusterModel& model) : Checker{"S6"}, model_{model}, book_{model, ignores_quorum} {}
 
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
+    book_.on(now, event);
     for (auto& [node, told] : told_) {
       if (!told || now <= *told + goes_down_within || model_.node(node).paused) continue;
       violated(now, fmt::format("n{} has heard that it was fenced, and goes on", node));
@@ -53,10 +55,6 @@ class Standing final : public Checker {
         [[fallthrough]];
       case TraceKind::truth_up:
         ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot));
-        return;
-      case TraceKind::commit_durable:  // acted on before the disk has called it committed
-      case TraceKind::config:
-        if (event.get("no_quorum") == "ignore") ignores_quorum_ = true;
         return;
       default:
         return;
@@ -96,10 +94,18 @@ class Standing final : public Checker {
       violated(now,
                fmt::format("n{} starts {} as if in place, but it never ran there", event.node, event.get("resource")));
     }
-    if (event.get("mode") == "normal" && !stands && !in_place && !ignores_quorum_) {
+    if (event.get("mode") == "normal" && !stands && !in_place && !may_ignore_quorum(now, event.node)) {
       violated(now, fmt::format("n{} starts {} without {}", event.node, event.get("resource"),
                                 self.view.empty() ? "corosync" : "quorum"));
     }
+  }
+
+  static bool ignores_quorum(const TraceEvent& event) { return event.get("no_quorum") == "ignore"; }
+  [[nodiscard]] bool may_ignore_quorum(Duration now, NodeNumber node) const {
+    return std::ranges::any_of(model_.in_force(now, node), [this](const std::string& hash) {
+      const bool* ignores = book_.find(hash);
+      return ignores != nullptr && *ignores;
+    });
   }
 
   [[nodiscard]] bool alone_by_evidence(const TraceEvent& event) const {
@@ -117,7 +123,7 @@ class Standing final : public Checker {
   std::map<std::pair<NodeNumber, std::string>, std::uint64_t> fenced_;
   std::map<NodeNumber, std::uint64_t> rings_;  ///< the newest that each was told of
   std::set<std::string> ran_;                  ///< "resource/boot"
-  bool ignores_quorum_ = false;                ///< no-quorum-policy=ignore, now or earlier
+  RuleBook<bool> book_;                        ///< no-quorum-policy=ignore
   std::map<NodeNumber, std::optional<Duration>> told_;
 };
 

@@ -20,6 +20,7 @@ constexpr Duration question = 1s;       // the longest wait for one answer about
 constexpr Duration backoff_first = 1s;  // L5
 constexpr Duration backoff_max = 60s;
 constexpr Duration reconnected = 500ms;  // an agent can be run again so long after execd's start
+constexpr Duration caught_up = 1s;       // what a troubled link has held up has come
 constexpr Duration token_missed = 3s;    // by then a node has noticed that its own ticks do not come back
 
 class Timely final : public Checker {
@@ -35,7 +36,7 @@ class Timely final : public Checker {
       if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
       const bool holds_token = event.get("fault") == "cut-one-way" || event.get("fault") == "stall-corosync";
       if (event.get("target") == "link" || holds_token) {
-        link_troubled_ = std::max(link_troubled_, fault_end(now, event) + token_missed);
+        link_troubled_ = std::max(link_troubled_, fault_end(now, event) + caught_up);
       }
       return;
     }

@@ -93,10 +93,11 @@ TEST_CASE("due time: a cause that is dropped for nothing and raised again counts
   CHECK_FALSE(late(ring + cut + much_later));
   CHECK(late(ring + dropped + again + dispatch_at("13")));
   CHECK(late(waits + cut));
-  // So does the other node, when it goes down or its corosync stands still. That shows within 3 s.
+  // So does the other node, when it goes down or its corosync stands still.
   const std::string anew = dropped + again + dispatch_at("13");
   CHECK_FALSE(late(ring + "6.5 n2/b power_off why=power\n" + anew + much_later));
-  CHECK_FALSE(late(ring + "6.5 -- fault fault=stall-corosync target=n2 length_ms=500\n" + anew + much_later));
+  CHECK_FALSE(late(ring + "6.5 -- fault fault=stall-corosync target=n2 length_ms=1500\n" + anew + much_later));
+  CHECK(late(ring + "6.5 -- fault fault=stall-corosync target=n2 length_ms=400\n" + anew + much_later));  // it was over
   const std::string later = "10 n1/a fence_cancel cause=F1 target=2 target_boot=b\n" +
                             cause_at("10.002", "delay_ms=5000 asked=1") + dispatch_at("15");
   CHECK(late(ring + "6.5 n2/b power_off why=power\n" + later));

@@ -143,12 +143,14 @@ void draw_newest(Plan& plan) {
   }
 }
 
+const FaultKind& kind_named(std::string_view name) {
+  return *std::ranges::find(fault_kinds(), name, &FaultKind::name);
+}
+
 /// In a quarter of the runs somebody works by hand, under maintenance.
 void draw_handiwork(Plan& plan) {
   Rng rng{plan.seed, "by-hand"};
-  const auto named = [](const FaultKind& kind) { return kind.name == "by-hand"; };
-  const auto& kinds = fault_kinds();
-  if (rng.chance(1, 4)) draw_some(plan, *std::find_if(kinds.begin(), kinds.end(), named), rng);
+  if (rng.chance(1, 4)) draw_some(plan, kind_named("by-hand"), rng);
 }
 
 /// In half of the runs the host tells that a machine has ended, and others say so, too.
@@ -162,6 +164,61 @@ void draw_notices(Plan& plan) {
 void draw_key_changes(Plan& plan) {
   Rng rng{plan.seed, "rotate-key"};
   if (rng.chance(1, 4)) draw_steps(plan, rng, "rotate-key", rng.range(3, 12));
+}
+
+const FaultKind& any_accident(Rng& rng) {
+  for (;;) {
+    const FaultKind& kind = fault_kinds()[rng.below(fault_kinds().size())];
+    if (is_accident(kind)) return kind;
+  }
+}
+
+/// A join takes a moment, and few faults fall into it by chance. In a third of the runs one node or both boot to slow
+/// probes, and accidents follow closely; a third of them are cuts.
+void draw_slow_join(Plan& plan) {
+  constexpr Duration lasts = 40s;  // from the boot on: time for a fencing, and for the join after it
+  constexpr Duration outage = 1s;
+  Rng rng{plan.seed, "slow-join"};
+  if (!rng.chance(1, 3)) return;
+  const auto add = [&](std::string_view kind, std::string_view what, Duration at, Duration length) {
+    const std::string target = draw_target(what, rng);
+    plan.faults.push_back(
+        Fault{std::string{kind}, target, std::chrono::floor<milliseconds>(at), length, rng.below(1000000), {}});
+  };
+  const Duration down = outage + plan.ms("boot_ms");
+  const Duration up = rng.between(safety_begin + down, safety_end(plan) - lasts);
+  const bool both = rng.chance(1, 2);
+  add(both ? "power-loss-both" : "power-loss", both ? "both" : "node", up - down, outage);
+  for (const char* node : {"n1", "n2"}) add("probe-slow", node, up, lasts);
+  for (std::int64_t i = rng.range(1, 6); i > 0; --i) {
+    const Duration within = rng.chance(1, 2) ? lasts / 4 : lasts;
+    const Duration at = up + rng.between(0ms, within);
+    const FaultKind& kind = rng.chance(1, 3) ? kind_named("cut-link") : any_accident(rng);
+    add(kind.name, kind.target, at, std::min(draw_length(kind, rng), lasts));
+  }
+}
+
+Plan in_order(Plan plan) {
+  std::ranges::stable_sort(plan.faults, {}, &Fault::at);
+  return plan;
+}
+
+/// All but what needs its own pace.
+Plan draw_scattered(std::uint64_t seed) {
+  Plan plan;
+  plan.seed = seed;
+  Rng options{seed, "options"};
+  draw_options(plan, options);
+  Rng faults{seed, "faults"};
+  draw_faults(plan, faults, plan.option("faults"), &FaultKind::weight);
+  draw_steps(plan, faults, "admin", plan.option("admin"));
+  draw_changes(plan);
+  draw_further(plan);
+  draw_newest(plan);
+  draw_notices(plan);
+  draw_key_changes(plan);
+  draw_handiwork(plan);
+  return in_order(std::move(plan));
 }
 
 void switch_further_off(Plan& plan) {
@@ -330,28 +387,15 @@ bool is_drawn(const FaultKind& kind) {
 }
 
 Plan draw_plan(std::uint64_t seed) {
-  Plan plan;
-  plan.seed = seed;
-  Rng options{seed, "options"};
-  draw_options(plan, options);
-  Rng faults{seed, "faults"};
-  draw_faults(plan, faults, plan.option("faults"), &FaultKind::weight);
-  draw_steps(plan, faults, "admin", plan.option("admin"));
-  draw_changes(plan);
-  draw_further(plan);
-  draw_newest(plan);
-  draw_notices(plan);
-  draw_key_changes(plan);
-  draw_handiwork(plan);
-  const auto earlier = [](const Fault& a, const Fault& b) { return a.at < b.at; };
-  std::stable_sort(plan.faults.begin(), plan.faults.end(), earlier);
-  return plan;
+  Plan plan = draw_scattered(seed);
+  draw_slow_join(plan);
+  return in_order(std::move(plan));
 }
 
 Plan draw_storm(std::uint64_t seed) {
   constexpr int denser = 6;
   constexpr Duration long_enough = 15s;  // to be noticed and fenced
-  Plan plan = draw_plan(seed);
+  Plan plan = draw_scattered(seed);
   for (Fault& fault : plan.faults) {
     fault.at = safety_begin + std::chrono::floor<milliseconds>((fault.at - safety_begin) / denser);
     if (fault.length <= long_enough) continue;
@@ -359,7 +403,8 @@ Plan draw_storm(std::uint64_t seed) {
   }
   plan.options["safety_s"] = plan.option("safety_s") / denser + 1;
   plan.options["liveness"] = 0;
-  return plan;
+  draw_slow_join(plan);
+  return in_order(std::move(plan));
 }
 
 std::string to_text(const Plan& plan) {

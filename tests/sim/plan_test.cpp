@@ -2,6 +2,7 @@
 // The plan: equal for equal seeds, unchanged by its text form, and broken lines are refused.
 #include "tests/sim/plan.hpp"
 
+#include <algorithm>
 #include <catch2/catch.hpp>
 
 #include "tests/sim/rng.hpp"
@@ -61,15 +62,31 @@ TEST_CASE("streams: one component's draws do not depend on another's", "[sim]") 
   CHECK(Rng(5, "corosync").next() != Rng(5, "fence").next());
 }
 
-TEST_CASE("plan: a storm has the faults of its seed, in their order, and all within its shorter phase", "[sim]") {
+TEST_CASE("plan: a storm has the faults of its seed, and all within its shorter phase", "[sim]") {
   const Plan usual = draw_plan(14);
   const Plan storm = draw_storm(14);
   REQUIRE(usual.faults.size() > 5);
   REQUIRE(storm.faults.size() == usual.faults.size());
   CHECK(storm.option("safety_s") * 5 < usual.option("safety_s"));
-  for (std::size_t i = 0; i < storm.faults.size(); ++i) {
-    CHECK(storm.faults[i].salt == usual.faults[i].salt);
-    CHECK(storm.faults[i].at < 60s + storm.option("safety_s") * 1s);
+  for (const Fault& fault : storm.faults) {
+    CHECK(std::ranges::count(usual.faults, fault.salt, &Fault::salt) == 1);
+    CHECK(fault.at < 60s + storm.option("safety_s") * 1s);
   }
   CHECK(parse_plan(to_text(storm))->faults == storm.faults);
+}
+
+TEST_CASE("plan: in a third of the runs accidents follow a boot to slow probes, in a storm at the same pace", "[sim]") {
+  const auto draw = GENERATE(&draw_plan, &draw_storm);
+  int joins = 0;
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+    const std::vector<Fault> faults = draw(seed).faults;
+    const auto slow = std::ranges::adjacent_find(faults, [](const Fault& a, const Fault& b) {
+      return a.kind == "probe-slow" && b.kind == a.kind && a.at == b.at && a.length == 40s;
+    });
+    if (slow == faults.end()) continue;
+    ++joins;
+    REQUIRE(slow + 2 != faults.end());
+    CHECK(slow[2].at <= slow->at + slow->length);
+  }
+  CHECK(joins > 70);
 }

@@ -141,6 +141,7 @@ void Scenario::converge(bool clean) {
   }
   if (world_.scheduler.stopped()) return;
   expect("L3", "joined", {{"nodes", "1,2"}});
+  const auto fenced_before = world_.fence.switched_off();
   if (clean) {
     manage_again();
     ask_anybody(action_request(CleanupResource{std::nullopt, std::nullopt, true, false}, "resource refresh"),
@@ -148,6 +149,10 @@ void Scenario::converge(bool clean) {
     since = world_.scheduler.now();
   }
   run_for(since + converged_within + bounds_.start - world_.scheduler.now());
+  if (clean && world_.fence.switched_off() != fenced_before) {  // for a stop that failed before a maintenance
+    heal_for_good();
+    return converge(false);
+  }
   expect_converged("L3");
   // Earlier than L13 wants it, but within two turns of duet-admind's timer.
   expect("L13", "one_key");
