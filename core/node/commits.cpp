@@ -140,8 +140,7 @@ void NodeCore::Impl::try_commit() {
 }
 
 void NodeCore::Impl::commit_prepared() {
-  std::string required;
-  for (const NodeId node : required_nodes()) required += (required.empty() ? "" : ",") + std::to_string(node.get());
+  const std::vector<NodeId> required = required_nodes();
   const PreparedEntry prepared = std::move(*state_.prepared);
   state_.prepared.reset();
   if (!chain_.follows(prepared.entry)) {
@@ -150,12 +149,17 @@ void NodeCore::Impl::commit_prepared() {
   }
   const ClusterConfig before = chain_.committed().config;
   chain_.commit(prepared.entry);
+  // What is on both disks is found there by whoever starts again (prepared_tail): its answer need not wait for the
+  // marker. What is here alone must: a joiner that was cut off may hold another entry for the same place (S3c).
+  const auto acknowledge = acknowledgement(prepared, required);
+  const auto client = clients_.find(prepared.request);
+  const bool asked = client != clients_.end() && client->second.client != 0;  // overrides stay on the disk until then
+  const bool waits = asked && state_.solo && required.size() == 1 && !mutant::active("PM10");
   // Nothing is prepared before the marker is there: of two entries without one a restart would find only the first.
-  if (tail_.is_stored(prepared.entry.hash)) {
-    owe_chain({StoreCommitted{prepared.entry.position}});
-  } else {  // it was not required here
-    owe_chain({StoreEntry{prepared.entry}, StoreCommitted{prepared.entry.position}});
-  }
+  std::vector<StoreRecord> records;
+  if (!tail_.is_stored(prepared.entry.hash)) records.emplace_back(StoreEntry{prepared.entry});  // not required here
+  records.emplace_back(StoreCommitted{prepared.entry.position});
+  owe_chain(std::move(records), waits ? acknowledge : nullptr);
   refresh_effective();
   sync_with_config(state_, effective_);
   look_after_maintenance(state_, before, chain_.committed().config);
@@ -164,20 +168,30 @@ void NodeCore::Impl::commit_prepared() {
   const std::string text = fmt::format("commit {}: {}", prepared.entry.position.index, prepared.entry.command);
   log(Level::info, text);
   tell_turn({.kind = EventKind::configuration, .node = prepared.origin, .text = text});
-  // The answer does not wait for the marker: the entry itself is on every required disk, and is found there by whoever
-  // starts again (prepared_tail).
-  if (prepared.origin != identity_.id || !clients_.contains(prepared.request)) return;
-  trace(TraceKind::commit_ack, {{"epoch", std::to_string(prepared.entry.position.epoch)},
-                                {"index", std::to_string(prepared.entry.position.index)},
-                                {"hash", prepared.entry.hash},
-                                {"request", std::to_string(prepared.request)},
-                                {"required", required},
-                                {"mode", state_.solo ? "solo" : "joined"}});
+  if (!waits) acknowledge();
+}
+
+/// Tells whoever has asked here, and still waits then, that it is done.
+std::function<void()> NodeCore::Impl::acknowledgement(const PreparedEntry& prepared,
+                                                      const std::vector<NodeId>& required) {
+  if (prepared.origin != identity_.id) return [] {};
+  std::string nodes;
+  for (const NodeId node : required) nodes += (nodes.empty() ? "" : ",") + std::to_string(node.get());
+  const TraceText text{{"epoch", std::to_string(prepared.entry.position.epoch)},
+                       {"index", std::to_string(prepared.entry.position.index)},
+                       {"hash", prepared.entry.hash},
+                       {"request", std::to_string(prepared.request)},
+                       {"required", nodes},
+                       {"mode", state_.solo ? "solo" : "joined"}};
   AdminReply reply;
   reply.position = prepared.entry.position;
   if (state_.solo)
     reply.notes.emplace_back("stored on this node only: the other one is down, it takes it over when it joins");
-  answer_request(prepared.origin, prepared.request, std::move(reply));
+  return [this, request = prepared.request, text, reply] {
+    if (!clients_.contains(request)) return;
+    trace(TraceKind::commit_ack, text);
+    answer_request(identity_.id, request, reply);
+  };
 }
 
 /// A resource runs with what its start was given; duet-execd stops it with that, too. So it is restarted. Nodes that
@@ -215,8 +229,9 @@ void NodeCore::Impl::withdraw_prepared(const std::string& error) {
                        "free disk space on that node, then repeat the command"},
                       {}};
   if (client->second.client == 0) return answer_request(identity_.id, prepared.request, {withdrawn.error, {}, {}, {}});
-  for (const auto& [id, node] : state_.nodes) {  // what a solo epoch has overtaken does not come back
-    if (node.membership != Membership::absent || !state_.solo) withdrawn.holders.insert(id);
+  // What a solo epoch has overtaken does not come back. A joiner that was lost amid that epoch may have it.
+  for (const auto& [id, node] : state_.nodes) {
+    if (node.membership != Membership::absent || !state_.solo || !node.evidence) withdrawn.holders.insert(id);
   }
   client->second.withdrawn = std::move(withdrawn);
 }

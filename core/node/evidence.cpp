@@ -38,7 +38,6 @@ void doubt_unknown_boot(ClusterState& state, NodeId id) {
   if (node.in_ledger || node.evidence) return;
   node.in_ledger = true;
   mark_lost(state, id, true, "not seen since this node started");
-  node.unclean = true;
 }
 
 }  // namespace
@@ -79,7 +78,8 @@ bool NodeCore::Impl::opens_solo(EvidenceKind kind) const {
   if (kind == EvidenceKind::fencing_disabled) return false;
   // A damaged store commits nothing, and its epoch would outrank the only good one (S3f).
   if (!damaged_.empty() && !gave_up_branch()) return false;
-  return joined_with_peer_ || kind == EvidenceKind::administrator;
+  // Who leaves may have been recorded as gone, unheard: the other one is in an epoch of its own then.
+  return (joined_with_peer_ && !stop_wanted_) || kind == EvidenceKind::administrator;
 }
 
 void NodeCore::Impl::record_evidence(Evidence evidence, std::uint64_t client) {
@@ -229,6 +229,7 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
     if (!was_solo) out_.emplace_back(DiscardUnsent{});
   }
   apply_evidence(state_, evidence);
+  state_.solo = false;  // a joiner has it from its donor; from here on it takes a record of the own disk
   if (evidence.kind == EvidenceKind::administrator) {  // the choice of this branch (S3d)
     state_.fork.reset();
     keep_branch();

@@ -89,9 +89,9 @@ bool NodeCore::Impl::silent_since(Instant at) const {
 }
 
 std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const NodeState& node) const {
-  const bool boot_known = !node.incarnation.boot.get().empty();
+  const bool had_a_boot = node.in_ledger || !node.incarnation.boot.get().empty();
   // A peer that is not understood is no reason to fence it (SEC-CPG 4). It is blocked until corosync loses its machine.
-  if (!boot_known || node.evidence || blocked_.contains(target)) return std::nullopt;
+  if (!had_a_boot || node.evidence || blocked_.contains(target)) return std::nullopt;
   const auto request = [&](CauseKind cause, const std::string& why) {
     FenceRequest result{target, name_of(target), node.incarnation.boot, cause, why};
     set_turn(result);

@@ -87,7 +87,7 @@ class NodeCore::Impl {
   /// Stored in the order of the calls, tried again until the disk takes it; then `then` is called.
   void owe(std::vector<StoreRecord> records, std::function<void()> then = {});
   /// As owe(), of entries that are committed already: no further one is prepared here before them.
-  void owe_chain(std::vector<StoreRecord> records);
+  void owe_chain(std::vector<StoreRecord> records, std::function<void()> then = {});
   void write_owed();
   void maintain_writes();
   /// Nothing may be built on a disk that lacks what is committed.
@@ -153,6 +153,7 @@ class NodeCore::Impl {
   void note_fork(const std::string& text);
   void maintain_fork_mark();
   void install_snapshot(const Bytes& bytes);
+  void warn_of_orphans(const ClusterState& adopted);
   void after_new_state();
   void maintain_join();
   void record_join(NodeId member);
@@ -168,6 +169,8 @@ class NodeCore::Impl {
   void maintain_commit();
   void try_commit();
   void commit_prepared();
+  [[nodiscard]] std::function<void()> acknowledgement(const PreparedEntry& prepared,
+                                                      const std::vector<NodeId>& required);
   void note_changed_parameters(const ClusterConfig& before);
   void withdraw_prepared(const std::string& error);
   void note_struck_off(NodeId node, const std::string& hash);

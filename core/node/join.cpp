@@ -256,6 +256,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   if (!keeps) tail_.abandoned();
   std::vector<StoreRecord> records =
       chain_.adopt(snapshot->entries, snapshot->solo_base, keeps ? Tail::keep : Tail::abandon);
+  warn_of_orphans(snapshot->state);
   state_ = std::move(snapshot->state);
   if (gave_up_branch()) {
     overrides_.clear();
@@ -271,6 +272,18 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   after_new_state();
   const auto held = std::exchange(held_back_, {});
   for (const StreamMessage& message : held) deliver(message);
+}
+
+/// Started here by a configuration that was out of date, and deleted by the other node meanwhile.
+void NodeCore::Impl::warn_of_orphans(const ClusterState& adopted) {
+  for (const auto& [id, resource] : state_.resources) {
+    const ResourceOnNode* on = state_.find(id, identity_.id);
+    if (adopted.resources.contains(id) || on == nullptr || on->activity != Activity::running) continue;
+    const std::string text =
+        fmt::format("was deleted while {} was away, and still runs there: stop it by hand", identity_.name);
+    log(Level::error, id + " " + text);
+    tell({.kind = EventKind::resource, .node = identity_.id, .subject = id, .text = text});
+  }
 }
 
 /// The shared state was replaced or begun: everything derived from it is made anew.

@@ -95,7 +95,7 @@ void NodeCore::Impl::apply(NodeId sender, const CleanLeave& body, const StreamMe
     return;
   }
   // Of two that leave at once only the first is recorded: each with evidence against the other, both could start alone.
-  if (sender == identity_.id) left_first_ = !mutant::active("PM9");
+  if (sender == identity_.id) left_first_ = leave_recording_.empty() && !leave_evidence_ && !mutant::active("PM9");
   if (sender == identity_.id || left_first_ || !leave_recording_.empty()) return;
   Evidence evidence{EvidenceKind::clean_leave,
                     sender,

@@ -12,6 +12,7 @@
 #include "core/policy/failure.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/plan.hpp"
+#include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet {
@@ -90,6 +91,9 @@ void NodeCore::Impl::apply(NodeId sender, const Order& body, const StreamMessage
   if (on.pending) return;  // one operation at a time (S9)
   // It was given before its sender knew that the node is leaving: nothing may be begun there behind its clean leave.
   if (body.action == Action::start && state_.nodes[body.node].leaving) return reject(message, "the node is leaving");
+  if (body.action == Action::start &&
+      policy::is_being_deleted(state_, *chain_.committed().config.primitive(body.resource)))
+    return reject(message, "the resource is being deleted");
   on.pending = PendingOp{body.id, body.action, body.why};
   tell_order(body);
   if (body.action == Action::start) on.needs_stop = false;  // from here on it is about what this start makes
@@ -189,7 +193,7 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   // Of a node that joins anew the last place is all that is known; two copies may have been seen running.
   const bool seen_up =
       on.activity == Activity::unknown ? found->second.last_node == node : on.activity != Activity::stopped;
-  const bool ran = on.may_run && seen_up;
+  const bool ran = on.may_run && (seen_up || on.stop_failed);
   const FailureEffect effect =
       classify(chain_.committed().config, *primitive, result.action, result.interval, outcome, {maintenance, ran});
   if (outcome.status == OpStatus::voided && on.may_run && on.may_run->since == result.id) {

@@ -17,9 +17,12 @@ void NodeCore::Impl::owe(std::vector<StoreRecord> records, std::function<void()>
   write_owed();
 }
 
-void NodeCore::Impl::owe_chain(std::vector<StoreRecord> records) {
+void NodeCore::Impl::owe_chain(std::vector<StoreRecord> records, std::function<void()> then) {
   ++chain_writes_owed_;
-  owe(std::move(records), [this] { --chain_writes_owed_; });
+  owe(std::move(records), [this, then = std::move(then)] {
+    --chain_writes_owed_;
+    if (then) then();
+  });
 }
 
 void NodeCore::Impl::write_owed() {

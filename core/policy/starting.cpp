@@ -20,6 +20,9 @@ void whole_cluster(const Picture& picture, const Resource& resource, std::size_t
   if (picture.fencing_missing && !mutant::active("M37")) out.push_back(*picture.fencing_missing);
   if (!picture.input.unsafe.empty()) out.push_back({"unsafe", picture.input.unsafe});
   if (picture.input.state.fork) out.push_back({"fork", *picture.input.state.fork});
+  if (is_being_deleted(picture.input.state, *resource.primitive)) {
+    out.push_back({"deletion", "a change that deletes it is prepared"});
+  }
   if (picture.held_by_quorum() && !in_place(resource, picture.nodes[node], *resource.on[node])) {
     out.push_back({"no_quorum", "no quorum: nothing is started that did not run here"});
   }
@@ -61,6 +64,12 @@ std::optional<Why> other_node(const Picture& picture, const Resource& resource, 
 }
 
 }  // namespace
+
+bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {
+  if (!state.prepared) return false;
+  const Primitive* then = state.prepared->entry.config.primitive(primitive.id);
+  return then == nullptr || then->agent != primitive.agent;
+}
 
 Why may_run_why(const NodeInfo& node) {
   const bool present = node.state->membership == Membership::present;

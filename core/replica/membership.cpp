@@ -39,6 +39,11 @@ void may_run_everything(ClusterState& state, NodeId node, const BootId& boot) {
   }
 }
 
+/// One that was heard, or an unknown one that counts as if it had joined.
+bool has_had_a_boot(const NodeState& node) {
+  return node.in_ledger || !node.incarnation.boot.get().empty();
+}
+
 /// Nobody but people starts or stops it there.
 bool is_left_alone(const ClusterConfig& config, const ClusterOptions& cluster, const ObjectId& resource, NodeId id) {
   const Primitive* primitive = config.primitive(resource);
@@ -128,7 +133,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
     apply_evidence(state, {EvidenceKind::clean_leave, node, lost.incarnation.boot, "", "", {}});
     return;
   }
-  lost.unclean = node_down && !lost.incarnation.boot.get().empty();
+  lost.unclean = node_down && has_had_a_boot(lost);
   if (!lost.in_ledger) {  // E7: no start was ever ordered there
     forget_boot(state, node);
     return;
@@ -152,7 +157,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
 void mark_node_down(ClusterState& state, NodeId node) {
   NodeState& lost = state.nodes[node];
   lost.in_corosync = false;
-  if (lost.membership != Membership::absent || lost.evidence || lost.incarnation.boot.get().empty()) return;
+  if (lost.membership != Membership::absent || lost.evidence || !has_had_a_boot(lost)) return;
   lost.unclean = true;
   lost.why = "corosync lost it after its duetd had gone";
 }

@@ -191,6 +191,12 @@ void Scenario::expect_shown(int node, const std::string& what, const std::functi
 }
 
 void Scenario::manage_again() {
+  // What was said in an emergency becomes a commit right after the join, and is to be taken back, too.
+  const auto has_overrides = [this](int i) {
+    SimNode& node = world_.node(i);
+    return node.duetd() != nullptr && !node.duetd()->core().view(node.clock(), WallTime{}).overrides.empty();
+  };
+  for (int i = 0; i < 100 && (has_overrides(0) || has_overrides(1)); ++i) run_for(100ms);
   const ClusterConfig* present = config();
   if (present == nullptr) return;
   if (newest()->unconfirmed) ask_anybody(verdict_request(Verdict::keep), "edit");

@@ -279,3 +279,92 @@ TEST_CASE("commits: what may have been acknowledged waits for a disk that refuse
   CHECK(warnings().empty());
   for (const NodeId id : {n1, n4}) CHECK(pair.node(id).core->committed().position.index == 2);
 }
+
+namespace {
+
+/// n1 is alone by evidence; n4 has got its snapshot, and a probe that does not end.
+struct SlowJoiner : Serving {
+  SlowJoiner() {
+    lose(n4);
+    advance(20s);
+    node(n4).hanging = {"VIP probe"};
+    boot(n4, "boot4-again");
+    meet();
+    REQUIRE(state(n4).solo);
+    REQUIRE_FALSE(state(n1).nodes.at(n4).in_ledger);
+  }
+};
+
+}  // namespace
+
+TEST_CASE("commits: what is on one disk only is acknowledged when its marker is there", "[node][S3][PM10]") {
+  SlowJoiner pair;
+  pair.node(n1).disk_slow = true;
+  const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
+  while (!pair.node(n1).answers.contains(client)) {
+    REQUIRE_FALSE(pair.node(n1).unanswered.empty());
+    pair.flush_disk(n1);
+    pair.run();
+  }
+  CHECK_FALSE(pair.node(n1).answers.at(client).error);
+  CHECK(pair.node(n1).disk.committed == pair.node(n1).answers.at(client).position);
+}
+
+TEST_CASE("commits: a change that a lost joiner has on its disk is not called failed", "[node][S21]") {
+  SlowJoiner pair;
+  pair.node(n1).disk_slow = true;
+  const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
+  pair.lose(n4, LeaveReason::process_down);
+  pair.node(n1).disk_slow = false;
+  pair.node(n1).disk_fails = true;
+  pair.flush_disk(n1);
+  pair.node(n1).disk_fails = false;
+  pair.advance(31s);
+  CHECK(pair.node(n1).answers.at(client).error.value().code == Errc::unknown_result);
+}
+
+TEST_CASE("commits: a joiner that has fenced its donor does not go on in the donor's solo epoch", "[node][S3]") {
+  SlowJoiner pair;
+  AdminRequest fence;
+  fence.body = ClusterAction{FenceNode{n1, FenceAction::reboot}};
+  pair.ask(n4, fence);
+  REQUIRE(pair.powered_off.contains(n1));
+  pair.node(n4).hanging.clear();
+  pair.let_go(n4);
+  pair.advance(2s);
+  REQUIRE(pair.runs_on("VIP") == n4);
+  CHECK(pair.edit(n4, timeout_edit("30s")).error);
+}
+
+TEST_CASE("commits: a node that is leaving opens no solo epoch", "[node][S3]") {
+  Serving pair;
+  pair.node(pair.active).hanging = {"haproxy stop"};
+  pair.step(pair.active, StopWanted{});
+  pair.lose(pair.other);
+  pair.advance(16s);
+  REQUIRE(pair.state(pair.active).nodes.at(pair.other).evidence);
+  CHECK_FALSE(pair.state(pair.active).solo);
+}
+
+TEST_CASE("commits: what a prepared change deletes is not started", "[node][S1]") {
+  Serving pair;
+  OrderConstraint order;
+  order.id = "o";
+  order.first = "db";
+  order.then = "web";
+  for (const NodeId id : {n1, n4}) pair.node(id).hanging = {"db start"};
+  REQUIRE_FALSE(
+      pair.edit(n1, {CreateResource{primitive("db"), {}}, CreateResource{primitive("web"), {}}, AddOrder{order}})
+          .error);
+  pair.node(n4).disk_slow = true;
+  const auto client = pair.ask(n1, edit_request({DeleteConstraints{{"o"}}, DeleteObjects{{"web"}, false}}));
+  for (const NodeId id : {n1, n4}) {
+    pair.node(id).hanging.clear();
+    if (pair.node(id).last_hanging) pair.let_go(id);
+  }
+  REQUIRE(pair.runs_on("db"));
+  pair.flush_disk(n4);
+  pair.advance(1s);
+  CHECK_FALSE(pair.node(n1).answers.at(client).error);
+  CHECK_FALSE(pair.runs_on("web"));
+}

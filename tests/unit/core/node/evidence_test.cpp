@@ -193,9 +193,13 @@ TEST_CASE("evidence: a node that was set up alone does not take the other one fo
   REQUIRE(pair.runs_on("VIP") == n1);
   pair.boot(n1, "boot1-again");
   pair.alone(n1);
-  pair.advance(200s, 1s);
+  pair.advance(100s, 1s);
   CHECK_FALSE(pair.runs_on("VIP"));
   CHECK(pair.state(n1).nodes.at(n4).unclean);
+  SECTION("until it has fenced that one") {
+    pair.advance(60s, 1s);
+    CHECK(pair.powered_off.contains(n4));
+  }
   SECTION("until somebody says so again") {
     CHECK_FALSE(pair.act(n1, ConfirmFenced{n4}).error);
   }

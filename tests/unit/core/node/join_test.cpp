@@ -355,3 +355,33 @@ TEST_CASE("join: who has fenced its donor before it had joined is waited for by 
   cut_amid_probes(pair);
   CHECK(pair.runs_on("VIP") == n4);
 }
+
+TEST_CASE("join: what runs here and was deleted meanwhile is told of", "[node]") {
+  Serving pair;
+  pair.lose(n4);
+  pair.advance(20s);
+  REQUIRE_FALSE(pair.edit(n1, {UpdateResource{"haproxy", {}, {{"target-role", "Stopped"}}, {}}}).error);
+  REQUIRE_FALSE(pair.edit(n1, {DeleteObjects{{"haproxy"}, false}}).error);
+  pair.node(n1).up = false;
+  pair.boot(n4, "boot4-again");
+  pair.alone(n4);
+  pair.advance(140s, 1s);
+  REQUIRE(pair.runs_on("haproxy") == n4);
+  pair.boot(n1, "boot1-again");
+  pair.meet();
+  CHECK(std::ranges::count(pair.node(n4).log,
+                           "haproxy was deleted while server4 was away, and still runs there: stop it by hand") == 1);
+}
+
+TEST_CASE("join: a missing agent does not take back a failed stop that the next duetd finds", "[node][S2]") {
+  Serving pair;
+  const NodeId active = pair.active;
+  pair.separate();
+  pair.fence_works = false;
+  pair.node(active).disk.stop_failed.push_back({"haproxy", BootId{pair.node(active).boot}, true});
+  pair.node(active).next_exit = {{"haproxy probe", -1}, {"haproxy stop", -1}};
+  for (const NodeId id : {n1, n4}) pair.restart(id);
+  pair.meet();
+  CHECK(pair.state(pair.other).resources.at("haproxy").on.at(active).stop_failed);
+  CHECK(pair.runs_on("haproxy") == active);
+}
