@@ -79,8 +79,13 @@ void Executor::accept(const Order& order, RunAgent job, Instant) {
   }
 }
 
+void Executor::refuse(const ObjectId& resource, Instant until) {
+  if (Lane& lane = lanes_[resource]; lane.queued) lane.refused_until = until;
+}
+
 void Executor::void_unbegun(bool only_starts, const std::string& why) {
   for (auto& [resource, lane] : lanes_) {
+    if (lane.running && !only_starts) lane.running->outdated = true;
     if (lane.queued && (!only_starts || lane.queued->action == Action::start)) void_order(lane, why);
   }
 }
@@ -88,6 +93,7 @@ void Executor::void_unbegun(bool only_starts, const std::string& why) {
 void Executor::void_order(Lane& lane, const std::string& why) {
   const RunAgent job = *lane.queued;
   lane.queued.reset();
+  lane.refused_until.reset();
   finish_order(lane, job, voided(why));
 }
 
@@ -99,6 +105,10 @@ std::vector<ExecRequest> Executor::advance(Instant now) {
   }
   for (auto& [resource, lane] : lanes_) {
     if (lane.running) continue;
+    if (lane.refused_until) {
+      if (now >= *lane.refused_until) void_order(lane, "an emergency command on this node forbids it");
+      continue;
+    }
     if (lane.queued) {
       const bool stale = lane.queued->not_after && now > *lane.queued->not_after && !mutant::active("M12");
       if (stale) {
@@ -248,6 +258,7 @@ std::vector<ExecutorNote> Executor::take_notes() {
 std::optional<Instant> Executor::next_wakeup() const {
   std::optional<Instant> next;
   for (const auto& [resource, lane] : lanes_) {
+    if (lane.refused_until && (!next || *lane.refused_until < *next)) next = lane.refused_until;
     if (lane.running || lane.queued || lane.untold) continue;
     for (const auto& [interval, slot] : lane.monitors) {
       if (!next || slot.due < *next) next = slot.due;

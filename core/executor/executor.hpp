@@ -36,6 +36,9 @@ class Executor {
 
   /// An order for this node was delivered. `job` describes it completely; `job.not_after` holds for starts.
   void accept(const Order& order, RunAgent job, Instant now);
+  /// The order that was accepted last must not begin. It is voided at `until`: told at once, it would be given again at
+  /// once.
+  void refuse(const ObjectId& resource, Instant until);
   /// Orders that were not begun have no effect any more: epoch change, pause. Their results say `voided`.
   /// `only_starts`: stops and probes stay.
   void void_unbegun(bool only_starts, const std::string& why);
@@ -81,6 +84,7 @@ class Executor {
   struct Running {
     RunAgent job;
     bool cancelled = false;
+    bool outdated = false;  ///< an order: if duet-execd has not got it, it is void
   };
   struct MonitorSlot {
     RunAgent job;
@@ -91,6 +95,7 @@ class Executor {
   struct Lane {
     std::optional<Running> running;
     std::optional<RunAgent> queued;
+    std::optional<Instant> refused_until;  ///< of `queued`
     std::map<Duration, MonitorSlot> monitors;
     bool hinted = false;
     bool deleted = false;  ///< its resource

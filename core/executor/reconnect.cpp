@@ -25,9 +25,10 @@ void Executor::lost() {
 
 void Executor::adopt(const ExecWelcome& welcome) {
   for (const KeptRun& kept : welcome.runs) {
-    if (!kept.op.valid()) {
+    const bool monitor = !kept.op.valid();
+    if (monitor) {
       outbox_.emplace_back(kept.outcome ? ExecRequest{AckResult{kept.run}} : ExecRequest{CancelRun{kept.run}});
-      continue;
+      if (kept.outcome || lanes_[kept.resource].running) continue;  // else it holds its lane until it is dead (S9)
     }
     Lane& lane = lanes_[kept.resource];
     lane.highest = std::max(lane.highest, kept.op);
@@ -40,7 +41,7 @@ void Executor::adopt(const ExecWelcome& welcome) {
     job.op = kept.op;
     job.resource = kept.resource;
     job.action = kept.action;
-    lane.running = Running{std::move(job), false};
+    lane.running = Running{std::move(job), monitor};
   }
 }
 
@@ -79,13 +80,14 @@ bool Executor::is_needed(const KeptRun& kept) const {
 }
 
 /// duet-execd writes an order down before it begins it: what it does not know was lost with the connection, and that is
-/// nobody's failure. To stop and to look is right at any time; a start may be too old by now.
+/// nobody's failure. A stop or a look is done now, unless its decision is out of date; a start may be too old.
 void Executor::never_begun(Lane& lane) {
   RunAgent job = std::move(lane.running->job);
+  const bool outdated = lane.running->outdated;
   lane.running.reset();
   if (!job.op.valid()) return;  // a monitor: it is still due
   notes_.push_back({false, job, voided("the order did not reach duet-execd")});
-  if (job.action == Action::start || lane.queued) {
+  if (job.action == Action::start || outdated || lane.queued) {
     finish_order(lane, job, voided("the order did not reach duet-execd"));
   } else {
     lane.queued = std::move(job);

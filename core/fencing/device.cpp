@@ -44,12 +44,17 @@ Duration delay_base(const FenceDevice& device, const Node& target) {
   return Duration{0};
 }
 
+/// The shortest and the longest one.
+std::pair<Duration, Duration> delay_range(const FenceDevice& device, const Node& target) {
+  const Duration base = delay_base(device, target);
+  const Duration max = std::max(duration_parameter(device, "pcmk_delay_max", base), Duration{0});
+  return {std::min(base, max), max};
+}
+
 /// Fixed part plus a share of the rest up to pcmk_delay_max, in whole seconds as the field does
 /// (cluster-semantics 11.5).
 Duration configured_delay(const FenceDevice& device, const Node& target, std::string_view salt) {
-  const Duration base = delay_base(device, target);
-  const Duration max = duration_parameter(device, "pcmk_delay_max", base);
-  if (max <= base) return std::min(base, std::max(max, Duration{0}));
+  const auto [base, max] = delay_range(device, target);
   QuickDigest digest;
   digest.add(salt);
   digest.add(device.id);
@@ -153,6 +158,19 @@ std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& 
     levels.push_back(std::move(level));
   }
   return levels;
+}
+
+Duration delay_spread(const ClusterConfig& config, const ClusterState& state) {
+  Duration shortest = Duration::max();
+  Duration longest{0};
+  for (const Node& target : config.nodes) {
+    const std::vector<DeviceLevel> levels = device_levels(config, target, {}, state);
+    if (levels.empty() || levels[0].steps.empty()) continue;
+    const auto [base, max] = delay_range(*config.device(levels[0].steps[0].device), target);
+    shortest = std::min(shortest, base);
+    longest = std::max(longest, max);
+  }
+  return longest - std::min(shortest, longest);
 }
 
 std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target) {

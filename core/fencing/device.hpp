@@ -42,6 +42,9 @@ struct DeviceLevel {
 [[nodiscard]] std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& target,
                                                      std::string_view salt, const ClusterState& state = {});
 
+/// By how much pcmk_delay_base and pcmk_delay_max of the devices that are tried first, against any node, can differ.
+[[nodiscard]] Duration delay_spread(const ClusterConfig& config, const ClusterState& state);
+
 /// How this device alone would be used against the target, one step for each of its plugs: also while it is disabled
 /// or in no level, so that it can be tried.
 [[nodiscard]] std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device,

@@ -71,6 +71,9 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
     cancel(request ? "another boot is to be fenced" : "the cause is gone");
   }
   if (!request) return;
+  // Who has asked for "off" is answered by this attempt, too.
+  if (same && request->cause == CauseKind::administrator && request->action == FenceAction::off)
+    request_->action = FenceAction::off;
   const bool idle_between_calls = phase_ == Phase::backing_off || phase_ == Phase::waiting || phase_ == Phase::idle;
   if (idle_between_calls) levels_ = levels();  // a repaired device is used at the next try
   if (!same) {
@@ -134,8 +137,12 @@ void Fencer::newer_boot_appeared() {
   if (request_) cancel("the target has booted again");
 }
 
+void Fencer::target_is_down() {
+  if (request_ && request_->action == FenceAction::off) supplies_.clear();
+}
+
 void Fencer::executor_lost(Instant now) {
-  if (switch_on_) switch_on_->run = 0;
+  if (switch_on_ && std::exchange(switch_on_->run, 0) != 0) doubt_switch_on(now);
   if (!call_) return;
   OpOutcome lost;
   lost.status = OpStatus::error;
@@ -211,7 +218,9 @@ void Fencer::verify_ended(const OpOutcome& outcome, Instant now) {
   const bool off = exited_with(outcome, status_off);
   note(FencerNote::Kind::device_result, "status", off ? "off" : describe(outcome), off, duration_of(outcome));
   // Asked again, only "on" takes back what it said: a management board has gone dark with the supplies of its machine.
-  if (off || (asks_again_ && !exited_with(outcome, status_on))) {
+  // Not if nobody was asked, or if there is a reason to fear that it is on.
+  const bool asked = outcome.status == OpStatus::done || outcome.status == OpStatus::timed_out;
+  if (off || (asks_again_ && asked && now >= on_doubted_until_ && !exited_with(outcome, status_on))) {
     step_is_off(now);
   } else {
     level_failed(exited_with(outcome, status_on)

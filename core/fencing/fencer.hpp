@@ -64,6 +64,8 @@ class Fencer {
   /// The target said hello with a newer boot: nothing more is done to it, not even switching on. It runs; but of
   /// several supplies it may run by one, and the others are not left off.
   void newer_boot_appeared();
+  /// By other evidence than this request's. If it was to stay off, the supplies that are off stay so.
+  void target_is_down();
   /// The executor was lost: agents that ran are lost too and count as failed.
   void executor_lost(Instant now);
 
@@ -109,7 +111,8 @@ class Fencer {
   void level_failed(const std::string& why, Instant now);
   void succeed(Instant now);
   void forget_supply(const DeviceStep& supply);
-  void stop_switching_on(std::vector<ExecRequest>& out);
+  void doubt_switch_on(Instant now);
+  void stop_switching_on(Instant now, std::vector<ExecRequest>& out);
   void advance_switch_on(Instant now, std::uint64_t& next_run, std::vector<ExecRequest>& out);
   void switch_on_ended(const OpOutcome& outcome, Instant now);
   [[nodiscard]] bool may_ask(Instant now) const;
@@ -134,6 +137,7 @@ class Fencer {
   std::optional<Call> call_;           ///< the agent that runs for the request
   bool heard_since_dispatch_ = false;  ///< a message of the target's boot came after the first off of this level
   bool asks_again_ = false;            ///< all of the level have said off: do they still, all at the same moment?
+  Instant on_doubted_until_;           ///< an `on` was killed: so long its device may still carry it out
   std::vector<DeviceStep> supplies_;   ///< switched off, or tried to: a machine with several may go on with the others
   std::string last_error_;
   std::optional<FenceRequest> success_;

@@ -50,7 +50,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
       if (level_ == 0 && step_ == 0) ++attempts_;
       if (step_ == 0) heard_since_dispatch_ = asks_again_ = false;
       phase_ = Phase::off;
-      stop_switching_on(out);
+      stop_switching_on(now, out);
       if (levels_[level_].steps.size() > 1) {
         forget_supply(*next);  // its parameters may have changed
         supplies_.push_back(*next);
@@ -76,11 +76,18 @@ void Fencer::advance_switch_on(Instant now, std::uint64_t& next_run, std::vector
       agent_call(on_step, switch_on_->request.target_name, on_step.on_action, on_step.on_timeout, switch_on_->run));
 }
 
+void Fencer::doubt_switch_on(Instant now) {
+  on_doubted_until_ = now + switch_on_->steps.front().on_timeout;
+}
+
 /// Off is what counts now. Supplies that were to be switched on are remembered until that ends in one way or the other.
-void Fencer::stop_switching_on(std::vector<ExecRequest>& out) {
-  if (!switch_on_ || !switch_on_->several) return;
-  if (switch_on_->run != 0) out.emplace_back(CancelRun{switch_on_->run});
-  supplies_ = std::move(switch_on_->steps);
+void Fencer::stop_switching_on(Instant now, std::vector<ExecRequest>& out) {
+  if (!switch_on_ || (!switch_on_->several && request_->action != FenceAction::off)) return;
+  if (switch_on_->run != 0) {
+    out.emplace_back(CancelRun{switch_on_->run});
+    doubt_switch_on(now);
+  }
+  if (switch_on_->several) supplies_ = std::move(switch_on_->steps);
   switch_on_.reset();
 }
 
@@ -91,6 +98,7 @@ void Fencer::switch_on_ended(const OpOutcome& outcome, Instant now) {
   notes_.push_back({FencerNote::Kind::switched_on, on.request, fmt::format("F{}", serial_), on.steps.front().device,
                     "on", ok ? "switched on" : outcome.reason, ok, on.tries, Duration{0}, 0,
                     std::chrono::milliseconds{outcome.took_ms}});
+  if (outcome.status != OpStatus::done) doubt_switch_on(now);
   if (!ok && on.tries < switch_on_tries) {
     on.due = now + limits::fence_backoff_first * (1 << on.tries);
     return;

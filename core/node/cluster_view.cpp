@@ -38,6 +38,11 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
                     "free space there, it is tried again every second",
                     identity_.name, state_.prepared->entry.position.index, tail_.retry()->error));
   }
+  for (const ObjectId& id : orphans_) {
+    view.warnings.push_back(fmt::format(
+        "{} was deleted while {} was away, and still runs there: stop it by hand, then: duet resource refresh", id,
+        identity_.name));
+  }
   if (state_.fork) view.warnings.push_back(*state_.fork);
   if (const auto other = peer(); other && fencing_is_stopped(*other)) {
     view.warnings.push_back(

@@ -275,6 +275,7 @@ void NodeCore::Impl::configuration_changed() {
   }
   for (const Primitive& primitive : effective_.primitives)
     known_agents_.insert_or_assign(primitive.id, primitive.agent);
+  std::erase_if(orphans_, [this](const ObjectId& id) { return known_agents_.contains(id); });  // a probe finds it
   drop_devices();
   follow_devices();
   fencer_.retry_now(now_);

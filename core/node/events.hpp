@@ -38,6 +38,7 @@ struct QuorumChanged {
   bool quorate = false;
   bool waiting_for_all = false;
   std::vector<NodeId> members;  ///< nodes that corosync sees, daemon or not
+  std::uint64_t ring = 0;       ///< as in ViewChanged
 };
 /// The CPG connection is lost; nothing is delivered any more until StreamOpened.
 struct StreamClosed {};
@@ -50,6 +51,10 @@ struct Transport {
 /// Joined the group (again) with a new handle; a ViewChanged that contains self follows.
 struct StreamOpened {
   Transport transport;
+};
+/// corosync has loaded its configuration again: Transport::gives_up_after as it is now.
+struct DetectionChanged {
+  Duration gives_up_after{0};
 };
 /// `sender` is what CPG reports; it equals message.sender (the driver drops others).
 struct Delivered {
@@ -86,8 +91,9 @@ struct AdminAsked {
 struct StopWanted {};
 struct TimePassed {};
 
-using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, Delivered, MessageRefused, Persisted,
-                           ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked, StopWanted, TimePassed>;
+using Event =
+    std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered, MessageRefused,
+                 Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked, StopWanted, TimePassed>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------

@@ -8,7 +8,6 @@
 #include "core/base/mutant.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/node/impl.hpp"
-#include "core/policy/favoured.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet {
@@ -17,64 +16,10 @@ namespace {
 
 constexpr Duration self_fence_interval = 1s;
 
-/// Between the last message and the loss, above corosync's own times: a tick's interval, and a loaded machine.
-constexpr Duration usual_lateness = 3s;
-/// What must be left of the other node's delay for it to be off before that ends; libvirt takes 1.7 s in the lab.
-constexpr Duration usual_fencing = 2s;
-
 /// Of the delay, for the node that is not the coordinator, where both must be fenced: apart by two delays (S5).
 constexpr int mutual_wait_factor = 3;
 
 }  // namespace
-
-Duration NodeCore::Impl::fence_delay() const {
-  return options_.priority_fencing_delay.value_or(limits::fence_delay_default);
-}
-
-/// By the shared state here; none while not both are joined.
-NodeId NodeCore::Impl::favoured_now() {
-  const auto other = peer();
-  const auto joined = [this](NodeId id) { return state_.nodes[id].membership == Membership::joined; };
-  if (!other || !joined(identity_.id) || !joined(*other)) return {};
-  if (plan_dirty_ || !favoured_by_plan_) favoured_by_plan_ = favoured(effective_, state_, identity_.id, *other).node;
-  return *favoured_by_plan_;
-}
-
-/// Taken from the last common state, before the loss makes it unknown. A cut may fall between the two deliveries of the
-/// message that changes who is favoured: a node is sure only if nothing has changed since the newest tick that the
-/// other one is known to have got. The later of the two ticks lies in what both know, so if both are sure they agree.
-void NodeCore::Impl::note_favoured() {
-  const NodeId now = favoured_now();
-  if (now == NodeId{}) return;
-  const bool first = now == identity_.id;
-  // For a failed operation here the other one's order may be in the device already.
-  const bool targeted = demand_against(identity_.id) != nullptr;
-  favoured_ = is_agreed(now) && !(first && (targeted || is_told_late())) ? std::optional{first} : std::nullopt;
-}
-
-/// This node or its corosync has stood still since the stream fell silent. The other one has known of the loss for a
-/// while, and its delay may end just now: to fence at once would switch both off (S5).
-bool NodeCore::Impl::is_told_late() const {
-  if (transport_.gives_up_after == Duration{0}) return false;
-  return now_ - last_delivery_ > transport_.gives_up_after + std::max(usual_lateness, fence_delay() - usual_fencing);
-}
-
-bool NodeCore::Impl::is_agreed(NodeId favoured) const {
-  const auto known =
-      std::find_if(digests_.rbegin(), digests_.rend(), [](const auto& tick) { return tick.other_has_it; });
-  return known != digests_.rend() &&
-         std::all_of(digests_.rbegin(), std::next(known), [&](const auto& tick) { return tick.favoured == favoured; });
-}
-
-/// Of two that fence each other one goes first, and the other one a delay later (S5). Who cannot know what the other
-/// one goes by comes after both places, the higher id last.
-void NodeCore::Impl::set_turn(FenceRequest& request) const {
-  const int unknown = identity_.id < request.target ? 2 : 3;
-  const int turn = favoured_ ? (*favoured_ ? 0 : 1) : unknown;
-  request.delayed = turn > 0;
-  request.wait = turn * fence_delay();
-  if (!favoured_) request.wait_why = "the other node may be favoured";
-}
 
 bool NodeCore::Impl::unmanaged_there(NodeId target) const {
   const Node* config = effective_.node(target);
@@ -89,9 +34,8 @@ bool NodeCore::Impl::silent_since(Instant at) const {
 }
 
 std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const NodeState& node) const {
-  const bool had_a_boot = node.in_ledger || !node.incarnation.boot.get().empty();
   // A peer that is not understood is no reason to fence it (SEC-CPG 4). It is blocked until corosync loses its machine.
-  if (!had_a_boot || node.evidence || blocked_.contains(target)) return std::nullopt;
+  if (!has_had_a_boot(node) || node.evidence || blocked_.contains(target)) return std::nullopt;
   const auto request = [&](CauseKind cause, const std::string& why) {
     FenceRequest result{target, name_of(target), node.incarnation.boot, cause, why};
     set_turn(result);
@@ -136,7 +80,9 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
     if (early && !mutant::active("M16")) return std::nullopt;
     return request(CauseKind::startup, "peer has not been seen by the cluster");
   }
-  return request(CauseKind::lost, node.why);
+  FenceRequest lost = request(CauseKind::lost, node.why);
+  keep_to_turn(lost);
+  return lost;
 }
 
 const FenceDemand* NodeCore::Impl::demand_against(NodeId node) const {
@@ -149,10 +95,10 @@ std::optional<FenceRequest> NodeCore::Impl::demanded_cause(NodeId target) const 
   const FenceDemand* demand = demand_against(target);
   if (demand == nullptr) return std::nullopt;
   FenceRequest request{target, name_of(target), demand->boot, demand->cause, demand->why};
-  request.delayed = demand_against(identity_.id) != nullptr;
+  request.delayed = is_targeted();
   // Both have a stop that failed: whose was demanded first is being switched off by now, and if it is not, the two
   // do not shoot at the same moment (S5).
-  request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * fence_delay();
+  request.wait = (acting_coordinator(state_) == identity_.id ? 1 : mutual_wait_factor) * turn_length();
   // An order against this node that the other one took back when they met may strike for F_max yet (S5). Its first
   // message after that ends the wait: a timer could end it amid a new cut.
   const auto heard = heard_.find(target);
@@ -201,9 +147,11 @@ std::optional<FenceRequest> NodeCore::Impl::current_cause() const {
   const bool same_boot = begun && begun->target == *target && begun->boot == node->second.incarnation.boot;
   // Whether the duetd of a lost machine is still away nobody can tell.
   const bool outdated = begun && begun->cause == CauseKind::silent && request && request->cause == CauseKind::lost;
-  if (same_boot && !outdated && !in_view(*target) && !node->second.evidence) return begun;
+  // An administrator has had his answer by now: it takes another cause to go on.
+  const bool answered = begun && begun->cause == CauseKind::administrator;
+  if (same_boot && !outdated && !answered && !in_view(*target) && !node->second.evidence) return begun;
   // Not even our own messages come back: nobody knows since when the other one has been without us. Who may lose waits
-  // anew from the moment they do (S5).
+  // until they do (S5).
   if (request && request->delayed && !begun && tick_is_overdue()) return std::nullopt;
   if (request) request->action = options_.stonith_action;
   return request;

@@ -10,6 +10,7 @@
 // - operations.cpp: plan, orders, results
 // - evidence.cpp, writes.cpp: what must be on disk first
 // - fencing.cpp, devices.cpp: causes, the fencer, the health of its devices
+// - turns.cpp: who fences first
 // - notices.cpp: what hosts say of the peer's machine
 // - requests.cpp, emergency.cpp: administrators
 // - leave.cpp: clean shutdown
@@ -62,6 +63,7 @@ class NodeCore::Impl {
   void handle(const QuorumChanged& event);
   void handle(const StreamClosed& event);
   void handle(const StreamOpened& event);
+  void handle(const DetectionChanged& event);
   void handle(const Delivered& event);
   void handle(const MessageRefused& event);
   void handle(const Persisted& event);
@@ -126,6 +128,7 @@ class NodeCore::Impl {
   void apply(NodeId sender, const TrialReport& body, const StreamMessage& message);
   void check_digest(NodeId sender, const Tick& body);
   void maintain_ticks();
+  void hasten_tick();
   void own_tick_back(std::uint64_t number);
   [[nodiscard]] bool tick_is_overdue() const;
   void notice_new_life(const StreamMessage& hello);
@@ -153,7 +156,7 @@ class NodeCore::Impl {
   void note_fork(const std::string& text);
   void maintain_fork_mark();
   void install_snapshot(const Bytes& bytes);
-  void warn_of_orphans(const ClusterState& adopted);
+  void note_orphans(const ClusterState& adopted);
   void after_new_state();
   void maintain_join();
   void record_join(NodeId member);
@@ -203,6 +206,7 @@ class NodeCore::Impl {
   void note_stop_failed(const ObjectId& resource, bool failed);
   [[nodiscard]] static bool is_failed_stop(Action action, const OpOutcome& outcome);
   [[nodiscard]] std::string evidence_text() const;
+  [[nodiscard]] bool is_overridden(const Primitive& primitive, Action action) const;
   [[nodiscard]] bool fresh_for_start() const;
 
   // ---- evidence.cpp
@@ -235,17 +239,21 @@ class NodeCore::Impl {
   void fencer_notes();
   void note_fence_event(const FenceEvent& event);
   void fence_event(const FenceEvent& event);
-  [[nodiscard]] NodeId favoured_now();
-  void note_favoured();
-  [[nodiscard]] bool is_agreed(NodeId favoured) const;
-  [[nodiscard]] bool is_told_late() const;
-  void hasten_tick();
-  void set_turn(FenceRequest& request) const;
-  [[nodiscard]] Duration fence_delay() const;
   [[nodiscard]] const FenceDemand* demand_against(NodeId node) const;
   [[nodiscard]] std::optional<FenceRequest> demanded_cause(NodeId target) const;
   void self_fence(const std::string& why);
   void insist_on_self_fence();
+
+  // ---- turns.cpp
+  [[nodiscard]] Duration fence_delay() const;
+  [[nodiscard]] Duration turn_length() const;
+  [[nodiscard]] bool is_targeted() const;
+  [[nodiscard]] NodeId favoured_now();
+  void note_favoured();
+  [[nodiscard]] bool is_agreed(NodeId favoured) const;
+  void set_turn(FenceRequest& request) const;
+  void note_loss(bool witnessed);
+  void keep_to_turn(FenceRequest& request) const;
 
   // ---- devices.cpp
   void follow_devices();
@@ -403,6 +411,7 @@ class NodeCore::Impl {
   bool quorate_ = false;
   bool waiting_for_all_ = false;
   std::set<NodeId> quorum_members_;
+  std::uint64_t quorum_ring_ = 0;
   std::optional<Instant> quorate_since_;
   std::set<Incarnation> lost_said_;  ///< NodeLost is on its way
   bool quorum_is_behind_ = false;    ///< CPG told a loss that quorum has not told yet
@@ -456,6 +465,7 @@ class NodeCore::Impl {
   std::map<std::pair<ObjectId, Duration>, Instant> lifetimes_;         ///< of constraints, when each is over
   std::optional<std::pair<ConfigPosition, Instant>> unconfirmed_due_;  ///< the commit that waits, when it is taken back
   std::map<ObjectId, AgentRef> known_agents_;
+  std::set<ObjectId> orphans_;  ///< may run here, and are configured no longer
 
   // ---- fencing
   Fencer fencer_;
@@ -466,6 +476,15 @@ class NodeCore::Impl {
   std::optional<bool> favoured_;   ///< by the last common state; none: the other one may go by another one
   bool joined_with_peer_ = false;  ///< in this life: the peer cannot commit alone without true evidence against us
   bool lost_seen_ = false;
+  /// Of the peer's machine, until the two talk again.
+  struct Loss {
+    Instant told;           ///< turns count from here
+    Instant in_time_until;  ///< a wait that begins later would reach into the next turn
+    bool peer_seen_since = false;
+  };
+  std::optional<Loss> loss_;
+  Instant targeted_until_;             ///< F_max after the plan has last wanted this node fenced
+  bool fence_agent_at_large_ = false;  ///< duet-execd went amid a fencing: only the next one ends the agent
   std::optional<Instant> daemon_gone_;
   struct AdminFence {
     NodeId target;

@@ -74,7 +74,10 @@ void NodeCore::Impl::apply(NodeId sender, const Hello& body, const StreamMessage
         TraceKind::join,
         {{"member", std::to_string(sender.get())}, {"member_boot", message.incarnation.boot.get()}, {"step", "hello"}});
     const NodeState& known = state_.nodes[sender];
-    if (known.incarnation.boot != message.incarnation.boot) fencer_.newer_boot_appeared();
+    if (known.incarnation.boot != message.incarnation.boot) {
+      fencer_.newer_boot_appeared();
+      admin_fence_.reset();
+    }
     const auto& against_me = body.evidence_against_you;
     if (against_me && against_me->kind == EvidenceKind::fenced && against_me->boot == me_.boot &&
         !mutant::active("M28")) {
@@ -256,7 +259,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   if (!keeps) tail_.abandoned();
   std::vector<StoreRecord> records =
       chain_.adopt(snapshot->entries, snapshot->solo_base, keeps ? Tail::keep : Tail::abandon);
-  warn_of_orphans(snapshot->state);
+  note_orphans(snapshot->state);
   state_ = std::move(snapshot->state);
   if (gave_up_branch()) {
     overrides_.clear();
@@ -275,10 +278,13 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
 }
 
 /// Started here by a configuration that was out of date, and deleted by the other node meanwhile.
-void NodeCore::Impl::warn_of_orphans(const ClusterState& adopted) {
+void NodeCore::Impl::note_orphans(const ClusterState& adopted) {
   for (const auto& [id, resource] : state_.resources) {
     const ResourceOnNode* on = state_.find(id, identity_.id);
-    if (adopted.resources.contains(id) || on == nullptr || on->activity != Activity::running) continue;
+    if (adopted.resources.contains(id) || on == nullptr || !on->may_run) continue;
+    const bool ordered = on->pending && on->pending->action != Action::probe;
+    if (on->activity == Activity::unknown && !ordered) continue;  // before its probes a duetd takes all to be possible
+    orphans_.insert(id);
     const std::string text =
         fmt::format("was deleted while {} was away, and still runs there: stop it by hand", identity_.name);
     log(Level::error, id + " " + text);
@@ -353,7 +359,8 @@ void NodeCore::Impl::maintain_join() {
   const bool in = self.membership != Membership::absent && self.incarnation == me_;
   if (in && !self.reported && !report_in_flight_ && executor_.is_connected()) send_report();
   for (const auto& [member, node] : state_.nodes) {
-    if (ready_to_join(state_, member)) record_join(member);
+    // An agent that may yet switch it off must not find it serving (S8).
+    if (ready_to_join(state_, member) && !fence_agent_at_large_) record_join(member);
   }
 }
 

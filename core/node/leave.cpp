@@ -61,7 +61,9 @@ void NodeCore::Impl::maintain_leave() {
     return;
   }
   // What nobody manages is left running on purpose: the next duetd finds it by its probes.
-  const auto left = left_running(PolicyInput{effective_, state_, may_decide(), {}}, identity_.id);
+  auto left = left_running(PolicyInput{effective_, state_, may_decide(), {}}, identity_.id);
+  left.insert(left.end(), orphans_.begin(), orphans_.end());  // a resource of such a name may be made again
+  std::ranges::sort(left);
   if (may_run_anything(state_, identity_.id, left) || somebody_joins(state_, identity_.id)) return;
   if (!clean_leave_sent_) {
     trace(TraceKind::clean_leave, {});  // before the message, which may be the last thing that this process does

@@ -51,7 +51,7 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
     return !view_members_.contains(node) ||
            std::find(event.joined.begin(), event.joined.end(), node) != event.joined.end();
   });
-  view_members_ = members;
+  const bool same_members = std::exchange(view_members_, members) == members && !gained;
   if (gained) {  // who has left may run things again
     leave_recording_.clear();
     left_first_ = false;
@@ -60,24 +60,30 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
   if (evidence_pending_ && gained && members.contains(evidence_pending_->evidence.node))
     evidence_pending_->stale = true;
   // It is back: quorum, which comes over another connection, may have told of loss and return before the view did.
-  if (const auto other = peer(); other && members.contains(*other)) quorum_is_behind_ = false;
+  if (const auto other = peer(); other && members.contains(*other)) {
+    quorum_is_behind_ = false;
+    if (loss_) loss_->peer_seen_since = true;
+  }
   // The dead incarnation is gone from the view, or its node is back with a new one: the stream is corosync's again.
   const bool dead_still_here = was_solo && peer() && members.contains(*peer()) &&
                                std::find(event.joined.begin(), event.joined.end(), *peer()) == event.joined.end();
   solo_stream_ = dead_still_here;
-  if (gained || !event.left.empty() || was_solo != solo_stream_) next_epoch();
+  const bool alone = members.size() == 1 && members.contains(identity_.id);
+  awaiting_hellos_ = !alone && !solo_stream_;
+  // Also in a new ring of the same two: until the hellos each would apply only its own messages of the old one.
+  const bool meets_anew = awaiting_hellos_ && !mutant::active("PM12");
+  if (gained || !event.left.empty() || was_solo != solo_stream_ || meets_anew) next_epoch();
   syncing_ = false;
   held_back_.clear();
   snapshot_bytes_.clear();
   hellos_.clear();
   early_hellos_.clear();
-  const bool alone = members.size() == 1 && members.contains(identity_.id);
   // What runs goes on; what was ordered by somebody who is gone has no effect any more. In solo a change of view that
   // shows nobody new invalidates nothing.
   if (!(was_solo && alone)) executor_.void_unbegun(false, "the membership changed before it could begin");
-  if (!was_solo) must_prove_fresh_ = true;
+  // Rings of this node alone may follow each other quickly: a fencing that waits must not begin anew with each.
+  if (!was_solo && !(alone && same_members)) must_prove_fresh_ = true;
   tick_due_ = now_;
-  awaiting_hellos_ = !alone && !solo_stream_;
   view_changed_ = now_;
   if (me_.boot.get().empty()) return;
   if (alone) become_member_alone();
@@ -98,8 +104,9 @@ void NodeCore::Impl::node_left(const ViewChanged::Left& left) {
   // counts its starts from the beginning.
   last_heard_.erase(left.node);
   if (gone_from_corosync) {
+    note_loss(true);
     lost_seen_ = true;
-    quorum_is_behind_ = quorum_members_.contains(left.node);
+    quorum_is_behind_ = quorum_members_.contains(left.node) && quorum_ring_ < ring_;  // else it is back already
   }
   daemon_gone_ = now_;
   const NodeState& node = state_.nodes[left.node];
@@ -134,11 +141,15 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   }
   // A machine that corosync sees again has its time to say hello: its silence counts from now.
   const auto other = peer();
-  const bool reappeared = other && !quorum_members_.contains(*other) &&
-                          std::find(event.members.begin(), event.members.end(), *other) != event.members.end();
+  const bool was_there = other && quorum_members_.contains(*other);
+  const bool is_there = other && std::ranges::count(event.members, *other) != 0;
+  const bool reappeared = is_there && !was_there;
+  if (was_there && !is_there) note_loss(true);
+  if (reappeared && loss_) loss_->peer_seen_since = true;
   if (reappeared && daemon_gone_) daemon_gone_ = now_;
   if (reappeared) tell({.kind = EventKind::node, .node = other, .text = "corosync sees it"});
   quorum_members_ = {event.members.begin(), event.members.end()};
+  quorum_ring_ = event.ring;
   quorum_is_behind_ = false;
   plan_dirty_ = true;
   ++generation_;
@@ -161,6 +172,7 @@ void NodeCore::Impl::apply(NodeId, const NodeLost& body, const StreamMessage&) {
   mark_node_down(state_, body.node);
   if (!node.evidence) tell_lost(body.node, true, {});
   if (daemon_gone_) lost_seen_ = true;
+  note_loss(false);
 }
 
 void NodeCore::Impl::handle(const StreamOpened& event) {
@@ -168,6 +180,10 @@ void NodeCore::Impl::handle(const StreamOpened& event) {
   tick_out_.reset();
   transport_ = event.transport;
   if (daemon_gone_) daemon_gone_ = now_;  // while we were deaf, silence said nothing about the peer
+}
+
+void NodeCore::Impl::handle(const DetectionChanged& event) {
+  transport_.gives_up_after = event.gives_up_after;
 }
 
 void NodeCore::Impl::handle(const StreamClosed&) {

@@ -196,6 +196,7 @@ void NodeCore::Impl::handle(const ExecConnected& event) {
     resume_solo();
   }
   executor_.connected(event.welcome, now_);
+  fence_agent_at_large_ = false;
   self_fence_due_ = now_;
   watched_.clear();
   plan_is_new_ = true;
@@ -217,6 +218,9 @@ void NodeCore::Impl::handle(const ExecConnected& event) {
 
 void NodeCore::Impl::handle(const ExecLost&) {
   executor_.lost();
+  fence_agent_at_large_ = fencer_.begun().has_value();
+  // Its turn may pass before anything can be done again (S5).
+  if (!fencer_.begun()) fencer_.want(std::nullopt, {}, now_);
   fencer_.executor_lost(now_);
   log(Level::warning, "duet-execd is gone; waiting for it to return");
   ++generation_;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/agentapi/ocf_agent.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
@@ -38,6 +39,7 @@ PolicyInput NodeCore::Impl::policy_input() const {
 void NodeCore::Impl::refresh_plan() {
   if (!plan_dirty_) return;
   plan_.reset();
+  if (demand_against(identity_.id) != nullptr) targeted_until_ = now_ + fence_delay() / 2;
   fence_demands_ = fence_demands(policy_input());
   plan_dirty_ = false;
   plan_is_new_ = true;
@@ -106,9 +108,19 @@ void NodeCore::Impl::apply(NodeId sender, const Order& body, const StreamMessage
   if (!job) return;
   if (body.action == Action::start) job->not_after = now_ + limits::order_fresh;
   executor_.accept(body, std::move(*job), now_);
+  if (is_overridden(*primitive, body.action)) executor_.refuse(body.resource, now_ + limits::order_fresh);
   if (body.action == Action::start && !fresh_for_start()) {
     executor_.void_unbegun(true, "this node was paused and has not heard of itself since");
   }
+}
+
+/// By an emergency command of this node, of which the coordinator knows nothing before it is committed (S3b).
+bool NodeCore::Impl::is_overridden(const Primitive& primitive, Action action) const {
+  if (overrides_.empty() || action == Action::probe) return false;
+  if (is_left_alone(effective_, options_, primitive.id, identity_.id)) return true;
+  return action == Action::start &&
+         (resource_options(effective_, options_, primitive, effective_.group_of(primitive.id)).stopped ||
+          node_options(*effective_.node(identity_.id)).standby);
 }
 
 bool NodeCore::Impl::fresh_for_start() const {
@@ -196,7 +208,8 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   const bool ran = on.may_run && (seen_up || on.stop_failed);
   const FailureEffect effect =
       classify(chain_.committed().config, *primitive, result.action, result.interval, outcome, {maintenance, ran});
-  if (outcome.status == OpStatus::voided && on.may_run && on.may_run->since == result.id) {
+  if (outcome.status == OpStatus::voided && result.action == Action::start && on.may_run &&
+      on.may_run->since == result.id) {
     // Never begun: it may run only what it may have run before this order; a new probe tells.
     on.may_run.reset();
     on.probed = false;
@@ -217,6 +230,9 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   // Down by what proves nothing: it died while nobody managed it, or its agent is missing. No stop follows: a probe has
   // to tell, or it could run nowhere else.
   if (on.activity == Activity::stopped && on.may_run && !on.needs_stop) on.probed = false;
+  // It was looked for as it had been started. Somebody may have started it by hand as it is configured now.
+  if (proves_stopped && outcome.other_parameters && exited_with(outcome, static_cast<int>(OcfExit::not_running)))
+    on.probed = false;
   if (effect.activity == Activity::running || effect.activity == Activity::failed) {
     if (!on.may_run) on.may_run = MayRun{state_.nodes[node].incarnation.boot, on.highest_op};
   }

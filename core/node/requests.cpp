@@ -11,6 +11,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/plan.hpp"
+#include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet {
@@ -232,9 +233,8 @@ void NodeCore::Impl::store_overrides() {
 std::vector<ObjectId> NodeCore::Impl::running_without(const ClusterConfig& after) const {
   std::vector<ObjectId> running;
   for (const Primitive& now : chain_.committed().config.primitives) {
-    const Primitive* then = after.primitive(now.id);
     const auto resource = state_.resources.find(now.id);
-    if ((then != nullptr && then->agent == now.agent) || resource == state_.resources.end()) continue;
+    if (!policy::is_deleted_by(after, now) || resource == state_.resources.end()) continue;
     const auto& on = resource->second.on;
     const bool may_run =
         std::any_of(on.begin(), on.end(), [](const auto& item) { return item.second.may_run || item.second.pending; });
@@ -338,6 +338,7 @@ void NodeCore::Impl::apply_action(NodeId origin, const Propose& body, const Clus
 /// Failures are forgotten and the resource is looked at again; what the new probe finds decides. A failed stop is not
 /// forgotten by this: only the probe can show that nothing runs (S2).
 void NodeCore::Impl::clean_up(const CleanupResource& request) {
+  if (request.refresh && !request.id && request.node.value_or(identity_.id) == identity_.id) orphans_.clear();
   std::set<ObjectId> chosen;
   if (request.id) {
     const Group* group = request.strict ? nullptr : chain_.committed().config.group_of(*request.id);

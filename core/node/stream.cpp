@@ -71,7 +71,7 @@ std::string NodeCore::Impl::stranger(const StreamMessage& message) {
 }
 
 /// What is lost with a ring is lost with its epoch, and proposed again in the next. But the ring of a node that is
-/// alone in the group changes without a new view when the other corosync comes or goes: then only the gap tells (A8).
+/// alone in the group changes without a new epoch when the other corosync comes or goes: then only the gap tells (A8).
 void NodeCore::Impl::notice_gap(const StreamMessage& message) {
   if (message.incarnation != me_ || message.sequence <= settled_sequence_) return;
   const bool gap = message.sequence > std::exchange(settled_sequence_, message.sequence) + 1;
@@ -96,6 +96,9 @@ std::string NodeCore::Impl::refusal(const StreamMessage& message) {
   const bool refused = std::holds_alternative<JoinRefused>(message.body);  // who parts from us has another epoch
   if (hello || refused) return message.ring == ring_ && in_view(message.sender) ? "" : "hello of another view";
   if (awaiting_hellos_ && message.sender != identity_.id) return "the sender has not said hello in this view";
+  // In a new ring of the same two the other one still counts as a member, and it refuses this.
+  const bool apart = awaiting_hellos_ && !std::holds_alternative<Tick>(message.body) && !mutant::active("PM12");
+  if (apart && present_nodes(state_).size() > 1) return "the other node has not said hello in this view";
   if (message.incarnation != sender.incarnation && !mutant::active("PM1")) return "an incarnation that is not current";
   if (sender.evidence && sender.evidence->boot == message.incarnation.boot && !mutant::active("PM1")) {
     return "the sender is down by evidence";
@@ -259,6 +262,7 @@ void NodeCore::Impl::apply(NodeId sender, const Tick& body, const StreamMessage&
     must_prove_fresh_ = false;
     plan_dirty_ = true;
   }
+  if (sender != identity_.id) loss_.reset();
   check_digest(sender, body);
   for (TickDigest& tick : digests_) {
     const bool named = tick.sender == body.digest_sender && tick.number == body.digest_number;

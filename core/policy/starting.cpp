@@ -65,10 +65,13 @@ std::optional<Why> other_node(const Picture& picture, const Resource& resource, 
 
 }  // namespace
 
-bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {
-  if (!state.prepared) return false;
-  const Primitive* then = state.prepared->entry.config.primitive(primitive.id);
+bool is_deleted_by(const ClusterConfig& after, const Primitive& primitive) {
+  const Primitive* then = after.primitive(primitive.id);
   return then == nullptr || then->agent != primitive.agent;
+}
+
+bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {
+  return state.prepared && is_deleted_by(state.prepared->entry.config, primitive);
 }
 
 Why may_run_why(const NodeInfo& node) {

@@ -15,7 +15,9 @@ namespace duet::policy {
 [[nodiscard]] std::vector<Why> start_obstacles(const Picture& picture, const Resource& resource, std::size_t node,
                                                std::optional<std::size_t> leaving = std::nullopt);
 
-/// A prepared change takes it away, or gives its name another agent: nobody could stop it after that commit.
+/// `after` lacks it, or has its name for another agent: by that configuration nobody could stop it.
+[[nodiscard]] bool is_deleted_by(const ClusterConfig& after, const Primitive& primitive);
+/// By the change that is prepared.
 [[nodiscard]] bool is_being_deleted(const ClusterState& state, const Primitive& primitive);
 
 /// Why nobody else may start what this node, which is not joined, may run.

@@ -39,20 +39,6 @@ void may_run_everything(ClusterState& state, NodeId node, const BootId& boot) {
   }
 }
 
-/// One that was heard, or an unknown one that counts as if it had joined.
-bool has_had_a_boot(const NodeState& node) {
-  return node.in_ledger || !node.incarnation.boot.get().empty();
-}
-
-/// Nobody but people starts or stops it there.
-bool is_left_alone(const ClusterConfig& config, const ClusterOptions& cluster, const ObjectId& resource, NodeId id) {
-  const Primitive* primitive = config.primitive(resource);
-  const Node* node = config.node(id);
-  if (primitive == nullptr || node == nullptr) return false;
-  const ResourceOptions options = resource_options(config, cluster, *primitive, config.group_of(resource));
-  return cluster.maintenance_mode || node_options(*node).maintenance || options.maintenance || !options.managed;
-}
-
 bool in_maintenance(const ClusterConfig& config, const ClusterOptions& cluster, NodeId id) {
   const Node* node = config.node(id);
   return cluster.maintenance_mode || (node != nullptr && node_options(*node).maintenance);
@@ -76,6 +62,18 @@ void forget_boot(ClusterState& state, NodeId node) {
 
 }  // namespace
 
+bool has_had_a_boot(const NodeState& node) {
+  return node.in_ledger || !node.incarnation.boot.get().empty();
+}
+
+bool is_left_alone(const ClusterConfig& config, const ClusterOptions& cluster, const ObjectId& resource, NodeId id) {
+  const Primitive* primitive = config.primitive(resource);
+  const Node* node = config.node(id);
+  if (primitive == nullptr || node == nullptr) return false;
+  const ResourceOptions options = resource_options(config, cluster, *primitive, config.group_of(resource));
+  return cluster.maintenance_mode || node_options(*node).maintenance || options.maintenance || !options.managed;
+}
+
 void sync_with_config(ClusterState& state, const ClusterConfig& config) {
   std::erase_if(state.resources, [&](const auto& item) { return config.primitive(item.first) == nullptr; });
   for (const Node& node : config.nodes) state.nodes[node.id];
@@ -87,6 +85,11 @@ void sync_with_config(ClusterState& state, const ClusterConfig& config) {
       // A resource that did not exist before: a lost node never got an order for it, so it is no candidate there, but
       // every node in the view is probed first (S10).
       item->second.activity = Activity::unknown;
+      // Unless it has left an orphan of that name running.
+      const auto& evidence = state.nodes[node.id].evidence;
+      if (evidence && std::ranges::binary_search(evidence->left_running, primitive.id)) {
+        item->second.may_run = MayRun{evidence->boot, end_of_epoch(state.stream_epoch)};
+      }
     }
   }
 }

@@ -207,7 +207,7 @@ void Driver::view_changed(const corosync::View& view) {
 }
 
 void Driver::quorum_changed(const corosync::QuorumState& state) {
-  feed(QuorumChanged{state.quorate, votes_.wait_for_all && !state.quorate, state.members});
+  feed(QuorumChanged{state.quorate, votes_.wait_for_all && !state.quorate, state.members, state.ring});
 }
 
 void Driver::message(NodeId sender, const Bytes& bytes) {
@@ -222,8 +222,9 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
   feed(MessageRefused{sender, why});
 }
 
-/// Nothing is decided from this.
+/// Links and stalls are for people: nothing is decided from them.
 void Driver::health_changed(const corosync::Health& health) {
+  if (health.gives_up_after != Duration{0}) feed(DetectionChanged{health.gives_up_after});
   tell_links(health.links_down);
   const std::string stall = fmt::format(
       "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stands still "

@@ -48,6 +48,11 @@ Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgro
   return {};
 }
 
+void LastStarts::adopt(const RunAgent& look) {
+  if (find(look.resource) != nullptr) return;
+  if (const auto kept = remember(look, {}); !kept) log::write(log::Level::warning, kept.error().what);
+}
+
 Result<void> LastStarts::write(const Start& start) const {
   const Bytes order = encode(ExecRequest{start.order});
   std::string text = (start.undead ? std::string{undead_mark} : "") + start.cgroup + '\n';
@@ -77,17 +82,22 @@ const LastStarts::Start* LastStarts::find(const ObjectId& resource) const {
   return found == starts_.end() ? nullptr : &found->second;
 }
 
+const RunAgent* LastStarts::started_with(const ObjectId& resource) const {
+  const Start* const start = find(resource);
+  return start != nullptr && start->order.action == Action::start ? &start->order : nullptr;
+}
+
 RunAgent LastStarts::in_force(RunAgent order) const {
-  const Start* const start = order.action == Action::start ? nullptr : find(order.resource);
+  const RunAgent* const start = order.action == Action::start ? nullptr : started_with(order.resource);
   if (start == nullptr) return order;
-  order.agent = start->order.agent;
-  order.parameters = start->order.parameters;
+  order.agent = start->agent;
+  order.parameters = start->parameters;
   return order;
 }
 
 bool LastStarts::differs(const RunAgent& order) const {
-  const Start* const start = find(order.resource);
-  return start != nullptr && (start->order.agent != order.agent || start->order.parameters != order.parameters);
+  const RunAgent* const start = started_with(order.resource);
+  return start != nullptr && (start->agent != order.agent || start->parameters != order.parameters);
 }
 
 }  // namespace duet::execd

@@ -24,6 +24,9 @@ class LastStarts {
 
   /// In a file before the start begins, so that no process of duet-execd forgets it in this boot. Error: storage.
   Result<void> remember(const RunAgent& start, const std::string& cgroup);
+  /// This probe or monitor has found it running. If somebody else has started it, find() knows of it from here on;
+  /// with what, nobody knows: it is stopped and looked at as the orders say.
+  void adopt(const RunAgent& look);
   /// Not all that the last start began could be killed.
   void note_undead(const ObjectId& resource);
   /// Some of that is still there: it may finish what it was to do.
@@ -37,6 +40,7 @@ class LastStarts {
   [[nodiscard]] bool differs(const RunAgent& order) const;
 
  private:
+  [[nodiscard]] const RunAgent* started_with(const ObjectId& resource) const;
   [[nodiscard]] Result<void> write(const Start& start) const;
   [[nodiscard]] std::string file(const ObjectId& resource) const { return directory_ + '/' + resource; }
 

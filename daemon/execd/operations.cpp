@@ -269,6 +269,7 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
   if (!why.empty()) outcome = refusal({Errc::backend, why});
   if (action == Action::probe || action == Action::monitor) {
     outcome.other_parameters = starts_.differs(operation.order);
+    if (outcome.status == OpStatus::done && outcome.exit_code == 0) starts_.adopt(operation.order);
   }
   log_end(operation.order, outcome);
   operation.outcome = outcome;

@@ -11,6 +11,7 @@
 #include <charconv>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
 #include <sstream>
 
 #include "daemon/execd/run_protocol.hpp"
@@ -26,6 +27,7 @@ namespace {
 
 constexpr Duration kill_pause{5ms};
 constexpr Duration sweep_pause{60s};
+constexpr const char* bin_name = ".discarded";  ///< no place: entries() does not list it
 
 struct CloseDirectory {
   void operator()(DIR* open) const noexcept { closedir(open); }
@@ -39,6 +41,11 @@ std::vector<std::string> entries(const std::string& directory) {
     if (entry->d_name[0] != '.') names.emplace_back(entry->d_name);
   }
   return names;
+}
+
+void remove_directory(const std::string& directory) {
+  std::error_code ignored;
+  std::filesystem::remove_all(directory, ignored);
 }
 
 /// Session of the agent, from duet-run's pid file; 0 if there is none, or if the number has another owner by now. As
@@ -84,6 +91,7 @@ Result<std::unique_ptr<Places>> Places::open(Loop& loop, const Settings& setting
       (found.st_mode & 077) != 0) {
     return fail(Errc::not_permitted, settings.operations() + " must be a directory of root with mode 0700");
   }
+  remove_directory(settings.operations() + '/' + bin_name);
   std::unique_ptr<Places> places{new Places{loop, settings.operations()}};
   if (auto tree = CgroupTree::create(settings.cgroup)) places->cgroups_ = std::move(*tree);
   if (places->cgroups_) {
@@ -154,8 +162,10 @@ void Places::continue_kills() {
 }
 
 void Places::discard(const Place& place) {
-  for (const std::string& name : entries(place.directory)) unlink((place.directory + '/' + name).c_str());
-  rmdir(place.directory.c_str());
+  // In one step: half of a place would be an order without a result to the next process, which stops or kills for it.
+  const std::string bin = directory_ + '/' + bin_name;
+  const bool moved = rename(place.directory.c_str(), bin.c_str()) == 0;
+  remove_directory(moved ? bin : place.directory);
   if (place.cgroup.empty() || CgroupTree::remove(place.cgroup)) return;
   busy_cgroups_.insert(place.name);
   if (!sweep_timer_.armed()) sweep_timer_.arm_in(sweep_pause);

@@ -30,6 +30,12 @@ Duration recent_stall(const Cmap& statistics) {
   return std::chrono::milliseconds{std::lround(statistics.fraction("stats.schedmiss.0.delay").value_or(0))};
 }
 
+Duration gives_up_after(const Cmap& settings) {
+  const auto token = settings.number("runtime.config.totem.token");
+  const auto consensus = settings.number("runtime.config.totem.consensus");
+  return std::chrono::milliseconds{token && consensus ? *token + *consensus : 0};
+}
+
 }  // namespace
 
 /// Outlives the HealthWatch while a question is open. Its connections are used by one thread at a time.
@@ -38,6 +44,7 @@ struct HealthWatch::Inquiry {
   bool wanted = true;  ///< under the mutex: the HealthWatch and its loop are there
   corosync_cfg_handle_t handle = 0;
   std::unique_ptr<Cmap> statistics;
+  std::unique_ptr<Cmap> settings;
 
   Inquiry() = default;
   Inquiry(const Inquiry&) = delete;
@@ -48,6 +55,7 @@ struct HealthWatch::Inquiry {
     if (handle != 0) static_cast<void>(corosync_cfg_finalize(handle));
     handle = 0;
     statistics.reset();
+    settings.reset();
   }
 
   /// Nothing if corosync cannot be asked: then Session knows more about it.
@@ -72,6 +80,8 @@ struct HealthWatch::Inquiry {
     }
     if (statistics == nullptr) statistics = Cmap::connect(Cmap::Map::statistics).value_or(nullptr);
     if (statistics != nullptr) health.stalled = recent_stall(*statistics);
+    if (settings == nullptr) settings = Cmap::connect().value_or(nullptr);
+    if (settings != nullptr) health.gives_up_after = gives_up_after(*settings);
     return health;
   }
 };

@@ -3,7 +3,7 @@
 // two links is down (F07), or corosync did not get the processor for nearly the time of its token (A12).
 //
 // The questions wait for corosync's answer without a limit, and a stopped corosync never answers: each is put in a
-// thread of its own, one at a time. What it finds is for people only; nothing is decided from it.
+// thread of its own, one at a time. It also follows corosync's time-outs, which a reload changes.
 #pragma once
 
 #include <functional>
@@ -33,6 +33,7 @@ struct Health {
   /// How long corosync was not scheduled, the last time within `stall_told_for`; 0: it was. corosync notes what is
   /// longer than 80 % of its token.
   Duration stalled{0};
+  Duration gives_up_after{0};  ///< token and consensus as they are now; 0: not known
   friend bool operator==(const Health&, const Health&) = default;
 };
 

@@ -37,7 +37,7 @@ void add_ledger_checkers(Checkers& all, const ClusterModel& model);
 /// S6: fenced, or without quorum.
 void add_standing_checker(Checkers& all, const ClusterModel& model);
 /// S21: answers to administrators.
-void add_promise_checker(Checkers& all);
+void add_promise_checker(Checkers& all, const ClusterModel& model);
 /// S15, S17: what cannot be read, and who cannot be understood.
 void add_refusal_checkers(Checkers& all);
 /// L1, L3 - L8, L10 - L12, L14: what `expect` events demand.

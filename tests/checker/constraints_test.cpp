@@ -111,6 +111,14 @@ TEST_CASE("rest: what comes after something has it, and nothing is where it is b
   CHECK(wrong(config_with("banned=r1@1;", "45") + started("40", node1, "r1")));
 }
 
+TEST_CASE("rest: it is judged as it was, also if a death or a start by hand is the first to tell of its end",
+          "[checker][S14]") {
+  const std::string rule = config_with("apart=r2>r1;") + started("40", node1, "r1");
+  CHECK(wrong(rule + started("41", node1, "r2") + begin("69", node2, "probe", "r1")));
+  CHECK(wrong(rule + started("41", node1, "r2") + truth("69", node1, "r2", "down")));
+  CHECK_FALSE(wrong(rule + truth("69", node1, "r2")));
+}
+
 TEST_CASE("rest: a transition that is not over is not judged", "[checker][S14]") {
   const std::string apart = config_with("together=r2>r1;") + started("40", node1, "r1") + started("41", node2, "r2");
   CHECK_FALSE(wrong(apart + begin("49", node2, "stop", "r2")));                                        // runs still

@@ -28,7 +28,7 @@ std::string position(const TraceEvent& event) {
 
 class Promises final : public Checker {
  public:
-  Promises() : Checker{"S21"} {}
+  explicit Promises(const ClusterModel& model) : Checker{"S21"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
     const std::string client{event.get("client")};
@@ -48,16 +48,13 @@ class Promises final : public Checker {
         return;
       case TraceKind::admin_resp:
         return answered(now, event, client);
-      case TraceKind::fault:
-        if (event.get("fault") == "lie") lied_about_.insert(std::string{event.get("about")});
-        return;
       case TraceKind::store_load:  // what was done while the other node was down is gone with the disk
         if (!event.text.contains("damaged") || entries_to_[3 - event.node] >= newest_) return;
         asked_.clear();
         newest_ = 0;
         return;
       case TraceKind::evidence:  // both nodes may go on alone (O1): each has commits of its own
-        if (!lied_about_.contains(std::string{event.get("target_boot")})) return;
+        if (!model_.lied_about(std::string{event.get("target_boot")})) return;
         branches_ = true;
         met_ = false;
         return;
@@ -83,8 +80,7 @@ class Promises final : public Checker {
       for (const std::string& request : entries_[hash]) stored_.insert({request, position(event)});
     }
     if (event.get("step") != "committed") return;
-    committed_on_[event.node] = hash;
-    if (branches_ && met_ && committed_on_[1] == committed_on_[2]) {  // one chain again
+    if (branches_ && met_ && model_.node(1).disk.committed == model_.node(2).disk.committed) {  // one chain again
       branches_ = false;
       asked_.clear();
       newest_ = 0;
@@ -112,7 +108,7 @@ class Promises final : public Checker {
     evaluated();
     const auto& [target, boot] = asked->second;
     const auto still = running_.find(target);
-    if (still == running_.end() || still->second != boot || lied_about_.contains(boot)) return;
+    if (still == running_.end() || still->second != boot || model_.lied_about(boot)) return;
     violated(now, fmt::format("request {} is answered with \"done\", and n{} was not fenced", client, target));
   }
 
@@ -141,16 +137,15 @@ class Promises final : public Checker {
     newest_ = std::max(newest_, index);
   }
 
+  const ClusterModel& model_;
   std::map<std::string, std::set<std::string>> entries_;  ///< hash -> requests
   std::map<std::string, std::uint64_t> committed_;        ///< request -> index
   std::set<std::pair<std::string, std::string>> stored_;  ///< request, and position of an entry with it on some disk
   std::set<std::string> refused_;
   std::map<std::string, std::uint64_t> asked_;  ///< request -> newest commit that was acknowledged by then
   std::uint64_t newest_ = 0;
-  std::set<std::string> lied_about_;  ///< boots that a fence device called off, and that lived
-  bool branches_ = false;             ///< because of such a lie
-  bool met_ = false;                  ///< since then; apart they may both commit what both had prepared
-  std::map<NodeNumber, std::string> committed_on_;
+  bool branches_ = false;                           ///< because a fence device has lied
+  bool met_ = false;                                ///< since then; apart they may both commit what both had prepared
   std::map<NodeNumber, std::uint64_t> entries_to_;  ///< index of the newest entry on each disk
   std::map<NodeNumber, std::string> running_;       ///< boots
   std::map<std::string, Machine> to_fence_;         ///< by request
@@ -158,8 +153,8 @@ class Promises final : public Checker {
 
 }  // namespace
 
-void add_promise_checker(Checkers& all) {
-  all.push_back(std::make_unique<Promises>());
+void add_promise_checker(Checkers& all, const ClusterModel& model) {
+  all.push_back(std::make_unique<Promises>(model));
 }
 
 }  // namespace duet::checker

@@ -79,9 +79,9 @@ class AtRest final : public Checker {
 
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
-    const bool rest_is_over = event.kind == TraceKind::truth_up || event.kind == TraceKind::truth_down;  // in the model
-    if (!looked_ && now - changed_ >= quiet && !rest_is_over) {
+    if (!looked_ && now - changed_ >= quiet) {
       looked_ = true;
+      up_ = up_before(event);
       if (in_charge()) look(now);
     }
     if (is_change(event)) {
@@ -94,6 +94,15 @@ class AtRest final : public Checker {
   }
 
  private:
+  /// The model has taken in the event that ends the rest.
+  [[nodiscard]] std::set<Place> up_before(const TraceEvent& event) const {
+    std::set<Place> up = model_.up();
+    const Place here{event.get("resource"), event.node};
+    if (event.kind == TraceKind::truth_up) up.erase(here);
+    if (event.kind == TraceKind::truth_down) up.insert(here);
+    return up;
+  }
+
   static bool is_change(const TraceEvent& event) {
     switch (event.kind) {
       case TraceKind::exec_begin:
@@ -116,9 +125,6 @@ class AtRest final : public Checker {
     book_.on(now, event);
     const Place here{event.get("resource"), event.node};
     switch (event.kind) {
-      case TraceKind::config:
-        newest_ = event.get("hash");
-        return;
       case TraceKind::truth_up:
         dead_.erase(here);
         return;
@@ -206,7 +212,7 @@ class AtRest final : public Checker {
   }
   [[nodiscard]] bool knows_newest(NodeNumber number) const {
     const std::string& stored = model_.node(number).disk.committed;
-    return stored == newest_ || book_.find(stored) == nullptr;
+    return stored == book_.newest_hash() || book_.find(stored) == nullptr;
   }
   [[nodiscard]] bool works(NodeNumber number) const {
     const NodeModel& node = model_.node(number);
@@ -220,7 +226,7 @@ class AtRest final : public Checker {
 
   /// As the cluster can know it.
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node) const {
-    return model_.is_up(resource, node) || dead_.contains({resource, node});
+    return up_.contains({resource, node}) || dead_.contains({resource, node});
   }
   /// Left running by a node that is gone: what its leave proves is not about this resource.
   [[nodiscard]] bool may_run_on(const std::string& resource, NodeNumber gone) const {
@@ -240,7 +246,7 @@ class AtRest final : public Checker {
     for (const std::string& resource : rules.tolerant) {
       if (failed_.contains(resource)) held.insert(resource);
     }
-    for (const auto& [resource, node] : model_.up()) {
+    for (const auto& [resource, node] : up_) {
       const bool twice = is_up(resource, 3 - node) && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);
     }
@@ -315,9 +321,9 @@ class AtRest final : public Checker {
 
   const ClusterModel& model_;
   RuleBook<Rules> book_;
-  std::string newest_;  ///< hash
   Duration changed_{0};
   bool looked_ = false;
+  std::set<Place> up_;       ///< in the rest that is looked at
   std::set<Place> dead_;     ///< unnoticed
   std::set<Place> running_;  ///< operations
   std::set<Place> stuck_;    ///< a stop has failed

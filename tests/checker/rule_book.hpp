@@ -29,6 +29,7 @@ class RuleBook {
     if (!entry) {
       if (newest_) recent_.push_back({now, newest_});
       newest_ = rules;
+      newest_hash_ = event.get("hash");
     } else {
       recent_.push_back({now, rules});
     }
@@ -37,6 +38,7 @@ class RuleBook {
 
   /// The last one that was committed anywhere; null: none yet.
   [[nodiscard]] const Rules* newest() const { return newest_.get(); }
+  [[nodiscard]] const std::string& newest_hash() const { return newest_hash_; }
   /// Null: the trace has not told of it.
   [[nodiscard]] const Rules* find(const std::string& hash) const {
     const auto found = by_hash_.find(hash);
@@ -75,6 +77,7 @@ class RuleBook {
   Parse parse_;
   std::map<std::string, std::shared_ptr<const Rules>> by_hash_;
   std::shared_ptr<const Rules> newest_;
+  std::string newest_hash_;
   std::deque<Recent> recent_;
 };
 

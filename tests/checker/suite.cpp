@@ -18,7 +18,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_policy_checkers(all, model);
   add_ledger_checkers(all, model);
   add_standing_checker(all, model);
-  add_promise_checker(all);
+  add_promise_checker(all, model);
   add_refusal_checkers(all);
   add_liveness_checkers(all, model);
   add_key_checker(all);

@@ -54,6 +54,7 @@ class Timely final : public Checker {
         return done(now, event, self);
       case TraceKind::fence_cancel:
         self.dropped = std::exchange(self.request, std::nullopt);
+        if (self.dropped && self.dropped->held_up) self.dropped.reset();
         // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
         if ((self.ring_of_two && now <= link_troubled_) || now <= self.stalled_until) self.dropped.reset();
         return;
@@ -74,6 +75,7 @@ class Timely final : public Checker {
     std::set<std::string> off;    ///< devices that said so, before the first dispatch
     std::size_t asked = 0;
     bool begun = false;
+    bool held_up = false;  ///< execd went before the first dispatch: its turn may be over when it can act again
     Duration backoff{backoff_first};
   };
   struct Node {
@@ -158,6 +160,7 @@ class Timely final : public Checker {
       case TraceKind::proc_start:
         if (!execd) return self.forget();
         self.execd = event.kind == TraceKind::proc_start;
+        if (self.request && !self.request->begun) self.request->held_up = true;
         if (self.request && self.request->due) self.request->due = std::max(*self.request->due, now + reconnected);
         return;
       case TraceKind::boot:
@@ -177,6 +180,9 @@ class Timely final : public Checker {
         return;
       case TraceKind::admin_req:  // a cleanup takes a failed stop back; a request to fence ends by itself
         for (auto& [node, each] : nodes_) each.dropped.reset();
+        return;
+      case TraceKind::op_begin:  // and so does the probe that follows it
+        if (event.get("action") == "probe") nodes_[3 - event.node].dropped.reset();
         return;
       case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
         if (event.get("what") == "confirm") self.dropped.reset();

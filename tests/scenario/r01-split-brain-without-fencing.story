@@ -21,8 +21,8 @@ n1 could not fence n2: the agent did not end within its time-out
 n2 could not fence n1: the agent did not end within its time-out
 n2 could not fence n1: the agent ended with code 1
 n1 could not fence n2: the agent ended with code 1
-n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
+n1 does not fence n2: the cause is gone
 n1 has joined
 
 in the end r1 runs on n1

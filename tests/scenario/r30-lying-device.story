@@ -14,20 +14,22 @@ n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
 -- lie d1
 n1 has fenced n2
--- lie d1
 n2 has fenced n1
 n2 r1 is up
-n2 reboots itself: it was declared off, and is alive
 n1 reboots itself: it was declared off, and is alive
-n2 goes down: self-fence: n1 had this boot fenced (E3-1-23680d33-1-1), and it is alive
-n2 r1 is down
 n1 goes down: self-fence: n2 had this boot fenced (E3-2-d8039aa2-1-1), and it is alive
 n1 r1 is down
-n2 boots
 n1 boots
-n2 has joined
+n2 reboots itself: it was declared off, and is alive
+n2 goes down: self-fence: n1 had this boot fenced (E3-1-23680d33-1-1), and it is alive
+n2 r1 is down
+n2 boots
+n1 wants to fence n2: peer is no longer part of the cluster
+n1 waits: this node is late, and the other one goes first: waiting 20s
 n1 has joined
-n2 r1 is up
+n1 does not fence n2: the cause is gone
+n2 has joined
+n1 r1 is up
 
-in the end r1 runs on n2
+in the end r1 runs on n1
 nodes fenced: 0

@@ -12,8 +12,8 @@ n1 answers: done
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is favoured: waiting 5s
-n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
+n1 does not fence n2: the cause is gone
 n1 has joined
 
 in the end r1 runs on n1

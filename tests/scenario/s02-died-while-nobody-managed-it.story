@@ -2,6 +2,7 @@
 # starts it: a probe proves that it is down, which the monitor had only seen. The shutdown of its node is clean.
 seed 21
 small
+option rings 0
 option monitor_s 5
 option safety_s 120
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -2,6 +2,7 @@
 # stays, and becomes one later.
 seed 10
 small
+option rings 0
 option safety_s 160
 fault 100.000s fence-host-down d1 60.000s 1
 fault 100.000s power-loss n2 5.000s 1

@@ -2,6 +2,7 @@
 # here until both can store it.
 seed 6
 small
+option rings 0
 option safety_s 160
 fault 100.000s fence-host-down d1 20.000s 1
 fault 100.000s power-loss n2 5.000s 1

@@ -2,6 +2,7 @@
 # again at the very moment at which it would have.
 seed 21
 small
+option rings 0
 option safety_s 200
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s fence-fail d1 20.000s 1

@@ -2,6 +2,7 @@
 # outlives a restart of duetd.
 seed 38
 small
+option rings 0
 option safety_s 160
 option resources 2
 fault 100.000s fence-host-down d1 60.000s 1

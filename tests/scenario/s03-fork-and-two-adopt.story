@@ -2,6 +2,7 @@
 # people say "config adopt" at the same moment, one on each node: one of the two configurations stays.
 seed 21
 small
+option rings 0
 option safety_s 160
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 90.500s command n1 0.000s 0 property stonith-action off

@@ -2,6 +2,7 @@
 # tells of it: n1 does not switch off n2, which serves, to go on by its own configuration.
 seed 21
 small
+option rings 0
 option safety_s 360
 fault 90.000s command n1 0.000s 0 property stonith-action off
 fault 100.000s power-loss n2 40.000s 1

@@ -2,6 +2,7 @@
 # not switch off n2, which serves. (n2 cannot reach the fence host: n1 would win.)
 seed 21
 small
+option rings 0
 option safety_s 260
 fault 90.000s command n1 0.000s 0 property stonith-action off
 fault 100.000s power-loss n2 40.000s 1

@@ -2,6 +2,7 @@
 # fence device are well again. When it wakes it does not go on where it was: it looks who is there, and joins.
 seed 21
 small
+option rings 0
 option safety_s 200
 fault 90.000s command n1 0.000s 0 move r1 n2
 fault 100.000s fence-fail d1 30.000s 1
@@ -25,7 +26,7 @@ n1 freezes
 n1 wakes
 n1 does not fence n2: the cause is gone
 n1 wants to fence n2: peer is no longer part of the cluster
-n1 waits: the other node is favoured: waiting 5s
+n1 waits: this node is late, and the other one goes first: waiting 10300ms
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
 n1 has joined

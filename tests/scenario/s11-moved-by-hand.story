@@ -2,6 +2,7 @@
 # finds it there, and leaves it there; it is never up on both nodes.
 seed 21
 small
+option rings 0
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s by-hand n2 10.000s 1
 ----

@@ -2,6 +2,7 @@
 # the disk works again.
 seed 7
 small
+option rings 0
 option safety_s 300
 fault 90.000s command n1 0.000s 0 property stonith-action off
 fault 99.000s disk-broken n1 20.000s 1

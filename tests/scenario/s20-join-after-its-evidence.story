@@ -2,6 +2,7 @@
 # other node is still known to be down, and changes are possible.
 seed 7
 small
+option rings 0
 option safety_s 300
 fault 90.000s command n1 0.000s 0 property stonith-action off
 fault 100.000s power-loss n2 5.000s 1

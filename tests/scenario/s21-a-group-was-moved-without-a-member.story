@@ -1,6 +1,7 @@
 # S21: a member that is disabled while its group is moved does not draw the group there once more when it is enabled.
 seed 24
 small
+option rings 0
 option resources 2
 option group 1
 option safety_s 120

@@ -2,6 +2,7 @@
 # interrupt a service which nobody asked to move any more.
 seed 21
 small
+option rings 0
 option safety_s 120
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 99.000s agent-fail n2 10.000s 7

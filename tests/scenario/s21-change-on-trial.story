@@ -1,6 +1,7 @@
 # S21: a change on trial that nobody confirms is taken back on both nodes; a confirmed one stays.
 seed 21
 small
+option rings 0
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s command n1 0.000s 0 trial r1 1 10
 fault 120.000s command n2 0.000s 0 trial r1 2 10

@@ -23,6 +23,7 @@ SimCorosync::SimCorosync(Scheduler& scheduler, const Plan& plan)
       plan_{plan},
       net_{std::chrono::microseconds{plan.option("net_us")}},
       duplicates_{plan.option("duplicates") != 0},
+      rings_{plan.option("rings") != 0},
       rng_{plan.seed, "corosync"} {}
 
 // ---- processes ------------------------------------------------------------------------------------------------------
@@ -152,11 +153,13 @@ bool SimCorosync::in_order(int node) const {
 
 void SimCorosync::topology_changed() {
   if (reachable() && !same_ring()) plan_merge();
+  bool token_was_lost = false;
   for (int node = 0; node < 2; ++node) {
     Member& m = member(node);
     if (!m.running || m.paused || !m.both) {
       m.loss_watch = 0;
     } else if (in_order(node)) {
+      token_was_lost |= m.loss_watch != 0 && scheduler_.now() - m.token_missed >= plan_.ms("token_ms");
       m.loss_watch = 0;
       for (Item& item : std::exchange(m.missing, {})) deliver(node, item);  // retransmitted
       plan_visit(node);
@@ -164,12 +167,29 @@ void SimCorosync::topology_changed() {
       watch_loss(node);
     }
   }
+  if (token_was_lost && rings_) plan_new_ring();
+}
+
+/// The same two in a new ring: both get all that was ordered in the old one first.
+void SimCorosync::plan_new_ring() {
+  const Duration formed = std::max({scheduler_.now(), member(0).arrival, member(1).arrival}) + rng_.between(1ms, 100ms);
+  for (Member& m : members_) m.sync_until = std::max(m.sync_until, formed + 1ms);
+  scheduler_.at(formed, [this, old = member(0).ring] {
+    if (member(0).ring != old || !same_ring() || !reachable()) return;
+    const std::uint64_t ring = ++ring_counter_;
+    for (int node = 0; node < 2; ++node) {
+      member(node).ring = ring;
+      tell_view(node, {}, {});
+      tell_quorum(node);
+    }
+  });
 }
 
 /// No token for `token`, then consensus among those who are left: corosync's detection time (A4).
 void SimCorosync::watch_loss(int node) {
   Member& m = member(node);
   const std::uint64_t watch = m.loss_watch = ++watch_counter_;
+  m.token_missed = scheduler_.now();
   const Duration skew = node == 1 ? plan_.ms("detect_skew_ms") : 0ms;
   const Duration token = std::max(Duration{0}, plan_.ms("token_ms") - rng_.between(0ms, 20ms));
   scheduler_.after(token + plan_.ms("consensus_ms") + rng_.between(0ms, 80ms) + skew, [this, node, watch] {
@@ -210,6 +230,7 @@ void SimCorosync::split(int node, LeaveReason reason) {
   m.sync_until = scheduler_.now() + rng_.between(1ms, 50ms);
   const bool had = std::exchange(m.group[static_cast<std::size_t>(other)], false);
   if (had) tell_view(node, {{id(other), reason}}, {});
+  if (!had && rings_) tell_view(node, {}, {});
   tell_quorum(node);
   plan_visit(node);
 }
@@ -242,7 +263,7 @@ void SimCorosync::merge() {
     if (combined[static_cast<std::size_t>(node)]) left.push_back({id(other), LeaveReason::node_down});
     std::vector<NodeId> joined;
     if (other_is_in) joined.push_back(id(other));
-    if (!left.empty() || !joined.empty()) tell_view(node, std::move(left), std::move(joined));
+    if (!left.empty() || !joined.empty() || rings_) tell_view(node, std::move(left), std::move(joined));
     tell_quorum(node);
     plan_visit(node);
   }
@@ -377,6 +398,7 @@ void SimCorosync::tell_quorum(int node) {
   Member& m = member(node);
   if (m.client == nullptr) return;
   QuorumChanged quorum;
+  quorum.ring = m.ring;
   quorum.quorate = m.seen_all;
   quorum.waiting_for_all = !m.seen_all;
   quorum.members.push_back(id(node));

@@ -14,6 +14,7 @@
 //  - while a ring has lost a member and is not re-formed, nothing is ordered: what the process sends meanwhile is
 //    accepted by its corosync and ordered in the NEXT ring, though its envelope names the old one;
 //  - a paused node wakes up in its old ring, and is told some 100 ms later that the others left (A6);
+//  - a token that was lost, for too short a time to give anybody up, ends in a new ring and a view of the same members;
 //  - group changes and quorum come over two connections with independent delays.
 #pragma once
 
@@ -111,6 +112,7 @@ class SimCorosync {
     Duration sync_until{0};
     bool visit_planned = false;
     std::uint64_t loss_watch = 0;  ///< generation of the running loss detection; 0 = none
+    Duration token_missed{0};      ///< since when it runs
   };
 
   [[nodiscard]] Member& member(int node) { return members_[static_cast<std::size_t>(node)]; }
@@ -120,6 +122,7 @@ class SimCorosync {
   [[nodiscard]] bool in_order(int node) const;  ///< the token of its ring can go round
   void topology_changed();
   void watch_loss(int node);
+  void plan_new_ring();
   void plan_merge();
   void carry_over(int node, const Item& item);
   void drop_missing(int node);
@@ -141,6 +144,7 @@ class SimCorosync {
   const Plan& plan_;
   const Duration net_;
   const bool duplicates_;
+  const bool rings_;  ///< every ring is a view
   Rng rng_;
   std::array<Member, 2> members_;
   std::array<bool, 2> path_{true, true};

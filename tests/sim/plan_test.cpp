@@ -62,15 +62,15 @@ TEST_CASE("streams: one component's draws do not depend on another's", "[sim]") 
   CHECK(Rng(5, "corosync").next() != Rng(5, "fence").next());
 }
 
-TEST_CASE("plan: a storm has the faults of its seed, and all within its shorter phase", "[sim]") {
-  const Plan usual = draw_plan(14);
-  const Plan storm = draw_storm(14);
+TEST_CASE("plan: a storm has the faults of its seed, in their order, and all within its shorter phase", "[sim]") {
+  const Plan usual = draw_plan(15);  // without a slow join, whose accidents keep their pace
+  const Plan storm = draw_storm(15);
   REQUIRE(usual.faults.size() > 5);
   REQUIRE(storm.faults.size() == usual.faults.size());
   CHECK(storm.option("safety_s") * 5 < usual.option("safety_s"));
-  for (const Fault& fault : storm.faults) {
-    CHECK(std::ranges::count(usual.faults, fault.salt, &Fault::salt) == 1);
-    CHECK(fault.at < 60s + storm.option("safety_s") * 1s);
+  for (std::size_t i = 0; i < storm.faults.size(); ++i) {
+    CHECK(storm.faults[i].salt == usual.faults[i].salt);
+    CHECK(storm.faults[i].at < 60s + storm.option("safety_s") * 1s);
   }
   CHECK(parse_plan(to_text(storm))->faults == storm.faults);
 }

@@ -254,6 +254,17 @@ std::vector<AdminRequest> managed_again(const ClusterConfig& config) {
   return all;
 }
 
+bool leaves_something_alone(const ClusterConfig& config) {
+  const ClusterOptions cluster = cluster_options(config);
+  const auto in_maintenance = [](const Node& node) { return node_options(node).maintenance; };
+  const auto unmanaged = [&](const Primitive& each) {
+    const ResourceOptions options = resource_options(config, cluster, each, config.group_of(each.id));
+    return options.maintenance || !options.managed;
+  };
+  return cluster.maintenance_mode || std::ranges::any_of(config.nodes, in_maintenance) ||
+         std::ranges::any_of(config.primitives, unmanaged);
+}
+
 AdminRequest edit_request(std::vector<ConfigEdit> edits, const std::string& command) {
   AdminRequest request;
   request.author = "root@sim";

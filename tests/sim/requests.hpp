@@ -34,6 +34,8 @@ struct NamedRequest {
 /// Takes everything back that keeps the cluster from managing its resources: standby, maintenance,
 /// is-managed=false, stop-all-resources, a missing monitor.
 [[nodiscard]] std::vector<AdminRequest> managed_again(const ClusterConfig& config);
+/// The cluster, a node or a resource is in maintenance, or a resource is not managed.
+[[nodiscard]] bool leaves_something_alone(const ClusterConfig& config);
 
 /// What an administrator says when something is wrong, or to be careful: leave a node alone that is being fenced,
 /// changes on trial, and what becomes of them.

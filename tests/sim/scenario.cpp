@@ -24,8 +24,8 @@ Scenario::Scenario(World& world)
   const Duration agent = plan.ms("agent_ms") * 2;
   bounds_.detect = plan.ms("token_ms") + plan.ms("consensus_ms") + plan.ms("detect_skew_ms") + 100ms;
   bounds_.delay = 5s + 1s;  // W after asking for the power state, which may take 1 s
-  // Told 3 s after the last tick, the favoured node must fear that the other one's delay is ending: it comes last (S5).
-  if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 2 * 5s;
+  // Told 3 s after the last tick, a node must fear that the other one's delay is ending: it comes last (S5).
+  if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * 5s;
   bounds_.fence = world.fence.action_time() * (plan.option("topology") >= 3 ? 2 : 1) + 200ms;
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   bounds_.own = 1s;
@@ -142,14 +142,16 @@ void Scenario::converge(bool clean) {
   if (world_.scheduler.stopped()) return;
   expect("L3", "joined", {{"nodes", "1,2"}});
   const auto fenced_before = world_.fence.switched_off();
+  bool maintenance_ended = false;
   if (clean) {
-    manage_again();
+    maintenance_ended = manage_again();
     ask_anybody(action_request(CleanupResource{std::nullopt, std::nullopt, true, false}, "resource refresh"),
                 "cleanup");
     since = world_.scheduler.now();
   }
   run_for(since + converged_within + bounds_.start - world_.scheduler.now());
-  if (clean && world_.fence.switched_off() != fenced_before) {  // for a stop that failed before a maintenance
+  if (maintenance_ended &&
+      world_.fence.switched_off() != fenced_before) {  // for a stop that failed before a maintenance
     heal_for_good();
     return converge(false);
   }
@@ -190,7 +192,8 @@ void Scenario::expect_shown(int node, const std::string& what, const std::functi
   expect("L14", is_shown() ? "true" : "false", {{"why", what + " is shown"}});
 }
 
-void Scenario::manage_again() {
+/// True: something was left alone up to now.
+bool Scenario::manage_again() {
   // What was said in an emergency becomes a commit right after the join, and is to be taken back, too.
   const auto has_overrides = [this](int i) {
     SimNode& node = world_.node(i);
@@ -198,12 +201,13 @@ void Scenario::manage_again() {
   };
   for (int i = 0; i < 100 && (has_overrides(0) || has_overrides(1)); ++i) run_for(100ms);
   const ClusterConfig* present = config();
-  if (present == nullptr) return;
+  if (present == nullptr) return false;
   if (newest()->unconfirmed) ask_anybody(verdict_request(Verdict::keep), "edit");
   present = config();
-  if (present == nullptr) return;
+  if (present == nullptr) return false;
   const ClusterConfig before = *present;
   for (const AdminRequest& request : managed_again(before)) ask_anybody(request, "edit");
+  return leaves_something_alone(before);
 }
 
 /// Some operation of it is configured with this on-fail.

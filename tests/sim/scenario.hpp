@@ -47,7 +47,7 @@ class Scenario {
   void converge(bool clean);
   bool end_fork();
   void wait_for_fence_agents(int node);
-  void manage_again();
+  bool manage_again();
   void liveness();
   void run_for(Duration duration) { world_.run_for(duration); }
   [[nodiscard]] bool over() const;

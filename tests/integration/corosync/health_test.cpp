@@ -148,6 +148,7 @@ TEST_CASE("health: that corosync was not scheduled is told, and forgotten with t
   corosync.resume();
   REQUIRE(test::run_until(*watcher.loop, [&] { return !watcher.said.empty() && watcher.said.back().stalled >= 2s; }));
   CHECK(watcher.said.back().stalled < 1min);
+  CHECK(watcher.said.back().gives_up_after == 2200ms);
   watcher.health.stop();
   CHECK(watcher.said.back() == Health{});
 }

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What survives the end of duetd, of duet-execd and of both (protocol.md 9).
+#include <poll.h>
+#include <sys/inotify.h>
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
+#include <climits>
 #include <csignal>
 #include <filesystem>
 
+#include "platform/loop/unique_fd.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {
@@ -230,13 +234,14 @@ TEST_CASE("execd: until the next start a resource is stopped and looked at with 
 TEST_CASE("execd: what was started here is not down because its agent is missing", "[execd][S1]") {
   const std::string body = GENERATE("", "if [ $1 = monitor ]; then exit 5; fi", "if [ $1 = monitor ]; then exit 2; fi");
   const bool restart = GENERATE(false, true);
-  CAPTURE(body, restart);
+  const Action first = GENERATE(Action::start, Action::probe);  // or was found running
+  CAPTURE(body, restart, to_string(first));
   Executor executor;
   executor.install("ocf/test", "service", "exit 0");
   executor.start();
   {
     Client client{executor};
-    REQUIRE(client.run(order(1, "service", Action::start)).outcome.exit_code == 0);
+    REQUIRE(client.run(order(1, "service", first)).outcome.exit_code == 0);
   }
   std::filesystem::remove(executor.directory() + "/ocf/test/service");
   if (!body.empty()) executor.install("ocf/test", "service", body);
@@ -253,6 +258,25 @@ TEST_CASE("execd: what was started here is not down because its agent is missing
   REQUIRE(client.run(order(3, "service", Action::stop)).outcome.exit_code == 0);
   std::filesystem::remove(executor.directory() + "/ocf/test/service");
   CHECK(client.run(order(4, "service", Action::probe)).outcome.status == OpStatus::not_installed);
+}
+
+TEST_CASE("execd: an operation that is forgotten loses none of its files while the next process could find it",
+          "[execd][S9]") {
+  Executor executor;
+  executor.install("ocf/test", "service", "exit 0");
+  executor.start();
+  Client client{executor};
+  client.send(order(1, "service", Action::stop));
+  client.wait_for_end(1);
+  const std::filesystem::directory_iterator place{executor.directory() + "/ops"};
+  const UniqueFd events{inotify_init1(IN_CLOEXEC)};
+  REQUIRE(inotify_add_watch(events.get(), place->path().c_str(), IN_MOVE_SELF | IN_DELETE | IN_DELETE_SELF) >= 0);
+  client.send(AckResult{1});
+  pollfd ready{events.get(), POLLIN, 0};
+  REQUIRE(poll(&ready, 1, 10'000) == 1);
+  alignas(inotify_event) char first[sizeof(inotify_event) + NAME_MAX + 1];
+  REQUIRE(read(events.get(), first, sizeof first) > 0);
+  CHECK(reinterpret_cast<const inotify_event*>(first)->mask == IN_MOVE_SELF);
 }
 
 TEST_CASE("execd: what could never be started is not there", "[execd]") {

@@ -240,3 +240,16 @@ TEST_CASE("executor: a resource that was deleted is forgotten when its last resu
   bench.executor.want_monitors({}, bench.now);
   CHECK(bench.executor.lanes() == 0);
 }
+
+TEST_CASE("executor: an order that is refused is never begun, and told of after a while", "[executor][S11]") {
+  ExecutorBench bench;
+  bench.order(Action::stop);
+  bench.executor.refuse("VIP", bench.now + 1s);
+  CHECK(bench.runs().empty());
+  CHECK(bench.executor.to_propose().empty());
+  CHECK(bench.executor.next_wakeup() == bench.now + 1s);
+  CHECK(bench.runs(1s).empty());
+  CHECK(bench.executor.to_propose().at(0).outcome.status == OpStatus::voided);
+  bench.order(Action::stop);
+  CHECK(bench.run().action == Action::stop);
+}

@@ -141,3 +141,25 @@ TEST_CASE("executor: what duet-execd kept because the acknowledgement was lost i
   CHECK(bench.executor.advance(bench.now).size() == 1);  // this one is lost
   CHECK(acknowledged());
 }
+
+TEST_CASE("executor: a stop that was lost with the connection is void if its decision is by now", "[executor][S9]") {
+  ExecutorBench bench;
+  bench.order(Action::stop);
+  bench.run();
+  bench.executor.lost();
+  bench.executor.void_unbegun(false, "maintenance has begun");
+  bench.executor.connected(ExecWelcome{1, BootId{"b"}, 1, {}}, bench.now);
+  CHECK(bench.runs().empty());
+  CHECK(bench.executor.to_propose().at(0).outcome.status == OpStatus::voided);
+}
+
+TEST_CASE("executor: nothing begins beside a monitor of the last duetd", "[executor][S9]") {
+  ExecutorBench bench;
+  bench.executor = {};
+  bench.executor.connected(ExecWelcome{1, BootId{"b"}, 2, {{42, OpId{}, "VIP", Action::monitor, 10s, std::nullopt}}},
+                           bench.now);
+  bench.order(Action::probe);
+  CHECK(bench.runs().empty());
+  bench.executor.ended(42, outcome(0, OpStatus::cancelled), bench.now);
+  CHECK(bench.run().action == Action::probe);
+}

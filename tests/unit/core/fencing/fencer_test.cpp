@@ -336,12 +336,66 @@ TEST_CASE("fencer: both supplies must be off at the same moment", "[fencing][S7]
     bench.expect("status 1", 1);
     CHECK(bench.fencer.take_success());
   }
+  SECTION("duet-execd goes while the first one is asked again") {
+    static_cast<void>(bench.next());
+    bench.fencer.executor_lost(bench.now);
+    CHECK_FALSE(bench.fencer.take_success());
+  }
   SECTION("the first one was switched on meanwhile: the machine has run all the time") {
     bench.expect("status 1", 0);
     CHECK_FALSE(bench.fencer.take_success());
     bench.now = bench.now + 1s;
     bench.expect("off 1", 0);
   }
+}
+
+TEST_CASE("fencer: a supply that may still be switched on has to say that it is off", "[fencing][S7]") {
+  TwoSupplies bench;
+  bench.want();
+  bench.expect("off 1", 0);
+  bench.want_nothing();
+  CHECK(bench.next().action == "on");
+  bench.want();
+  bench.expect("off 1", 0);
+  const Duration since = GENERATE(0s, 60s);
+  bench.now = bench.now + since;
+  bench.expect("status 1", 2);
+  bench.expect("off 2", 0);
+  bench.expect("status 2", 2);
+  bench.expect("status 1", 1);
+  CHECK(bench.fencer.take_success().has_value() == (since == 60s));  // the time-out of that agent
+}
+
+TEST_CASE("fencer: who asks for off is not answered by a reboot", "[fencing][S8][S21]") {
+  FencerBench bench;
+  bench.request.cause = CauseKind::administrator;
+  bench.want();
+  SECTION("that is under way") {
+    bench.request.action = FenceAction::off;
+    bench.want();
+    bench.switch_off();
+  }
+  SECTION("whose 'on' is to be tried again") {
+    bench.switch_off();
+    bench.end(bench.call(), 1);
+    bench.request.action = FenceAction::off;
+    bench.want();
+    bench.switch_off();
+  }
+  CHECK(bench.fencer.take_success());
+  CHECK(bench.advance(60s).empty());
+}
+
+TEST_CASE("fencer: supplies of a node that is to stay off are not switched on when it is confirmed", "[fencing]") {
+  TwoSupplies bench;
+  bench.request.action = FenceAction::off;
+  bench.want();
+  bench.expect("off 1", 0);
+  bench.expect("status 1", 2);
+  bench.expect("off 2", 1);
+  bench.fencer.target_is_down();
+  bench.want_nothing();
+  CHECK(bench.advance(60s).empty());
 }
 
 TEST_CASE("fencer: a fencing that is cancelled leaves no supply switched off", "[fencing]") {

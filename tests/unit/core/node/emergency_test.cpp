@@ -317,3 +317,22 @@ TEST_CASE("emergency: what was owed to the disk before does not delete the mark 
   CHECK_FALSE(pair.state(n4).fork);
   CHECK(pair.node(n4).core->committed().hash == pair.node(n1).core->committed().hash);
 }
+
+TEST_CASE("emergency: the coordinator does not start on a node what that one has put into maintenance meanwhile",
+          "[node][S9][S11]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.act(n1, MoveResource{"hagroup", n4}).error);
+  pair.advance(1s);
+  REQUIRE_FALSE(
+      pair.edit(n1, {SetAttributes{AttributeScope::resource_defaults, {{"resource-stickiness", "100"}}}}).error);
+  pair.step(n4, StreamClosed{});
+  pair.lose(n4, LeaveReason::process_down);
+  PairNode& node = pair.node(n4);
+  node.up = true;
+  REQUIRE_FALSE(pair.edit(n4, {SetNodeAttributes{{n4}, {{"maintenance", "true"}}}}).error);
+  node.running["haproxy"] = false;
+  pair.step(n4, StreamOpened{});
+  pair.meet();
+  REQUIRE(node.core->view(pair.now, {}).overrides.empty());
+  CHECK_FALSE(node.running["haproxy"]);
+}

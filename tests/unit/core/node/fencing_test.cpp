@@ -224,29 +224,47 @@ TEST_CASE("fencing: when stops fail on both nodes right after they have met, one
   CHECK(std::chrono::abs(shot.at(n1) - shot.at(n4)) >= 5s);
 }
 
-TEST_CASE("fencing: messages that a corosync has kept while it stood still do not make its node go first",
+TEST_CASE("fencing: a cleanup does not let a node shoot while the order against itself may be in the device",
           "[node][S5]") {
   Pair pair;
-  pair.transport.gives_up_after = 2s;
-  pair.restart(n1);
+  stuck_on_both(pair);
+  pair.lose(n4, LeaveReason::process_down);
   pair.restart(n4);
   pair.meet();
-  pair.tutorial();
-  pair.advance(3s);
-  const NodeId active = *pair.runs_on("VIP");
-  const NodeId other = active == n1 ? n4 : n1;
-  std::optional<StreamMessage> kept;
-  pair.spy = [&](const StreamMessage& message) {
-    if (!kept && message.sender == other) kept = message;
-  };
-  pair.wire_cut = true;
-  pair.advance(7s);  // the other one has known of the loss for 5 s: its delay is over
-  REQUIRE(kept);
-  pair.step(active, Delivered{*kept});
-  pair.wire_cut = false;
-  pair.lose(other);
-  pair.advance(9s);
+  pair.fence_is_slow = true;
+  stop_both(pair);
+  for (int i = 0; i < 200 && offs(pair, n1) == 0; ++i) {
+    pair.answer_fencing();
+    pair.advance(100ms);
+  }
+  REQUIRE(offs(pair, n1) == 1);
+  REQUIRE_FALSE(pair.act(n4, CleanupResource{std::nullopt, n4, false, false}).error);
+  pair.advance(2s);
+  CHECK(offs(pair, n4) == 0);
+}
+
+TEST_CASE("fencing: what an administrator was told has failed does not strike later", "[node][S4][S21]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.active}, {{"maintenance", "true"}}}}).error);
+  pair.lose(pair.active, LeaveReason::process_down);
+  pair.fence_works = false;
+  REQUIRE(pair.act(pair.other, FenceNode{pair.active, FenceAction::reboot}).error);
+  pair.fence_works = true;
+  pair.advance(200s);
   CHECK(pair.powered_off.empty());
-  pair.advance(9s);
-  CHECK(pair.powered_off.contains(other));
+}
+
+TEST_CASE("fencing: nobody joins beside a fence agent that has outlived its duet-execd", "[node][S8]") {
+  Serving pair;
+  pair.advance(3s);
+  pair.fence_is_slow = true;
+  pair.lose(pair.other);
+  REQUIRE(offs(pair, pair.active) == 1);
+  pair.step(pair.active, ExecLost{});
+  pair.boot(pair.other, "again");
+  pair.meet();
+  CHECK(pair.state(pair.active).nodes.at(pair.other).membership == Membership::present);
+  pair.step(pair.active, ExecConnected{{1, BootId{pair.node(pair.active).boot}, 1, {}}});
+  pair.advance(1s);
+  CHECK(pair.state(pair.active).nodes.at(pair.other).membership == Membership::joined);
 }

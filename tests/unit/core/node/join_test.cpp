@@ -356,8 +356,10 @@ TEST_CASE("join: who has fenced its donor before it had joined is waited for by 
   CHECK(pair.runs_on("VIP") == n4);
 }
 
-TEST_CASE("join: what runs here and was deleted meanwhile is told of", "[node]") {
-  Serving pair;
+namespace {
+
+/// n4 runs haproxy by an old configuration, and learns at the join that n1 has deleted it.
+void make_orphan(Pair& pair) {
   pair.lose(n4);
   pair.advance(20s);
   REQUIRE_FALSE(pair.edit(n1, {UpdateResource{"haproxy", {}, {{"target-role", "Stopped"}}, {}}}).error);
@@ -369,8 +371,37 @@ TEST_CASE("join: what runs here and was deleted meanwhile is told of", "[node]")
   REQUIRE(pair.runs_on("haproxy") == n4);
   pair.boot(n1, "boot1-again");
   pair.meet();
-  CHECK(std::ranges::count(pair.node(n4).log,
-                           "haproxy was deleted while server4 was away, and still runs there: stop it by hand") == 1);
+}
+
+}  // namespace
+
+TEST_CASE("join: what runs here and was deleted meanwhile is shown until somebody has seen to it", "[node]") {
+  Serving pair;
+  make_orphan(pair);
+  const std::string text = "haproxy was deleted while server4 was away, and still runs there: stop it by hand";
+  const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
+  CHECK(std::ranges::count(pair.node(n4).log, text) == 1);
+  CHECK(warnings() == std::vector{text + ", then: duet resource refresh"});
+  SECTION("stopped by hand") {
+    REQUIRE_FALSE(pair.act(n1, CleanupResource{std::nullopt, std::nullopt, true, false}).error);
+  }
+  SECTION("made again") {
+    REQUIRE_FALSE(pair.edit(n1, {CreateResource{primitive("haproxy"), std::nullopt}}).error);
+    CHECK(pair.runs_on("haproxy") == n4);
+  }
+  CHECK(warnings().empty());
+}
+
+TEST_CASE("join: an orphan that a node has left running is not started beside it when it is made again", "[node][S1]") {
+  Serving pair;
+  make_orphan(pair);
+  pair.step(n4, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(pair.node(n4).stopped == "");
+  pair.lose(n4, LeaveReason::leave);
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{primitive("haproxy"), std::nullopt}}).error);
+  pair.advance(2s);
+  CHECK(pair.runs_on("haproxy") == n4);
 }
 
 TEST_CASE("join: a missing agent does not take back a failed stop that the next duetd finds", "[node][S2]") {

@@ -58,3 +58,48 @@ TEST_CASE("members: a new boot that came while the connection to corosync was lo
   CHECK(pair.runs_on("VIP") == other);
   CHECK_FALSE(pair.powered_off.contains(other));
 }
+
+TEST_CASE("members: in a new ring of the same two nodes an order of the old one is begun by neither",
+          "[node][S9][PM12]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.act(n1, MoveResource{"hagroup", n1}).error);
+  pair.advance(1s);
+  std::optional<StreamMessage> order;
+  pair.spy = [&](const StreamMessage& message) {
+    if (order || !std::holds_alternative<Order>(message.body)) return;
+    order = message;
+    pair.wire_cut = true;
+  };
+  AdminRequest move;
+  move.body = ClusterAction{MoveResource{"hagroup", n4}};
+  pair.ask(n1, move);
+  REQUIRE(order);
+  REQUIRE(order->sender == n1);
+  pair.node(n1).operations.clear();
+  pair.step(n1, ViewChanged{order->ring + 1, {n1, n4}, {}, {}});
+  pair.step(n1, Delivered{*order});
+  CHECK(pair.node(n1).operations.empty());
+}
+
+TEST_CASE("members: in a new ring of the same two nodes nothing is committed before the hellos", "[node][S3][PM12]") {
+  Serving pair;
+  pair.node(n4).disk_slow = true;
+  AdminRequest change;
+  change.body = timeout_edit("77s");
+  pair.ask(n4, change);
+  const ConfigPosition before = pair.node(n4).core->committed().position;
+  pair.step(n4, ViewChanged{99, {n1, n4}, {}, {}});
+  pair.flush_disk(n4);
+  pair.run();
+  CHECK(pair.node(n4).core->committed().position == before);
+}
+
+TEST_CASE("members: quorum that has told of the newest ring already is not waited for", "[node][L1]") {
+  Serving pair;
+  pair.step(pair.other, QuorumChanged{true, false, {n1, n4}, 99});
+  pair.node(pair.active).up = false;
+  pair.hear_only(pair.other);
+  pair.step(pair.other, ViewChanged{99, {pair.other}, {{pair.active, LeaveReason::node_down}}, {}});
+  pair.advance(60s);
+  CHECK(pair.runs_on("VIP") == pair.other);
+}

@@ -418,3 +418,22 @@ TEST_CASE("operations: the first monitor comes its start-delay after the start",
   REQUIRE(pair.node(*where).last_hanging);
   CHECK(pair.node(*where).last_hanging->action == Action::monitor);
 }
+
+TEST_CASE("operations: what was changed and started by hand in maintenance is found", "[node][S1][S11]") {
+  Serving pair;
+  const auto maintenance = [&](const char* value) {
+    REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", value}}}}).error);
+  };
+  maintenance("true");
+  PairNode& node = pair.node(pair.active);
+  node.hanging.insert("VIP probe");
+  maintenance("false");
+  node.hanging.clear();
+  node.operations.clear();
+  OpOutcome old_one_is_down;
+  old_one_is_down.exit_code = 7;
+  old_one_is_down.other_parameters = true;
+  pair.step(pair.active, ExecReplied{RunEnded{node.last_hanging->run, old_one_is_down, {}}});
+  pair.advance(1s);
+  CHECK(node.operations == std::vector<std::string>{"probe VIP"});
+}

@@ -64,6 +64,8 @@ class Pair {
   void separate();
   /// `node` sees only itself, and is quorate.
   void alone(NodeId node);
+  /// The stream goes to `node` alone; nobody is told.
+  void hear_only(NodeId node) { view_ = {node}; }
   void advance(Duration by, Duration in_steps_of = 100ms);
   void run();  ///< until nothing is on its way
 

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whatever holds a node up, it does not shoot in the other one's turn (S5).
+#include <algorithm>
+#include <catch2/catch.hpp>
+
+#include "pair.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+namespace {
+
+constexpr Duration detection = 2s;
+
+/// n1 serves and is favoured. Each test looks at one of the two; the other one only runs, and is never switched off.
+struct Race : Pair {
+  Race() {
+    transport.gives_up_after = detection;
+    restart(n1);
+    restart(n4);
+    meet();
+    tutorial();
+    REQUIRE_FALSE(act(n1, MoveResource{"hagroup", n1}).error);
+    advance(3s);
+  }
+  /// `id` is told of the cut, so much later than corosync's times say.
+  void cut(NodeId id, Duration late = 0s) {
+    wire_cut = true;
+    advance(detection + late);
+    wire_cut = false;
+    told = now;
+    lose(id == n1 ? n4 : n1);
+  }
+  /// Whole seconds from the loss to its first "off".
+  std::int64_t shoots(NodeId id) {
+    const auto off = [](const std::string& call) { return call.starts_with("off "); };
+    while (std::ranges::none_of(node(id).fence_calls, off) && now < told + 100s) advance(100ms);
+    return (now - told) / 1s;
+  }
+  void stand_still(Duration length) {
+    now = now + length;
+    advance(100ms);
+  }
+  void reconnect_execd(NodeId id) { step(id, ExecConnected{{1, BootId{node(id).boot}, node(id).starts, {}}}); }
+  Instant told;
+};
+
+}  // namespace
+
+TEST_CASE("turns: the favoured node is first, the other one a delay later", "[node][S5]") {
+  const auto [id, turn] = GENERATE(std::pair{n1, 0}, std::pair{n4, 5});
+  Race race;
+  race.cut(id);
+  CHECK(race.shoots(id) == turn);
+}
+
+TEST_CASE("turns: who is told late comes after all turns that the other one can have", "[node][S5][PM11]") {
+  const auto [id, turn] = GENERATE(std::pair{n1, 20}, std::pair{n4, 15});
+  Race race;
+  race.cut(id, 5s);
+  CHECK(race.shoots(id) == turn);
+}
+
+TEST_CASE("turns: a token that was raised meanwhile makes nobody late", "[node][L1]") {
+  Race race;
+  race.step(n4, DetectionChanged{detection + 10s});
+  race.cut(n4, 10s);
+  CHECK(race.shoots(n4) == 5);
+}
+
+TEST_CASE("turns: a wait that is interrupted ends in a turn of that node", "[node][S5][PM11]") {
+  const auto [pause, turn] = GENERATE(std::pair{2, 5}, std::pair{4, 15}, std::pair{12, 25}, std::pair{60, 75});
+  Race race;
+  race.cut(n4);
+  race.advance(2s);
+  race.stand_still(pause * 1s);
+  CHECK(race.shoots(n4) == turn);
+}
+
+TEST_CASE("turns: the favoured node loses its turn while its duet-execd is away", "[node][S5][PM11]") {
+  Race race;
+  race.step(n1, ExecLost{});
+  race.cut(n1);
+  race.advance(5s);
+  race.reconnect_execd(n1);
+  CHECK(race.shoots(n1) == 20);
+}
+
+TEST_CASE("turns: a wait that ends while duet-execd is away is not made up for at once", "[node][S5]") {
+  Race race;
+  race.cut(n4);
+  race.advance(1s);
+  race.step(n4, ExecLost{});
+  race.advance(8s);
+  race.reconnect_execd(n4);
+  CHECK(race.shoots(n4) == 15);
+}
+
+TEST_CASE("turns: new rings of a node that stays alone do not prolong its wait", "[node][L1]") {
+  Race race;
+  race.cut(n4, 5s);
+  for (std::uint64_t ring = 100; ring < 107; ++ring) {
+    race.advance(2s);
+    race.step(n4, ViewChanged{ring, {n4}, {}, {}});
+  }
+  CHECK(race.shoots(n4) == 15);
+}
+
+TEST_CASE("turns: a node that has seen the other one for a moment only does not go first", "[node][S5]") {
+  Race race;
+  race.cut(n4);
+  race.step(n4, QuorumChanged{true, false, {n1, n4}});
+  race.advance(1s);
+  race.told = race.now;
+  race.step(n4, QuorumChanged{true, false, {n4}});
+  CHECK(race.shoots(n4) == 15);
+}
+
+TEST_CASE("turns: the delay of a device does not make up for that of the turns", "[node][S5]") {
+  const auto [id, turn] = GENERATE(std::pair{n1, 5}, std::pair{n4, 10});
+  Race race;
+  REQUIRE_FALSE(race.edit(n1, {UpdateResource{"vmfence", {{"pcmk_delay_base", "server4:5s"}}, {}, {}}}).error);
+  race.advance(3s);
+  race.cut(id);
+  CHECK(race.shoots(id) == turn);
+}
+
+TEST_CASE("turns: the delay of a device that is not the first one costs nothing", "[node][L1]") {
+  Race race;
+  const FenceDevice spare{
+      .id = "spare", .agent = "fence_xvm", .parameters = {{"pcmk_delay_max", "30s"}}, .operations = {}, .meta = {}};
+  REQUIRE_FALSE(race.edit(n1, {CreateDevice{spare}}).error);
+  race.advance(3s);
+  race.cut(n4);
+  CHECK(race.shoots(n4) == 5);
+}
+
+TEST_CASE("turns: messages that a corosync has kept while it stood still do not make its node go first", "[node][S5]") {
+  Pair pair;
+  pair.transport.gives_up_after = 2s;
+  pair.restart(n1);
+  pair.restart(n4);
+  pair.meet();
+  pair.tutorial();
+  pair.advance(3s);
+  const NodeId active = *pair.runs_on("VIP");
+  const NodeId other = active == n1 ? n4 : n1;
+  std::optional<StreamMessage> kept;
+  pair.spy = [&](const StreamMessage& message) {
+    if (!kept && message.sender == other) kept = message;
+  };
+  pair.wire_cut = true;
+  pair.advance(7s);  // the other one has known of the loss for 5 s: its delay is over
+  REQUIRE(kept);
+  pair.step(active, Delivered{*kept});
+  pair.wire_cut = false;
+  pair.lose(other);
+  pair.advance(9s);
+  CHECK(pair.powered_off.empty());
+  pair.advance(12s);
+  CHECK(pair.powered_off.contains(other));
+}
