@@ -142,7 +142,8 @@ bool NodeCore::Impl::raise_epoch(const StoreSolo& solo) {
 }
 
 void NodeCore::Impl::open_solo_epoch(const StoreSolo& solo) {
-  if (raise_epoch(solo)) commit_alone();
+  // The record of a clean leave that the disk took just before may have asked for the same one.
+  if (raise_epoch(solo) || solo.epoch == chain_.epoch()) commit_alone();
 }
 
 /// Commits alone are possible from here on.
@@ -233,6 +234,7 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
   state_.solo = false;  // a joiner has it from its donor; from here on it takes a record of the own disk
   if (evidence.kind == EvidenceKind::administrator) {  // the choice of this branch (S3d)
     state_.fork.reset();
+    joined_with_peer_ = true;  // his word is as good: a fencing that follows it keeps changes possible
     keep_branch();
   }
   NodeState& self = state_.nodes[identity_.id];

@@ -77,7 +77,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
   if (!lost_seen_) {
     const Duration wait = options_.startup_fence_wait;
     const bool early = !quorate_since_ || now_ - *quorate_since_ < wait;
-    if (early && !mutant::active("M16")) return std::nullopt;
+    if ((early && !mutant::active("M16")) || (unmanaged && is_seen(target))) return std::nullopt;
     return request(CauseKind::startup, "peer has not been seen by the cluster");
   }
   FenceRequest lost = request(CauseKind::lost, node.why);

@@ -194,6 +194,7 @@ class NodeCore::Impl {
   void refresh_plan();
   [[nodiscard]] PolicyInput policy_input() const;
   void maintain_orders();
+  [[nodiscard]] bool awaits_maintenance(const PlannedOp& op) const;
   void give_order(const PlannedOp& op);
   void maintain_executor();
   void maintain_monitors();
@@ -325,6 +326,7 @@ class NodeCore::Impl {
 
   // ---- leave.cpp
   void maintain_leave();
+  void forget_leave();
 
   // ---- story.cpp: for the timeline, which no decision reads
   /// Returns its number.

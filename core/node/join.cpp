@@ -95,6 +95,7 @@ void NodeCore::Impl::apply(NodeId sender, const Hello& body, const StreamMessage
 void NodeCore::Impl::hellos_complete() {
   awaiting_hellos_ = false;
   digests_.clear();
+  forget_leave();  // in a new ring of the same two no view has told of a return
   std::uint32_t epoch = state_.stream_epoch;
   const StreamMessage* best = nullptr;
   const auto rank = [](const StreamMessage& message) {
@@ -259,6 +260,9 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   if (!keeps) tail_.abandoned();
   std::vector<StoreRecord> records =
       chain_.adopt(snapshot->entries, snapshot->solo_base, keeps ? Tail::keep : Tail::abandon);
+  // What was saved of a damaged store may tell of another epoch.
+  if (!damaged_.empty())
+    records.emplace_back(StoreSolo{chain_.solo_base().epoch, {0, chain_.solo_base().index}, {}, {}});
   note_orphans(snapshot->state);
   state_ = std::move(snapshot->state);
   if (gave_up_branch()) {
@@ -353,11 +357,13 @@ void NodeCore::Impl::send_report() {
 }
 
 void NodeCore::Impl::maintain_join() {
-  // Who counts on this node counts on what it has stored.
-  if (syncing_ || awaiting_hellos_ || state_.fork || !can_send() || disk_is_behind()) return;
+  if (syncing_ || awaiting_hellos_ || state_.fork || !can_send()) return;
+  // A disk that refuses does not hold up the report: without that the other node can start nothing.
+  if (disk_is_behind() && !owed_retry_) return;
   const NodeState& self = state_.nodes[identity_.id];
   const bool in = self.membership != Membership::absent && self.incarnation == me_;
   if (in && !self.reported && !report_in_flight_ && executor_.is_connected()) send_report();
+  if (disk_is_behind()) return;  // who counts on this node counts on what it has stored
   for (const auto& [member, node] : state_.nodes) {
     // An agent that may yet switch it off must not find it serving (S8).
     if (ready_to_join(state_, member) && !fence_agent_at_large_) record_join(member);

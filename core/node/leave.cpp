@@ -76,6 +76,13 @@ void NodeCore::Impl::maintain_leave() {
   if (clean_leave_sent_ && present_nodes(state_).size() == 1) end_process("");
 }
 
+/// Who has left may run things again, and its join takes the record of that leave off the disk.
+void NodeCore::Impl::forget_leave() {
+  leave_recording_.clear();
+  left_first_ = false;
+  if (std::exchange(leave_evidence_, std::nullopt)) withdraw_solo_record();
+}
+
 void NodeCore::Impl::apply(NodeId sender, const LeaveWanted&, const StreamMessage&) {
   NodeState& node = state_.nodes[sender];
   if (!node.leaving) look_before_leaving(state_, chain_.committed().config, sender);

@@ -52,11 +52,7 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
            std::find(event.joined.begin(), event.joined.end(), node) != event.joined.end();
   });
   const bool same_members = std::exchange(view_members_, members) == members && !gained;
-  if (gained) {  // who has left may run things again
-    leave_recording_.clear();
-    left_first_ = false;
-    if (std::exchange(leave_evidence_, std::nullopt)) withdraw_solo_record();
-  }
+  if (gained) forget_leave();
   if (evidence_pending_ && gained && members.contains(evidence_pending_->evidence.node))
     evidence_pending_->stale = true;
   // It is back: quorum, which comes over another connection, may have told of loss and return before the view did.

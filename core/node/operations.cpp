@@ -58,11 +58,18 @@ void NodeCore::Impl::maintain_orders() {
     const bool out_of_turn =
         (mutant::active("M27") && op.action == Action::stop) ||
         (mutant::active("M18") && op.action == Action::start && !op.ready && op.waits_for.front().rule == "stop");
-    if (!op.ready && !out_of_turn) continue;
+    if ((!op.ready && !out_of_turn) || awaits_maintenance(op)) continue;
     // A node that has just been asleep may be out of date about everything (S12).
     if (op.action == Action::start && must_prove_fresh_ && !solo_stream_ && !mutant::active("M12")) continue;
     give_order(op);
   }
+}
+
+/// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
+bool NodeCore::Impl::awaits_maintenance(const PlannedOp& op) const {
+  if (!state_.prepared || op.action == Action::probe || present_nodes(state_) == state_.joined()) return false;
+  const ClusterConfig& next = state_.prepared->entry.config;
+  return is_left_alone(next, cluster_options(next), op.resource, op.node);
 }
 
 void NodeCore::Impl::give_order(const PlannedOp& op) {

@@ -116,6 +116,10 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
   if (!emergency || edits.empty() || !damaged_.empty() || state_.fork) return false;
   if (request.confirm_within || request.verdict != Verdict::none) return false;  // only a commit can be taken back
   if (request.based_on) return false;  // one of several steps, and the next would be refused: it would stay stopped
+  // Probes have to follow the end of a maintenance, and beside another node only the stream can ask for them (S11).
+  const auto edited = apply_edits(effective_, edits, true);
+  const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
+  if (edited && maintained(effective_) && !maintained(*edited) && present_nodes(state_).size() > 1) return false;
   // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
   const ConfigPosition base = chain_.committed().position;
   persist({StoreOverride{request}}, [this, client, request, base](bool ok, const std::string& error) {
@@ -123,7 +127,9 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
     overrides_.push_back(request);
     if (!owed_.empty()) store_overrides();  // perhaps after what is on its way: that earlier ones are gone
     tell_request(identity_.id, request);
+    const ClusterConfig before = effective_;
     refresh_effective();
+    if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, effective_);
     configuration_changed();
     AdminReply reply;
     reply.position = base;

@@ -23,8 +23,9 @@ ConfigEntry seal(ConfigEntry entry) {
 
 }  // namespace
 
-ConfigChain::ConfigChain(const StoreImage& stored, ClusterConfig genesis)
-    : solo_base_{stored.solo.epoch, stored.solo.base.index} {
+ConfigChain::ConfigChain(const StoreImage& stored, ClusterConfig genesis) {
+  // The epoch of a damaged store would outrank the only good copy (S3f).
+  if (stored.damaged.empty()) solo_base_ = {stored.solo.epoch, stored.solo.base.index};
   for (const ConfigEntry& entry : stored.entries) {
     if (entry.position <= stored.committed) entries_.push_back(entry);
   }

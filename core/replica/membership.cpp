@@ -109,7 +109,9 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
     });
     if (!ended) continue;
     for (auto& [id, on] : places) {
-      if (state.nodes[id].membership != Membership::absent) on.probed = false;  // behind what goes on there
+      if (state.nodes[id].membership == Membership::absent) continue;
+      on.probed = false;                                                          // behind what goes on there
+      if (on.pending && on.pending->action == Action::probe) on.pending.reset();  // it may have looked before
     }
   }
 }

@@ -113,7 +113,14 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
 
 void Driver::start(std::unique_ptr<Store> store) {
   store_ = std::move(store);
-  session_.start();
+  exec_ = std::make_unique<ipc::Channel>(
+      loop_, ipc::ChannelOptions{.path = options_.exec_socket},
+      ipc::ChannelHandlers{[this] {
+                             const ExecHello hello{1, static_cast<std::uint32_t>(getpid())};
+                             static_cast<void>(exec_->send(encode(ExecRequest{hello})));
+                           },
+                           [this](const Bytes& frame) { exec_frame(frame); },
+                           [this](const std::string& why) { exec_lost(why); }});
 }
 
 void Driver::feed(Event event) {
@@ -183,14 +190,7 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   if (!image.damaged.empty()) log::write(log::Level::error, "the store was damaged: " + image.damaged);
   if (trace_) trace_->begin(boot_now(), info.self, image);
   core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image));
-  exec_ = std::make_unique<ipc::Channel>(
-      loop_, ipc::ChannelOptions{.path = options_.exec_socket},
-      ipc::ChannelHandlers{[this] {
-                             const ExecHello hello{1, static_cast<std::uint32_t>(getpid())};
-                             static_cast<void>(exec_->send(encode(ExecRequest{hello})));
-                           },
-                           [this](const Bytes& frame) { exec_frame(frame); },
-                           [this](const std::string& why) { exec_lost(why); }});
+  for (Event& event : std::exchange(before_core_, {})) feed(std::move(event));
 }
 
 bool Driver::same_cluster(const corosync::ClusterInfo& info) const {
@@ -258,16 +258,29 @@ void Driver::exec_frame(const Bytes& bytes) {
     log::write(log::Level::info, fmt::format("connected to duet-execd: boot {:.12}, start {}, {} operations kept",
                                              welcome->boot.get(), welcome->duetd_start, welcome->runs.size()));
     notices_.ask_for_keys();
-    return feed(ExecConnected{std::move(*welcome)});
+    // Not before: in the group without a boot this node could say no hello, and the other one would wait for it.
+    if (!std::exchange(session_started_, true)) session_.start();
+    before_core_.clear();
+    return feed_of_exec(ExecConnected{std::move(*welcome)});
   }
   const auto* const ended = std::get_if<RunEnded>(&*reply);
   if (ended != nullptr && notices_.take(*ended)) return;
-  if (exec_welcomed_) feed(ExecReplied{std::move(*reply)});
+  if (exec_welcomed_) feed_of_exec(ExecReplied{std::move(*reply)});
 }
 
 void Driver::exec_lost(const std::string& why) {
   log::write(log::Level::warning, "duet-execd is not there: " + why);
-  if (std::exchange(exec_welcomed_, false)) feed(ExecLost{});
+  if (std::exchange(exec_welcomed_, false)) feed_of_exec(ExecLost{});
+}
+
+/// Before there is a core it has only the ends of what the last duetd had begun to tell.
+void Driver::feed_of_exec(Event event) {
+  if (core_) return feed(std::move(event));
+  before_core_.push_back(std::move(event));
+}
+
+std::string Driver::waits_for() const {
+  return session_started_ ? "waiting for corosync: " + refused_ : "waiting for duet-execd: systemctl status duet-execd";
 }
 
 void Driver::persisted(std::uint64_t token, const std::string& error) {
@@ -305,7 +318,8 @@ ClusterView Driver::view() const {
     view.node_name = node_name_;
     view.version = version_text;
     view.now_unix_ms = wall_now().unix_ms;
-    view.warnings.push_back("waiting for corosync: " + refused_);
+    view.executor_connected = exec_welcomed_;
+    view.warnings.push_back(waits_for());
   }
   for (const auto& [key, text] : warnings_) view.warnings.push_back(text);
   view.links_down = links_down_;
@@ -327,7 +341,7 @@ std::vector<ClusterEvent> Driver::events(std::uint64_t newer_than) const {
 }
 
 std::string Driver::status() const {
-  if (!core_) return "waiting for corosync: " + refused_;
+  if (!core_) return waits_for();
   const ClusterState& state = core_->state();
   const auto joined = state.joined();
   return fmt::format("{}: {} of {} nodes joined{}{}", node_name_, joined.size(), info_.nodes.size(),

@@ -70,6 +70,8 @@ class Driver {
   void tell_links(const std::vector<corosync::LinkDown>& down);
   void exec_frame(const Bytes& bytes);
   void exec_lost(const std::string& why);
+  void feed_of_exec(Event event);
+  [[nodiscard]] std::string waits_for() const;
   void warn(std::string key, std::string text);
 
   Loop& loop_;
@@ -85,6 +87,8 @@ class Driver {
   corosync::HealthWatch health_;
   std::unique_ptr<ipc::Channel> exec_;
   bool exec_welcomed_ = false;
+  bool session_started_ = false;
+  std::vector<Event> before_core_;  ///< of duet-execd, from its last welcome on
   NoticeListener notices_;
   corosync::VoteSettings votes_;
   corosync::ClusterInfo info_;

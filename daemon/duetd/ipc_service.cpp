@@ -100,6 +100,9 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   asked_.emplace(client, Asked{caller, request.author, request.command});
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);
+  if (!driver_.view().executor_connected) {
+    return refuse(caller, {Errc::not_running, "duet-execd", "has not answered duetd", "systemctl status duet-execd"});
+  }
   refuse(caller, {Errc::not_running, "corosync", "is not running on this node, or does not let duetd in",
                   "systemctl start corosync; journalctl -u corosync -u duetd"});
 }

@@ -100,7 +100,7 @@ bool SimCorosync::send(int node, const std::shared_ptr<const StreamMessage>& mes
   if (!m.running || m.client == nullptr) return true;  // the handle is gone: nothing to wait for
   if (m.queue.size() >= queue_limit || scheduler_.now() < m.sync_until) return false;
   if (scheduler_.now() < narrow_until_ && member(1 - node).arrival > scheduler_.now() + window) return false;
-  Item item{ItemKind::message, node, message, 0};
+  Item item{ItemKind::message, node, message, m.client_number};
   item.next_version = is_of_next_version(node);
   m.queue.push_back(std::move(item));
   plan_visit(node);
@@ -301,9 +301,9 @@ void SimCorosync::repeat(int node, const Item& item) {
   Item copy = item;
   copy.again = true;
   scheduler_.after(rng_.chance(1, 2) ? rng_.between(0us, 50ms) : rng_.between(50ms, 10s),
-                   [this, node, copy, instance = m.instance, client = m.client_number] {
+                   [this, node, copy, instance = m.instance] {
                      Member& now = member(node);
-                     if (!now.running || now.instance != instance || now.client_number != client) return;
+                     if (!now.running || now.instance != instance || now.client_number != copy.client) return;
                      if (now.client == nullptr) return;
                      now.queue.push_back(copy);
                      plan_visit(node);

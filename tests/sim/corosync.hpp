@@ -87,7 +87,7 @@ class SimCorosync {
     ItemKind kind = ItemKind::message;
     int from = 0;
     std::shared_ptr<const StreamMessage> message;
-    std::uint64_t client = 0;  ///< which connection of `from` comes or goes
+    std::uint64_t client = 0;  ///< which connection of `from` comes, goes or speaks
     bool again = false;        ///< a repetition is not repeated
     bool next_version = false;
   };

@@ -15,8 +15,11 @@ void StoreReducer::apply(const StoreRecord& record) {
   std::visit([this](const auto& one) { apply_one(one); }, record);
 }
 
-void StoreReducer::damage() {
-  image_ = StoreImage{};
+void StoreReducer::damage(std::uint64_t chance) {
+  const std::uint64_t lost = chance % 4;
+  if (lost == 0) image_ = StoreImage{};
+  if (lost == 1) image_.joins.clear();
+  if (lost == 2) image_.evidence.clear();
   image_.damaged = "row 1 of entries is damaged";
 }
 

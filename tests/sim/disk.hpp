@@ -13,8 +13,9 @@ class StoreReducer {
   void apply(const StoreRecord& record);
   [[nodiscard]] const StoreImage& image() const { return image_; }
   /// What the real store does with a file that does not pass its checks: it is set aside, and a new one begun, which
-  /// says so until a configuration is committed again.
-  void damage();
+  /// says so until a configuration is committed again. What can still be read is taken over: by `chance` nothing, all,
+  /// or all but one of the tables.
+  void damage(std::uint64_t chance);
 
  private:
   void apply_one(const StoreEntry& record);

@@ -163,7 +163,7 @@ void World::damage_disk(const Fault& fault, SimNode& one) {
   const StoreImage& other = node(1 - one.index()).disk.image();
   if (!other.damaged.empty() || !has_all_of(other, one.disk.image())) return;
   one.kill_duetd(fault.length);
-  one.disk.damage();
+  one.disk.damage(plan.option("salvage") != 0 ? fault.salt : 0);
 }
 
 /// In the order in which systemd does it: duetd leaves, then corosync, then the machine.

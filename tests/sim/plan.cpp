@@ -120,8 +120,9 @@ void draw_further(Plan& plan) {
   o["hints"] = rng.chance(3, 4) ? 1 : 0;   // 0: nobody tells duetd that a resource has died
   o["listed"] = rng.chance(1, 6) ? 1 : 0;  // fence devices without a map: asked for their machines
   o["forks"] = rng.chance(1, 12) ? 1 : 0;  // the administrator confirms from nodes that have missed changes
-  o["rings"] = 1;  // 0: a new ring with the same members is no view, as when the older plans of the corpus were found
-  o["clock"] = 0;  // 1: every reading of the wall clock is noise (S13)
+  o["rings"] = 1;    // 0: a new ring with the same members is no view, as when the older plans of the corpus were found
+  o["salvage"] = 1;  // 0: nothing is saved of a damaged store
+  o["clock"] = 0;    // 1: every reading of the wall clock is noise (S13)
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
@@ -223,7 +224,7 @@ Plan draw_scattered(std::uint64_t seed) {
 }
 
 void switch_further_off(Plan& plan) {
-  for (const char* name : {"further", "words", "listed", "forks", "notices"}) plan.options[name] = 0;
+  for (const char* name : {"further", "words", "listed", "forks", "notices", "salvage"}) plan.options[name] = 0;
   plan.options["hints"] = 1;
 }
 

@@ -106,7 +106,10 @@ bool Scenario::calm() {
 bool Scenario::is_fencing() {
   for (int i = 0; i < 2; ++i) {
     SimNode& node = world_.node(i);
-    if (node.duetd() != nullptr && !node.duetd()->core().view(node.clock(), WallTime{}).fencing.empty()) return true;
+    if (node.duetd() == nullptr) continue;
+    const ClusterView view = node.duetd()->core().view(node.clock(), WallTime{});
+    // Right after a join the fencing for a failed stop has not begun yet.
+    if (!view.fencing.empty() || !fence_demands({view.effective, view.state, view.quorate, {}}).empty()) return true;
   }
   return false;
 }

@@ -177,6 +177,12 @@ bool is_joined(const ClusterView& view) {
   return is_up(view) && view.state.joined().size() == 1;
 }
 
+std::function<bool(const ClusterView&)> waits_for(const std::string& what) {
+  return [text = "waiting for " + what](const ClusterView& view) {
+    return !view.warnings.empty() && view.warnings.front().starts_with(text);
+  };
+}
+
 std::string logged() {
   std::ifstream log{"/run/duet-test/duetd.log"};
   return {std::istreambuf_iterator<char>{log}, {}};
@@ -188,10 +194,9 @@ TEST_CASE("duetd: answers before corosync is there, and says what it waits for",
   node.corosync.kill();
   node.restart_duetd();
   ipc::Client client = connect();
-  const ClusterView waiting = view(client);
+  const ClusterView waiting = view_when(client, waits_for("corosync"));
   CHECK_FALSE(waiting.corosync_connected);
-  REQUIRE_FALSE(waiting.warnings.empty());
-  CHECK(waiting.warnings.front().find("corosync") != std::string::npos);
+  CHECK(waits_for("corosync")(waiting));
   AdminRequest request;
   request.command = "node standby";
   request.body = CleanupResource{};
@@ -200,6 +205,19 @@ TEST_CASE("duetd: answers before corosync is there, and says what it waits for",
   REQUIRE(std::holds_alternative<AdminReply>(refused.body));
   CHECK(std::get<AdminReply>(refused.body).error->code == Errc::not_running);
   CHECK(node.duetd->stop(SIGTERM) == 0);
+}
+
+TEST_CASE("duetd: stays out of the group until duet-execd has answered", "[duetd][L14]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  node.executor.stop(SIGKILL);
+  node.restart_duetd();
+  ipc::Client client = connect();
+  const ClusterView waiting = view(client, {1, 1000});
+  CHECK_FALSE(waiting.corosync_connected);
+  CHECK(waits_for("duet-execd")(waiting));
+  const Process executor{run_executor};
+  CHECK(is_joined(view_when(client, is_joined)));
 }
 
 TEST_CASE("duetd: connects corosync and executor, and shows what is weak", "[duetd][A9]") {

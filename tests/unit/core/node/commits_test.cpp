@@ -120,10 +120,10 @@ TEST_CASE("commits: what was acknowledged is there after both lost power", "[nod
 }
 
 /// Both lose their power between the answer to a change and its marker.
-static void acknowledge_without_marker(Pair& pair) {
+static void acknowledge_without_marker(Pair& pair, const std::vector<ConfigEdit>& edits = timeout_edit("30s")) {
   pair.meet();
   pair.node(n1).disk_slow = pair.node(n4).disk_slow = true;
-  const auto client = pair.ask(n1, edit_request(timeout_edit("30s")));
+  const auto client = pair.ask(n1, edit_request(edits));
   pair.flush_disk(n1);
   pair.flush_disk(n4);
   pair.run();
@@ -367,4 +367,16 @@ TEST_CASE("commits: what a prepared change deletes is not started", "[node][S1]"
   pair.advance(1s);
   CHECK_FALSE(pair.node(n1).answers.at(client).error);
   CHECK_FALSE(pair.runs_on("web"));
+}
+
+TEST_CASE("commits: an acknowledged maintenance holds after a power cut, also before it is committed again",
+          "[node][S11]") {
+  Serving pair;
+  acknowledge_without_marker(pair, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
+  pair.boot(n1, "boot1-again");
+  pair.boot(n4, "boot4-again");
+  pair.node(n4).hanging.insert("haproxy probe");
+  pair.meet();
+  REQUIRE(pair.state(n1).nodes.at(n1).membership == Membership::joined);
+  CHECK_FALSE(pair.runs_on("VIP"));
 }

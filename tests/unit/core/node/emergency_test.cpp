@@ -336,3 +336,22 @@ TEST_CASE("emergency: the coordinator does not start on a node what that one has
   REQUIRE(node.core->view(pair.now, {}).overrides.empty());
   CHECK_FALSE(node.running["haproxy"]);
 }
+
+TEST_CASE("emergency: a maintenance that ends while the other node is lost is followed by probes", "[node][S11]") {
+  Serving pair;
+  pair.fence_works = false;
+  pair.lose(n4);
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{n1}, {{"maintenance", "true"}}}}).error);
+  const std::vector<ConfigEdit> end{SetNodeAttributes{{n1}, {{"maintenance", ""}}}};
+  SECTION("alone") {
+    pair.node(n1).operations.clear();
+    REQUIRE_FALSE(pair.edit(n1, end).error);
+    CHECK(std::ranges::count(pair.node(n1).operations, "probe VIP") == 1);
+  }
+  SECTION("beside a joiner it has to wait") {
+    pair.boot(n4, "boot4-again");
+    pair.node(n4).hanging.insert("VIP probe");
+    pair.meet();
+    CHECK(pair.edit(n1, end).error);
+  }
+}

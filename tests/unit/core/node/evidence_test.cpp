@@ -210,3 +210,13 @@ TEST_CASE("evidence: a node that was set up alone does not take the other one fo
   pair.advance(2s);
   CHECK(pair.runs_on("VIP"));
 }
+
+TEST_CASE("evidence: a fencing after the administrator's word leaves changes possible", "[node][L14]") {
+  Pair pair;
+  pair.node(n4).up = false;
+  pair.alone(n1);
+  REQUIRE_FALSE(pair.act(n1, ConfirmFenced{n4}).error);
+  pair.tutorial();
+  REQUIRE_FALSE(pair.act(n1, FenceNode{n4, FenceAction::off}).error);
+  CHECK_FALSE(pair.edit(n1, timeout_edit("31s")).error);
+}

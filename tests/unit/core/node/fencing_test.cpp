@@ -268,3 +268,14 @@ TEST_CASE("fencing: nobody joins beside a fence agent that has outlived its duet
   pair.advance(1s);
   CHECK(pair.state(pair.active).nodes.at(pair.other).membership == Membership::joined);
 }
+
+TEST_CASE("fencing: a node in maintenance whose machine is there is not fenced by a new duetd either", "[node][S11]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.active}, {{"maintenance", "true"}}}}).error);
+  pair.lose(pair.active, LeaveReason::process_down);
+  pair.restart(pair.other);
+  pair.alone(pair.other);
+  pair.step(pair.other, QuorumChanged{true, false, {n1, n4}});
+  pair.advance(150s);
+  CHECK(pair.powered_off.empty());
+}

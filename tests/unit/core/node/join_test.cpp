@@ -218,6 +218,9 @@ TEST_CASE("join: nobody counts on a node whose disk did not take the snapshot", 
   pair.meet();
   pair.advance(5s);
   CHECK(pair.state(other).nodes.at(joiner).membership == Membership::present);
+  pair.node(other).running["haproxy"] = false;
+  pair.advance(15s);
+  CHECK(pair.runs_on("haproxy") == other);  // it holds up no recovery
   pair.node(joiner).disk_fails = false;
   pair.advance(3s);
   CHECK(pair.state(other).nodes.at(joiner).membership == Membership::joined);
@@ -415,4 +418,20 @@ TEST_CASE("join: a missing agent does not take back a failed stop that the next 
   pair.meet();
   CHECK(pair.state(pair.other).resources.at("haproxy").on.at(active).stop_failed);
   CHECK(pair.runs_on("haproxy") == active);
+}
+
+TEST_CASE("join: what was saved of a damaged store does not make its node the donor", "[node][S3f]") {
+  Serving pair;
+  pair.step(n4, StopWanted{});
+  pair.advance(2s);
+  pair.lose(n4, LeaveReason::leave);
+  REQUIRE(pair.node(n1).disk.solo.epoch > 1);
+  pair.node(n1).disk.damaged = "a row of the fence events is damaged";
+  pair.separate();
+  pair.boot(n1, "boot1-again");
+  pair.boot(n4, "boot4-again");
+  pair.meet();
+  CHECK(pair.state(n1).joined().size() == 2);
+  CHECK(pair.runs_on("VIP"));
+  CHECK(pair.node(n1).disk.solo.epoch == pair.node(n4).disk.solo.epoch);
 }

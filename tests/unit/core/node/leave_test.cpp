@@ -263,3 +263,41 @@ TEST_CASE("leave: of two nodes that leave at once only one may start alone after
   }
   CHECK(pair.runs_on("VIP"));
 }
+
+TEST_CASE("leave: one that a join in a new ring has taken off the disk is not relied on", "[node][S20]") {
+  Serving pair;
+  pair.spy = [&](const StreamMessage& message) {
+    if (std::holds_alternative<LeaveRecorded>(message.body)) pair.wire_cut = true;
+  };
+  pair.step(n4, StopWanted{});
+  pair.run();
+  REQUIRE(pair.wire_cut);
+  pair.spy = [](const StreamMessage&) {};
+  pair.wire_cut = false;
+  pair.node(n4).hanging.insert("VIP probe");
+  pair.meet();
+  REQUIRE(pair.node(n1).disk.evidence.empty());
+  pair.lose(n4, LeaveReason::process_down);
+  CHECK_FALSE(pair.state(n1).solo);
+}
+
+TEST_CASE("leave: its record and that of a fencing right behind it leave changes possible", "[node][L14]") {
+  Serving pair;
+  pair.advance(3s);
+  PairNode& stays = pair.node(pair.active);
+  stays.disk_slow = true;
+  pair.step(pair.other, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(stays.unanswered.size() == 1);
+  pair.lose(pair.other);
+  REQUIRE(pair.powered_off.contains(pair.other));
+  const std::vector<Persist> behind{stays.unanswered.begin() + 1, stays.unanswered.end()};
+  stays.unanswered.resize(1);
+  pair.flush_disk(pair.active);
+  pair.run();
+  stays.unanswered.insert(stays.unanswered.begin(), behind.begin(), behind.end());
+  stays.disk_slow = false;
+  pair.flush_disk(pair.active);
+  pair.advance(2s);
+  CHECK(pair.state(pair.active).solo);
+}

@@ -437,3 +437,20 @@ TEST_CASE("operations: what was changed and started by hand in maintenance is fo
   pair.advance(1s);
   CHECK(node.operations == std::vector<std::string>{"probe VIP"});
 }
+
+TEST_CASE("operations: a probe that was begun in maintenance is not the one that follows it", "[node][S1][S11]") {
+  Serving pair;
+  const auto maintenance = [&](const char* value) {
+    REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", value}}}}).error);
+  };
+  maintenance("true");
+  PairNode& other = pair.node(pair.other);
+  other.hanging.insert("VIP probe");
+  REQUIRE_FALSE(pair.act(n1, CleanupResource{std::nullopt, std::nullopt, true, false}).error);
+  for (const char* id : {"VIP", "haproxy"}) std::swap(other.running[id], pair.node(pair.active).running[id]);
+  maintenance("false");
+  other.hanging.clear();
+  other.next_exit["VIP probe"] = 7;
+  pair.let_go(pair.other);
+  CHECK(pair.runs_on("VIP"));  // on one
+}
