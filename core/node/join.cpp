@@ -357,13 +357,12 @@ void NodeCore::Impl::send_report() {
 }
 
 void NodeCore::Impl::maintain_join() {
-  if (syncing_ || awaiting_hellos_ || state_.fork || !can_send()) return;
-  // A disk that refuses does not hold up the report: without that the other node can start nothing.
-  if (disk_is_behind() && !owed_retry_) return;
+  // Who counts on this node counts on what it has stored. So does a start after its report: this disk may still hold
+  // evidence against the other node, by which the next duetd would start the same alone.
+  if (syncing_ || awaiting_hellos_ || state_.fork || !can_send() || disk_is_behind()) return;
   const NodeState& self = state_.nodes[identity_.id];
   const bool in = self.membership != Membership::absent && self.incarnation == me_;
   if (in && !self.reported && !report_in_flight_ && executor_.is_connected()) send_report();
-  if (disk_is_behind()) return;  // who counts on this node counts on what it has stored
   for (const auto& [member, node] : state_.nodes) {
     // An agent that may yet switch it off must not find it serving (S8).
     if (ready_to_join(state_, member) && !fence_agent_at_large_) record_join(member);

@@ -218,9 +218,7 @@ TEST_CASE("join: nobody counts on a node whose disk did not take the snapshot", 
   pair.meet();
   pair.advance(5s);
   CHECK(pair.state(other).nodes.at(joiner).membership == Membership::present);
-  pair.node(other).running["haproxy"] = false;
-  pair.advance(15s);
-  CHECK(pair.runs_on("haproxy") == other);  // it holds up no recovery
+  CHECK_FALSE(pair.state(other).nodes.at(joiner).reported);
   pair.node(joiner).disk_fails = false;
   pair.advance(3s);
   CHECK(pair.state(other).nodes.at(joiner).membership == Membership::joined);
