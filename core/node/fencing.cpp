@@ -69,7 +69,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
     return request(CauseKind::silent, "its duetd has been silent for 30s");
   }
   if (!node.unclean) return std::nullopt;
-  if (lost_seen_ && quorum_members_.contains(target)) {
+  if (lost_seen_ && quorum_members_.contains(target) && !mutant::active("M05")) {
     // corosync sees the machine again: its hello is on the way, or its duetd does not come back.
     if (unmanaged || !daemon_gone_ || !silent_since(*daemon_gone_) || must_prove_fresh_) return std::nullopt;
     return request(CauseKind::silent, "its machine is back, its duetd is not");
