@@ -37,8 +37,11 @@ class TrueCause final : public Checker {
         if (event.text.contains("startup_wait_ms"))
           startup_wait_ = std::chrono::milliseconds{number(event, "startup_wait_ms")};
         return;
+      case TraceKind::pause:
+        slept_[event.node] = now;
+        return;
       case TraceKind::proc_exit:
-        if (event.get("process") == "duetd") gone_[event.node] = now;
+        if (event.get("process") == "duetd") gone_[event.node] = silent_from(now, event.node);
         return;
       case TraceKind::admin_req:
         if (event.get("what") == "fence") asked_[static_cast<NodeNumber>(number(event, "target"))] = now;
@@ -127,13 +130,20 @@ class TrueCause final : public Checker {
     if (failed && rules_.contains(rule)) failed_by_rule_.insert(event.boot);
   }
 
+  /// A duetd that ends as its machine wakes has said nothing since that fell asleep.
+  [[nodiscard]] Duration silent_from(Duration now, NodeNumber node) const {
+    const auto slept = slept_.find(node);
+    const bool wakes = slept != slept_.end() && now - model_.node(node).pause_changed < 100ms;
+    return wakes ? slept->second : now;
+  }
+
   [[nodiscard]] bool is_silent(Duration now, NodeNumber target, const TraceEvent& event) const {
     const NodeModel& peer = model_.node(target);
     if (model_.is_over(target, std::string{event.get("target_boot")})) return true;
     // Started a moment ago, and not in the view yet: nobody can have heard it.
     const auto gone = gone_.find(target);
     const bool unheard = now - peer.daemon_changed < 1s && !model_.node(event.node).view.contains(target);
-    if (peer.daemon && unheard && gone != gone_.end() && now - gone->second >= silence) return true;
+    if ((!peer.daemon || unheard) && gone != gone_.end() && now - gone->second >= silence) return true;
     const auto dismissed = dismissed_.find({peer.boot, event.boot});
     if (dismissed != dismissed_.end() && now - dismissed->second >= silence) return true;
     if (peer.paused && now - peer.pause_changed >= silence) return true;
@@ -151,7 +161,8 @@ class TrueCause final : public Checker {
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, Duration> asked_;
-  std::map<NodeNumber, Duration> gone_;  ///< when the last duetd ended
+  std::map<NodeNumber, Duration> gone_;   ///< since when the last duetd that ended has been silent
+  std::map<NodeNumber, Duration> slept_;  ///< when the last pause began
 };
 
 /// Two nodes that powered each other off, in the same boots. Outside the promise is what happens, while the two are at

@@ -58,6 +58,10 @@ TEST_CASE("fencing: a dispatch passes when its cause is true", "[checker][S4]") 
   CHECK(violated_by(both_up + "4 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5")).empty());
   CHECK(
       violated_by(both_up + "4 n2/b proc_exit process=duetd\n30 n2/b pause\n" + dispatch_of("silent", "34.5")).empty());
+  const std::string slept = "4 n2/b pause\n30 n2/b resume\n";
+  CHECK(violated_by(both_up + slept + "30 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5")).empty());
+  CHECK(violated_by(both_up + slept + "31 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5"))
+            .contains("S4"));
   // Its next duetd counts from when it could be heard.
   const std::string gone = "4 n2/b proc_exit process=duetd\n4 n1/a view members=1 left=2 reason=process_down ring=4\n";
   CHECK(violated_by(both_up + gone + "34.4 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
