@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/replica/membership.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {
@@ -256,13 +257,12 @@ std::vector<AdminRequest> managed_again(const ClusterConfig& config) {
 
 bool leaves_something_alone(const ClusterConfig& config) {
   const ClusterOptions cluster = cluster_options(config);
-  const auto in_maintenance = [](const Node& node) { return node_options(node).maintenance; };
-  const auto unmanaged = [&](const Primitive& each) {
-    const ResourceOptions options = resource_options(config, cluster, each, config.group_of(each.id));
-    return options.maintenance || !options.managed;
-  };
-  return cluster.maintenance_mode || std::ranges::any_of(config.nodes, in_maintenance) ||
-         std::ranges::any_of(config.primitives, unmanaged);
+  for (const Primitive& each : config.primitives) {
+    for (const Node& node : config.nodes) {
+      if (is_left_alone(config, cluster, each.id, node.id)) return true;
+    }
+  }
+  return false;
 }
 
 AdminRequest edit_request(std::vector<ConfigEdit> edits, const std::string& command) {
