@@ -39,9 +39,7 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
                     identity_.name, state_.prepared->entry.position.index, tail_.retry()->error));
   }
   for (const ObjectId& id : orphans_) {
-    view.warnings.push_back(fmt::format(
-        "{} was deleted while {} was away, and still runs there: stop it by hand, then: duet resource refresh", id,
-        identity_.name));
+    view.warnings.push_back(fmt::format("{} {}, then: duet resource refresh", id, orphan_text()));
   }
   if (state_.fork) view.warnings.push_back(*state_.fork);
   if (const auto other = peer(); other && fencing_is_stopped(*other)) {

@@ -130,7 +130,7 @@ void NodeCore::Impl::evidence_stored(const StoreSolo& solo, bool ok, const std::
 /// The other node is back, and knows nothing of the epoch that is on our disk by now: after a restart we would be ahead
 /// of it.
 void NodeCore::Impl::withdraw_solo_record() {
-  owe({StoreSolo{chain_.solo_base().epoch, {0, chain_.solo_base().index}, {}, {}}});
+  owe({chain_.solo_base_record()});
 }
 
 /// What is durable counts: commits continue in its epoch, whatever becomes of the messages about it.

@@ -157,6 +157,7 @@ class NodeCore::Impl {
   void maintain_fork_mark();
   void install_snapshot(const Bytes& bytes);
   void note_orphans(const ClusterState& adopted);
+  [[nodiscard]] std::string orphan_text() const;
   void after_new_state();
   void maintain_join();
   void record_join(NodeId member);
@@ -299,7 +300,7 @@ class NodeCore::Impl {
   void ask_action(std::uint64_t client, const AdminRequest& request, const ClusterAction& action);
   void ask_edit(std::uint64_t client, const AdminRequest& request, const std::vector<ConfigEdit>& edits);
   void dry_run(std::uint64_t client, const std::vector<ConfigEdit>& edits);
-  bool try_override(std::uint64_t client, const AdminRequest& request, const std::vector<ConfigEdit>& edits);
+  bool try_override(std::uint64_t client, const AdminRequest& request, const ClusterConfig& edited);
   void propose_for(std::uint64_t client, const AdminRequest& request);
   void apply_action(NodeId origin, const Propose& body, const ClusterAction& action);
   void clean_up(const CleanupResource& request);
@@ -360,8 +361,9 @@ class NodeCore::Impl {
   std::optional<Plan> plan_;  ///< made when somebody may act on it: by the coordinator, between two rounds of orders
   std::vector<FenceDemand> fence_demands_;  ///< the part of it that concerns both nodes
   bool plan_dirty_ = true;
-  std::optional<NodeId> favoured_by_plan_;  ///< each tick asks for it; it holds as long as the plan does
-  bool plan_is_new_ = true;                 ///< outdated in this round: what is watched here is derived anew, too
+  std::optional<NodeId> favoured_by_plan_;          ///< each tick asks for it; it holds as long as the plan does
+  mutable std::optional<Duration> spread_by_plan_;  ///< and so does delay_spread(), which each step with a cause needs
+  bool plan_is_new_ = true;  ///< outdated in this round: what is watched here is derived anew, too
 
   // ---- moment
   Instant now_;

@@ -261,8 +261,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   std::vector<StoreRecord> records =
       chain_.adopt(snapshot->entries, snapshot->solo_base, keeps ? Tail::keep : Tail::abandon);
   // What was saved of a damaged store may tell of another epoch.
-  if (!damaged_.empty())
-    records.emplace_back(StoreSolo{chain_.solo_base().epoch, {0, chain_.solo_base().index}, {}, {}});
+  if (!damaged_.empty()) records.emplace_back(chain_.solo_base_record());
   note_orphans(snapshot->state);
   state_ = std::move(snapshot->state);
   if (gave_up_branch()) {
@@ -289,11 +288,14 @@ void NodeCore::Impl::note_orphans(const ClusterState& adopted) {
     const bool ordered = on->pending && on->pending->action != Action::probe;
     if (on->activity == Activity::unknown && !ordered) continue;  // before its probes a duetd takes all to be possible
     orphans_.insert(id);
-    const std::string text =
-        fmt::format("was deleted while {} was away, and still runs there: stop it by hand", identity_.name);
-    log(Level::error, id + " " + text);
-    tell({.kind = EventKind::resource, .node = identity_.id, .subject = id, .text = text});
+    log(Level::error, id + " " + orphan_text());
+    tell({.kind = EventKind::resource, .node = identity_.id, .subject = id, .text = orphan_text()});
   }
+}
+
+/// What follows its name.
+std::string NodeCore::Impl::orphan_text() const {
+  return fmt::format("was deleted while {} was away, and still runs there: stop it by hand", identity_.name);
 }
 
 /// The shared state was replaced or begun: everything derived from it is made anew.

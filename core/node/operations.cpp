@@ -44,6 +44,7 @@ void NodeCore::Impl::refresh_plan() {
   plan_dirty_ = false;
   plan_is_new_ = true;
   favoured_by_plan_.reset();
+  spread_by_plan_.reset();
 }
 
 /// The coordinator's part. Orders of one round are given together; the next round waits until all of them have been

@@ -86,13 +86,13 @@ void NodeCore::Impl::handle(const AdminAsked& event) {
 void NodeCore::Impl::ask_edit(std::uint64_t client, const AdminRequest& request, const std::vector<ConfigEdit>& edits) {
   if (request.dry_run) return dry_run(client, edits);
   // Refused here already, so that a mistake is told even when no commit is possible.
-  if (auto edited = changed_by(request, effective_, chain_.committed().unconfirmed); !edited)
-    return answer_error(client, edited.error());
+  const auto edited = changed_by(request, effective_, chain_.committed().unconfirmed);
+  if (!edited) return answer_error(client, edited.error());
   if (encode(StreamMessage{identity_.id, me_, 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return answer_error(client, {Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"});
   }
   if (auto obstacle = commit_obstacle(); obstacle || !can_send()) {
-    if (try_override(client, request, edits)) return;
+    if (try_override(client, request, *edited)) return;
     if (!obstacle)
       obstacle = Error{Errc::no_quorum, "there is no connection to corosync", {}, "systemctl start corosync"};
     return answer_error(client, std::move(*obstacle));
@@ -109,17 +109,16 @@ void NodeCore::Impl::dry_run(std::uint64_t client, const std::vector<ConfigEdit>
   answer(client, std::move(reply));
 }
 
-bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& request,
-                                  const std::vector<ConfigEdit>& edits) {
+bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& request, const ClusterConfig& edited) {
+  const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
   const bool emergency = std::all_of(
       edits.begin(), edits.end(), [&](const ConfigEdit& edit) { return is_emergency(edit, effective_, identity_.id); });
   if (!emergency || edits.empty() || !damaged_.empty() || state_.fork) return false;
   if (request.confirm_within || request.verdict != Verdict::none) return false;  // only a commit can be taken back
   if (request.based_on) return false;  // one of several steps, and the next would be refused: it would stay stopped
   // Probes have to follow the end of a maintenance, and beside another node only the stream can ask for them (S11).
-  const auto edited = apply_edits(effective_, edits, true);
   const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
-  if (edited && maintained(effective_) && !maintained(*edited) && present_nodes(state_).size() > 1) return false;
+  if (maintained(effective_) && !maintained(edited) && present_nodes(state_).size() > 1) return false;
   // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
   const ConfigPosition base = chain_.committed().position;
   persist({StoreOverride{request}}, [this, client, request, base](bool ok, const std::string& error) {

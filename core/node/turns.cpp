@@ -32,7 +32,9 @@ Duration NodeCore::Impl::fence_delay() const {
 
 /// The delays of the devices come on top of each turn, and must not make up for it. Without turns they alone decide.
 Duration NodeCore::Impl::turn_length() const {
-  return fence_delay() == Duration{0} ? Duration{0} : fence_delay() + delay_spread(effective_, state_);
+  if (fence_delay() == Duration{0}) return Duration{0};
+  if (plan_dirty_ || !spread_by_plan_) spread_by_plan_ = delay_spread(effective_, state_);
+  return fence_delay() + *spread_by_plan_;
 }
 
 /// For a failed operation here the other one's order may be in the device, also when that failure is cleaned up by now.

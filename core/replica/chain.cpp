@@ -112,8 +112,8 @@ std::vector<StoreRecord> ConfigChain::adopt(const std::vector<ConfigEntry>& entr
   const bool replaces = committed().hash != entries.front().hash && committed().hash != entries.front().previous_hash;
   // Of a branch that is replaced nothing stays, the number of its epoch neither.
   if (solo_base > solo_base_ || replaces) {
-    records.emplace_back(StoreSolo{solo_base.epoch, {0, solo_base.index}, {}, {}});
     solo_base_ = solo_base;
+    records.emplace_back(solo_base_record());
   }
   if (tail == Tail::abandon) records.emplace_back(StoreAbandon{replaces ? ConfigPosition{} : committed().position});
   if (replaces) entries_.clear();

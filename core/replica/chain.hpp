@@ -44,6 +44,8 @@ class ConfigChain {
   [[nodiscard]] StoreSolo solo_record(const BootId& boot, const std::string& evidence) const {
     return {epoch() + 1, committed().position, boot, evidence};
   }
+  /// The record that puts a disk at solo_base(), whatever epoch it holds. It names no boot: nobody resumes by it.
+  [[nodiscard]] StoreSolo solo_base_record() const { return {solo_base_.epoch, {0, solo_base_.index}, {}, {}}; }
   void open_solo(const StoreSolo& record);
 
   /// Is the joiner's newest commit one of ours? A joiner that has only its genesis is always a prefix.
