@@ -18,9 +18,8 @@ set_source_files_properties(story.cpp PROPERTIES COMPILE_OPTIONS -Wno-switch-enu
 
 add_executable(duet-sim main.cpp)
 target_link_libraries(duet-sim PRIVATE duet_warnings duet_sim)
-if(NOT DUET_SANITIZE)  # a tenth more seeds in the same time; a sanitizer brings its own allocator
-  find_library(MIMALLOC mimalloc REQUIRED)
-  target_link_libraries(duet-sim PRIVATE ${MIMALLOC})
+if(NOT DUET_SANITIZE)
+  target_sources(duet-sim PRIVATE allocator.cpp)
 endif()
 
 duet_test(sim_test LABEL sim
