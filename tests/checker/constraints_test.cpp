@@ -163,6 +163,17 @@ TEST_CASE("rest: what is active on two nodes stays so with multiple-active=block
   CHECK(wrong(config_with("banned=r1@1; blocks=r1/multiple-active", "45") + started("40", node1, "r1")));
 }
 
+TEST_CASE("rest: a probe that fails counts as a second copy until it is stopped", "[checker][S14]") {
+  const std::string met =
+      config_with("apart=r1>r2; blocks=r1/multiple-active") + started("40", node1, "r1") + started("41", node1, "r2");
+  const auto probed = [&](const std::string& code) {
+    return met + begin("42", node2, "probe", "r1") + end("42", node2, "probe", "r1", code);
+  };
+  CHECK_FALSE(wrong(probed("4")));
+  for (const char* nothing : {"7", "5", "2"}) CHECK(wrong(probed(nothing)));
+  CHECK(wrong(probed("4") + begin("43", node2, "stop", "r1") + end("43", node2, "stop", "r1")));
+}
+
 TEST_CASE("rest: what somebody unmanaged stands on cannot stop", "[checker][S14]") {
   const std::string both = started("40", node1, "r1") + started("41", node1, "r2");
   for (const char* rule : {"groups=r1,r2", "orders=r1>r2;"}) {

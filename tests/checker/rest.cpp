@@ -135,6 +135,7 @@ class AtRest final : public Checker {
         if (!event.get("interval_ms").empty()) return;
         running_.insert(here);
         dead_.erase(here);
+        suspected_.erase(here);
         failure_.erase(here);
         if (event.get("action") == "start") begin(now, here);
         return;
@@ -172,6 +173,7 @@ class AtRest final : public Checker {
       return;
     }
     running_.erase(here);
+    if (event.get("action") == "probe" && !good && !finds_nothing(event)) suspected_.insert(here);
     if (!good) failed_.insert(here.first);
     if (good && event.get("action") != "stop" && !model_.up().contains(here))
       dead_.insert(here);  // while its agent ran
@@ -180,10 +182,18 @@ class AtRest final : public Checker {
     if (!good) stuck_.insert(here);
   }
 
+  /// Of a probe: not running, or not installed (cluster-semantics 5.1).
+  static bool finds_nothing(const TraceEvent& event) {
+    const std::string_view code = event.get("rc");
+    const bool answered = event.get("status") == "done" && (code == "7" || code == "5" || code == "2");
+    return answered || event.get("status") == "not_installed";
+  }
+
   void forget(NodeNumber node) {
     const auto there = [node](const auto& entry) { return entry.second == node; };
     std::erase_if(running_, there);
     std::erase_if(dead_, there);
+    std::erase_if(suspected_, there);
     std::erase_if(stuck_, there);
     std::erase_if(failure_, [node](const auto& entry) { return entry.first.second == node; });
     fencing_.erase(node);
@@ -247,7 +257,8 @@ class AtRest final : public Checker {
       if (failed_.contains(resource)) held.insert(resource);
     }
     for (const auto& [resource, node] : up_) {
-      const bool twice = is_up(resource, 3 - node) && rules.blocks.contains(resource + "/multiple-active");
+      const bool copy = is_up(resource, 3 - node) || suspected_.contains({resource, 3 - node});
+      const bool twice = copy && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);
     }
     std::set<std::string> behind;  // members of groups that have such a one after them
@@ -323,10 +334,11 @@ class AtRest final : public Checker {
   RuleBook<Rules> book_;
   Duration changed_{0};
   bool looked_ = false;
-  std::set<Place> up_;       ///< in the rest that is looked at
-  std::set<Place> dead_;     ///< unnoticed
-  std::set<Place> running_;  ///< operations
-  std::set<Place> stuck_;    ///< a stop has failed
+  std::set<Place> up_;         ///< in the rest that is looked at
+  std::set<Place> dead_;       ///< unnoticed
+  std::set<Place> suspected_;  ///< a probe has failed: it counts as a copy until it is stopped there
+  std::set<Place> running_;    ///< operations
+  std::set<Place> stuck_;      ///< a stop has failed
   std::set<std::string> failed_;
   std::map<Place, std::string> failure_;  ///< "resource/action", until it is acted upon
   std::set<NodeNumber> fencing_;

@@ -74,6 +74,7 @@ class Timely final : public Checker {
     std::optional<Duration> due;  ///< nullopt: an agent runs
     std::set<std::string> off;    ///< devices that said so, before the first dispatch
     std::size_t asked = 0;
+    bool for_a_failure = false;  ///< of an operation: a failed stop, or on-fail=fence
     bool begun = false;
     bool held_up = false;  ///< execd went before the first dispatch: its turn may be over when it can act again
     Duration backoff{backoff_first};
@@ -107,6 +108,7 @@ class Timely final : public Checker {
     Request request;
     request.raised = now;
     request.key = fmt::format("{}/{}", event.get("target_boot"), event.get("cause_kind"));
+    request.for_a_failure = event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
     request.target = static_cast<NodeNumber>(number(event, "target"));
     request.asked = number(event, "asked");
     const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
@@ -182,7 +184,9 @@ class Timely final : public Checker {
         for (auto& [node, each] : nodes_) each.dropped.reset();
         return;
       case TraceKind::op_begin:  // and so does the probe that follows it
-        if (event.get("action") == "probe") nodes_[3 - event.node].dropped.reset();
+        if (auto& dropped = nodes_[3 - event.node].dropped; dropped && dropped->for_a_failure) {
+          if (event.get("action") == "probe") dropped.reset();
+        }
         return;
       case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
         if (event.get("what") == "confirm") self.dropped.reset();

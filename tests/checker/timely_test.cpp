@@ -103,6 +103,30 @@ TEST_CASE("due time: a cause that is dropped for nothing and raised again counts
   CHECK(late(ring + "6.5 n2/b power_off why=power\n" + later));
 }
 
+TEST_CASE("due time: a probe of the target takes back a failure there, and no other cause", "[checker][L9]") {
+  const auto raised_again = [](const std::string& kind, const std::string& between) {
+    const std::string cause = " n1/a fence_cause cause=F1 target=2 target_boot=b delay_ms=5000 cause_kind=" + kind;
+    return "6" + cause + "\n8 n1/a fence_cancel cause=F1 target=2 target_boot=b\n8.1 " + between + "\n8.2" + cause +
+           "\n" + dispatch_at("13.2") + much_later;
+  };
+  const std::string probe = "n2/b op_begin action=probe op=1.1.1 resource=r1";
+  CHECK_FALSE(late(raised_again("stop_failed", probe)));
+  CHECK_FALSE(late(raised_again("resource_rule", probe)));
+  CHECK(late(raised_again("silent", probe)));
+  CHECK(late(raised_again("stop_failed", "n1/a op_begin action=probe op=1.1.1 resource=r1")));
+  CHECK(late(raised_again("stop_failed", "n2/b op_begin action=stop op=1.1.1 resource=r1")));
+}
+
+TEST_CASE("due time: a wait begins anew if execd went before the first dispatch, and only then", "[checker][L9]") {
+  const std::string away = "7 n1/a proc_exit process=duet-execd\n7.5 n1/a proc_start process=duet-execd\n";
+  const std::string anew = "7.6 n1/a fence_cancel cause=F1 target=2 target_boot=b\n" +
+                           cause_at("7.7", "delay_ms=5000 asked=1") + dispatch_at("12.7") + much_later;
+  CHECK_FALSE(late(waits + away + anew));
+  CHECK(late(waits + anew));
+  const std::string failed = "6.5 n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";
+  CHECK(late(favoured + dispatch_at("6") + failed + away + anew));
+}
+
 TEST_CASE("due time: the next try comes when the back-off is over", "[checker][L9]") {
   const auto failed = [](const std::string& at) {
     return at + " n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";
