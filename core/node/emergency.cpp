@@ -42,6 +42,7 @@ void NodeCore::Impl::confirm_fenced(std::uint64_t client, NodeId target) {
   if (node->second.evidence && state_.solo && node->second.evidence->left_running.empty() && !state_.fork)
     return answer_error(client, {Errc::unchanged, fmt::format("{} is known to be down", name), {}, {}});
   if (evidence_pending_) return answer_error(client, {Errc::busy, "evidence is just being written", {}, "try again"});
+  fencer_.target_is_down();  // now: while the disk writes no cause holds, and the request is cancelled
   record_evidence({EvidenceKind::administrator,
                    target,
                    node->second.incarnation.boot,

@@ -215,7 +215,6 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
   NodeState& node = state_.nodes[evidence.node];
   if (node.incarnation.boot != evidence.boot) return false;
   trace_evidence(evidence);
-  fencer_.target_is_down();
   favoured_ = true;  // until both have joined again: the other one's next life knows of no common state
   log(Level::notice,
       fmt::format("{} is down: {} ({})", name_of(evidence.node), to_string(evidence.kind), evidence.detail));

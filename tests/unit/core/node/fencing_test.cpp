@@ -254,6 +254,56 @@ TEST_CASE("fencing: what an administrator was told has failed does not strike la
   CHECK(pair.powered_off.empty());
 }
 
+TEST_CASE("fencing: an administrator's request ends at the hello of the next boot, also if no join follows",
+          "[node][S8]") {
+  Serving pair;
+  pair.fence_is_slow = true;
+  AdminRequest request;
+  request.body = ClusterAction{FenceNode{pair.other, FenceAction::reboot}};
+  pair.ask(pair.active, request);
+  pair.lose(pair.other);
+  std::optional<StreamMessage> hello;
+  pair.spy = [&](const StreamMessage& message) {
+    if (message.sender == pair.other && std::holds_alternative<Hello>(message.body)) hello = message;
+  };
+  pair.wire_cut = true;
+  pair.boot(pair.other, "again");
+  pair.meet();
+  REQUIRE(hello);
+  pair.step(pair.active, Delivered{*hello});
+  pair.wire_cut = false;
+  pair.lose(pair.other, LeaveReason::process_down);
+  pair.answer_fencing();
+  pair.advance(5s);
+  const auto by_request = [](const std::string& line) {
+    return line.ends_with("fenced: an administrator asked for it");
+  };
+  CHECK(std::ranges::count_if(pair.node(pair.active).log, by_request) == 1);
+}
+
+TEST_CASE("fencing: the supply of a node that is to stay off is not switched on after an administrator's word",
+          "[node][S7]") {
+  Serving pair;
+  FenceDevice second;
+  second.id = "second";
+  second.agent = "fence_apc";
+  second.parameters = {{"pcmk_host_map", "server1:pdu1;server4:pdu4"}};
+  REQUIRE_FALSE(pair.edit(n1, {CreateDevice{second}, AddLevel{FenceLevel{pair.other, 1, {"vmfence", "second"}}},
+                               SetAttributes{AttributeScope::properties, {{"stonith-action", "off"}}}})
+                    .error);
+  pair.advance(3s);
+  pair.fence_is_slow = true;
+  pair.lose(pair.other);
+  pair.answer_fencing();
+  REQUIRE(pair.powered_off.contains(pair.other));  // by the first supply
+  REQUIRE_FALSE(pair.act(pair.active, ConfirmFenced{pair.other}).error);
+  pair.fence_is_slow = false;
+  pair.answer_fencing();
+  pair.advance(60s);
+  CHECK(std::ranges::none_of(pair.node(pair.active).fence_calls,
+                             [](const std::string& call) { return call.starts_with("on "); }));
+}
+
 TEST_CASE("fencing: nobody joins beside a fence agent that has outlived its duet-execd", "[node][S8]") {
   Serving pair;
   pair.advance(3s);

@@ -393,6 +393,28 @@ TEST_CASE("operations: a start whose result was lost is no failure: a probe tell
   CHECK(pair.state(n1).resources.at("late").on.at(where).fail_count() == 0);
 }
 
+TEST_CASE("operations: a stop of the last duetd that was never done leaves the resource in the may-run set",
+          "[node][S2]") {
+  Serving pair;
+  PairNode& node = pair.node(pair.active);
+  node.hanging = {"haproxy stop", "haproxy probe"};
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.active}, {{"standby", "on"}}}}).error);
+  REQUIRE(node.last_hanging);
+  const RunAgent stop = *node.last_hanging;
+  pair.lose(pair.active, LeaveReason::process_down);
+  const KeptRun kept{stop.run, stop.op, stop.resource, stop.action, Duration{0}, std::nullopt};
+  pair.restart(pair.active, ExecWelcome{1, BootId{node.boot}, node.starts + 1, {kept}});
+  pair.meet();
+  const auto there = [&] { return pair.state(pair.other).resources.at("haproxy").on.at(pair.active); };
+  REQUIRE(there().pending->id == stop.op);
+  OpOutcome never;
+  never.status = OpStatus::voided;
+  pair.step(pair.active, ExecReplied{RunEnded{stop.run, never, {}}});
+  pair.advance(1s);
+  REQUIRE(there().pending->action == Action::probe);
+  CHECK(there().may_run);
+}
+
 TEST_CASE("operations: a duet-execd that comes back is told at once what to watch", "[node]") {
   Serving pair;
   PairNode& node = pair.node(pair.active);
