@@ -53,10 +53,13 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     if (runs(picture, resource) && (left || !edge.symmetrical || people_decide(first))) continue;
     return Why{edge.group ? "group" : "order", fmt::format("it comes after {}, which does not run", first.id())};
   }
-  for (const std::size_t index : resource.colocations) {
-    const ColocationEdge& edge = picture.colocations[index];
-    if (!edge.score.is_infinity() || !down(edge.with)) continue;
-    return Why{"colocation", fmt::format("it must be with {}, which does not run", picture.resources[edge.with].id())};
+  for (const auto* edges : {&resource.colocations, &resource.group_colocations}) {
+    for (const std::size_t index : *edges) {
+      const ColocationEdge& edge = picture.colocations[index];
+      if (!edge.score.is_infinity() || !down(edge.with)) continue;
+      return Why{"colocation",
+                 fmt::format("it must be with {}, which does not run", picture.resources[edge.with].id())};
+    }
   }
   return std::nullopt;
 }

@@ -156,6 +156,8 @@ void Picture::add_colocations() {
     const std::size_t with = item.score.is_infinity() ? leaders.back() : leaders.front();
     if (resources[followers.front()].unit == resources[with].unit) continue;
     resources[followers.front()].colocations.push_back(colocations.size());
+    for (std::size_t k = 1; k < followers.size(); ++k)
+      resources[followers[k]].group_colocations.push_back(colocations.size());
     resources[with].followers.push_back(colocations.size());
     colocations.push_back({followers.front(), with, item.score, &item});
   }

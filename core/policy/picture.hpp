@@ -63,11 +63,13 @@ struct Resource {
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
   std::vector<const LocationConstraint*> locations;  ///< its own and its group's
   std::vector<std::size_t> colocations;              ///< edges in which it follows
-  std::vector<std::size_t> followers;                ///< edges in which others follow it
-  std::vector<std::size_t> before;                   ///< order edges in which it is `then`
-  std::vector<std::size_t> after;                    ///< order edges in which it is `first`
-  bool unmanaged = false;                            ///< everywhere: is-managed, maintenance of resource or cluster
-  std::optional<Why> nowhere;                        ///< must not run on any node
+  /// Those of its group, if it is not the first member. They bind it where it does not simply go with that one.
+  std::vector<std::size_t> group_colocations;
+  std::vector<std::size_t> followers;  ///< edges in which others follow it
+  std::vector<std::size_t> before;     ///< order edges in which it is `then`
+  std::vector<std::size_t> after;      ///< order edges in which it is `first`
+  bool unmanaged = false;              ///< everywhere: is-managed, maintenance of resource or cluster
+  std::optional<Why> nowhere;          ///< must not run on any node
   std::string nowhere_fix;
   std::optional<Why> blocked;  ///< no operation until people act
   [[nodiscard]] const ObjectId& id() const { return primitive->id; }

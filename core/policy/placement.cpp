@@ -122,12 +122,16 @@ class Placer {
     for (const std::size_t edge : resource(i).colocations) follow(i, picture_.colocations[edge]);
   }
 
+  [[nodiscard]] bool shuns_group(const ColocationEdge& edge) const {
+    const Group* group = resource(edge.with).group;
+    return group != nullptr && edge.source->with == group->id && edge.score.is_minus_infinity();
+  }
+
   /// Who must not be with a group meets all of it: while its first member is blocked, or may run on a node that is
   /// gone, the others may go on.
   [[nodiscard]] std::size_t met_by(const ColocationEdge& edge) const {
+    if (!shuns_group(edge)) return edge.with;
     const Resource& with = resource(edge.with);
-    const bool group = with.group != nullptr && edge.source->with == with.group->id;
-    if (!group || !edge.score.is_minus_infinity()) return edge.with;
     const bool held = picture_.held(with).has_value();
     if (placed_[edge.with].node && !held) return edge.with;
     const auto& members = picture_.units[with.unit].members;
@@ -138,6 +142,20 @@ class Placer {
 
   void follow(std::size_t i, const ColocationEdge& edge) {
     const std::size_t base = met_by(edge);
+    follow(i, edge, base);
+    if (!shuns_group(edge)) return;
+    // A group may be torn where people have one of its members in hand.
+    const auto& members = picture_.units[resource(base).unit].members;
+    const auto torn = std::find_if(members.begin(), members.end(), [&](std::size_t m) {
+      const auto node = placed_[m].node;
+      if (!node || cannot_run_[m] || !picture_.nodes[*node].joined || !picture_.active(resource(m), *node))
+        return false;
+      return node != placed_[base].node || only_wished(base, *node);
+    });
+    if (torn != members.end()) follow(i, edge, *torn);
+  }
+
+  void follow(std::size_t i, const ColocationEdge& edge, std::size_t base) {
     const std::optional<std::size_t> leader = placed_[base].node;
     const ObjectId& with = resource(base).id();
     const std::string fix = fmt::format("duet constraint delete {}", edge.source->id);
@@ -161,13 +179,10 @@ class Placer {
     }
   }
 
-  /// A group follows others by its first member. If nobody manages that one, the first that is managed takes its place.
-  void follow_for_group(const Unit& unit, std::size_t front) {
-    if (front == unit.members.front()) return;
-    for (const std::size_t index : resource(unit.members.front()).colocations) {
-      const ColocationEdge& edge = picture_.colocations[index];
-      if (edge.source->resource == resource(front).group->id) follow(front, edge);
-    }
+  /// A group follows others by its first member. If nobody manages that one, the first that is managed takes its place;
+  /// so does each that stays behind one that people have in hand.
+  void follow_for_group(std::size_t i) {
+    for (const std::size_t edge : resource(i).group_colocations) follow(i, picture_.colocations[edge]);
   }
 
   /// On a node that is in the cluster.
@@ -199,6 +214,7 @@ class Placer {
         continue;
       }
       if (cut) {
+        if (people_decide) follow_for_group(i);
         after_cut(i, *cut, people_decide, stays);
         if (placed_[i].node) stays = placed_[i].node;
         continue;
@@ -227,7 +243,11 @@ class Placer {
     if (!people_decide) return;
     // What people have taken out of our hands takes nothing down with it: what runs behind it stays, together.
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (!picture_.active(member, n) || !placed_[i].verdicts[n].allowed) continue;
+      if (!picture_.active(member, n)) continue;
+      if (const NodeVerdict& verdict = placed_[i].verdicts[n]; !verdict.allowed) {
+        if (!verdict.why.empty()) placed_[i].why = verdict.why.front();
+        continue;
+      }
       if (others_on && n != *others_on) {
         placed_[i].why = Why{"group", fmt::format("its group is on {}, and nothing starts behind {}",
                                                   picture_.nodes[*others_on].name, before)};
@@ -265,7 +285,7 @@ class Placer {
     std::optional<std::size_t> pin;
     const std::vector<std::size_t> chain = chain_of(unit, pin);
     if (chain.empty()) return;
-    follow_for_group(unit, chain.front());
+    follow_for_group(chain.front());
     Nodes candidates(nodes(), !pin.has_value());
     if (pin) candidates[*pin] = true;
     const Nodes allowed = narrow(chain, candidates);
@@ -318,7 +338,39 @@ class Placer {
       }
     }
     if (any(fit.set)) narrow_by_company(chain, fit);
+    for (const std::size_t i : chain) {
+      for (const std::size_t edge : resource(i).followers) spare_stranded(picture_.colocations[edge], fit);
+    }
     return fit;
+  }
+
+  /// A member that runs behind one that is down and in people's hands: once stopped it could start nowhere.
+  [[nodiscard]] std::optional<std::size_t> stranded(const Unit& unit) const {
+    const auto cut = std::find_if(unit.members.begin(), unit.members.end(), [this](std::size_t m) {
+      return (resource(m).unmanaged || resource(m).blocked) && !runs_here(m);
+    });
+    const auto found = std::find_if(cut, unit.members.end(), [this](std::size_t m) {
+      const Resource& member = resource(m);
+      return runs_here(m) && member.options.critical && !member.unmanaged && !member.blocked && !cannot_run_[m];
+    });
+    return found == unit.members.end() ? std::nullopt : std::optional{*found};
+  }
+
+  /// If it has the choice, whom a group follows goes where a stranded member of that can stay.
+  void spare_stranded(const ColocationEdge& edge, Fit& fit) const {
+    const Resource& follower = resource(edge.resource);
+    const bool mandatory = edge.score.is_infinity() || edge.score.is_minus_infinity();
+    if (!mandatory || follower.group == nullptr || edge.source->resource != follower.group->id) return;
+    const auto member = stranded(picture_.units[follower.unit]);
+    if (!member) return;
+    Nodes set = fit.set;
+    for (std::size_t n = 0; n < nodes(); ++n) {
+      const bool stays = picture_.active(resource(*member), n) && placed_[*member].verdicts[n].allowed;
+      set[n] = set[n] && stays == edge.score.is_infinity();
+    }
+    if (!any(set) || set == fit.set) return;
+    fit.set = std::move(set);
+    fit.drawn_by = member;
   }
 
   /// Whoever must be with one of the chain draws it to where he can run, and so does who must be with him, and whom he

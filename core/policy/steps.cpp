@@ -250,7 +250,12 @@ class Stepper {
     }
     const auto place = placed_[edge.first].node;
     if (place) wait_for_second_copy(edge.first, *place, waits);
-    if (needs_[edge.first].founded && (!edge.group || place == n)) return;
+    if (needs_[edge.first].founded && (!edge.group || place == n)) {
+      // The stop of another copy would take it down again, and again for as long as people hold that stop up.
+      if (edge.pulls_down() && stopping(edge.first))
+        waits.push_back({rule, fmt::format("the second copy of {} must be stopped first", id)});
+      return;
+    }
     const bool runs = place && picture_.carries(resource(edge.first), *place) && !needs_[edge.first].stop[*place];
     waits.push_back({rule, runs && !(edge.group && place != n) ? fmt::format("what comes before {} must run first", id)
                                                                : fmt::format("{} must run first", id)});
