@@ -15,19 +15,16 @@ namespace duet {
 
 namespace {
 
-/// Of the boot that this node knows, from the history of fencings. After a reboot of this node it proves nothing any
-/// more about what runs there (S3e), but a boot that lives in spite of it has to hear of it (S6).
+/// The newest in the history of fencings; its boot may be one that never joined, which the ledger does not have. After
+/// a reboot of this node it proves nothing any more about what runs there (S3e), but a boot that lives in spite of it
+/// has to hear of it (S6).
 std::optional<Evidence> fencing_of(const ClusterState& state, NodeId id) {
-  const auto node = state.nodes.find(id);
-  if (node == state.nodes.end()) return std::nullopt;
-  for (const FenceEvent& event : state.fencing) {
+  const auto newest = std::find_if(state.fencing.rbegin(), state.fencing.rend(), [id](const FenceEvent& event) {
     const bool human = event.id.starts_with("E");  // his word has the name of its evidence
-    if (human || event.target != id || event.outcome != FenceOutcome::succeeded) continue;
-    if (event.boot == node->second.incarnation.boot) {
-      return Evidence{EvidenceKind::fenced, id, event.boot, event.id, event.detail, {}};
-    }
-  }
-  return std::nullopt;
+    return !human && event.target == id && event.outcome == FenceOutcome::succeeded;
+  });
+  if (newest == state.fencing.rend()) return std::nullopt;
+  return Evidence{EvidenceKind::fenced, id, newest->boot, newest->id, newest->detail, {}};
 }
 
 }  // namespace
