@@ -15,16 +15,19 @@ namespace duet {
 
 namespace {
 
-/// The newest in the history of fencings; its boot may be one that never joined, which the ledger does not have. After
-/// a reboot of this node it proves nothing any more about what runs there (S3e), but a boot that lives in spite of it
-/// has to hear of it (S6).
-std::optional<Evidence> fencing_of(const ClusterState& state, NodeId id) {
-  const auto newest = std::find_if(state.fencing.rbegin(), state.fencing.rend(), [id](const FenceEvent& event) {
+/// The newest fencing of that node. After a reboot of this one it proves nothing any more about what runs there (S3e),
+/// but a boot that lives in spite of it has to hear of it (S6). `ledger` knows only the last boot that has joined; the
+/// history is written after it, and a duetd may have ended between the two.
+std::optional<Evidence> fencing_of(const ClusterState& state, NodeId id, const std::optional<Evidence>& ledger) {
+  std::optional<Evidence> newest;
+  bool history_lags = ledger && ledger->kind == EvidenceKind::fenced;
+  for (const FenceEvent& event : state.fencing) {
     const bool human = event.id.starts_with("E");  // his word has the name of its evidence
-    return !human && event.target == id && event.outcome == FenceOutcome::succeeded;
-  });
-  if (newest == state.fencing.rend()) return std::nullopt;
-  return Evidence{EvidenceKind::fenced, id, newest->boot, newest->id, newest->detail, {}};
+    if (human || event.target != id || event.outcome != FenceOutcome::succeeded) continue;
+    newest = Evidence{EvidenceKind::fenced, id, event.boot, event.id, event.detail, {}};
+    history_lags = history_lags && event.boot != ledger->boot;
+  }
+  return history_lags ? ledger : newest;
 }
 
 }  // namespace
@@ -56,9 +59,7 @@ void NodeCore::Impl::say_hello() {
   if (offers) hello.solo_base = chain_.solo_base();
   if (const auto other = peer(); other) {
     const auto& evidence = state_.nodes[*other].evidence;
-    // The history is written after the evidence: a duetd that ended between the two left only the first.
-    const bool only_doubted = doubted_ && doubted_->kind == EvidenceKind::fenced;
-    hello.evidence_against_you = evidence ? evidence : only_doubted ? doubted_ : fencing_of(state_, *other);
+    hello.evidence_against_you = fencing_of(state_, *other, evidence ? evidence : doubted_);
   }
   send(hello);
 }

@@ -66,6 +66,24 @@ TEST_CASE("join: a node that learns that its living boot was fenced reboots at o
   CHECK(pair.node(active).rebooted);
 }
 
+TEST_CASE("join: a living boot that was fenced before it had joined hears of it from the other one's next boot",
+          "[node][S6]") {
+  Serving pair;
+  pair.lose(n4);
+  pair.advance(20s);
+  pair.node(n4).hanging = {"VIP probe"};
+  pair.boot(n4, "boot4-again");
+  pair.meet();
+  pair.lose(n4);
+  pair.advance(30s);
+  REQUIRE(pair.powered_off.contains(n4));  // as the device says
+  pair.boot(n1, "boot1-again");
+  pair.alone(n1);
+  pair.restart(n4);
+  pair.meet();
+  CHECK(pair.node(n4).rebooted);
+}
+
 TEST_CASE("join: what a boot may run that only counted as down is settled by its probes, so it can leave cleanly",
           "[node][S1][L11]") {
   Serving pair;

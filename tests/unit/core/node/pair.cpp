@@ -175,6 +175,9 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
     disk.solo = *solo;
   } else if (const auto* mark = std::get_if<StoreStopFailed>(&record)) {
     disk.stop_failed.push_back(*mark);
+  } else if (const auto* fencing = std::get_if<StoreFenceEvent>(&record)) {
+    std::erase_if(disk.fencing, [&](const FenceEvent& event) { return event.id == fencing->event.id; });
+    disk.fencing.push_back(fencing->event);
   } else if (const auto* fork = std::get_if<StoreFork>(&record)) {
     disk.fork = fork->text;
   } else if (const auto* device = std::get_if<StoreDevice>(&record)) {
