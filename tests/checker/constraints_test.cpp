@@ -163,6 +163,13 @@ TEST_CASE("rest: what is active on two nodes stays so with multiple-active=block
   CHECK(wrong(config_with("banned=r1@1; blocks=r1/multiple-active", "45") + started("40", node1, "r1")));
 }
 
+TEST_CASE("rest: what has died in maintenance holds what it stands on until somebody looks", "[checker][S14]") {
+  const std::string died = started("40", node1, "r1") + started("41", node2, "r2") + truth("46", node2, "r2", "down");
+  const std::string rules = config_with("orders=r1>r2; banned=r1@1; maintenance=2", "45");
+  CHECK_FALSE(wrong(rules + died));
+  CHECK(wrong(rules + died + begin("47", node2, "probe", "r2") + end("47", node2, "probe", "r2", "7")));
+}
+
 TEST_CASE("rest: a probe that fails counts as a second copy until it is stopped", "[checker][S14]") {
   const std::string met =
       config_with("apart=r1>r2; blocks=r1/multiple-active") + started("40", node1, "r1") + started("41", node1, "r2");

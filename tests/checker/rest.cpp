@@ -256,7 +256,9 @@ class AtRest final : public Checker {
     for (const std::string& resource : rules.tolerant) {
       if (failed_.contains(resource)) held.insert(resource);
     }
-    for (const auto& [resource, node] : up_) {
+    std::set<Place> believed = up_;
+    believed.insert(dead_.begin(), dead_.end());
+    for (const auto& [resource, node] : believed) {
       const bool copy = is_up(resource, 3 - node) || suspected_.contains({resource, 3 - node});
       const bool twice = copy && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);

@@ -17,11 +17,11 @@ n1 has fenced n2
 n2 has fenced n1
 n2 r1 is up
 n1 reboots itself: it was declared off, and is alive
-n1 goes down: self-fence: n2 had this boot fenced (E3-2-d8039aa2-1-1), and it is alive
+n1 goes down: self-fence: n2 had this boot fenced (2-d8039aa2-1-F1), and it is alive
 n1 r1 is down
 n1 boots
 n2 reboots itself: it was declared off, and is alive
-n2 goes down: self-fence: n1 had this boot fenced (E3-1-23680d33-1-1), and it is alive
+n2 goes down: self-fence: n1 had this boot fenced (1-23680d33-1-F1), and it is alive
 n2 r1 is down
 n2 boots
 n1 wants to fence n2: peer is no longer part of the cluster
