@@ -2,6 +2,7 @@
 """Changes of a running cluster through duet-admind: corosync's options and key, another machine, one node alone."""
 
 import statistics
+import time
 
 from harness.runner import PAUSE, expect, figure
 from harness.watch import Watch
@@ -29,6 +30,24 @@ def test_corosync_is_changed_while_it_runs(c):
     c.duet("server4", "cluster stop")
     c.duet("server4", "cluster start --wait=30")  # with the new key, which server1 must speak by now
     expect(c.unit_start("server1") == served, "haproxy was restarted")
+
+
+def test_a_longer_token_is_followed(c):
+    """The token is made longer while duetd runs. At a cut the serving node does not take itself for late."""
+    ready(c)
+    before = c.boots()
+    c.duet("server1", "cluster config update totem token=6000")
+    try:
+        time.sleep(7)  # duetd asks corosync every 5 s
+        began = c.now()
+        c.lab.cut_nodes(True)
+        c.wait(lambda: c.boots()["server4"] != before["server4"], 60, "server4 fenced")
+        waited = c.dispatched("server1", began) - c.lost_member("server1", began)
+        figure("longer token: fencing dispatched after detection", waited, 3)
+    finally:
+        c.lab.cut_nodes(False)
+        ready(c)
+        c.duet("server1", "cluster config update totem token=3000")
 
 
 def test_nobody_waits_for_a_command(c):
