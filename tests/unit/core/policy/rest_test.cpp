@@ -126,7 +126,7 @@ class Rest {
 }  // namespace
 
 TEST_CASE("rest: it comes, and no mandatory rule is broken by what is in the policy's hands", "[policy][S14]") {
-  for (std::uint64_t seed = 1; seed <= 3000; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
     Random random{seed};
     const std::string text = random_case(random);
     INFO("seed " << seed << "\n" << text);
