@@ -193,6 +193,8 @@ class OneGoesAlone final : public Checker {
     const std::string boot{event.get("target_boot")};
     if (event.get("step") == "join") down_[event.node].erase(boot);
     if (event.get("step") != "evidence" || !is_proof(event.get("id")) || model_.lied_about(boot)) return;
+    // The order was for the last boot that this node knows; a true "off" would have ended the one that runs.
+    if (event.get("id").starts_with("E3") && model_.lied_about(model_.node(3 - event.node).boot)) return;
     down_[event.node].insert(boot);
     evaluated();
     if (goes_alone(1) && goes_alone(2)) violated(now, "each node has evidence against the other one on its disk");
