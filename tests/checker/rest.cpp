@@ -173,20 +173,13 @@ class AtRest final : public Checker {
       return;
     }
     running_.erase(here);
-    if (event.get("action") == "probe" && !good && !finds_nothing(event)) suspected_.insert(here);
+    if (event.get("action") == "probe" && !good && !says_stopped(event)) suspected_.insert(here);
     if (!good) failed_.insert(here.first);
     if (good && event.get("action") != "stop" && !model_.up().contains(here))
       dead_.insert(here);  // while its agent ran
     if (event.get("action") != "stop") return;
     if (good) stuck_.erase(here);
     if (!good) stuck_.insert(here);
-  }
-
-  /// Of a probe: not running, or not installed (cluster-semantics 5.1).
-  static bool finds_nothing(const TraceEvent& event) {
-    const std::string_view code = event.get("rc");
-    const bool answered = event.get("status") == "done" && (code == "7" || code == "5" || code == "2");
-    return answered || event.get("status") == "not_installed";
   }
 
   void forget(NodeNumber node) {

@@ -184,9 +184,8 @@ class Timely final : public Checker {
         for (auto& [node, each] : nodes_) each.dropped.reset();
         return;
       case TraceKind::op_begin:  // and so does the probe that follows it
-        if (auto& dropped = nodes_[3 - event.node].dropped; dropped && dropped->for_a_failure) {
-          if (event.get("action") == "probe") dropped.reset();
-        }
+        if (event.get("action") != "probe") return;
+        if (auto& dropped = nodes_[3 - event.node].dropped; dropped && dropped->for_a_failure) dropped.reset();
         return;
       case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
         if (event.get("what") == "confirm") self.dropped.reset();
