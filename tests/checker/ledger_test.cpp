@@ -103,3 +103,18 @@ TEST_CASE("ledger: two disks that each let their node go on alone are caught", "
     CHECK_FALSE(violates("S1b", first + back + second("n2/" + boot, "E5-2")));
   }
 }
+
+TEST_CASE("ledger: a device's lie about the boot that runs is no proof against the one before", "[checker][S1]") {
+  const std::string again = ledgers_up +
+                            "3 n1/a commit_durable step=join target=2 target_boot=b\n"
+                            "4 n2/b power_off\n5 n2/c boot\n"
+                            "6 n2/c commit_durable step=join target=1 target_boot=a\n";
+  const auto both = [](const std::string& kind) {
+    return "8 n1/a commit_durable step=evidence id=" + kind + " target_boot=b\n" +
+           "9 n2/c commit_durable step=evidence id=E3-2 target_boot=a\n";
+  };
+  const std::string lie = "7 n1/a fault fault=lie about=c\n";
+  CHECK(violates("S1b", again + both("E3-1")));
+  CHECK_FALSE(violates("S1b", again + lie + both("E3-1")));
+  CHECK(violates("S1b", again + lie + both("E5-1")));  // a clean leave is not the device's word
+}
