@@ -19,6 +19,7 @@
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/policy/plan.hpp"
+#include "core/policy/starting.hpp"
 
 namespace duet::cli {
 
@@ -55,6 +56,7 @@ Plan plan_for_here(const ClusterView& view, const Primitive& primitive) {
   config.primitives.front().meta.clear();
   config.locations = {{"here", primitive.id, view.self, Score::infinity()}};
   ClusterState state = view.state;
+  if (!policy::is_being_deleted(state, primitive)) state.prepared.reset();  // its maintenance does not count either
   ResourceState& resource = state.resources[primitive.id];
   resource.fatal = false;
   resource.preferred.reset();

@@ -11,6 +11,7 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

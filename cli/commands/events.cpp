@@ -14,6 +14,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/shell/shell.hpp"
+#include "core/model/members.hpp"
 
 namespace duet::cli {
 

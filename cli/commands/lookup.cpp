@@ -86,12 +86,6 @@ Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted want
   return failure(std::move(what));
 }
 
-std::vector<ObjectId> primitives_of(const ClusterConfig& config, std::string_view id) {
-  if (const Group* group = config.group(id)) return group->members;
-  if (config.primitive(id) != nullptr) return {ObjectId{id}};
-  return {};
-}
-
 std::vector<NodeId> active_nodes(const ClusterView& view, const std::vector<ObjectId>& primitives) {
   std::vector<NodeId> nodes;
   for (const auto& node : view.effective.nodes) {

@@ -22,8 +22,6 @@ enum class Wanted : std::uint8_t { resource, primitive, group, device, resource_
 /// Exit 105 with the nearest id of this kind if there is no such object.
 [[nodiscard]] Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted wanted);
 
-/// The primitives behind an id: itself, or the members of a group.
-[[nodiscard]] std::vector<ObjectId> primitives_of(const ClusterConfig& config, std::string_view id);
 /// Nodes where any of the primitives is running, failed, or on its way.
 [[nodiscard]] std::vector<NodeId> active_nodes(const ClusterView& view, const std::vector<ObjectId>& primitives);
 /// A whole number from 0 and nothing else.

@@ -12,6 +12,7 @@
 #include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
+#include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {

@@ -14,6 +14,7 @@
 #include "cli/render/result_json.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

@@ -14,6 +14,7 @@
 #include "cli/render/difference.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

@@ -10,6 +10,7 @@
 #include "cli/render/status_json.hpp"
 #include "cli/render/style.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 
 namespace duet::cli {
 

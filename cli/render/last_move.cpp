@@ -14,6 +14,7 @@
 #include "cli/render/status_parts.hpp"
 #include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {
@@ -109,8 +110,7 @@ bool is_failure(const Why& why) {
 /// Failures there, of the resource or of others in its group, that keep it away from there until now.
 void add_failures(const ClusterView& view, const Plan& plan, const Move& move, const ObjectId& id,
                   std::vector<Cause>& causes) {
-  const Group* group = view.effective.group_of(id);
-  for (const ObjectId& member : group == nullptr ? std::vector{id} : group->members) {
+  for (const ObjectId& member : with_its_group(view.effective, id)) {
     const auto placed = plan.placement.find(member);
     const ResourceOnNode* there = view.state.find(member, move.from->id);
     if (placed == plan.placement.end() || there == nullptr) continue;

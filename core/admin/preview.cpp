@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/admin/admin.hpp"
+#include "core/model/members.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 
@@ -94,9 +95,7 @@ std::string preview(const ClusterConfig& before, const ClusterConfig& after, con
 
 std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request, bool quorate) {
   ClusterState asked = state;
-  const Group* group = config.group(request.id);
-  const std::vector<ObjectId> ids = group != nullptr ? group->members : std::vector<ObjectId>{request.id};
-  for (const ObjectId& id : ids) asked.resources[id].preferred = request.target;
+  for (const ObjectId& id : primitives_of(config, request.id)) asked.resources[id].preferred = request.target;
   return describe(config, config, state, forecast({config, asked, quorate, {}}), quorate);
 }
 

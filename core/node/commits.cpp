@@ -143,6 +143,7 @@ void NodeCore::Impl::commit_prepared() {
   const std::vector<NodeId> required = required_nodes();
   const PreparedEntry prepared = std::move(*state_.prepared);
   state_.prepared.reset();
+  plan_dirty_ = true;
   if (!chain_.follows(prepared.entry)) {
     log(Level::error, "a prepared configuration does not follow the committed one; it is dropped");
     return;

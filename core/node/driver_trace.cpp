@@ -7,6 +7,7 @@
 #include "core/base/concat.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "core/node/node_core.hpp"
 
@@ -108,17 +109,13 @@ TraceText rules_text(const ClusterConfig& config) {
     for (const ObjectId& member : group.members) groups += member + ",";
     groups += ";";
   }
-  const auto members = [&](const ObjectId& unit) {
-    const Group* group = config.group(unit);
-    return group == nullptr ? std::vector<ObjectId>{unit} : group->members;
-  };
   std::string orders;
   for (const OrderConstraint& order : config.orders) {
     const bool plain = order.kind == OrderKind::mandatory && order.symmetrical &&
                        order.first_action == OrderAction::start && order.then_action == OrderAction::start;
     if (!plain) continue;
-    for (const ObjectId& first : members(order.first)) {
-      for (const ObjectId& then : members(order.then)) orders += fmt::format("{}>{};", first, then);
+    for (const ObjectId& first : primitives_of(config, order.first)) {
+      for (const ObjectId& then : primitives_of(config, order.then)) orders += fmt::format("{}>{};", first, then);
     }
   }
   std::string nodes;
@@ -295,14 +292,10 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
 
 TraceEvent config_event(const ConfigEntry& entry) {
   const ClusterConfig& config = entry.config;
-  const auto members = [&](const ObjectId& unit) {
-    const Group* group = config.group(unit);
-    return group == nullptr ? std::vector<ObjectId>{unit} : group->members;
-  };
   const auto each_pair = [&](const ColocationConstraint& one) {
     std::string text;
-    for (const ObjectId& resource : members(one.resource)) {
-      for (const ObjectId& with : members(one.with)) text += fmt::format("{}>{};", resource, with);
+    for (const ObjectId& resource : primitives_of(config, one.resource)) {
+      for (const ObjectId& with : primitives_of(config, one.with)) text += fmt::format("{}>{};", resource, with);
     }
     return text;
   };

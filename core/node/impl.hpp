@@ -195,7 +195,6 @@ class NodeCore::Impl {
   void refresh_plan();
   [[nodiscard]] PolicyInput policy_input() const;
   void maintain_orders();
-  [[nodiscard]] bool awaits_maintenance(const PlannedOp& op) const;
   void give_order(const PlannedOp& op);
   void maintain_executor();
   void maintain_monitors();

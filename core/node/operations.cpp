@@ -9,6 +9,8 @@
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
+#include "core/model/maintenance.hpp"
+#include "core/model/members.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/monitors.hpp"
@@ -23,8 +25,7 @@ namespace {
 /// A move is one decision and no rule: where it has failed it is not tried again when the failure is forgotten. What is
 /// in a group moves with it.
 void give_up_move(ClusterState& state, const ClusterConfig& config, const ObjectId& id, NodeId target) {
-  const Group* group = config.group_of(id);
-  for (const ObjectId& member : group != nullptr ? group->members : std::vector<ObjectId>{id}) {
+  for (const ObjectId& member : with_its_group(config, id)) {
     const auto resource = state.resources.find(member);
     if (resource != state.resources.end() && resource->second.preferred == target) resource->second.preferred.reset();
   }
@@ -59,18 +60,11 @@ void NodeCore::Impl::maintain_orders() {
     const bool out_of_turn =
         (mutant::active("M27") && op.action == Action::stop) ||
         (mutant::active("M18") && op.action == Action::start && !op.ready && op.waits_for.front().rule == "stop");
-    if ((!op.ready && !out_of_turn) || awaits_maintenance(op)) continue;
+    if (!op.ready && !out_of_turn) continue;
     // A node that has just been asleep may be out of date about everything (S12).
     if (op.action == Action::start && must_prove_fresh_ && !solo_stream_ && !mutant::active("M12")) continue;
     give_order(op);
   }
-}
-
-/// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
-bool NodeCore::Impl::awaits_maintenance(const PlannedOp& op) const {
-  if (!state_.prepared || op.action == Action::probe || present_nodes(state_) == state_.joined()) return false;
-  const ClusterConfig& next = state_.prepared->entry.config;
-  return is_left_alone(next, cluster_options(next), op.resource, op.node);
 }
 
 void NodeCore::Impl::give_order(const PlannedOp& op) {

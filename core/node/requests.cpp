@@ -9,6 +9,7 @@
 #include "core/base/mutant.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
@@ -19,13 +20,6 @@ namespace duet {
 namespace {
 
 constexpr Duration answer_within = 30s;  ///< L8
-
-/// Members of a group, or the resource itself; empty if there is neither.
-std::vector<ObjectId> primitives_of(const ClusterConfig& config, const ObjectId& id) {
-  if (const Group* group = config.group(id); group != nullptr) return group->members;
-  if (config.primitive(id) != nullptr) return {id};
-  return {};
-}
 
 /// Commands that only stop something here, or repair fencing: possible while the peer is in doubt (S3b, protocol.md 4,
 /// 5).

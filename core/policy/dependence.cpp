@@ -13,10 +13,6 @@ namespace duet::policy {
 
 namespace {
 
-bool people_decide(const Resource& resource) {
-  return resource.blocked || resource.unmanaged;
-}
-
 bool runs(const Picture& picture, const Resource& resource) {
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     if (picture.active(resource, n)) return true;
@@ -50,7 +46,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     const Resource& first = picture.resources[edge.first];
     const bool left = left_failed(picture, first) || (left_behind(picture, first) && !left_behind(picture, resource));
     if (!left && !down(edge.first)) continue;
-    if (runs(picture, resource) && (left || !edge.symmetrical || people_decide(first))) continue;
+    if (runs(picture, resource) && (left || !edge.symmetrical || first.people_decide())) continue;
     return Why{edge.group ? "group" : "order", fmt::format("it comes after {}, which does not run", first.id())};
   }
   for (const auto* edges : {&resource.colocations, &resource.group_colocations}) {
@@ -84,7 +80,7 @@ class Spreader {
  private:
   /// People decide about it: it stays where it is.
   [[nodiscard]] bool held(std::size_t i) const {
-    return people_decide(picture_.resources[i]) || picture_.nodes[*placed_[i].node].maintenance;
+    return picture_.resources[i].people_decide() || picture_.nodes[*placed_[i].node].maintenance;
   }
 
   const Picture& picture_;
@@ -102,7 +98,7 @@ std::vector<bool> cannot_run(const Picture& picture, const std::vector<Placed>& 
     changed = false;
     for (const std::size_t i : picture.start_order) {
       const Resource& resource = picture.resources[i];
-      if (down[i] || people_decide(resource) || pinned_node(picture, resource)) continue;
+      if (down[i] || resource.people_decide() || pinned_node(picture, resource)) continue;
       const auto& verdicts = placed[i].verdicts;
       const bool nowhere = resource.nowhere || std::none_of(verdicts.begin(), verdicts.end(), allowed);
       if (!nowhere && !dependence(picture, i, is_down)) continue;

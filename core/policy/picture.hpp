@@ -73,6 +73,8 @@ struct Resource {
   std::string nowhere_fix;
   std::optional<Why> blocked;  ///< no operation until people act
   [[nodiscard]] const ObjectId& id() const { return primitive->id; }
+  /// Wherever it is, it is neither started nor stopped.
+  [[nodiscard]] bool people_decide() const { return blocked || unmanaged; }
 };
 
 /// What is placed together: a group, or a primitive of no group.

@@ -219,7 +219,7 @@ class Placer {
         if (placed_[i].node) stays = placed_[i].node;
         continue;
       }
-      if (member.nowhere || member.blocked || member.unmanaged) {
+      if (member.nowhere || member.people_decide()) {
         people_decide = !member.nowhere;
         placed_[i].why = member.nowhere ? *member.nowhere : member.blocked ? *member.blocked : unmanaged_why(member);
         if (member.nowhere) forbid_everywhere(i, *member.nowhere, member.nowhere_fix);
@@ -346,12 +346,11 @@ class Placer {
 
   /// A member that runs behind one that is down and in people's hands: once stopped it could start nowhere.
   [[nodiscard]] std::optional<std::size_t> stranded(const Unit& unit) const {
-    const auto cut = std::find_if(unit.members.begin(), unit.members.end(), [this](std::size_t m) {
-      return (resource(m).unmanaged || resource(m).blocked) && !runs_here(m);
-    });
+    const auto cut = std::find_if(unit.members.begin(), unit.members.end(),
+                                  [this](std::size_t m) { return resource(m).people_decide() && !runs_here(m); });
     const auto found = std::find_if(cut, unit.members.end(), [this](std::size_t m) {
       const Resource& member = resource(m);
-      return runs_here(m) && member.options.critical && !member.unmanaged && !member.blocked && !cannot_run_[m];
+      return runs_here(m) && member.options.critical && !member.people_decide() && !cannot_run_[m];
     });
     return found == unit.members.end() ? std::nullopt : std::optional{*found};
   }
@@ -393,7 +392,7 @@ class Placer {
       }
       for (const std::size_t other : bound_[one]) {
         const Resource& next = resource(other);
-        const bool runs_never = next.nowhere || next.blocked || next.unmanaged || cannot_run_[other];
+        const bool runs_never = next.nowhere || next.people_decide() || cannot_run_[other];
         if (met[other] || runs_never) continue;
         met[other] = true;
         company.push_back(other);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/model/maintenance.hpp"
 #include "core/policy/recovery.hpp"
 
 namespace duet::policy {
@@ -20,6 +21,7 @@ class Stepper {
   std::vector<PlannedOp> run() {
     find_beyond();
     find_doubtful();
+    find_held_up();
     for (std::size_t i = 0; i < picture_.resources.size(); ++i) probes(i);
     for (auto it = picture_.start_order.rbegin(); it != picture_.start_order.rend(); ++it) stops(*it);
     for (const std::size_t i : picture_.start_order) starts(i);
@@ -63,6 +65,10 @@ class Stepper {
   struct Spot {
     std::size_t resource = 0;
     std::size_t node = 0;
+  };
+  struct HeldUp {
+    bool stop = false;
+    bool start = false;
   };
 
   /// For each resource and node: something that comes after it, over others that are down, and is up. From the end, so
@@ -135,28 +141,106 @@ class Stepper {
     return false;
   }
 
-  /// Dependants that must be down before `i` goes down on node `n` (or, with `coming`, before it comes up there).
-  void wait_for_dependants(std::size_t i, std::size_t n, bool coming, std::vector<Why>& waits) const {
+  struct Dependant {
+    const OrderEdge& edge;
+    Spot spot;
+  };
+
+  /// Those that are up, and come after `i` on node `n` by an order that binds their stops, too.
+  [[nodiscard]] std::vector<Dependant> dependants(std::size_t i, std::size_t n) const {
+    std::vector<Dependant> found;
     for (const std::size_t index : resource(i).after) {
       const OrderEdge& edge = picture_.orders[index];
       if (!binds(edge)) continue;
       for (std::size_t m = 0; m < nodes(); ++m) {
         if (edge.group && m != n) continue;
-        std::optional<Spot> spot;
         if (up(edge.then, m)) {
-          spot = Spot{edge.then, m};
-        } else if (edge.kind == OrderKind::mandatory) {
-          spot = beyond_[edge.then][m];
+          found.push_back({edge, {edge.then, m}});
+        } else if (edge.kind == OrderKind::mandatory && beyond_[edge.then][m]) {
+          found.push_back({edge, *beyond_[edge.then][m]});
         }
-        if (!spot || ((coming || edge.kind == OrderKind::optional) && !stopping(spot->resource))) continue;
-        const Resource& waited = resource(spot->resource);
-        const bool held = picture_.hands_off(waited, spot->node) || waited.blocked;
-        if (coming && held) continue;
-        waits.push_back({edge.group ? "group" : "order",
-                         fmt::format("{} must be stopped on {} first{}", waited.id(), picture_.nodes[spot->node].name,
-                                     held ? ", and it is not managed or blocked" : "")});
       }
     }
+    return found;
+  }
+
+  [[nodiscard]] bool out_of_hands(Spot spot) const {
+    return picture_.hands_off(resource(spot.resource), spot.node) || resource(spot.resource).blocked;
+  }
+
+  /// Steps that wait for people, themselves or behind others. They may wait for ever.
+  void find_held_up() {
+    held_up_.assign(picture_.resources.size(), {});
+    const auto& order = picture_.start_order;
+    for (bool more = true; more;) {
+      more = false;
+      for (auto it = order.rbegin(); it != order.rend(); ++it) {
+        if (!held_up_[*it].stop && stop_is_held_up(*it)) held_up_[*it].stop = more = true;
+      }
+      for (const std::size_t i : order) {
+        if (!held_up_[i].start && start_is_held_up(i)) held_up_[i].start = more = true;
+      }
+    }
+  }
+  [[nodiscard]] bool stop_is_held_up(std::size_t i) const {
+    for (std::size_t n = 0; n < nodes(); ++n) {
+      if (needs_[i].stop[n] && (dependant_holds_up(i, n, false) || first_holds_up(i, OrderAction::stop))) return true;
+    }
+    return false;
+  }
+  [[nodiscard]] bool start_is_held_up(std::size_t i) const {
+    return needs_[i].starts &&
+           (held_up_[i].stop || first_holds_up(i, OrderAction::start) || dependant_holds_up(i, *placed_[i].node, true));
+  }
+  [[nodiscard]] bool first_holds_up(std::size_t i, OrderAction action) const {
+    return std::ranges::any_of(resource(i).before, [&](std::size_t index) {
+      const OrderEdge& edge = picture_.orders[index];
+      if (edge.kind != OrderKind::mandatory || edge.then_action != action) return false;
+      const HeldUp& first = held_up_[edge.first];
+      return edge.first_action == OrderAction::stop ? first.stop : first.start || (edge.pulls_down() && first.stop);
+    });
+  }
+  [[nodiscard]] bool dependant_holds_up(std::size_t i, std::size_t n, bool coming) const {
+    return std::ranges::any_of(dependants(i, n), [&](const Dependant& one) {
+      if (one.edge.kind != OrderKind::mandatory) return false;
+      const auto [then, there] = one.spot;
+      // What stands on the other part of a group that people have torn has no reason to go.
+      const bool stays =
+          picture_.healthy(resource(then), there) && !stopping(then) && !picture_.nodes[there].fenced_soon;
+      return out_of_hands(one.spot) || stays ? !coming : held_up_[then].stop;
+    });
+  }
+
+  /// An optional order is for two steps that happen at the same time: not for one that is held up.
+  [[nodiscard]] bool awaits_stop(const OrderEdge& edge, std::size_t of) const {
+    return stopping(of) && (edge.kind == OrderKind::mandatory || !held_up_[of].stop);
+  }
+  [[nodiscard]] bool awaits_start(const OrderEdge& edge, std::size_t of) const {
+    return starting(of) && (edge.kind == OrderKind::mandatory || !held_up_[of].start);
+  }
+
+  /// Dependants that must be down before `i` goes down on node `n` (or, with `coming`, before it comes up there).
+  void wait_for_dependants(std::size_t i, std::size_t n, bool coming, std::vector<Why>& waits) const {
+    for (const auto& [edge, spot] : dependants(i, n)) {
+      if ((coming || edge.kind == OrderKind::optional) && !awaits_stop(edge, spot.resource)) continue;
+      const bool held = out_of_hands(spot);
+      if (held && (coming || edge.kind == OrderKind::optional)) continue;
+      waits.push_back({edge.group ? "group" : "order",
+                       fmt::format("{} must be stopped on {} first{}", resource(spot.resource).id(),
+                                   picture_.nodes[spot.node].name, held ? ", and it is not managed or blocked" : "")});
+    }
+  }
+
+  /// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
+  void wait_for_maintenance(std::size_t i, std::size_t n, std::vector<Why>& waits) const {
+    const auto& prepared = picture_.input.state.prepared;
+    const auto joining = std::ranges::find(picture_.nodes, Membership::present,
+                                           [](const NodeInfo& node) { return node.state->membership; });
+    if (!prepared || joining == picture_.nodes.end()) return;
+    const ClusterConfig& next = prepared->entry.config;
+    if (!is_left_alone(next, cluster_options(next), resource(i).id(), picture_.nodes[n].id)) return;
+    waits.push_back({"maintenance",
+                     fmt::format("a maintenance of it is prepared, and may hold when {} has joined", joining->name)});
   }
 
   /// With multiple-active=block a copy on another node than `n` would block it, and what comes after it. That holds
@@ -196,16 +280,17 @@ class Stepper {
       waits.push_back({"probe", fmt::format("it has not been probed on {} yet", node.name)});
     }
     wait_for_second_copy(i, n, waits);
+    wait_for_maintenance(i, n, waits);
     wait_for_dependants(i, n, false, waits);
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
       const bool mixed = edge.first_action == OrderAction::start && edge.then_action == OrderAction::stop;
       const bool both_stop = edge.first_action == OrderAction::stop && edge.then_action == OrderAction::stop;
       if (edge.kind == OrderKind::serialize) continue;
-      if (mixed && starting(edge.first)) {
+      if (mixed && awaits_start(edge, edge.first)) {
         waits.push_back({"order", fmt::format("{} must be started first", resource(edge.first).id())});
       }
-      if (both_stop && stopping(edge.first)) {
+      if (both_stop && awaits_stop(edge, edge.first)) {
         waits.push_back({"order", fmt::format("{} must be stopped first", resource(edge.first).id())});
       }
     }
@@ -221,6 +306,7 @@ class Stepper {
     for (const std::size_t index : resource(i).before) wait_for_first(picture_.orders[index], n, waits);
     for (const std::size_t index : resource(i).colocations) wait_for_company(picture_.colocations[index], n, waits);
     wait_for_dependants(i, n, true, waits);
+    wait_for_maintenance(i, n, waits);
     add(i, n, Action::start, need.start_why, std::move(waits));
   }
 
@@ -239,11 +325,11 @@ class Stepper {
     const char* rule = edge.group ? "group" : "order";
     if (edge.kind == OrderKind::serialize || edge.then_action == OrderAction::stop) return;
     if (edge.first_action == OrderAction::stop) {
-      if (stopping(edge.first)) waits.push_back({rule, fmt::format("{} must be stopped first", id)});
+      if (awaits_stop(edge, edge.first)) waits.push_back({rule, fmt::format("{} must be stopped first", id)});
       return;
     }
     if (edge.kind == OrderKind::optional) {
-      if (starting(edge.first) || stopping(edge.first)) {
+      if (awaits_start(edge, edge.first) || awaits_stop(edge, edge.first)) {
         waits.push_back({rule, fmt::format("{} is started first", id)});
       }
       return;
@@ -297,6 +383,7 @@ class Stepper {
   std::vector<std::size_t> owners_;
   std::vector<std::vector<std::optional<Spot>>> beyond_;
   std::vector<bool> doubtful_;
+  std::vector<HeldUp> held_up_;  ///< per resource
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/maintenance.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {
@@ -64,14 +65,6 @@ void forget_boot(ClusterState& state, NodeId node) {
 
 bool has_had_a_boot(const NodeState& node) {
   return node.in_ledger || !node.incarnation.boot.get().empty();
-}
-
-bool is_left_alone(const ClusterConfig& config, const ClusterOptions& cluster, const ObjectId& resource, NodeId id) {
-  const Primitive* primitive = config.primitive(resource);
-  const Node* node = config.node(id);
-  if (primitive == nullptr || node == nullptr) return false;
-  const ResourceOptions options = resource_options(config, cluster, *primitive, config.group_of(resource));
-  return cluster.maintenance_mode || node_options(*node).maintenance || options.maintenance || !options.managed;
 }
 
 void sync_with_config(ClusterState& state, const ClusterConfig& config) {

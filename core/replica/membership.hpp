@@ -15,9 +15,6 @@ namespace duet {
 
 /// One that was heard, or an unknown one that counts as if it had joined.
 [[nodiscard]] bool has_had_a_boot(const NodeState& node);
-/// Nobody but people starts or stops it on that node. `cluster`: the options of `config`.
-[[nodiscard]] bool is_left_alone(const ClusterConfig& config, const ClusterOptions& cluster, const ObjectId& resource,
-                                 NodeId id);
 
 /// Gives every configured primitive and node its place in the state, and removes what is configured no longer.
 void sync_with_config(ClusterState& state, const ClusterConfig& config);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/model/members.hpp"
 #include "tests/sim/requests.hpp"
 
 namespace duet::sim {
@@ -65,11 +66,6 @@ class Expecter {
   }
 
  private:
-  [[nodiscard]] std::vector<ObjectId> members(const ObjectId& unit) const {
-    const Group* group = config_.group(unit);
-    return group == nullptr ? std::vector<ObjectId>{unit} : group->members;
-  }
-
   std::set<NodeId> allowed(const Primitive& each) {
     std::set<NodeId> nodes = usable_;
     const Group* group = config_.group_of(each.id);
@@ -100,10 +96,10 @@ class Expecter {
       for (auto before = group->members.begin(); *before != id; ++before) hold(*before);
     }
     for (const OrderConstraint& each : config_.orders) {
-      const std::vector<ObjectId> later = members(each.then);
+      const std::vector<ObjectId> later = primitives_of(config_, each.then);
       const bool mine = std::find(later.begin(), later.end(), id) != later.end();
       if (!mine || each.kind != OrderKind::mandatory || !each.symmetrical) continue;
-      for (const ObjectId& first : members(each.first)) hold(first);
+      for (const ObjectId& first : primitives_of(config_, each.first)) hold(first);
     }
   }
 
@@ -127,8 +123,8 @@ class Expecter {
       for (std::size_t i = 1; i < group.members.size(); ++i) together(group.members[i - 1], group.members[i]);
     }
     for (const ColocationConstraint& each : config_.colocations) {
-      for (const ObjectId& with : members(each.with)) {
-        for (const ObjectId& resource : members(each.resource)) {
+      for (const ObjectId& with : primitives_of(config_, each.with)) {
+        for (const ObjectId& resource : primitives_of(config_, each.resource)) {
           if (each.score.is_infinity()) {
             together(with, resource);
           } else {
@@ -139,8 +135,8 @@ class Expecter {
     }
     for (const OrderConstraint& each : config_.orders) {
       if (each.kind != OrderKind::mandatory) continue;  // they keep nothing from running
-      for (const ObjectId& first : members(each.first)) {
-        for (const ObjectId& then : members(each.then)) {
+      for (const ObjectId& first : primitives_of(config_, each.first)) {
+        for (const ObjectId& then : primitives_of(config_, each.then)) {
           // One that is not symmetrical stops nothing: what ran before may still run.
           if (stopped_.contains(first)) (each.symmetrical ? stopped_ : open_).insert(then);
           if (open_.contains(first) || allowed_[first].empty()) open_.insert(then);

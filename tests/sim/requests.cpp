@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/replica/membership.hpp"
+#include "core/model/maintenance.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
+#include "core/model/members.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 #include "tests/unit/core/policy/random.hpp"
@@ -52,6 +53,9 @@ std::string random_case(Random& random) {
     const std::string score = random.pick(Words{"INFINITY", "-INFINITY"});
     text += fmt::format("colocation c{} {} with {} {}\n", u, own, random.pick(units[random.below(u)]), score);
     if (random.chance(4)) text += fmt::format("order o{} {} then {}\n", u, random.pick(units[random.below(u)]), own);
+    if (random.chance(2)) {
+      text += fmt::format("order p{} {} then {} kind=Optional\n", u, random.pick(units[random.below(u)]), own);
+    }
   }
   return random.chance(3) ? text + "node server4 " + random.pick(Words{"standby", "maintenance"}) + "=on\n" : text;
 }
@@ -73,8 +77,8 @@ class Rest {
     };
     for (const ColocationConstraint& rule : config_.colocations) {
       const bool together = rule.score.is_infinity();
-      const Words all = members(rule.with);
-      for (const ObjectId& follower : members(rule.resource)) {
+      const Words all = primitives_of(config_, rule.with);
+      for (const ObjectId& follower : primitives_of(config_, rule.resource)) {
         // The last member stands for all that come before it.
         for (const ObjectId& leader : together ? Words{all.back()} : all) {
           note(rule.id, follower, leader, runs_where(follower, leader, !together));
@@ -82,8 +86,9 @@ class Rest {
       }
     }
     for (const OrderConstraint& rule : config_.orders) {
-      const ObjectId then = members(rule.then).front();
-      const ObjectId first = members(rule.first).back();
+      if (rule.kind != OrderKind::mandatory) continue;
+      const ObjectId then = primitives_of(config_, rule.then).front();
+      const ObjectId first = primitives_of(config_, rule.first).back();
       note(rule.id, then, first, runs(then) && !runs(first));
     }
     for (const Group& group : config_.groups) {
@@ -95,11 +100,18 @@ class Rest {
     return found;
   }
 
- private:
-  [[nodiscard]] Words members(const ObjectId& id) const {
-    const Group* group = config_.group(id);
-    return group == nullptr ? Words{id} : group->members;
+  /// Resources with a step that nothing but an optional order keeps back: at rest that is for ever.
+  [[nodiscard]] Words kept_back_by_optional_orders() const {
+    ClusterConfig without = config_;
+    std::erase_if(without.orders, [](const OrderConstraint& rule) { return rule.kind == OrderKind::optional; });
+    Words found;
+    for (const PlannedOp& op : make_plan({without, state_, true, {}}).operations) {
+      if (op.ready) found.push_back(op.resource);
+    }
+    return found;
   }
+
+ private:
   [[nodiscard]] bool runs_where(const ObjectId& id, const ObjectId& other, bool other_runs) const {
     return std::ranges::any_of(
         config_.nodes, [&](const Node& node) { return runs(id, node.id) && runs(other, node.id) == other_runs; });
@@ -131,6 +143,8 @@ TEST_CASE("rest: it comes, and no mandatory rule is broken by what is in the pol
     const std::string text = random_case(random);
     INFO("seed " << seed << "\n" << text);
     const PolicyCase input = Scene::parse(text);
-    CHECK(Rest{input}.broken() == Words{});
+    const Rest rest{input};
+    CHECK(rest.broken() == Words{});
+    CHECK(rest.kept_back_by_optional_orders() == Words{});
   }
 }

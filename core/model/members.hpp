@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// A constraint or a command names a group or a primitive: which primitives that means.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+/// The members of a group in their order, or the primitive itself; empty if `id` is neither.
+[[nodiscard]] inline std::vector<ObjectId> primitives_of(const ClusterConfig& config, std::string_view id) {
+  if (const Group* group = config.group(id); group != nullptr) return group->members;
+  if (config.primitive(id) != nullptr) return {ObjectId{id}};
+  return {};
+}
+
+/// The primitive `id` with all others of its group, in their order.
+[[nodiscard]] inline std::vector<ObjectId> with_its_group(const ClusterConfig& config, std::string_view id) {
+  const Group* group = config.group_of(id);
+  return group != nullptr ? group->members : primitives_of(config, id);
+}
+
+}  // namespace duet
