@@ -86,9 +86,8 @@ def test_disk_full_is_refused(c):
 test_disk_full_is_refused.fresh = True
 
 
-def test_fifty_resources_one_by_one(c):
-    """Fifty resources are added one by one, in a bounded time."""
-    c.ready("server1")
+def add_fifty(c):
+    """Seconds in which fifty resources are added, one by one."""
     began = c.now()
     done = c.sh("server1", "for n in $(seq 50); do duet resource create many$n ocf:labtest:Puppet --disabled || exit 1;"
                            "done; echo all", timeout=60)
@@ -96,7 +95,22 @@ def test_fifty_resources_one_by_one(c):
     expect(done.endswith("all"), f"stopped: {done[-300:]}")
     c.wait(lambda: c.resource("many50", "server4"), 5, "server4 knows the last")
     same(c)
-    figure("50 resources one by one", took, 3.0)
+    return took
+
+
+def test_fifty_resources_one_by_one(c):
+    """Fifty resources are added one by one in 3 s, in the best of three rounds.
+
+    The two nodes keep two processors busy with it: what others take of these is in the time. A slower Duet is slower in
+    every round.
+    """
+    c.ready("server1")
+    rounds = []
+    for _ in range(3):
+        rounds.append(add_fifty(c))
+        figure("50 resources one by one, each round", rounds[-1])
+        c.duet("server1", "resource delete " + " ".join(f"many{n}" for n in range(1, 51)))
+    figure("50 resources one by one", min(rounds), 3.0)
 
 
 test_fifty_resources_one_by_one.fresh = True  # the small disk of the test before it stays small
