@@ -385,7 +385,9 @@ An _AGENT_ is one of these:
 	Show order constraints.
 
 *duet constraint order* [_ACTION_] _A_ then [_ACTION_] _B_ [kind=Mandatory|Optional|Serialize] [symmetrical=_B_] [id=_ID_]
-	Start B after A, and stop B before A.
+	Start B after A, and stop B before A. _Mandatory_, the default: B does not run without A. _Optional_: only if both are
+	started or stopped at the same time; neither waits for one that an unmanaged or blocked resource holds up. _Serialize_:
+	never both at the same time, in any order.
 
 *duet constraint order delete* _ID_|_RESOURCE_...
 	Delete order constraints by id, or all of a resource.

@@ -93,6 +93,19 @@ TEST_CASE("debug-start: refused unless it is proven to run nowhere", "[cli][debu
   refused(lost, "server4");
 }
 
+TEST_CASE("debug-start: a change that is prepared while a node joins stops it only if that deletes it",
+          "[cli][debug]") {
+  FakeDaemon daemon = free_and_stopped();
+  daemon.view.state.nodes[server4].membership = Membership::present;
+  daemon.view.state.nodes[server4].reported = true;
+  daemon.view.state.prepared.emplace().entry.config = daemon.view.effective;
+  Hand hand;
+  CHECK(duet(daemon, "resource debug-start VIP", hand.call()).code == 0);
+  daemon.view.state.prepared->entry.config.primitives.clear();
+  CHECK_THAT(duet(daemon, "resource debug-start VIP", hand.call()).err, Contains("a change that deletes it"));
+  CHECK(hand.ran.size() == 1);
+}
+
 TEST_CASE("debug-stop: only what the cluster leaves alone, debug-monitor always", "[cli][debug]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
