@@ -226,3 +226,11 @@ TEST_CASE("rest: what is blocked holds all that come before it until it is clean
   CHECK(wrong(config_with(rules + "blocks=r2/monitor", "45") + died + begin("48", node1, "probe", "r2") +
               end("49", node1, "probe", "r2", "7")));
 }
+
+TEST_CASE("rest: a member may wait for a restart that is held up further in front", "[checker][S14]") {
+  std::string running;
+  for (const char* resource : {"r1", "r2", "r3", "follower"}) running += started("40", node1, resource);
+  const std::string rules = "groups=r1,r2,r3,new together=follower>new; ";
+  CHECK(wrong(config_with(rules) + running));
+  CHECK_FALSE(wrong(config_with(rules + "unmanaged=r2") + running));
+}

@@ -272,18 +272,19 @@ class AtRest final : public Checker {
     add_waiting(rules, held);
     return held;
   }
-  /// What is down behind one that is up and cannot be restarted may have to wait for that. Its followers stay.
+  /// What is down anywhere behind one that is up and cannot be restarted may have to wait for that. Its followers stay.
   void add_waiting(const Rules& rules, std::set<std::string>& held) const {
     const auto up = [this](const std::string& resource) { return is_up(resource, 1) || is_up(resource, 2); };
-    std::set<std::string> waiting;
+    std::set<std::string> behind;
     for (std::size_t round = 0; round < rules.orders.size() + rules.in_group.size(); ++round) {
       for (const Pairs* pairs : {&rules.orders, &rules.in_group}) {
         for (const auto& [first, then] : *pairs) {
-          if (!up(then) && (waiting.contains(first) || (held.contains(first) && up(first)))) waiting.insert(then);
+          if (behind.contains(first) || (held.contains(first) && up(first))) behind.insert(then);
         }
       }
     }
-    held.merge(waiting);
+    std::erase_if(behind, up);
+    held.merge(behind);
   }
 
   void look(Duration now) {
