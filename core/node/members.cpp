@@ -51,6 +51,12 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
     return !view_members_.contains(node) ||
            std::find(event.joined.begin(), event.joined.end(), node) != event.joined.end();
   });
+  // Not before its own join does a duetd hear anybody, and a corosync that stands still may put that off: silence up to
+  // here says nothing about the peer.
+  if (!in_view(identity_.id)) {
+    if (daemon_gone_) daemon_gone_ = now_;
+    if (quorate_since_) quorate_since_ = now_;
+  }
   const bool same_members = std::exchange(view_members_, members) == members && !gained;
   if (gained) forget_leave();
   if (evidence_pending_ && gained && members.contains(evidence_pending_->evidence.node))
@@ -175,7 +181,6 @@ void NodeCore::Impl::handle(const StreamOpened& event) {
   stream_open_ = true;
   tick_out_.reset();
   transport_ = event.transport;
-  if (daemon_gone_) daemon_gone_ = now_;  // while we were deaf, silence said nothing about the peer
 }
 
 void NodeCore::Impl::handle(const DetectionChanged& event) {

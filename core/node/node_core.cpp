@@ -164,7 +164,10 @@ void NodeCore::Impl::settle_once() {
 void NodeCore::Impl::handle(const Delivered& event) {
   if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
   // What has waited for this process, or in a corosync that stood still, may be of any age.
-  if (!must_prove_fresh_ && !tick_is_overdue()) last_delivery_ = now_;
+  const bool fresh = !must_prove_fresh_ && !tick_is_overdue();
+  // In a ring that quorum has not told of yet the other machine may have been missing for long.
+  const bool ring_is_known = view_members_.size() > 1 || quorum_ring_ >= ring_;
+  if (fresh && ring_is_known) last_delivery_ = now_;
   notice_gap(event.message);
   deliver(event.message);
 }

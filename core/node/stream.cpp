@@ -117,6 +117,12 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
   const bool hello = std::holds_alternative<Hello>(message.body);
   const bool refused = std::holds_alternative<JoinRefused>(message.body);
   heard_[message.sender] = now_;
+  // The stream had stalled: a lost token, a ring that was formed anew. Nobody could come in meanwhile, so that silence
+  // said nothing about the peer. What comes back first need not be the tick.
+  if (message.incarnation == me_ && tick_is_overdue()) {
+    stalled_until_ = now_;
+    if (daemon_gone_) daemon_gone_ = now_;
+  }
   if (const auto* tick = std::get_if<Tick>(&message.body); tick && message.incarnation == me_) {
     own_tick_back(tick->number);
   }
@@ -245,16 +251,9 @@ bool NodeCore::Impl::tick_is_overdue() const {
   return tick_out_ && now_ - tick_out_->second > limits::tick_interval;
 }
 
-/// If it took long, the stream had stalled: a lost token, a ring that was formed anew. Nobody could come in meanwhile,
-/// so that silence said nothing about the peer.
 void NodeCore::Impl::own_tick_back(std::uint64_t number) {
   notice_outlived(number);
-  if (!tick_out_ || number < tick_out_->first) return;
-  if (tick_is_overdue()) {
-    stalled_until_ = now_;
-    if (daemon_gone_) daemon_gone_ = now_;
-  }
-  tick_out_.reset();
+  if (tick_out_ && number >= tick_out_->first) tick_out_.reset();
 }
 
 void NodeCore::Impl::apply(NodeId sender, const Tick& body, const StreamMessage&) {

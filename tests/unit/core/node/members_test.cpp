@@ -103,3 +103,54 @@ TEST_CASE("members: quorum that has told of the newest ring already is not waite
   pair.advance(60s);
   CHECK(pair.runs_on("VIP") == pair.other);
 }
+
+TEST_CASE("members: the peer's silence counts only since this duetd is in the group itself", "[node][S4]") {
+  Serving pair;
+  const auto [active, other] = std::pair{pair.active, pair.other};
+  pair.node(other).up = false;
+  pair.step(active, StreamClosed{});
+  pair.step(active, StreamOpened{pair.transport});
+  pair.step(active, QuorumChanged{true, false, {n1, n4}});
+  pair.advance(40s);  // that corosync stands still
+  pair.hear_only(active);
+  pair.step(active, ViewChanged{100, {active}, {}, {active}});
+  pair.advance(28s);
+  CHECK_FALSE(pair.powered_off.contains(other));
+  pair.advance(30s);
+  CHECK(pair.powered_off.contains(other));
+}
+
+TEST_CASE("members: so does the wait for a peer that has not been seen since the start", "[node][S4]") {
+  Serving pair;
+  pair.separate();
+  pair.node(n4).up = false;
+  pair.boot(n1, "the next life");
+  pair.step(n1, QuorumChanged{true, false, {n1}});
+  pair.advance(130s);  // corosync stands still
+  pair.alone(n1);
+  pair.advance(110s);
+  CHECK_FALSE(pair.powered_off.contains(n4));
+  pair.advance(60s);
+  CHECK(pair.powered_off.contains(n4));
+}
+
+TEST_CASE("members: a stream that has stood still is no silence of the peer, whatever comes back first", "[node][S4]") {
+  Serving pair;
+  const auto [active, other] = std::pair{pair.active, pair.other};
+  pair.advance(3s);
+  pair.meet();  // in this ring it knows that it is favoured, and would not wait
+  std::vector<StreamMessage> stuck;
+  pair.spy = [&](const StreamMessage& message) {
+    if (message.sender == pair.active) stuck.push_back(message);
+  };
+  pair.wire_cut = true;
+  AdminRequest cleanup;
+  cleanup.body = ClusterAction{CleanupResource{}};
+  pair.ask(active, cleanup);
+  pair.advance(40s);
+  const StreamMessage first = stuck.at(0);
+  REQUIRE_FALSE(std::holds_alternative<Tick>(first.body));
+  pair.step(active, Delivered{first});
+  pair.run();
+  CHECK_FALSE(pair.powered_off.contains(other));
+}

@@ -48,7 +48,7 @@ void Pair::meet() {
       if (!before.contains(other)) view.joined.push_back(other);
     }
     events_.emplace_back(id, view);
-    events_.emplace_back(id, QuorumChanged{true, false, {n1, n4}});
+    events_.emplace_back(id, QuorumChanged{true, false, {n1, n4}, ring_});
   }
   run();
   advance(2s);
@@ -62,8 +62,8 @@ void Pair::lose(NodeId lost, LeaveReason reason) {
   nodes_[lost].up = false;
   events_.emplace_back(other, ViewChanged{ring_, {other}, {{lost, reason}}, {}});
   const bool node_seen = reason != LeaveReason::node_down;
-  events_.emplace_back(other,
-                       QuorumChanged{survivor_is_quorate, false, node_seen ? std::vector{n1, n4} : std::vector{other}});
+  events_.emplace_back(
+      other, QuorumChanged{survivor_is_quorate, false, node_seen ? std::vector{n1, n4} : std::vector{other}, ring_});
   run();
 }
 
@@ -78,7 +78,7 @@ void Pair::alone(NodeId id) {
   view_ = {id};
   ++ring_;
   events_.emplace_back(id, ViewChanged{ring_, {id}, {}, {id}});
-  events_.emplace_back(id, QuorumChanged{true, false, {id}});
+  events_.emplace_back(id, QuorumChanged{true, false, {id}, ring_});
   run();
   advance(2s);
 }

@@ -160,3 +160,19 @@ TEST_CASE("turns: messages that a corosync has kept while it stood still do not 
   pair.advance(12s);
   CHECK(pair.powered_off.contains(other));
 }
+
+TEST_CASE("turns: own messages in a ring that quorum has not told of yet do not make a late node punctual",
+          "[node][S5]") {
+  Race race;
+  race.node(n1).up = false;
+  race.step(n4, StreamClosed{});
+  race.stand_still(60s);
+  race.step(n4, StreamOpened{race.transport});
+  race.step(n4, QuorumChanged{true, false, {n1, n4}, 50});  // its corosync has stood still, too
+  race.hear_only(n4);
+  race.step(n4, ViewChanged{51, {n4}, {}, {n4}});
+  race.run();
+  race.told = race.now;
+  race.step(n4, QuorumChanged{true, false, {n4}, 51});
+  CHECK(race.shoots(n4) == 15);
+}
