@@ -134,7 +134,10 @@ TEST_CASE("rest: who is alone and in charge is judged, who has no evidence is no
   const std::string alone = config_with("banned=r1@1;", "6") + started("5.5", node1, "r1") +
                             "7 n2/b power_off why=power\n8 n1/a view members=1 left=2 reason=node_down ring=4\n";
   CHECK_FALSE(wrong(alone));
-  CHECK(wrong(alone + "9 n1/a evidence id=E6-1-1 evidence_kind=E6 target=2 target_boot=b\n"));
+  const std::string evidence = "9 n1/a evidence id=E6-1-1 evidence_kind=E6 target=2 target_boot=b\n";
+  CHECK(wrong(alone + evidence));
+  CHECK(wrong(alone + "8.5 n1/a store_load\n" + evidence));
+  CHECK_FALSE(wrong(alone + "8.5 n1/a store_load damaged=yes\n" + evidence));
 }
 
 TEST_CASE("rest: what a node left running when it went may be up for all that is known", "[checker][S14]") {

@@ -133,19 +133,11 @@ class MarkFirst final : public Checker {
 
 class BrokenStore final : public Checker {
  public:
-  BrokenStore() : Checker{"S3f"} {}
+  explicit BrokenStore(const ClusterModel& model) : Checker{"S3f"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    if (event.kind == TraceKind::store_load) {
-      evaluated();
-      if (event.text.contains("damaged")) {
-        damaged_.insert(event.node);
-      } else {
-        damaged_.erase(event.node);
-      }
-    }
-    if (event.kind == TraceKind::join && event.get("step") == "snapshot") damaged_.erase(event.node);
-    if (!damaged_.contains(event.node)) return;
+    if (event.kind == TraceKind::store_load) evaluated();
+    if (event.node == 0 || !model_.node(event.node).disk.damaged) return;
     const bool acts = event.kind == TraceKind::op_begin && event.get("action") != "probe";
     const bool fences = event.kind == TraceKind::fence_dispatch && event.get("cause_kind") != "administrator";
     if (!acts && !fences && event.kind != TraceKind::commit_ack) return;
@@ -154,7 +146,7 @@ class BrokenStore final : public Checker {
   }
 
  private:
-  std::set<NodeNumber> damaged_;
+  const ClusterModel& model_;
 };
 
 class StaleBoot final : public Checker {
@@ -218,7 +210,7 @@ class OneGoesAlone final : public Checker {
 void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<DurableFirst>(model));
   all.push_back(std::make_unique<MarkFirst>());
-  all.push_back(std::make_unique<BrokenStore>());
+  all.push_back(std::make_unique<BrokenStore>(model));
   all.push_back(std::make_unique<StaleBoot>());
   all.push_back(std::make_unique<OneGoesAlone>(model));
 }

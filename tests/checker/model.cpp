@@ -129,6 +129,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node.evidence.clear();
       node.assumed.clear();
       node.disk.committed = event.get("hash");
+      node.disk.damaged = event.text.contains("damaged");
       return;
     case TraceKind::truth_up:
       up_.emplace(event.get("resource"), event.node);
@@ -158,6 +159,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
     case TraceKind::view:
       return on_view(now, node, event);
     case TraceKind::join:
+      if (event.get("step") == "snapshot") node.disk.damaged = false;
       return on_join(node, event);
     case TraceKind::evidence:
       return on_evidence(node, event);

@@ -46,6 +46,7 @@ struct DiskModel {
   std::string prepared;                                  ///< may be in force: the marker of that is written later
   std::vector<std::pair<Duration, std::string>> former;  ///< committed until then
   bool overridden = false;                               ///< by an emergency command (S3b)
+  bool damaged = false;  ///< so it was loaded, and the other node's copy has not come (S3f)
 };
 
 /// A resource on a node.

@@ -214,8 +214,9 @@ class AtRest final : public Checker {
            (works(2) && knows_newest(2) && !one.on && model_.proved(2, 1, one.boot));
   }
   [[nodiscard]] bool knows_newest(NodeNumber number) const {
-    const std::string& stored = model_.node(number).disk.committed;
-    return stored == book_.newest_hash() || book_.find(stored) == nullptr;
+    const DiskModel& disk = model_.node(number).disk;
+    if (disk.damaged) return false;  // S3f forbids it every step
+    return disk.committed == book_.newest_hash() || book_.find(disk.committed) == nullptr;
   }
   [[nodiscard]] bool works(NodeNumber number) const {
     const NodeModel& node = model_.node(number);
