@@ -16,6 +16,9 @@ constexpr Duration silence = 30s - observed_later;  // S4(c)
 constexpr Duration request_life = 600s;             // an administrator's request may have been tried for a while
 constexpr Duration answer_life = 2s;                // S4(g): the device was asked now, not at some time
 constexpr Duration told_within = 10s;               // a node hears of what another one has done, on a slow network too
+/// A join may wait in a stream that has stalled. The other node knows of the stall when its next tick, sent within a
+/// second by a timer that may be late, has been out for another one.
+constexpr Duration stall_unseen = 2200ms;
 
 class TrueCause final : public Checker {
  public:
@@ -142,7 +145,7 @@ class TrueCause final : public Checker {
     if (model_.is_over(target, std::string{event.get("target_boot")})) return true;
     // Started a moment ago, and not in the view yet: nobody can have heard it.
     const auto gone = gone_.find(target);
-    const bool unheard = now - peer.daemon_changed < 1s && !model_.node(event.node).view.contains(target);
+    const bool unheard = now - peer.daemon_changed < stall_unseen && !model_.node(event.node).view.contains(target);
     if ((!peer.daemon || unheard) && gone != gone_.end() && now - gone->second >= silence) return true;
     const auto dismissed = dismissed_.find({peer.boot, event.boot});
     if (dismissed != dismissed_.end() && now - dismissed->second >= silence) return true;

@@ -64,8 +64,8 @@ TEST_CASE("fencing: a dispatch passes when its cause is true", "[checker][S4]") 
             .contains("S4"));
   // Its next duetd counts from when it could be heard.
   const std::string gone = "4 n2/b proc_exit process=duetd\n4 n1/a view members=1 left=2 reason=process_down ring=4\n";
-  CHECK(violated_by(both_up + gone + "34.4 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
-  CHECK(violated_by(both_up + gone + "33 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5"))
+  CHECK(violated_by(both_up + gone + "33 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
+  CHECK(violated_by(both_up + gone + "32 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5"))
             .contains("S4"));
   // Alone by evidence against this boot, the other one says nothing to it.
   const std::string dismissed = "4 n2/b evidence id=x evidence_kind=E3 target=1 target_boot=a\n";
