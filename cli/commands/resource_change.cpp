@@ -328,10 +328,10 @@ Outcome<Exit> set_managed(Shell& shell, const Invocation& call, bool managed) {
 /// "Cleaned up VIP on server1" for each pair.
 std::string cleaned_text(const ClusterView& view, const CleanupResource& action) {
   if (!action.id) return "Cleaned up all resources on all nodes\n";
-  const Group* group = action.strict ? nullptr : view.effective.group_of(*action.id);
+  const ClusterConfig& config = view.effective;
   std::string text;
-  for (const auto& id : primitives_of(view.effective, group == nullptr ? *action.id : group->id)) {
-    for (const auto& node : view.effective.nodes) {
+  for (const auto& id : action.strict ? primitives_of(config, *action.id) : with_its_group(config, *action.id)) {
+    for (const auto& node : config.nodes) {
       if (action.node && *action.node != node.id) continue;
       text += fmt::format("Cleaned up {} on {}\n", id, node.name);
     }

@@ -138,6 +138,7 @@ class NodeCore::Impl {
   // ---- members.cpp
   void change_view(const ViewChanged& event);
   void node_left(const ViewChanged::Left& left);
+  void count_absence_anew();
   void become_member_alone();
   void maintain_members();
   /// Quorate, as told by a corosync that is still there, and CPG and quorum agree on who is here.
@@ -486,9 +487,9 @@ class NodeCore::Impl {
     bool peer_seen_since = false;
   };
   std::optional<Loss> loss_;
-  Instant targeted_until_;             ///< F_max after the plan has last wanted this node fenced
-  bool fence_agent_at_large_ = false;  ///< duet-execd went amid a fencing: only the next one ends the agent
-  std::optional<Instant> daemon_gone_;
+  Instant targeted_until_;              ///< F_max after the plan has last wanted this node fenced
+  bool fence_agent_at_large_ = false;   ///< duet-execd went amid a fencing: only the next one ends the agent
+  std::optional<Instant> daemon_gone_;  ///< since then the peer's duetd could have come back, and has not
   struct AdminFence {
     NodeId target;
     FenceAction action{};

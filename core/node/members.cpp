@@ -27,7 +27,7 @@ void NodeCore::Impl::handle(const ViewChanged& event) {
   };
   const auto freed = std::erase_if(blocked_, [&](const auto& item) { return gone(item.first); });
   // Its silence was our own choice up to now; a duetd that is being restarted has its 30 s from here.
-  if (freed > 0 && daemon_gone_) daemon_gone_ = now_;
+  if (freed > 0) count_absence_anew();
   std::erase_if(refused_lately_, [&](const auto& item) { return gone(item.first); });
   ViewChanged seen = event;
   std::erase_if(seen.members, [&](NodeId node) { return blocked_.contains(node); });
@@ -54,7 +54,7 @@ void NodeCore::Impl::change_view(const ViewChanged& event) {
   // Not before its own join does a duetd hear anybody, and a corosync that stands still may put that off: silence up to
   // here says nothing about the peer.
   if (!in_view(identity_.id)) {
-    if (daemon_gone_) daemon_gone_ = now_;
+    count_absence_anew();
     if (quorate_since_) quorate_since_ = now_;
   }
   const bool same_members = std::exchange(view_members_, members) == members && !gained;
@@ -117,6 +117,11 @@ void NodeCore::Impl::node_left(const ViewChanged::Left& left) {
   if (stream_open_) tell_lost(left.node, gone_from_corosync, why);
 }
 
+/// Up to now the peer's duetd could not have come back, or this one could not have heard it: its 30 s begin again.
+void NodeCore::Impl::count_absence_anew() {
+  if (daemon_gone_) daemon_gone_ = now_;
+}
+
 /// No other node is in the group: this one is its own donor.
 void NodeCore::Impl::become_member_alone() {
   NodeState& self = state_.nodes[identity_.id];
@@ -139,7 +144,7 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   waiting_for_all_ = event.waiting_for_all;
   for (const NodeId node : event.members) {
     // The machine is seen again: its duetd has its 30 s from now.
-    if (!quorum_members_.contains(node) && !in_view(node) && daemon_gone_) daemon_gone_ = now_;
+    if (!quorum_members_.contains(node) && !in_view(node)) count_absence_anew();
   }
   // A machine that corosync sees again has its time to say hello: its silence counts from now.
   const auto other = peer();
@@ -148,7 +153,7 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   const bool reappeared = is_there && !was_there;
   if (was_there && !is_there) note_loss(true);
   if (reappeared && loss_) loss_->peer_seen_since = true;
-  if (reappeared && daemon_gone_) daemon_gone_ = now_;
+  if (reappeared) count_absence_anew();
   if (reappeared) tell({.kind = EventKind::node, .node = other, .text = "corosync sees it"});
   quorum_members_ = {event.members.begin(), event.members.end()};
   quorum_ring_ = event.ring;

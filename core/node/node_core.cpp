@@ -95,7 +95,7 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
   if (paused) {
     // Who sleeps hears nobody: silence is counted anew.
     for (auto& [node, at] : heard_) at = now_;
-    if (daemon_gone_) daemon_gone_ = now_;
+    count_absence_anew();
     stays_since_.reset();
     must_prove_fresh_ = true;
     proving_tick_ = 0;

@@ -338,15 +338,13 @@ void NodeCore::Impl::apply_action(NodeId origin, const Propose& body, const Clus
 /// forgotten by this: only the probe can show that nothing runs (S2).
 void NodeCore::Impl::clean_up(const CleanupResource& request) {
   if (request.refresh && !request.id && request.node.value_or(identity_.id) == identity_.id) orphans_.clear();
-  std::set<ObjectId> chosen;
+  std::vector<ObjectId> chosen;
   if (request.id) {
-    const Group* group = request.strict ? nullptr : chain_.committed().config.group_of(*request.id);
-    for (const ObjectId& id : primitives_of(chain_.committed().config, group != nullptr ? group->id : *request.id)) {
-      chosen.insert(id);
-    }
+    const ClusterConfig& config = chain_.committed().config;
+    chosen = request.strict ? primitives_of(config, *request.id) : with_its_group(config, *request.id);
   }
   for (auto& [id, resource] : state_.resources) {
-    if (request.id && !chosen.contains(id)) continue;
+    if (request.id && std::ranges::count(chosen, id) == 0) continue;
     resource.fatal = false;
     for (auto& [node, on] : resource.on) {
       if (request.node && *request.node != node) continue;

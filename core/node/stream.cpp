@@ -121,7 +121,7 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
   // said nothing about the peer. What comes back first need not be the tick.
   if (message.incarnation == me_ && tick_is_overdue()) {
     stalled_until_ = now_;
-    if (daemon_gone_) daemon_gone_ = now_;
+    count_absence_anew();
   }
   if (const auto* tick = std::get_if<Tick>(&message.body); tick && message.incarnation == me_) {
     own_tick_back(tick->number);

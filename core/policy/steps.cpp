@@ -168,9 +168,10 @@ class Stepper {
     return picture_.hands_off(resource(spot.resource), spot.node) || resource(spot.resource).blocked;
   }
 
-  /// Steps that wait for people, themselves or behind others. They may wait for ever.
+  /// Steps that wait for people, themselves or behind others. They may wait for ever, which only optional orders mind.
   void find_held_up() {
     held_up_.assign(picture_.resources.size(), {});
+    if (std::ranges::count(picture_.orders, OrderKind::optional, &OrderEdge::kind) == 0) return;
     const auto& order = picture_.start_order;
     for (bool more = true; more;) {
       more = false;
