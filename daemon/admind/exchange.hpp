@@ -8,7 +8,9 @@
 
 namespace duet::admind {
 
-inline constexpr Duration connect_limit{5s};  ///< with all addresses of a node
+/// Until a node has greeted, with all its addresses. A busy virtual machine stands still for over 3 s; of the 10 s of a
+/// question (time_limits.hpp) some must be left for the answer.
+inline constexpr Duration connect_limit{8s};
 
 /// What a reply says. Whoever answers on that port may have written it, and people read an error in a terminal: its
 /// texts are escaped.

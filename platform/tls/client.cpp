@@ -123,26 +123,33 @@ Result<Client> Client::connect(const Identity& identity, const Target& target, I
   std::vector<std::optional<Error>> errors(target.endpoints.size());
   // A server that is flooded by strangers sends some of them away at once: who insists gets in (server.cpp).
   const Instant insist = std::min(deadline, boot_now() + 3s);
-  Dialer dialer{target.endpoints, deadline};
+  Dialer dialer{target.endpoints, boot_now() + target.accept_within, deadline};
+  std::vector<std::optional<Client>> greeting(target.endpoints.size());
+  const auto give_up = [&](std::size_t number, const Error& error) {
+    const Place place{target.name, target.endpoints[number]};
+    errors[number] = handshake_error(place, error, *greeting[number]->session_, identity);
+    greeting[number].reset();
+  };
   while (const auto number = dialer.next()) {
-    const Endpoint& endpoint = target.endpoints[*number];
-    const Instant now = boot_now();
-    // Who accepts and says nothing leaves time for the others.
-    const Instant until = dialer.has_more() ? now + (deadline - now) / 2 : deadline;
-    auto session = Session::create(*context, Role::client, target.fingerprints);
-    if (!session) return tl::unexpected{session.error()};
-    Client client{std::move(dialer.call(*number).fd), std::move(*session), endpoint};
-    const auto welcome = client.receive(until, 1);
-    if (welcome) {
-      client.trusted_ = welcome->front() == welcome_trusted;
-      return client;
+    std::optional<Client>& client = greeting[*number];
+    if (!client) {
+      auto session = Session::create(*context, Role::client, target.fingerprints);
+      if (!session) return tl::unexpected{session.error()};
+      client = Client{std::move(dialer.call(*number).fd), std::move(*session), target.endpoints[*number]};
     }
-    errors[*number] = handshake_error({target.name, endpoint}, welcome.error(), *client.session_, identity);
+    const auto welcomed = client->go_on_greeting(deadline);
+    if (welcomed && *welcomed) return std::move(*client);
+    if (welcomed) {
+      dialer.await(*number, client->fd_.get());
+      continue;
+    }
+    give_up(*number, welcomed.error());
     if (errors[*number]->code != Errc::disconnected || boot_now() + 5ms >= insist) continue;
     std::this_thread::sleep_for(5ms);
     dialer.again(*number);
   }
   for (std::size_t i = 0; i < errors.size(); ++i) {
+    if (greeting[i]) give_up(i, {Errc::timeout, "no greeting"});
     const int error = dialer.call(i).error;
     if (error != 0) errors[i] = connect_error({target.name, target.endpoints[i]}, error);
   }
@@ -178,9 +185,7 @@ Result<void> Client::send(ByteView payload, Instant deadline) {
   return flush(deadline);
 }
 
-Result<void> Client::read_some(Instant deadline) {
-  // Each time, so that a peer that never stops sending holds nobody longer than one that says nothing.
-  if (auto ready = ipc::wait_ready(fd_.get(), POLLIN, deadline); !ready) return ready;
+Result<void> Client::read_arrived(Instant deadline) {
   std::array<std::uint8_t, 64 * 1024> data;
   const ssize_t got = recv(fd_.get(), data.data(), data.size(), 0);
   if (got == 0) return fail(Errc::disconnected, "the connection was closed");
@@ -194,15 +199,34 @@ Result<void> Client::read_some(Instant deadline) {
   return fed ? flushed : fed;
 }
 
+/// Nothing: it is not whole yet.
+Result<std::optional<Bytes>> Client::take_frame() {
+  auto frame = session_->next_frame();
+  if (frame && !*frame && session_->peer_finished()) return fail(Errc::disconnected, "the connection was closed");
+  return frame;
+}
+
+/// As far as it goes without waiting for the other side. Returns whether its welcome has come.
+Result<bool> Client::go_on_greeting(Instant deadline) {
+  session_->set_frame_limit(1);
+  if (auto flushed = flush(deadline); !flushed) return tl::unexpected{flushed.error()};
+  if (auto read = read_arrived(deadline); !read) return tl::unexpected{read.error()};
+  const auto welcome = take_frame();
+  if (!welcome) return tl::unexpected{welcome.error()};
+  if (*welcome) trusted_ = (*welcome)->front() == welcome_trusted;
+  return welcome->has_value();
+}
+
 Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
   session_->set_frame_limit(limit);
   if (auto flushed = flush(deadline); !flushed) return tl::unexpected{flushed.error()};
   while (true) {
-    auto frame = session_->next_frame();
+    auto frame = take_frame();
     if (!frame) return tl::unexpected{frame.error()};
     if (*frame) return std::move(**frame);
-    if (session_->peer_finished()) return fail(Errc::disconnected, "the connection was closed");
-    if (auto read = read_some(deadline); !read) return tl::unexpected{read.error()};
+    // Each time, so that a peer that never stops sending holds nobody longer than one that says nothing.
+    if (auto ready = ipc::wait_ready(fd_.get(), POLLIN, deadline); !ready) return tl::unexpected{ready.error()};
+    if (auto read = read_arrived(deadline); !read) return tl::unexpected{read.error()};
   }
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct Target {
   /// Keys that it may have (two while a key is being replaced). Another one: closed before a byte of ours, our own
   /// certificate included, is sent. Empty, for pairing only: whoever answers; look at Client::peer_fingerprint().
   std::vector<std::string> fingerprints;
+  /// For an address to accept the connection. A machine that has done so is there, and has until the deadline to greet.
+  Duration accept_within{5s};
 };
 
 /// One connection, one thread. Movable.
@@ -54,7 +57,9 @@ class Client {
  private:
   Client(UniqueFd fd, std::unique_ptr<Session> session, Endpoint endpoint);
   Result<void> flush(Instant deadline);
-  Result<void> read_some(Instant deadline);
+  Result<void> read_arrived(Instant deadline);
+  Result<std::optional<Bytes>> take_frame();
+  Result<bool> go_on_greeting(Instant deadline);
 
   UniqueFd fd_;
   std::unique_ptr<Session> session_;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <utility>
 
 #include "platform/clock/clock.hpp"
 
@@ -15,6 +16,9 @@ namespace duet::tls {
 namespace {
 
 constexpr Duration head_start{250ms};  // as RFC 8305 (Happy Eyeballs) proposes
+/// Before the next address, once one is connected. It is probably the same machine, and if that is slow a second
+/// handshake does not make it quicker.
+constexpr Duration time_to_answer{1s};
 
 /// What a finished connect says about itself; 0: connected.
 int outcome(int fd) {
@@ -24,13 +28,14 @@ int outcome(int fd) {
 }
 
 bool runs(const Dialer::Call& call) {
-  return static_cast<bool>(call.fd);
+  return call.fd || call.awaited >= 0;
 }
 
 }  // namespace
 
-Dialer::Dialer(const std::vector<Endpoint>& endpoints, Instant deadline) : deadline_{deadline} {
-  for (const Endpoint& endpoint : endpoints) calls_.push_back({endpoint, {}, 0, false});
+Dialer::Dialer(const std::vector<Endpoint>& endpoints, Instant connect_until, Instant deadline)
+    : connect_until_{std::min(connect_until, deadline)}, deadline_{deadline} {
+  for (const Endpoint& endpoint : endpoints) calls_.push_back({endpoint, {}});
 }
 
 void Dialer::begin(Call& call) {
@@ -55,32 +60,48 @@ void Dialer::begin_due(Instant now) {
   }
 }
 
-std::optional<std::size_t> Dialer::next() {
-  while (boot_now() < deadline_) {
-    begin_due(boot_now());
-    if (std::none_of(calls_.begin(), calls_.end(), runs)) return std::nullopt;
-    if (auto connected = wait()) return connected;
-  }
+void Dialer::end_connects() {
   for (Call& call : calls_) {
     if (call.fd || !call.begun) call.error = ETIMEDOUT;
     call.fd.reset();
     call.begun = true;
   }
-  return std::nullopt;
+}
+
+std::optional<std::size_t> Dialer::next() {
+  while (true) {
+    const Instant now = boot_now();
+    if (now >= connect_until_) end_connects();
+    begin_due(now);
+    if (now >= deadline_ || std::none_of(calls_.begin(), calls_.end(), runs)) return std::nullopt;
+    if (auto number = wait()) return number;
+  }
+}
+
+/// When something is to be done although nothing has happened.
+Instant Dialer::next_due() const {
+  if (!std::ranges::all_of(calls_, &Call::begun)) return std::min(connect_until_, next_begin_);
+  const bool connecting = std::ranges::any_of(calls_, [](const Call& call) { return static_cast<bool>(call.fd); });
+  return connecting ? connect_until_ : deadline_;
 }
 
 /// Until one of them has an outcome or the next one is to begin.
 std::optional<std::size_t> Dialer::wait() {
   std::vector<pollfd> waiting;
-  for (const Call& call : calls_) waiting.push_back({call.fd.get(), POLLOUT, 0});  // -1 is passed over
-  const bool all_begun = std::all_of(calls_.begin(), calls_.end(), [](const Call& call) { return call.begun; });
-  const Duration left = (all_begun ? deadline_ : std::min(deadline_, next_begin_)) - boot_now();
+  for (const Call& call : calls_) {
+    waiting.push_back(call.fd ? pollfd{call.fd.get(), POLLOUT, 0} : pollfd{call.awaited, POLLIN, 0});  // -1: skipped
+  }
+  const Duration left = next_due() - boot_now();
   const auto limit = std::max<std::int64_t>(0, std::chrono::ceil<std::chrono::milliseconds>(left).count());
   if (poll(waiting.data(), waiting.size(), static_cast<int>(limit)) <= 0) return std::nullopt;
   for (std::size_t i = 0; i < calls_.size(); ++i) {
     if (waiting[i].revents == 0) continue;
+    if (std::exchange(calls_[i].awaited, -1) >= 0) return i;
     calls_[i].error = outcome(calls_[i].fd.get());
-    if (calls_[i].error == 0) return i;
+    if (calls_[i].error == 0) {
+      next_begin_ = boot_now() + time_to_answer;
+      return i;
+    }
     calls_[i].fd.reset();
   }
   return std::nullopt;
@@ -88,10 +109,6 @@ std::optional<std::size_t> Dialer::wait() {
 
 void Dialer::again(std::size_t number) {
   begin(calls_[number]);
-}
-
-bool Dialer::has_more() const {
-  return std::any_of(calls_.begin(), calls_.end(), [](const Call& call) { return runs(call) || !call.begun; });
 }
 
 }  // namespace duet::tls

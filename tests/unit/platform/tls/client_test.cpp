@@ -2,10 +2,14 @@
 // What a client makes of those who do not answer as they should, in the words that people read.
 #include "platform/tls/client.hpp"
 
+#include <poll.h>
 #include <sys/socket.h>
 
 #include <catch2/catch.hpp>
+#include <functional>
+#include <latch>
 
+#include "platform/ipc/wait.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
 
@@ -31,6 +35,24 @@ struct Listener {
     REQUIRE(getsockname(fd.get(), reinterpret_cast<sockaddr*>(&bound.storage), &bound.size) == 0);
     endpoint = to_endpoint(bound);
   }
+};
+
+/// The server does nothing until `meanwhile` has returned. Its kernel accepts connections all the same.
+class Standstill {
+ public:
+  Standstill(TestServer& server, std::function<void()> meanwhile)
+      : thread_{[this, &server, meanwhile = std::move(meanwhile)] {
+          server.in_loop([&](Server&, OwnerView&) {
+            begun_.count_down();
+            meanwhile();
+          });
+        }} {
+    begun_.wait();
+  }
+
+ private:
+  std::latch begun_{1};
+  std::jthread thread_;
 };
 
 Error error_at(const Endpoint& endpoint, Duration limit = 1s) {
@@ -113,6 +135,35 @@ TEST_CASE("client: the next address is tried when one does not answer", "[tls]")
   REQUIRE_FALSE(neither);
   CHECK(neither.error().code == Errc::timeout);
   CHECK(neither.error().why.find("(also tried: 127.0.0.9:9)") != std::string::npos);
+}
+
+TEST_CASE("client: a slow machine is still awaited when its next address is tried", "[tls]") {
+  TestServer server{new_identity()};
+  const Listener next{8};
+  const Standstill standstill{
+      server, [&] { static_cast<void>(ipc::wait_ready(next.fd.get(), POLLIN, boot_now() + test::patience)); }};
+  const Target target{"server4", {server.endpoint(), next.endpoint}, {}};
+  const auto client = Client::connect(new_identity(), target, boot_now() + test::patience);
+  REQUIRE(client);
+  CHECK(client->endpoint() == server.endpoint());
+  CHECK(ipc::wait_ready(next.fd.get(), POLLIN, boot_now() + test::patience));
+}
+
+TEST_CASE("client: a machine that has accepted has longer than one that has not", "[tls]") {
+  const Identity ours = new_identity();
+  const Instant deadline = boot_now() + test::patience;
+  SECTION("accepted") {
+    TestServer server{new_identity()};
+    const Standstill standstill{server, [] { std::this_thread::sleep_for(2s); }};
+    CHECK(Client::connect(ours, {"server4", {server.endpoint()}, {}, 1s}, deadline));
+  }
+  SECTION("not accepted") {
+    const Listener dead{0};
+    const UniqueFd first = connect_plain(dead.endpoint);
+    const UniqueFd second = connect_plain(dead.endpoint);
+    CHECK_FALSE(Client::connect(ours, {"server4", {dead.endpoint}, {}, 100ms}, deadline));
+    CHECK(boot_now() < deadline);
+  }
 }
 
 TEST_CASE("client: a dead first link costs a quarter of a second, not a share of the time", "[tls]") {
