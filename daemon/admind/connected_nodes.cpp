@@ -27,7 +27,6 @@ NodeAnswer ConnectedNodes::ask(const std::string& name, const NodeRequestBody& r
     return fail(Errc::not_found, name, "is not paired with this node",
                 "on " + name + ": duet token; here: duet cluster auth " + name + " --token CODE");
   }
-  if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();
   return ask_other(*node, request, limit);
 }
 
@@ -40,6 +39,8 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   if (!client->trusted()) {
     return fail(Errc::not_permitted, node.name, "no longer knows this node", "duet cluster auth " + node.name);
   }
+  // Only now: a slow connect must not use up the time for which this node is spared.
+  if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();
   auto answer = exchange(*client, {1, author_, request}, now + limit);
   const bool lost =
       !answer && (answer.error().code == Errc::unknown_result || answer.error().code == Errc::disconnected);

@@ -29,7 +29,7 @@ std::string own_name() {
 Result<KeySource> KeySource::connect(const std::string& from, const std::string& code) {
   const auto key = setup::pairing_key(code);
   if (!key) return tl::unexpected{key.error()};
-  tls::Target target{from, {}, {}};
+  tls::Target target{from, {}, {}, connect_limit};
   std::istringstream names{from};
   for (std::string name; std::getline(names, name, ',');) {
     for (const std::string& address : addresses_of(name)) target.endpoints.push_back({address, KnownNode{}.port});

@@ -20,7 +20,7 @@ class Session;
 
 struct Target {
   std::string name;                 ///< of the other node, for the texts of errors
-  std::vector<Endpoint> endpoints;  ///< begun in this order, each a quarter of a second after the one before
+  std::vector<Endpoint> endpoints;  ///< begun in this order, each at most a second after the one before
   /// Keys that it may have (two while a key is being replaced). Another one: closed before a byte of ours, our own
   /// certificate included, is sent. Empty, for pairing only: whoever answers; look at Client::peer_fingerprint().
   std::vector<std::string> fingerprints;

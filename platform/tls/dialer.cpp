@@ -16,8 +16,8 @@ namespace duet::tls {
 namespace {
 
 constexpr Duration head_start{250ms};  // as RFC 8305 (Happy Eyeballs) proposes
-/// Before the next address, once one is connected. It is probably the same machine, and if that is slow a second
-/// handshake does not make it quicker.
+/// In its place while an answer is awaited: the next address probably leads to the same machine, and if that is slow a
+/// second handshake does not make it quicker.
 constexpr Duration time_to_answer{1s};
 
 /// What a finished connect says about itself; 0: connected.
@@ -51,12 +51,17 @@ void Dialer::begin(Call& call) {
   call.fd.reset();
 }
 
+Instant Dialer::next_begin() const {
+  const bool awaits = std::ranges::any_of(calls_, [](const Call& call) { return call.awaited >= 0; });
+  return last_begin_ + (awaits ? time_to_answer : head_start);
+}
+
 void Dialer::begin_due(Instant now) {
   for (Call& call : calls_) {
     if (call.begun) continue;
-    if (now < next_begin_ && std::any_of(calls_.begin(), calls_.end(), runs)) return;
+    if (now < next_begin() && std::any_of(calls_.begin(), calls_.end(), runs)) return;
     begin(call);
-    next_begin_ = now + head_start;
+    last_begin_ = now;
   }
 }
 
@@ -80,7 +85,7 @@ std::optional<std::size_t> Dialer::next() {
 
 /// When something is to be done although nothing has happened.
 Instant Dialer::next_due() const {
-  if (!std::ranges::all_of(calls_, &Call::begun)) return std::min(connect_until_, next_begin_);
+  if (!std::ranges::all_of(calls_, &Call::begun)) return std::min(connect_until_, next_begin());
   const bool connecting = std::ranges::any_of(calls_, [](const Call& call) { return static_cast<bool>(call.fd); });
   return connecting ? connect_until_ : deadline_;
 }
@@ -98,10 +103,7 @@ std::optional<std::size_t> Dialer::wait() {
     if (waiting[i].revents == 0) continue;
     if (std::exchange(calls_[i].awaited, -1) >= 0) return i;
     calls_[i].error = outcome(calls_[i].fd.get());
-    if (calls_[i].error == 0) {
-      next_begin_ = boot_now() + time_to_answer;
-      return i;
-    }
+    if (calls_[i].error == 0) return i;
     calls_[i].fd.reset();
   }
   return std::nullopt;

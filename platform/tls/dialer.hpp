@@ -39,6 +39,7 @@ class Dialer {
 
  private:
   void begin(Call& call);
+  [[nodiscard]] Instant next_begin() const;
   void begin_due(Instant now);
   void end_connects();
   [[nodiscard]] Instant next_due() const;
@@ -47,7 +48,7 @@ class Dialer {
   std::vector<Call> calls_;
   Instant connect_until_;
   Instant deadline_;
-  Instant next_begin_{};
+  Instant last_begin_{};
 };
 
 }  // namespace duet::tls

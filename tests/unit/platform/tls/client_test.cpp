@@ -4,6 +4,7 @@
 
 #include <poll.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <functional>
@@ -131,7 +132,7 @@ TEST_CASE("client: the next address is tried when one does not answer", "[tls]")
   const auto client = Client::connect(ours, target, boot_now() + 3s);
   REQUIRE(client);
   CHECK(client->endpoint() == server.endpoint());
-  const auto neither = Client::connect(ours, {"server4", {silent.endpoint, {"127.0.0.9", 9}}, {}}, boot_now() + 1s);
+  const auto neither = Client::connect(ours, {"server4", {silent.endpoint, {"127.0.0.9", 9}}, {}}, boot_now() + 2s);
   REQUIRE_FALSE(neither);
   CHECK(neither.error().code == Errc::timeout);
   CHECK(neither.error().why.find("(also tried: 127.0.0.9:9)") != std::string::npos);
@@ -164,6 +165,19 @@ TEST_CASE("client: a machine that has accepted has longer than one that has not"
     CHECK_FALSE(Client::connect(ours, {"server4", {dead.endpoint}, {}, 100ms}, deadline));
     CHECK(boot_now() < deadline);
   }
+}
+
+TEST_CASE("client: an address that sends it away again and again does not hold up the next one", "[tls]") {
+  const Listener crowded{8};
+  const std::jthread doorman{[&](const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
+      if (ipc::wait_ready(crowded.fd.get(), POLLIN, boot_now() + 10ms))
+        close(accept(crowded.fd.get(), nullptr, nullptr));
+    }
+  }};
+  TestServer server{new_identity()};
+  const Target target{"server4", {crowded.endpoint, server.endpoint()}, {}, 2500ms};  // less than it insists
+  CHECK(Client::connect(new_identity(), target, boot_now() + test::patience));
 }
 
 TEST_CASE("client: a dead first link costs a quarter of a second, not a share of the time", "[tls]") {
