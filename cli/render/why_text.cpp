@@ -124,6 +124,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
                             : !item.managed ? "it is not managed"
                                             : "everything is stopped";
     out.text = fmt::format("{}{}: {}.\n", name, member, why);
+    if (!stopped) out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (item.disabled) {
       const Group* group = view.effective.group_of(item.id);
       const bool by_group = group != nullptr && is_disabled(*group);

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// duet why RESOURCE: the next step, and what it waits for.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/cli/fixture.hpp"
+
+namespace duet::cli::test {
+
+using Catch::Contains;
+
+TEST_CASE("why: of what is disabled and still runs, what its stop waits for", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (auto& primitive : daemon.view.effective.primitives) primitive.meta["target-role"] = "Stopped";
+  daemon.view.state.nodes[server4].membership = Membership::present;
+  daemon.view.state.nodes[server4].reported = true;
+  CHECK_THAT(duet(daemon, "why haproxy").out, Contains("next: stop on server1 now\n"));
+
+  ClusterConfig& prepared = daemon.view.state.prepared.emplace().entry.config = daemon.view.effective;
+  prepared.properties["maintenance-mode"] = "true";
+  CHECK_THAT(duet(daemon, "why haproxy").out,
+             Contains("next: stop on server1, waits: a maintenance of it is prepared, and may hold when server4"));
+}
+
+}  // namespace duet::cli::test
