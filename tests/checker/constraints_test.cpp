@@ -138,6 +138,9 @@ TEST_CASE("rest: who is alone and in charge is judged, who has no evidence is no
   CHECK(wrong(alone + evidence));
   CHECK(wrong(alone + "8.5 n1/a store_load\n" + evidence));
   CHECK_FALSE(wrong(alone + "8.5 n1/a store_load damaged=yes\n" + evidence));
+  const std::string without_corosync = alone + evidence + "10 n1/a view members= ring=0\n";
+  CHECK_FALSE(wrong(without_corosync));
+  CHECK(wrong(without_corosync + "30 n1/a view members=1 ring=5\n"));
 }
 
 TEST_CASE("rest: what a node left running when it went may be up for all that is known", "[checker][S14]") {

@@ -221,7 +221,8 @@ class AtRest final : public Checker {
   [[nodiscard]] bool works(NodeNumber number) const {
     const NodeModel& node = model_.node(number);
     const auto execd = execd_.find(number);
-    return node.on && node.daemon && !node.paused && node.quorate && execd != execd_.end() && execd->second;
+    const bool stands = node.quorate && !node.view.empty();  // without corosync what runs is kept (S6)
+    return node.on && node.daemon && !node.paused && stands && execd != execd_.end() && execd->second;
   }
   [[nodiscard]] bool joined(const NodeModel& node, NodeNumber member) const {
     const auto found = node.joined.find(member);
