@@ -45,6 +45,17 @@ bool in_maintenance(const ClusterConfig& config, const ClusterOptions& cluster, 
   return cluster.maintenance_mode || (node != nullptr && node_options(*node).maintenance);
 }
 
+/// What is known of a resource on this node is out of date. A probe tells; a lost node may run it until there is one.
+void look_again(ClusterState& state, NodeId id, ResourceOnNode& on) {
+  const NodeState& node = state.nodes[id];
+  if (node.membership != Membership::absent) {
+    on.probed = false;                                                          // behind what goes on there
+    if (on.pending && on.pending->action == Action::probe) on.pending.reset();  // it may have looked before
+  } else if (node.in_ledger && !node.evidence && !on.may_run) {
+    on.may_run = MayRun{node.incarnation.boot, end_of_epoch(state.stream_epoch)};
+  }
+}
+
 /// A move to a node that has gone is over: it would take place when the node is back, unexpectedly.
 void give_up_moves(ClusterState& state, NodeId target) {
   for (auto& [id, resource] : state.resources) {
@@ -101,11 +112,7 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
               (in_maintenance(before, options_before, place.first) && !in_maintenance(now, options_now, place.first)));
     });
     if (!ended) continue;
-    for (auto& [id, on] : places) {
-      if (state.nodes[id].membership == Membership::absent) continue;
-      on.probed = false;                                                          // behind what goes on there
-      if (on.pending && on.pending->action == Action::probe) on.pending.reset();  // it may have looked before
-    }
+    for (auto& [id, on] : places) look_again(state, id, on);
   }
 }
 
@@ -113,7 +120,15 @@ void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeI
   const ClusterOptions options = cluster_options(config);
   for (auto& [id, resource] : state.resources) {
     ResourceOnNode& on = resource.on[node];
-    if (!on.pending && is_left_alone(config, options, id, node)) on.probed = false;
+    const auto left_alone = [&, &name = id](const Node& one) { return is_left_alone(config, options, name, one.id); };
+    if (!on.pending && std::ranges::any_of(config.nodes, left_alone)) on.probed = false;
+  }
+}
+
+void look_before_return(ClusterState& state, NodeId node, NodeId returning) {
+  for (auto& [id, resource] : state.resources) {
+    ResourceOnNode& on = resource.on[node];
+    if (resource.on[returning].may_run && !on.may_run && !on.pending) on.probed = false;
   }
 }
 
@@ -232,7 +247,8 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     if (found == state.resources.end()) continue;
     ResourceOnNode& on = found->second.on[id];
     on.highest_op = std::max(on.highest_op, op.id);
-    if (op.begun && !op.outcome && op.id.valid()) {
+    // A probe may have looked before the node was away: the one of the join follows it.
+    if (op.begun && !op.outcome && op.id.valid() && op.action != Action::probe) {
       on.pending = PendingOp{op.id, op.action, "begun before duetd was restarted"};
       on.may_run = MayRun{node.incarnation.boot, op.id};
     }

@@ -19,10 +19,14 @@ namespace duet {
 /// Gives every configured primitive and node its place in the state, and removes what is configured no longer.
 void sync_with_config(ClusterState& state, const ClusterConfig& config);
 /// Under maintenance, and what is not managed, people start and stop by hand, also where no monitor looks. What is
-/// taken over by `now`, if only on one node, is probed on all before anything is done with it (S11).
+/// taken over by `now`, if only on one node, is probed on all before anything is done with it (S11). A lost node,
+/// where nobody can look, may run it from then on (S1).
 void look_after_maintenance(ClusterState& state, const ClusterConfig& before, const ClusterConfig& now);
-/// What nobody manages on this node is looked at before it leaves: somebody may have started it there by hand (S11).
+/// What nobody manages on some node is looked for on this one before it leaves: somebody may have moved it here (S11).
 void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeId node);
+/// What `returning` may have run while it was lost is looked for on `node`, too: somebody may have moved it, in a
+/// maintenance of which only that one knew (S11). Before its new incarnation begins.
+void look_before_return(ClusterState& state, NodeId node, NodeId returning);
 
 /// The node left the view without a clean leave. Everything that it was allowed to run it may still run, whatever was
 /// known: the last messages of its view may have reached only itself (A1). Not what a joined node still counts as

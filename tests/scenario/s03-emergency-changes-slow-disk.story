@@ -8,10 +8,10 @@ option resources 2
 fault 100.000s fence-host-down d1 60.000s 1
 fault 100.000s power-loss n2 5.000s 1
 fault 104.000s command n1 0.000s 0 disable r1
-fault 108.600s disk-slow n1 6.000s 1
-fault 112.500s power-loss n2 20.000s 1
-fault 114.800s command n1 0.000s 0 disable r2
-fault 125.000s kill-duetd n1 0.300s 1
+fault 108.600s disk-slow n1 14.000s 1
+fault 115.600s kill-duetd n2 20.000s 1
+fault 115.700s command n1 0.000s 0 disable r2
+fault 130.000s kill-duetd n1 0.300s 1
 ----
 -- fence-host-down d1
 -- power-loss n2
@@ -27,16 +27,14 @@ n2 has joined
 n1 does not fence n2: the cause is gone
 n1 r2 is up
 n2 has joined
--- power-loss n2
-n2 goes down: power loss
-n1 wants to fence n2: peer is no longer part of the cluster
+-- kill-duetd n2
+n2 duetd ends: killed
 n1 is asked: disable r2
 n1 answers: done, here only
 n1 r2 is down
 -- kill-duetd n1
 n1 duetd ends: killed
 n1 has joined
-n2 boots
 n2 has joined
 
 in the end r1 runs on no node

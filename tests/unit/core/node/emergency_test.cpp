@@ -355,3 +355,25 @@ TEST_CASE("emergency: a maintenance that ends while the other node is lost is fo
     CHECK(pair.edit(n1, end).error);
   }
 }
+
+TEST_CASE("emergency: what may have been moved to the lost node in a maintenance is not started in place after it",
+          "[node][S1][S11]") {
+  Serving pair;
+  const NodeId here = pair.active;
+  const auto maintenance = [&](const std::string& value) {
+    REQUIRE_FALSE(pair.edit(here, {SetNodeAttributes{{here}, {{"maintenance", value}}}}).error);
+  };
+  const bool began_before_the_loss = GENERATE(true, false);
+  pair.fence_works = false;
+  if (began_before_the_loss) maintenance("true");
+  pair.lose(pair.other);
+  if (!began_before_the_loss) maintenance("true");
+  pair.node(here).running["haproxy"] = false;
+  maintenance("");
+  pair.advance(15s);
+  CHECK_FALSE(pair.node(here).running["haproxy"]);
+  CHECK(pair.node(here).running["VIP"]);
+  pair.fence_works = true;
+  pair.advance(120s, 500ms);
+  CHECK(pair.node(here).running["haproxy"]);
+}

@@ -210,6 +210,41 @@ TEST_CASE("operations: what was moved by hand in maintenance is found where it i
   }
 }
 
+TEST_CASE("operations: what was moved by hand from a lost node is found before that one starts it again",
+          "[node][S1][S11]") {
+  Serving pair;
+  REQUIRE_FALSE(
+      pair.edit(n1, {SetAttributes{AttributeScope::resource_defaults, {{"resource-stickiness", "100"}}}}).error);
+  pair.fence_works = false;
+  pair.lose(pair.active, LeaveReason::process_down);
+  for (const char* id : {"VIP", "haproxy"}) {
+    pair.node(pair.active).running[id] = false;
+    pair.node(pair.other).running[id] = true;
+  }
+  pair.restart(pair.active);
+  pair.meet();
+  CHECK(pair.runs_on("VIP") == pair.other);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+}
+
+TEST_CASE("operations: what was moved by hand from a node in maintenance is found when the other one leaves",
+          "[node][S1][S11]") {
+  Serving pair;
+  const auto maintenance = [&](const std::string& value) {
+    REQUIRE_FALSE(pair.edit(pair.active, {SetNodeAttributes{{pair.active}, {{"maintenance", value}}}}).error);
+  };
+  maintenance("true");
+  pair.node(pair.active).running["haproxy"] = false;
+  pair.node(pair.other).running["haproxy"] = true;
+  pair.step(pair.other, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(pair.node(pair.other).stopped == "");
+  pair.lose(pair.other, LeaveReason::leave);
+  maintenance("");
+  pair.advance(15s);
+  CHECK(pair.runs_on("haproxy"));
+}
+
 TEST_CASE("operations: with the failures the ban from all nodes is forgotten", "[node]") {
   Serving pair;
   Primitive web = primitive("web");

@@ -242,7 +242,8 @@ TEST_CASE("membership: the report of a joiner brings its failed stops and what i
   CHECK(may_run_anything(bench.state, n4));
 }
 
-TEST_CASE("membership: an operation of the report that has ended, or never began, is not waited for", "[replica][S9]") {
+TEST_CASE("membership: an operation of the report that has ended, never began or only looks is not waited for",
+          "[replica][S9]") {
   Bench bench;
   static_cast<void>(begin_incarnation(bench.state, n4, Incarnation{BootId{"boot4"}, 2}));
   JoinReport report;
@@ -251,6 +252,9 @@ TEST_CASE("membership: an operation of the report that has ended, or never began
   }
   SECTION("void") {
     report.operations = {{"VIP", OpId{9, 1, n1}, Action::start, false, std::nullopt}};
+  }
+  SECTION("a probe, which may have looked long ago") {
+    report.operations = {{"VIP", OpId{9, 1, n1}, Action::probe, true, std::nullopt}};
   }
   apply_join_report(bench.state, n4, report);
   CHECK_FALSE(bench.vip(n4).pending);
