@@ -163,7 +163,6 @@ void NodeCore::Impl::welcome(NodeId node, const Incarnation& incarnation) {
         fmt::format("{} is alive although {} says it was fenced: the device lies", name_of(node), evidence->id));
     withdraw_evidence(state_, node);
   }
-  look_before_return(state_, identity_.id, node);
   if (const auto ended = begin_incarnation(state_, node, incarnation); ended) record_ended_boot(node, *ended);
   lost_seen_ = false;
   daemon_gone_.reset();

@@ -120,15 +120,16 @@ void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeI
   const ClusterOptions options = cluster_options(config);
   for (auto& [id, resource] : state.resources) {
     ResourceOnNode& on = resource.on[node];
-    const auto left_alone = [&, &name = id](const Node& one) { return is_left_alone(config, options, name, one.id); };
+    const auto left_alone = [&, &name = id](const Node& one) {
+      return (one.id == node || !on.may_run) && is_left_alone(config, options, name, one.id);
+    };
     if (!on.pending && std::ranges::any_of(config.nodes, left_alone)) on.probed = false;
   }
 }
 
-void look_before_return(ClusterState& state, NodeId node, NodeId returning) {
-  for (auto& [id, resource] : state.resources) {
-    ResourceOnNode& on = resource.on[node];
-    if (resource.on[returning].may_run && !on.may_run && !on.pending) on.probed = false;
+void look_beside_joiner(ClusterState& state, const ObjectId& resource) {
+  for (auto& [id, on] : state.resources.at(resource).on) {
+    if (state.nodes[id].membership == Membership::joined && !on.may_run && !on.pending) on.probed = false;
   }
 }
 

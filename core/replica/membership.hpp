@@ -24,9 +24,9 @@ void sync_with_config(ClusterState& state, const ClusterConfig& config);
 void look_after_maintenance(ClusterState& state, const ClusterConfig& before, const ClusterConfig& now);
 /// What nobody manages on some node is looked for on this one before it leaves: somebody may have moved it here (S11).
 void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeId node);
-/// What `returning` may have run while it was lost is looked for on `node`, too: somebody may have moved it, in a
-/// maintenance of which only that one knew (S11). Before its new incarnation begins.
-void look_before_return(ClusterState& state, NodeId node, NodeId returning);
+/// A node that joins does not run it, so the other one looks, too: somebody may have moved it there, in a maintenance
+/// of which only the joiner knew (S11).
+void look_beside_joiner(ClusterState& state, const ObjectId& resource);
 
 /// The node left the view without a clean leave. Everything that it was allowed to run it may still run, whatever was
 /// known: the last messages of its view may have reached only itself (A1). Not what a joined node still counts as

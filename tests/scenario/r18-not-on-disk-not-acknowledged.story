@@ -27,8 +27,6 @@ n2 boots
 n1 has joined
 n2 has joined
 n1 r1 is up
-n1 r1 is down
-n1 r1 is up
 
 in the end r1 runs on n1
 nodes fenced: 0

@@ -27,12 +27,10 @@ n1 could not fence n2: the agent ended with code 1
 n2 could not fence n1: the agent ended with code 1
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
-n2 r1 is up
 -- kill-duetd n2
 n2 duetd ends: killed
 n1 has joined
 n2 has joined
-n2 r1 is down
 
 in the end r1 runs on no node
 nodes fenced: 0

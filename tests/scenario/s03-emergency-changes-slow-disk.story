@@ -1,5 +1,5 @@
 # S3b, F45: one emergency change has become a commit, another one is given before the slow disk has forgotten the first. It
-# outlives a restart of duetd.
+# outlives a restart of duetd. If the story changes, aim anew: n2's duetd dies right after "commit 3" of --explain.
 seed 38
 small
 option rings 0
@@ -8,10 +8,10 @@ option resources 2
 fault 100.000s fence-host-down d1 60.000s 1
 fault 100.000s power-loss n2 5.000s 1
 fault 104.000s command n1 0.000s 0 disable r1
-fault 108.600s disk-slow n1 14.000s 1
-fault 115.600s kill-duetd n2 20.000s 1
-fault 115.700s command n1 0.000s 0 disable r2
-fault 130.000s kill-duetd n1 0.300s 1
+fault 108.600s disk-slow n1 18.000s 1
+fault 119.400s kill-duetd n2 20.000s 1
+fault 119.500s command n1 0.000s 0 disable r2
+fault 135.000s kill-duetd n1 0.300s 1
 ----
 -- fence-host-down d1
 -- power-loss n2

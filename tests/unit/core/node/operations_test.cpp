@@ -227,6 +227,17 @@ TEST_CASE("operations: what was moved by hand from a lost node is found before t
   CHECK(pair.runs_on("haproxy") == pair.other);
 }
 
+TEST_CASE("operations: what runs on a node that joins anew is not looked for on the other one", "[node][S10]") {
+  Serving pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).operations.clear();
+  pair.node(pair.other).next_exit["VIP probe"] = 1;  // would count as a second copy
+  pair.lose(pair.active, LeaveReason::process_down);
+  pair.restart(pair.active);
+  pair.meet();
+  CHECK(pair.node(pair.other).operations.empty());
+  CHECK(pair.node(pair.active).operations == std::vector<std::string>{"probe VIP", "probe haproxy"});
+}
+
 TEST_CASE("operations: what was moved by hand from a node in maintenance is found when the other one leaves",
           "[node][S1][S11]") {
   Serving pair;

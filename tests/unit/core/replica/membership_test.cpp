@@ -316,6 +316,16 @@ TEST_CASE("membership: a slow operation that goes on does not hold up the join, 
   CHECK(ready_to_join(bench.state, n4));
 }
 
+TEST_CASE("membership: who leaves looks for what the other has in maintenance, unless it is stopped here anyway",
+          "[replica][S11]") {
+  Bench bench;
+  bench.config.nodes[1].attributes["maintenance"] = "on";
+  const bool may_run = GENERATE(false, true);
+  if (may_run) bench.vip(n1).may_run = MayRun{BootId{"boot1"}, {1, 1, n1}};
+  look_before_leaving(bench.state, bench.config, n1);
+  CHECK(bench.vip(n1).probed == may_run);
+}
+
 TEST_CASE("membership: what was under maintenance is probed when that ends", "[replica][S11]") {
   Bench bench;
   const ClusterConfig free = bench.config;
