@@ -239,7 +239,8 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
     if (!on.may_run) on.may_run = MayRun{state_.nodes[node].incarnation.boot, on.highest_op};
   }
   const bool of_a_join = result.action == Action::probe && state_.nodes[node].membership == Membership::present;
-  if (of_a_join && effect.activity != Activity::running) look_beside_joiner(state_, result.resource);
+  if (of_a_join && effect.activity != Activity::running)
+    look_beside_joiner(state_, chain_.committed().config, result.resource, node);
   // Cleaned up, looked at again, and it runs: it may be stopped once more. It stays in the may-run set (S2).
   const bool looked_again = order && result.action == Action::probe && on.failures.empty();
   if (looked_again && on.stop_failed && effect.activity == Activity::running) {

@@ -127,7 +127,8 @@ void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeI
   }
 }
 
-void look_beside_joiner(ClusterState& state, const ObjectId& resource) {
+void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const ObjectId& resource, NodeId joiner) {
+  if (is_left_alone(config, cluster_options(config), resource, joiner)) return;  // both look when that ends
   for (auto& [id, on] : state.resources.at(resource).on) {
     if (state.nodes[id].membership == Membership::joined && !on.may_run && !on.pending) on.probed = false;
   }

@@ -26,7 +26,7 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
 void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeId node);
 /// A node that joins does not run it, so the other one looks, too: somebody may have moved it there, in a maintenance
 /// of which only the joiner knew (S11).
-void look_beside_joiner(ClusterState& state, const ObjectId& resource);
+void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const ObjectId& resource, NodeId joiner);
 
 /// The node left the view without a clean leave. Everything that it was allowed to run it may still run, whatever was
 /// known: the last messages of its view may have reached only itself (A1). Not what a joined node still counts as

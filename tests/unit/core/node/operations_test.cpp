@@ -238,6 +238,17 @@ TEST_CASE("operations: what runs on a node that joins anew is not looked for on 
   CHECK(pair.node(pair.active).operations == std::vector<std::string>{"probe VIP", "probe haproxy"});
 }
 
+TEST_CASE("operations: in maintenance the join of one node has no agent called on the other", "[node][S11]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}}).error);
+  pair.node(pair.active).running["haproxy"] = false;
+  pair.node(pair.other).operations.clear();
+  pair.lose(pair.active, LeaveReason::process_down);
+  pair.restart(pair.active);
+  pair.meet();
+  CHECK(pair.node(pair.other).operations.empty());
+}
+
 TEST_CASE("operations: what was moved by hand from a node in maintenance is found when the other one leaves",
           "[node][S1][S11]") {
   Serving pair;
