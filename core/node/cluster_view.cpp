@@ -30,7 +30,7 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anybody on its "
         "network can command this cluster");
   }
-  for (const auto& [node, text] : blocked_) view.warnings.push_back(text);
+  for (const auto& [node, block] : blocked_) view.warnings.push_back(block.text);
   if (!damaged_.empty()) view.warnings.push_back("the configuration of this node does not count: " + damaged_);
   if (state_.prepared && tail_.retry()) {
     view.warnings.push_back(

@@ -294,7 +294,12 @@ class NodeCore::Impl {
   // ---- trust.cpp
   void judge_transport();
   void block(NodeId sender, const std::string& why);
-  void part_from(NodeId other, const std::string& text);
+  struct Block {
+    NodeId by;
+    std::string text;
+  };
+  void part_from(NodeId other, Block block);
+  [[nodiscard]] bool lifts_its_block(const StreamMessage& message) const;
 
   // ---- requests.cpp
   void ask_action(std::uint64_t client, const AdminRequest& request, const ClusterAction& action);
@@ -424,7 +429,7 @@ class NodeCore::Impl {
   Transport transport_;
   std::vector<Finding> unsafe_;                            ///< why nothing is started
   std::map<NodeId, std::vector<Instant>> refused_lately_;  ///< messages that could not be understood
-  std::map<NodeId, std::string> blocked_;                  ///< until it leaves the view: why
+  std::map<NodeId, Block> blocked_;                        ///< until it leaves the view
 
   // ---- join
   bool awaiting_hellos_ = false;

@@ -207,10 +207,11 @@ void NodeCore::Impl::apply(NodeId sender, const JoinRefused& body, const StreamM
   if (body.blocked) {
     // Said before it saw this view, which is a new chance: it was meant for an earlier duetd.
     if (awaiting_hellos_ && !hellos_.contains(sender)) return;
-    return part_from(sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
-                                         "last one because of {}; install the same version of duet on both nodes, then "
-                                         "on {}: systemctl restart duetd",
-                                         name_of(sender), body.reason, identity_.name));
+    return part_from(
+        sender, {sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
+                                     "last one because of {}; install the same version of duet on both nodes, then "
+                                     "on {}: systemctl restart duetd",
+                                     name_of(sender), body.reason, identity_.name)});
   }
   note_fork(body.reason);
   syncing_ = false;

@@ -129,6 +129,9 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
   if (message.sender != identity_.id) {
     if (state_.nodes[message.sender].incarnation.boot == message.incarnation.boot) fencer_.heard_from_target();
     if (hello) notice_new_life(message);
+    if (lifts_its_block(message)) {
+      return end_process(fmt::format("{} blocks this node no longer: joining again", name_of(message.sender)));
+    }
     if (outlived_evidence(message)) {
       return end_process(
           fmt::format("{} is alive although it was declared down: joining again", name_of(message.sender)));

@@ -51,18 +51,19 @@ void NodeCore::Impl::handle(const MessageRefused& event) {
 void NodeCore::Impl::block(NodeId sender, const std::string& why) {
   if (in_view(sender) && !solo_stream_) send(JoinRefused{sender, why, true});
   part_from(sender,
-            fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
-                        "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
-                        name_of(sender), why));
+            {identity_.id,
+             fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
+                         "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
+                         name_of(sender), why)});
 }
 
 /// As if its process had left the group: what it runs it may still run, nothing is decided with it, and it is no cause
 /// for fencing. A message that only one side could read has made the two states differ: one of them must join again.
-void NodeCore::Impl::part_from(NodeId other, const std::string& text) {
-  log(Level::error, text);
+void NodeCore::Impl::part_from(NodeId other, Block block) {
+  log(Level::error, block.text);
   refused_lately_.erase(other);
   const bool member = view_members_.contains(other);
-  blocked_.insert_or_assign(other, text);
+  blocked_.insert_or_assign(other, std::move(block));
   ++generation_;
   if (!member) return;
   trace(TraceKind::join, {{"member", std::to_string(other.get())}, {"step", "parted"}});
@@ -73,6 +74,12 @@ void NodeCore::Impl::part_from(NodeId other, const std::string& text) {
   }
   without.left.push_back({other, LeaveReason::process_down});
   change_view(without);
+}
+
+/// Nobody says hello to a node that he blocks: it was meant for an earlier duetd, and came late.
+bool NodeCore::Impl::lifts_its_block(const StreamMessage& message) const {
+  const auto block = blocked_.find(message.sender);
+  return std::holds_alternative<Hello>(message.body) && block != blocked_.end() && block->second.by == message.sender;
 }
 
 }  // namespace duet

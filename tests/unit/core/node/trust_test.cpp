@@ -116,6 +116,25 @@ TEST_CASE("trust: three messages in 10 s that cannot be understood block the pee
   CHECK(pair.runs_on("VIP") == active);
 }
 
+TEST_CASE("trust: a hello of the node that has blocked this one says that it is over", "[node][S17][L3]") {
+  Serving pair;
+  for (int i = 0; i < 3; ++i) pair.step(n1, MessageRefused{n4, "checksum: damaged message"});
+  pair.run();
+  const auto sees_a_new_duetd = [&](NodeId node, NodeId of) {
+    pair.step(node, ViewChanged{1, {n1, n4}, {}, {of}});
+    pair.run();
+  };
+  SECTION("the block was meant for an earlier duetd") {
+    sees_a_new_duetd(n1, n4);
+    REQUIRE(pair.node(n4).stopped);
+    CHECK_THAT(*pair.node(n4).stopped, Catch::EndsWith("joining again"));
+  }
+  SECTION("not one of the blocked node") {
+    sees_a_new_duetd(n4, n1);
+    CHECK_FALSE(pair.node(n1).stopped);
+  }
+}
+
 TEST_CASE("trust: a blocked peer whose machine is lost is fenced like any other", "[node][S17][S4]") {
   Pair pair;
   pair.meet();
