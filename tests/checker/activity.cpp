@@ -197,8 +197,7 @@ class FailedStop final : public Checker {
         failed_.erase(key);
         untold_.erase(key);
       } else if (event.get("action") == "stop" && event.get("status") != "voided") {
-        const bool alone = !model_.node(event.node).view.contains(3 - event.node);
-        if (failed_.insert(key).second && alone && !model_.is_up(std::get<0>(key), event.node)) untold_.insert(key);
+        if (failed_.insert(key).second && other_cannot_know(std::get<0>(key), event.node)) untold_.insert(key);
       }
     }
     if (event.kind == TraceKind::msg_recv && event.get("body") == "join_report" &&
@@ -221,11 +220,20 @@ class FailedStop final : public Checker {
   }
 
  private:
+  /// Behind a cut, the other node need not reckon with a stop where the resource does not run; nor where, with fencing
+  /// off, it is taken for down (S18): anything may have been started there since. S1b judges it by what it knows.
+  [[nodiscard]] bool other_cannot_know(const std::string& resource, NodeNumber node) const {
+    const NodeNumber other = 3 - node;
+    if (model_.node(node).view.contains(other)) return false;
+    const std::string& boot = model_.node(other).boot;
+    const bool taken_for_down = model_.excluded(node, other, boot, resource) && !model_.proved(node, other, boot);
+    return taken_for_down || !model_.is_up(resource, node);
+  }
+
   using Key = std::tuple<std::string, NodeNumber, std::string>;
   const ClusterModel& model_;
   std::set<Key> failed_;
-  /// Failed behind a cut, where the resource does not run: the other node cannot know, and S1b judges what it does.
-  std::set<Key> untold_;
+  std::set<Key> untold_;  ///< of those: the other node cannot know, until they meet
 };
 
 }  // namespace
