@@ -80,6 +80,7 @@ class SimCorosync {
   /// Nothing of that goes on. Paths are as they were set.
   void mend();
   [[nodiscard]] bool path(int from) const { return path_[static_cast<std::size_t>(from)]; }
+  [[nodiscard]] bool hears(int node) const;  ///< what the other sends
 
  private:
   enum class ItemKind : std::uint8_t { message, join, leave, crash };
@@ -135,7 +136,6 @@ class SimCorosync {
   void arrive(int node, std::uint64_t instance, std::uint64_t ring, const Item& item);
   void deliver(int node, const Item& item);
   [[nodiscard]] Duration way(int node, const Item& item);
-  [[nodiscard]] bool hears(int node) const;  ///< what the other sends
   void tell_view(int node, std::vector<ViewChanged::Left> left, std::vector<NodeId> joined);
   void tell_quorum(int node);
   static NodeId id(int node) { return NodeId{static_cast<std::uint32_t>(node + 1)}; }

@@ -2,6 +2,8 @@
 // What each fault of a plan does to the world.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/base/invariant.hpp"
 #include "tests/sim/coverage.hpp"
 #include "tests/sim/world.hpp"
@@ -262,13 +264,14 @@ void World::apply_link_fault(const Fault& fault, Rng& rng) {
   until_end_of(fault, restore);
 }
 
+/// The last cut ends with the fault: the checkers go by the length that the trace tells.
 void World::flap(Duration until, Rng rng) {
   const bool open = corosync.path(0) && scheduler.now() < until;
   corosync.set_path(0, !open);
   corosync.set_path(1, !open);
   if (scheduler.now() >= until) return;
   const Duration next = open ? rng.between(50ms, 4s) : rng.between(100ms, 5s);
-  scheduler.after(next, [this, until, rng, healed = healed_] {
+  scheduler.at(std::min(scheduler.now() + next, until), [this, until, rng, healed = healed_] {
     if (healed == healed_) flap(until, rng);
   });
 }
@@ -281,7 +284,8 @@ void World::lose_packets(Duration until, std::uint64_t percent, Rng rng) {
   if (lost() && lost() && lost() && lost() && lost()) {
     const Duration consensus = plan.ms("consensus_ms");
     const Duration forming = rng.between(50ms, consensus - 100ms);
-    corosync.interrupt(plan.ms("token_ms") + forming + (lost() && lost() ? consensus : 0ms));
+    const Duration length = plan.ms("token_ms") + forming + (lost() && lost() ? consensus : 0ms);
+    corosync.interrupt(std::min(length, until - scheduler.now()));
   }
   scheduler.after(200ms, [this, until, percent, rng, healed = healed_] {
     if (healed == healed_ && scheduler.now() < until) lose_packets(until, percent, rng);

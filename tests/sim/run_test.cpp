@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
+#include "tests/sim/world.hpp"
+
 using namespace duet;
 using namespace duet::sim;
 
@@ -49,6 +51,25 @@ TEST_CASE("run: a trace goes out as one JSON object for each line", "[sim]") {
   });
   CHECK(lines > 100);
   CHECK(outcome.exit_status() == 0);
+}
+
+TEST_CASE("run: a link that flaps or loses packets is whole when the trace says that the fault is over", "[sim]") {
+  const std::string kind = GENERATE("flap", "packet-loss");
+  int broken_before = 0;
+  for (std::uint64_t salt = 1; salt <= 100; ++salt) {
+    CAPTURE(kind, salt);
+    Plan plan = *parse_plan("seed 21\nsmall\n");
+    plan.faults.push_back(Fault{kind, "link", 1s, 10s, salt, {}});
+    checker::Suite suite;
+    Recorder recorder{suite, nullptr, nullptr};
+    World world{plan, recorder};
+    world.schedule_faults();
+    world.scheduler.run_until(11s - 1ms);
+    if (!world.corosync.hears(0)) ++broken_before;
+    world.scheduler.run_until(11s);
+    REQUIRE(world.corosync.hears(0));
+  }
+  CHECK(broken_before > 0);
 }
 
 TEST_CASE("run: wake-ups come late, by 20 ms at most", "[sim]") {
