@@ -20,9 +20,9 @@ bool runs(const Picture& picture, const Resource& resource) {
   return false;
 }
 
-/// It has failed where it is, or runs twice, and stays so until people do something: nothing can start after it.
+/// It has failed where it is, or may run twice, and stays so until people do something: nothing can start after it.
 bool left_failed(const Picture& picture, const Resource& first) {
-  if (first.blocked && first.blocked->rule == "multiple_active") return true;
+  if (first.blocked && (first.blocked->rule == "multiple_active" || first.blocked->rule == "second_copy")) return true;
   const auto node = pinned_node(picture, first);
   if (!node || !picture.active(first, *node) || first.on[*node]->pending) return false;
   return (first.blocked || picture.hands_off(first, *node)) && !picture.carries(first, *node);

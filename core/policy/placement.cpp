@@ -108,11 +108,15 @@ class Placer {
     return cannot_run_[leader] || !start_obstacles(picture_, resource(leader), node).empty();
   }
 
+  [[nodiscard]] bool is_up_or_starting(std::size_t i, std::size_t node) const {
+    const auto& pending = resource(i).on[node]->pending;
+    return picture_.to_stop(resource(i), node) || (pending && pending->action == Action::start);
+  }
+
   /// What runs makes no room for what may be on the node `holder`. What ran here last may come back as long as nobody
   /// can tell what a lost node runs; a join tells in a moment.
   [[nodiscard]] bool stays_in_doubt(std::size_t i, std::size_t node, std::size_t holder) const {
-    const auto& pending = resource(i).on[node]->pending;
-    if (picture_.to_stop(resource(i), node) || (pending && pending->action == Action::start)) return true;
+    if (is_up_or_starting(i, node)) return true;
     const bool joining = picture_.nodes[holder].state->membership == Membership::present;
     return !joining && picture_.current(resource(i), node);
   }
@@ -160,8 +164,10 @@ class Placer {
     const ObjectId& with = resource(base).id();
     const std::string fix = fmt::format("duet constraint delete {}", edge.source->id);
     const std::optional<std::size_t> holder = picture_.held(resource(base));
+    // Of two copies it was the other one, perhaps, that counted as its place.
+    const bool either_copy = resource(base).blocked && resource(base).blocked->rule == "second_copy";
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (holder && stays_in_doubt(i, n, *holder)) continue;
+      if ((holder && stays_in_doubt(i, n, *holder)) || (either_copy && is_up_or_starting(i, n))) continue;
       const bool wished = edge.score < Score{0} && leader == n && only_wished(base, n);
       if (wished && (cannot_run_[base] || picture_.current(resource(i), n))) continue;
       NodeVerdict& verdict = placed_[i].verdicts[n];

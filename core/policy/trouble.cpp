@@ -211,6 +211,23 @@ class Assessor {
     std::size_t copies = 0;
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) copies += picture_.active(resource, n) ? 1U : 0U;
     if (copies > 1) block(resource, "multiple_active", "it is active on two nodes, and multiple-active is block");
+    if (copies == 1 && !resource.nowhere) second_copy_in_doubt(resource);
+  }
+
+  /// The restart of a duetd must not end the block (L6), and what ran on its node is not known until the probes of its
+  /// join. A machine that is lost is not waited for, nor does a mere doubt keep a copy up on a node that leaves.
+  void second_copy_in_doubt(Resource& resource) {
+    std::optional<std::size_t> away;
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      const NodeInfo& node = picture_.nodes[n];
+      if (node.state->leaving && picture_.active(resource, n)) return;
+      const bool expected = !node.joined && !node.state->unclean && !node.state->evidence;
+      if (expected && resource.on[n]->may_run && resource.on[n]->activity == Activity::unknown) away = n;
+    }
+    if (!away) return;
+    block(resource, "second_copy",
+          fmt::format("multiple-active is block, and it may be active on {}, too, until that has joined or is fenced",
+                      picture_.nodes[*away].name));
   }
 
   Picture& picture_;

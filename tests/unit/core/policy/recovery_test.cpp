@@ -78,3 +78,13 @@ TEST_CASE("recovery: what a joining node holds is neither stopped nor started", 
     CHECK_FALSE(need.starts);
   }
 }
+
+TEST_CASE("recovery: nothing makes room for what may be active twice while a duetd restarts", "[policy][L6]") {
+  const std::string shunned = GENERATE("R", "D");
+  CAPTURE(shunned);
+  Scene scene{"primitive R multiple-active=block\nprimitive D\nprimitive G\norder o R then D\ncolocation c G with " +
+              shunned +
+              " -INFINITY\nstate server1 present\non R server1 unknown unprobed may-run\non R server4 running\n"
+              "on G server4 running\n"};
+  CHECK_FALSE(needs(scene)[scene.at("G")].goes_down());
+}

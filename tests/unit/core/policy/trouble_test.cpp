@@ -62,3 +62,26 @@ TEST_CASE("trouble: failures are described for people, one line", "[policy]") {
   failure.last = {OpStatus::done, 42, "", 0, 0};
   CHECK(policy::describe(failure) == "start failed with 42");  // a code that has no word
 }
+
+TEST_CASE("trouble: multiple-active=block holds while the duetd of the other copy is restarted", "[policy][L6]") {
+  const auto blocked = [](const std::string& meta, const std::string& rest) {
+    Scene scene{"primitive R " + meta + "\non R server1 running\n" + rest};
+    static_cast<void>(policy::assess(scene.picture));
+    return scene.resource("R").blocked.has_value();
+  };
+  const std::string block = "multiple-active=block";
+  const std::string doubt = "on R server4 unknown unprobed may-run\n";
+  const std::string away = "state server4 absent\n";
+  CHECK(blocked(block, away + doubt));
+  CHECK(blocked(block, "state server4 present unreported\n" + doubt));
+  CHECK(blocked(block, "state server4 present\n" + doubt));
+
+  CHECK_FALSE(blocked("multiple-active=stop_start", away + doubt));
+  CHECK_FALSE(blocked(block + " target-role=Stopped", away + doubt));
+  CHECK_FALSE(blocked(block, "property stop-all-resources=true\n" + away + doubt));
+  CHECK_FALSE(blocked(block, away + "on R server4 unknown unprobed\n"));
+  CHECK_FALSE(blocked(block, "state server4 present\non R server4 stopped may-run\n"));
+  CHECK_FALSE(blocked(block, "state server4 absent unclean\n" + doubt));
+  CHECK_FALSE(blocked(block, "state server4 absent evidence=clean_leave\n" + doubt));
+  CHECK_FALSE(blocked(block, "state server1 joined leaving\n" + away + doubt));
+}
