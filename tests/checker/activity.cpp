@@ -200,9 +200,13 @@ class FailedStop final : public Checker {
         if (failed_.insert(key).second && other_cannot_know(std::get<0>(key), event.node)) untold_.insert(key);
       }
     }
+    if (event.kind == TraceKind::evidence && event.get("evidence_kind") == "off") {
+      taken_for_down_.emplace(event.get("target_boot"));
+    }
     if (event.kind == TraceKind::msg_recv && event.get("body") == "join_report" &&
         number(event, "sender") != event.node) {
       untold_.clear();
+      taken_for_down_.erase(event.boot);
     }
     if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;
     evaluated();
@@ -220,20 +224,20 @@ class FailedStop final : public Checker {
   }
 
  private:
-  /// Behind a cut, the other node need not reckon with a stop where the resource does not run; nor where, with fencing
-  /// off, it is taken for down (S18): anything may have been started there since. S1b judges it by what it knows.
+  /// Behind a cut, the other node need not reckon with a stop where the resource does not run; nor where it is wrongly
+  /// taken for down (S18, F35): anything may have been started there since. S1b judges it by what it knows.
   [[nodiscard]] bool other_cannot_know(const std::string& resource, NodeNumber node) const {
     const NodeNumber other = 3 - node;
     if (model_.node(node).view.contains(other)) return false;
     const std::string& boot = model_.node(other).boot;
-    const bool taken_for_down = model_.excluded(node, other, boot, resource) && !model_.proved(node, other, boot);
-    return taken_for_down || !model_.is_up(resource, node);
+    return taken_for_down_.contains(boot) || model_.lied_about(boot) || !model_.is_up(resource, node);
   }
 
   using Key = std::tuple<std::string, NodeNumber, std::string>;
   const ClusterModel& model_;
   std::set<Key> failed_;
-  std::set<Key> untold_;  ///< of those: the other node cannot know, until they meet
+  std::set<Key> untold_;                  ///< of those: the other node cannot know, until they meet
+  std::set<std::string> taken_for_down_;  ///< boots, with fencing off; also if a damaged store has forgotten it
 };
 
 }  // namespace

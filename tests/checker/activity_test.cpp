@@ -107,14 +107,11 @@ TEST_CASE("activity: a stop that fails behind a cut counts where the resource ru
   CHECK(violated_by(runs_on_n1 + cut_off("n2/b", "2") + met + again).contains("S2"));
 }
 
-TEST_CASE("activity: without fencing, who is taken for down cannot know of a stop that fails behind the cut",
-          "[checker][S2]") {
-  const auto on_n2 = [](const std::string& kind) {
-    return runs_on_n1 + "7 n2/b view members=2 ring=4\n7.1 n2/b evidence id=e evidence_kind=" + kind +
-           R"( target=1 target_boot=a
-  7.2 n2/b truth_up resource=r
-  8 n2/b exec_end resource=r action=stop op=3.2.2 status=done rc=1
-)";
+TEST_CASE("activity: who is wrongly taken for down cannot know of a stop that fails behind the cut", "[checker][S2]") {
+  const auto on_n2 = [](const std::string& kind, const std::string& meanwhile = "") {
+    return runs_on_n1 + "7 n2/b view members=2 ring=4\n7.1 n2/b evidence target=1 target_boot=a evidence_kind=" + kind +
+           "\n7.2 n2/b truth_up resource=r\n" + meanwhile +
+           "\n8 n2/b exec_end resource=r action=stop op=3.2.2 status=done rc=1\n";
   };
   const std::string met = "8.5 n1/a msg_recv body=join_report sender=2 sender_boot=b\n";
   const std::string in_place = "9 n1/a op_begin resource=r action=start op=3.1.1 run=6 mode=inplace\n";
@@ -122,7 +119,9 @@ TEST_CASE("activity: without fencing, who is taken for down cannot know of a sto
   CHECK_FALSE(violated_by(on_n2("off") + in_place).contains("S2"));
   CHECK(violated_by(on_n2("off") + met + in_place).contains("S2"));
   CHECK(violated_by(on_n2("off") + there).contains("S2"));
+  CHECK_FALSE(violated_by(on_n2("off", "7.5 n2/b store_load damaged=all") + in_place).contains("S2"));
   CHECK(violated_by(on_n2("E3") + in_place).contains("S2"));
+  CHECK_FALSE(violated_by(on_n2("E3", "7.5 -- fault fault=lie about=a") + in_place).contains("S2"));
 }
 
 TEST_CASE("activity: evidence against the boot justifies a start, also after a failed stop", "[checker][S1][S2]") {
