@@ -32,6 +32,16 @@ bool finds_its_target(const Fault& fault, const Plan& plan) {
   return fault.target != "d2" || plan.option("topology") != 1;
 }
 
+/// From a cut to the views that tell of it.
+Duration detection_time(const Plan& plan) {
+  return plan.ms("token_ms") + plan.ms("consensus_ms");
+}
+
+/// The checkers are told this, and rely on it.
+Duration longest(const Fault& fault, const Plan& plan) {
+  return fault.kind == "heal-in-delay" ? detection_time(plan) + fault.length : fault.length;
+}
+
 }  // namespace
 
 void World::schedule_faults() {
@@ -51,7 +61,8 @@ void World::apply(const Fault& fault) {
   if (fault.kind == "rotate-key") return keys.replace(node_of(fault.target), fault.salt);
   if (fault.kind == "by-hand") return work_by_hand(fault);
   TraceEvent event{TraceKind::fault, 0, {}, 0, {}};
-  event.text = {{"fault", fault.kind}, {"target", fault.target}, {"length_ms", fmt::format("{}", fault.length / 1ms)}};
+  event.text = {{"fault", fault.kind}, {"target", fault.target}};
+  event.text["length_ms"] = fmt::format("{}", longest(fault, plan) / 1ms);
   event.text["state"] = state;
   record(std::move(event));
   if (fault.kind == "false-notice") return notices.pretend(node_of(fault.target), fault.salt);
@@ -251,20 +262,20 @@ void World::apply_link_fault(const Fault& fault, Rng& rng) {
   if (!rng.chance(1, 4)) {
     corosync.set_path(1, false);
   } else {  // the second direction follows
-    scheduler.after(rng.between(1ms, 500ms), [this, healed = healed_] {
-      if (healed == healed_) corosync.set_path(1, corosync.path(0));
+    const Duration over = scheduler.now() + longest(fault, plan);
+    scheduler.after(rng.between(1ms, 500ms), [this, over, healed = healed_] {
+      if (healed == healed_ && scheduler.now() < over) corosync.set_path(1, corosync.path(0));
     });
   }
   if (fault.kind == "heal-in-delay") {
-    const Duration detected = plan.ms("token_ms") + plan.ms("consensus_ms");
-    return scheduler.after(detected + rng.between(0ms, fault.length), [this, restore, healed = healed_] {
+    return scheduler.after(detection_time(plan) + rng.between(0ms, fault.length), [this, restore, healed = healed_] {
       if (healed == healed_) restore();
     });
   }
   until_end_of(fault, restore);
 }
 
-/// The last cut ends with the fault: the checkers go by the length that the trace tells.
+/// The last cut ends with the fault.
 void World::flap(Duration until, Rng rng) {
   const bool open = corosync.path(0) && scheduler.now() < until;
   corosync.set_path(0, !open);

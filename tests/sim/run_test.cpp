@@ -53,23 +53,28 @@ TEST_CASE("run: a trace goes out as one JSON object for each line", "[sim]") {
   CHECK(outcome.exit_status() == 0);
 }
 
-TEST_CASE("run: a link that flaps or loses packets is whole when the trace says that the fault is over", "[sim]") {
-  const std::string kind = GENERATE("flap", "packet-loss");
-  int broken_before = 0;
+TEST_CASE("run: the link is whole when the trace says that its faults are over", "[sim]") {
+  const std::string faults = GENERATE("fault 1.000s flap link 10.000s 1", "fault 1.000s packet-loss link 10.000s 1",
+                                      "fault 1.000s heal-in-delay link 2.000s 1",
+                                      "fault 1.000s cut-link link 0.001s 1\nfault 1.002s cut-one-way n1 1.000s 1");
+  int broken = 0;
   for (std::uint64_t salt = 1; salt <= 100; ++salt) {
-    CAPTURE(kind, salt);
-    Plan plan = *parse_plan("seed 21\nsmall\n");
-    plan.faults.push_back(Fault{kind, "link", 1s, 10s, salt, {}});
+    CAPTURE(faults, salt);
+    Plan plan = *parse_plan("seed 21\nsmall\n" + faults + "\n");
+    plan.faults.front().salt = salt;
     checker::Suite suite;
     Recorder recorder{suite, nullptr, nullptr};
+    Duration over{0};
+    recorder.on_event([&](Duration now, const TraceEvent& event) { over = checker::fault_end(now, event); });
     World world{plan, recorder};
+    const auto whole = [&] { return world.corosync.hears(0) && world.corosync.hears(1); };
     world.schedule_faults();
-    world.scheduler.run_until(11s - 1ms);
-    if (!world.corosync.hears(0)) ++broken_before;
-    world.scheduler.run_until(11s);
-    REQUIRE(world.corosync.hears(0));
+    world.scheduler.run_until(2s);
+    if (!whole()) ++broken;
+    world.scheduler.run_until(over);
+    REQUIRE(whole());
   }
-  CHECK(broken_before > 0);
+  CHECK(broken > 0);
 }
 
 TEST_CASE("run: wake-ups come late, by 20 ms at most", "[sim]") {
