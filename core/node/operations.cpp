@@ -340,7 +340,7 @@ void NodeCore::Impl::maintain_expiry() {
       }
       const auto key = std::pair{id, node};
       failing.insert(key);
-      auto& [seen, since] = expiry_[key];
+      auto& [seen, since] = expiry_.try_emplace(key, last + sum, now_).first->second;
       if (seen != last + sum) {  // a new failure prolongs all
         seen = last + sum;
         since = now_;

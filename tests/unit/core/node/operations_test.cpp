@@ -329,6 +329,26 @@ TEST_CASE("operations: a shorter failure-timeout holds for what has failed alrea
   CHECK(failures() == 0);
 }
 
+TEST_CASE("operations: a failed probe, which is not counted, is kept for failure-timeout whatever the clock says",
+          "[node][S13]") {
+  Serving pair;
+  Primitive web = primitive("web");
+  web.meta["failure-timeout"] = "30s";
+  pair.advance(60s);
+  pair.node(n1).hanging.insert("web probe");
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{web, std::nullopt}}).error);
+  RunEnded ended;
+  ended.run = pair.node(n1).last_hanging.value().run;
+  ended.outcome.exit_code = 4;
+  ended.outcome.unix_ms = 0;
+  pair.step(n1, ExecReplied{ended});
+  const auto banned = [&] { return pair.state(n1).resources.at("web").on.at(n1).hard_ban; };
+  pair.advance(20s);
+  CHECK(banned());
+  pair.advance(15s);
+  CHECK_FALSE(banned());
+}
+
 TEST_CASE("operations: failures are forgotten together when failure-timeout has passed", "[node]") {
   Pair pair;
   pair.meet();
