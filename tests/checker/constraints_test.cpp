@@ -205,6 +205,16 @@ TEST_CASE("rest: an unmanaged member holds all that come before it, also across 
   CHECK(wrong(config_with(rules + " unmanaged=r2", "45") + ends));
 }
 
+TEST_CASE("rest: an unmanaged one whose probe has failed holds what it stands on", "[checker][S14]") {
+  const auto probed = [](const std::string& code) {
+    return started("40", node1, "r1") + begin("42", node1, "probe", "r2") + end("42", node1, "probe", "r2", code);
+  };
+  const std::string rules = "banned=r1@1; groups=r1,r2";
+  CHECK_FALSE(wrong(config_with(rules + " unmanaged=r2", "45") + probed("4")));
+  CHECK(wrong(config_with(rules + " unmanaged=r2", "45") + probed("7")));
+  CHECK(wrong(config_with(rules, "45") + probed("4")));
+}
+
 TEST_CASE("rest: what something on a node in maintenance comes after cannot stop", "[checker][S14]") {
   const std::string both = started("40", node1, "r1") + started("41", node2, "r2");
   CHECK(wrong(config_with("orders=r1>r2; banned=r1@1;", "45") + both));

@@ -233,6 +233,10 @@ class AtRest final : public Checker {
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node) const {
     return up_.contains({resource, node}) || dead_.contains({resource, node});
   }
+  /// Or its probe has failed, which means active (cluster-semantics 5.1).
+  [[nodiscard]] bool is_active(const std::string& resource, NodeNumber node) const {
+    return is_up(resource, node) || suspected_.contains({resource, node});
+  }
   /// Left running by a node that is gone: what its leave proves is not about this resource.
   [[nodiscard]] bool may_run_on(const std::string& resource, NodeNumber gone) const {
     const NodeModel& node = model_.node(gone);
@@ -254,13 +258,12 @@ class AtRest final : public Checker {
     std::set<Place> believed = up_;
     believed.insert(dead_.begin(), dead_.end());
     for (const auto& [resource, node] : believed) {
-      const bool copy = is_up(resource, 3 - node) || suspected_.contains({resource, 3 - node});
-      const bool twice = copy && rules.blocks.contains(resource + "/multiple-active");
+      const bool twice = is_active(resource, 3 - node) && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);
     }
     std::set<std::string> behind;  // members of groups that have such a one after them
     const auto holds = [&](const std::string& then) {
-      return held.contains(then) && (is_up(then, 1) || is_up(then, 2) || is_blocked(rules, then));
+      return held.contains(then) && (is_active(then, 1) || is_active(then, 2) || is_blocked(rules, then));
     };
     for (bool more = true; more;) {
       more = false;
