@@ -110,8 +110,10 @@ std::vector<StoreRecord> ConfigChain::adopt(const std::vector<ConfigEntry>& entr
   std::vector<StoreRecord> records;
   DUET_INVARIANT(!entries.empty());
   const bool replaces = committed().hash != entries.front().hash && committed().hash != entries.front().previous_hash;
-  // Of a branch that is replaced nothing stays, the number of its epoch neither.
-  if (solo_base > solo_base_ || replaces) {
+  // Of a branch that is replaced nothing stays, the number of its epoch neither. One that was given up may be no more
+  // than that number: no other joiner is ahead of its donor.
+  const bool ahead = solo_base_.epoch > std::max(solo_base.epoch, entries.back().position.epoch);
+  if (solo_base > solo_base_ || replaces || ahead) {
     solo_base_ = solo_base;
     records.emplace_back(solo_base_record());
   }

@@ -132,6 +132,19 @@ TEST_CASE("chain: of a branch that is given up nothing stays, its solo epoch nei
   CHECK(chosen.follows(given_up.next(cluster(), asked("next"))));
 }
 
+TEST_CASE("chain: a branch that is given up may be no more than a solo epoch without a commit", "[replica][S3][S16]") {
+  ConfigChain chosen = fresh();
+  add(chosen, "common");
+  ConfigChain given_up = chosen;
+  for (const char* evidence : {"E3-1", "E3-2"}) given_up.open_solo(given_up.solo_record(BootId{"boot4"}, evidence));
+  chosen.open_solo(chosen.solo_record(BootId{"boot1"}, "E3-3"));
+  add(chosen, "chosen");
+  const auto records = given_up.adopt({chosen.committed()}, chosen.solo_base());
+  CHECK(given_up.next(cluster(), asked("next")) == chosen.next(cluster(), asked("next")));
+  REQUIRE(std::holds_alternative<StoreSolo>(records.front()));
+  CHECK(std::get<StoreSolo>(records.front()).epoch == chosen.epoch());
+}
+
 TEST_CASE("chain: what is missing is taken over and stored, and the result is the donor's chain", "[replica][S3]") {
   ConfigChain donor = fresh();
   ConfigChain joiner = fresh();
