@@ -64,17 +64,18 @@ class Spreader {
  public:
   Spreader(const Picture& picture, std::vector<Placed>& placed) : picture_{picture}, placed_{placed} {}
 
-  bool pass() {
-    bool changed = false;
+  /// Adds those that lose their node to `lost`; false if there is none.
+  bool pass(std::vector<std::size_t>& lost) {
+    const std::size_t before = lost.size();
     for (const std::size_t i : picture_.start_order) {
       if (!placed_[i].node || held(i)) continue;
       if (auto why = dependence(picture_, i, [this](std::size_t other) { return !placed_[other].node; })) {
         placed_[i].node.reset();
         placed_[i].why = std::move(*why);
-        changed = true;
+        lost.push_back(i);
       }
     }
-    return changed;
+    return lost.size() > before;
   }
 
  private:
@@ -108,10 +109,12 @@ std::vector<bool> cannot_run(const Picture& picture, const std::vector<Placed>& 
   return down;
 }
 
-void spread_nowhere(const Picture& picture, std::vector<Placed>& placed) {
+std::vector<std::size_t> spread_nowhere(const Picture& picture, std::vector<Placed>& placed) {
   Spreader spreader{picture, placed};
-  while (spreader.pass()) {
+  std::vector<std::size_t> lost;
+  while (spreader.pass(lost)) {
   }
+  return lost;
 }
 
 }  // namespace duet::policy

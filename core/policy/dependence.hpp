@@ -13,7 +13,8 @@ namespace duet::policy {
 [[nodiscard]] std::vector<bool> cannot_run(const Picture& picture, const std::vector<Placed>& placed);
 
 /// Takes the node from every resource whose mandatory order, group or colocation INFINITY cannot be met, until nothing
-/// changes any more. What people have taken out of our hands (unmanaged, blocked) takes down nothing that runs.
-void spread_nowhere(const Picture& picture, std::vector<Placed>& placed);
+/// changes any more. What people have taken out of our hands (unmanaged, blocked) takes down nothing that runs. Returns
+/// those that have lost their node.
+[[nodiscard]] std::vector<std::size_t> spread_nowhere(const Picture& picture, std::vector<Placed>& placed);
 
 }  // namespace duet::policy

@@ -25,7 +25,6 @@ struct NodeInfo {
   bool maintenance = false;     ///< of the node or the cluster
   std::optional<Why> obstacle;  ///< why nothing may be placed here
   std::string obstacle_fix;     ///< command that ends it, may be empty
-  std::size_t placed = 0;       ///< resources placed here so far (for balance)
 };
 
 /// One side of an order between two primitives: groups are resolved to members.

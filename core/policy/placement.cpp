@@ -18,19 +18,28 @@ namespace duet::policy {
 
 namespace {
 
+struct Round {
+  std::vector<Placed> placed;
+  std::vector<std::size_t> in_vain;  ///< others have reckoned with them, and in the end they have no node
+};
+
 class Placer {
  public:
-  explicit Placer(Picture& picture)
+  /// Nobody keeps away from those in `down`. They draw their leaders as before: else these might go to and fro.
+  Placer(const Picture& picture, const std::vector<std::size_t>& down)
       : picture_{picture},
         placed_(picture.resources.size()),
         company_(picture.resources.size(), std::vector<Score>(picture.nodes.size())),
-        bound_(picture.resources.size()) {
+        bound_(picture.resources.size()),
+        load_(picture.nodes.size()) {
     for (std::size_t i = 0; i < picture_.resources.size(); ++i) {
       for (std::size_t n = 0; n < nodes(); ++n) {
         placed_[i].verdicts.push_back(own_verdict(picture_, picture_.resources[i], n));
       }
     }
     cannot_run_ = cannot_run(picture_, placed_);
+    stays_down_ = cannot_run_;
+    for (const std::size_t i : down) stays_down_[i] = true;
     for (const ColocationEdge& edge : picture_.colocations) {
       if (edge.score.is_infinity()) bind(edge.with, edge.resource);
     }
@@ -39,7 +48,7 @@ class Placer {
     }
   }
 
-  std::vector<Placed> run() {
+  Round run() {
     std::vector<std::size_t> queue(picture_.units.size());
     std::iota(queue.begin(), queue.end(), std::size_t{0});
     std::vector<std::pair<std::int32_t, bool>> rank;
@@ -56,8 +65,9 @@ class Placer {
         if (verdict.allowed) verdict.score = verdict.score + company_[i][n];
       }
     }
-    spread_nowhere(picture_, placed_);
-    return std::move(placed_);
+    std::vector<std::size_t> in_vain = spread_nowhere(picture_, placed_);
+    std::erase_if(in_vain, [this](std::size_t i) { return cannot_run_[i] || pinned_node(picture_, resource(i)); });
+    return {std::move(placed_), std::move(in_vain)};
   }
 
  private:
@@ -105,7 +115,7 @@ class Placer {
   [[nodiscard]] bool only_wished(std::size_t leader, std::size_t node) const {
     const auto& pending = resource(leader).on[node]->pending;
     if (picture_.to_stop(resource(leader), node) || (pending && pending->action != Action::probe)) return false;
-    return cannot_run_[leader] || !start_obstacles(picture_, resource(leader), node).empty();
+    return stays_down_[leader] || !start_obstacles(picture_, resource(leader), node).empty();
   }
 
   [[nodiscard]] bool is_up_or_starting(std::size_t i, std::size_t node) const {
@@ -152,7 +162,7 @@ class Placer {
     const auto& members = picture_.units[resource(base).unit].members;
     const auto torn = std::find_if(members.begin(), members.end(), [&](std::size_t m) {
       const auto node = placed_[m].node;
-      if (!node || cannot_run_[m] || !picture_.nodes[*node].joined || !picture_.active(resource(m), *node))
+      if (!node || stays_down_[m] || !picture_.nodes[*node].joined || !picture_.active(resource(m), *node))
         return false;
       return node != placed_[base].node || only_wished(base, *node);
     });
@@ -169,7 +179,7 @@ class Placer {
     for (std::size_t n = 0; n < nodes(); ++n) {
       if ((holder && stays_in_doubt(i, n, *holder)) || (either_copy && is_up_or_starting(i, n))) continue;
       const bool wished = edge.score < Score{0} && leader == n && only_wished(base, n);
-      if (wished && (cannot_run_[base] || picture_.current(resource(i), n))) continue;
+      if (wished && (stays_down_[base] || picture_.current(resource(i), n))) continue;
       NodeVerdict& verdict = placed_[i].verdicts[n];
       if (edge.score.is_infinity() && leader != n) {
         forbid(verdict,
@@ -281,7 +291,7 @@ class Placer {
   void fix_at(std::size_t i, std::size_t node, Why why) {
     placed_[i].node = node;
     placed_[i].why = std::move(why);
-    ++picture_.nodes[node].placed;
+    ++load_[node];
   }
   void forbid_everywhere(std::size_t i, const Why& why, const std::string& fix) {
     for (NodeVerdict& verdict : placed_[i].verdicts) forbid(verdict, why, fix);
@@ -543,8 +553,8 @@ class Placer {
     std::size_t chosen = top.front();
     bool balanced = false;
     for (const std::size_t n : top) {
-      if (picture_.nodes[n].placed != picture_.nodes[top.front()].placed) balanced = true;
-      if (picture_.nodes[n].placed < picture_.nodes[chosen].placed) chosen = n;
+      if (load_[n] != load_[top.front()]) balanced = true;
+      if (load_[n] < load_[chosen]) chosen = n;
     }
     if (balanced) return {chosen, {"balance", fmt::format("{} has fewer resources", name(chosen))}};
     return {chosen, {"lowest_id", fmt::format("the nodes are equal; {} has the lower id", name(chosen))}};
@@ -592,11 +602,13 @@ class Placer {
     return text.empty() ? "there is no node" : text;
   }
 
-  Picture& picture_;
+  const Picture& picture_;
   std::vector<Placed> placed_;
   std::vector<std::vector<Score>> company_;  ///< per resource and node: finite colocations with those that are there
   std::vector<bool> cannot_run_;
+  std::vector<bool> stays_down_;                 ///< those, and who had no node in the end when all were placed before
   std::vector<std::vector<std::size_t>> bound_;  ///< per resource: those that pull it to where they can run
+  std::vector<std::size_t> load_;                ///< per node: resources placed there so far
   std::vector<State> state_;
   bool outscored_ = false;               ///< Fit::outscored of the unit that is being placed
   std::optional<std::size_t> drawn_by_;  ///< and Fit::drawn_by
@@ -604,8 +616,16 @@ class Placer {
 
 }  // namespace
 
-std::vector<Placed> place_all(Picture& picture) {
-  return Placer{picture}.run();
+// What comes after a resource that scores or colocations leave without a node is known to be down only when all are
+// placed. It must not keep others from a node, so they are placed again without regard to it: if it stays down then.
+std::vector<Placed> place_all(const Picture& picture) {
+  Round first = Placer{picture, {}}.run();
+  std::vector<std::size_t>& down = first.in_vain;
+  while (!down.empty()) {
+    std::vector<Placed> placed = Placer{picture, down}.run().placed;
+    if (std::erase_if(down, [&](std::size_t i) { return placed[i].node.has_value(); }) == 0) return placed;
+  }
+  return std::move(first.placed);
 }
 
 }  // namespace duet::policy

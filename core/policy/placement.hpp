@@ -15,7 +15,7 @@ struct Placed {
   std::vector<NodeVerdict> verdicts;  ///< per node
 };
 
-/// One entry for each resource of the picture. Fills NodeInfo::placed.
-[[nodiscard]] std::vector<Placed> place_all(Picture& picture);
+/// One entry for each resource of the picture.
+[[nodiscard]] std::vector<Placed> place_all(const Picture& picture);
 
 }  // namespace duet::policy

@@ -2,6 +2,7 @@
 // What does not run takes down what depends on it, and nothing else.
 #include "core/policy/dependence.hpp"
 
+#include "core/policy/forecast.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 
 using namespace duet;
@@ -16,6 +17,39 @@ TEST_CASE("dependence: goes through orders and colocations to the end", "[policy
   CHECK(plan.placement.at("E").node);
   CHECK(plan.placement.at("B").why.rule == "order");
   CHECK(plan.placement.at("C").why.rule == "colocation");
+}
+
+TEST_CASE("dependence: what comes after one that finds no node keeps nobody from a node", "[policy][L7]") {
+  const std::string rest =
+      "primitive A\nprimitive B\nprimitive C\nprimitive D\norder o1 A then B\ncolocation c1 C with B -INFINITY\n"
+      "node server1 standby=on\non C server4 running\non D server4 running\n";
+  for (const char* why_not : {"location l1 A server4 -50\n", "colocation c2 A with D -INFINITY\n"}) {
+    CAPTURE(why_not);
+    const Plan plan = Scene{rest + why_not}.plan();
+    CHECK_FALSE(plan.placement.at("A").node);
+    CHECK(plan.placement.at("B").why.rule == "order");
+    CHECK(plan.placement.at("C").node == NodeId{4});
+    CHECK(plan.operations.empty());
+  }
+}
+
+TEST_CASE("dependence: who is down only as long as he is reckoned with is not left out", "[policy][S14]") {
+  // Without B, C would go to server1 and make room for A; then B could run, beside C.
+  const Plan plan =
+      Scene{
+          "primitive A\nprimitive B\nprimitive C\norder o1 A then B\ncolocation c1 C with B -INFINITY\n"
+          "colocation c2 A with C -INFINITY\nlocation l1 A server1 -INFINITY\n"
+          "location l2 B server4 -INFINITY\nlocation l3 C server1 50\n"}
+          .plan();
+  CHECK_FALSE(plan.placement.at("B").node);
+  CHECK(plan.placement.at("C").node == NodeId{4});
+}
+
+TEST_CASE("dependence: a leader does not go to and fro for one that is down whenever it comes", "[policy][L7]") {
+  const auto input = Scene::parse(
+      "primitive L\nprimitive A\nprimitive B\ncolocation c1 A with L -INFINITY\ncolocation c2 B with L INFINITY\n"
+      "order o1 A then B\nlocation l1 A server1 -INFINITY\nlocation l2 B server1 -INFINITY\non A server4 running\n");
+  CHECK(forecast({input.config, input.state, true, {}}).settled);
 }
 
 TEST_CASE("dependence: optional and serialize orders take nothing down", "[policy]") {

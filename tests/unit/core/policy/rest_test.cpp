@@ -48,11 +48,15 @@ std::string random_case(Random& random) {
       units[u].insert(units[u].end(), 3, fmt::format("G{}", u));
     }
     if (random.chance(6)) text += fmt::format("location l{} {} server1 -INFINITY\n", u, random.pick(units[u]));
+    if (random.chance(2)) {
+      const std::string wish = random.pick(servers) + " " + random.pick(Words{"-150", "-50", "50"});
+      text += fmt::format("location w{} {} {}\n", u, random.pick(units[u]), wish);
+    }
     if (u == 0) continue;
     const std::string own = random.pick(units[u]);
     const std::string score = random.pick(Words{"INFINITY", "-INFINITY"});
     text += fmt::format("colocation c{} {} with {} {}\n", u, own, random.pick(units[random.below(u)]), score);
-    if (random.chance(4)) text += fmt::format("order o{} {} then {}\n", u, random.pick(units[random.below(u)]), own);
+    if (random.chance(2)) text += fmt::format("order o{} {} then {}\n", u, random.pick(units[random.below(u)]), own);
     if (random.chance(2)) {
       text += fmt::format("order p{} {} then {} kind=Optional\n", u, random.pick(units[random.below(u)]), own);
     }
