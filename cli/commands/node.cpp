@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands/arguments.hpp"
+#include "cli/commands/behind.hpp"
 #include "cli/commands/change.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
@@ -32,7 +33,7 @@ Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::str
   };
   const bool nothing =
       std::all_of(nodes->begin(), nodes->end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
-  if (nothing && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
+  if (nothing && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   Goal goal;
   if (name == "standby" && !value.empty() && nodes->size() == 1) {
     for (const auto& primitive : (*view)->effective.primitives) {

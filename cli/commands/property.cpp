@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands/arguments.hpp"
+#include "cli/commands/behind.hpp"
 #include "cli/commands/change.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/show.hpp"
@@ -79,7 +80,7 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
     return value_of(config, *find_property(entry.first)) == entry.second;
   });
   if (!call.has("dry-run")) warn_about_fencing(shell, config, values);
-  if (same && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
+  if (same && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   std::vector<ConfigEdit> edits{SetAttributes{AttributeScope::properties, std::move(values)}};
   return submit(shell, call, {.body = std::move(edits)});
 }

@@ -65,7 +65,7 @@ void NodeCore::Impl::apply(NodeId sender, const Propose& body, const StreamMessa
 void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
   const bool mine = origin == identity_.id;
   const auto refuse = [&](Error error) {
-    if (mine) answer_request(origin, body.request, AdminReply{std::move(error), {}, {}, {}});
+    if (mine) answer_request(origin, body.request, AdminReply{std::move(error), chain_.committed().position, {}, {}});
   };
   if (state_.prepared) {  // the other node was quicker: proposed again when its commit is through
     if (const auto client = clients_.find(body.request); mine && client != clients_.end())
@@ -290,8 +290,15 @@ void NodeCore::Impl::maintain_overrides() {
   AdminRequest all = overrides_.back();
   std::vector<ConfigEdit> edits;
   std::string words;
+  ClusterConfig config = chain_.committed().config;
   for (const AdminRequest& request : overrides_) {
     const auto& more = std::get<std::vector<ConfigEdit>>(request.body);
+    if (auto edited = apply_edits(config, more, true); edited) {
+      config = std::move(*edited);
+    } else if (edited.error().code != Errc::unchanged) {  // a commit is all or nothing: the others would fail with it
+      log(Level::error, fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
+      continue;
+    }
     edits.insert(edits.end(), more.begin(), more.end());
     words += (words.empty() ? "" : "; ") + request.command;
   }

@@ -189,7 +189,8 @@ TraceEvent answer_event(std::uint64_t client, std::string what, const AdminReply
     event.text["code"] = std::string{to_string(reply.error->code)};
     if (reply.error->code != Errc::unchanged) event.text["result"] = "failed";
     if (reply.error->code == Errc::unknown_result) event.text["result"] = "unknown";
-  } else if (reply.position != ConfigPosition{}) {
+  }
+  if (event.get("result") == "ok" && reply.position != ConfigPosition{}) {
     event.text["epoch"] = fmt::format("{}", reply.position.epoch);
     event.text["index"] = fmt::format("{}", reply.position.index);
   }

@@ -79,19 +79,20 @@ void NodeCore::Impl::handle(const AdminAsked& event) {
 
 void NodeCore::Impl::ask_edit(std::uint64_t client, const AdminRequest& request, const std::vector<ConfigEdit>& edits) {
   if (request.dry_run) return dry_run(client, edits);
-  // Refused here already, so that a mistake is told even when no commit is possible.
+  auto obstacle = commit_obstacle();
+  if (!obstacle && !can_send()) {
+    obstacle = Error{Errc::no_quorum, "there is no connection to corosync", {}, "systemctl start corosync"};
+  }
+  // A mistake is told here already, even when no commit is possible. But the other node may have acknowledged what is
+  // only prepared here, or more if this one was away: so "unchanged" goes the way of a change (S21).
   const auto edited = changed_by(request, effective_, chain_.committed().unconfirmed);
-  if (!edited) return answer_error(client, edited.error());
+  const bool mistake = !edited && edited.error().code != Errc::unchanged;
+  if (mistake && (obstacle || !state_.prepared)) return answer_error(client, edited.error());
   if (encode(StreamMessage{identity_.id, me_, 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return answer_error(client, {Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"});
   }
-  if (auto obstacle = commit_obstacle(); obstacle || !can_send()) {
-    if (try_override(client, request, *edited)) return;
-    if (!obstacle)
-      obstacle = Error{Errc::no_quorum, "there is no connection to corosync", {}, "systemctl start corosync"};
-    return answer_error(client, std::move(*obstacle));
-  }
-  propose_for(client, request);
+  if (!obstacle) return propose_for(client, request);
+  if (!try_override(client, request, edited ? *edited : effective_)) answer_error(client, std::move(*obstacle));
 }
 
 void NodeCore::Impl::dry_run(std::uint64_t client, const std::vector<ConfigEdit>& edits) {
@@ -114,8 +115,17 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
   const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
   if (maintained(effective_) && !maintained(edited) && present_nodes(state_).size() > 1) return false;
   // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
-  const ConfigPosition base = chain_.committed().position;
-  persist({StoreOverride{request}}, [this, client, request, base](bool ok, const std::string& error) {
+  AdminReply reply;
+  reply.position = chain_.committed().position;
+  reply.notes.emplace_back(
+      "valid on this node only, because the other one is lost; it becomes a commit when that is possible again");
+  // What changes nothing here is kept, too, but once: the other node may bring a configuration in which it does.
+  if (edited == effective_ && std::ranges::count(overrides_, request.command, &AdminRequest::command) > 0) {
+    reply.error = Error{Errc::unchanged, "unchanged"};
+    answer(client, std::move(reply));
+    return true;
+  }
+  persist({StoreOverride{request}}, [this, client, request, reply](bool ok, const std::string& error) {
     if (!ok) return answer_error(client, {Errc::storage, "the change was not stored, nothing was changed", error, {}});
     overrides_.push_back(request);
     if (!owed_.empty()) store_overrides();  // perhaps after what is on its way: that earlier ones are gone
@@ -124,11 +134,7 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
     refresh_effective();
     if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, effective_);
     configuration_changed();
-    AdminReply reply;
-    reply.position = base;
-    reply.notes.emplace_back(
-        "valid on this node only, because the other one is lost; it becomes a commit when that is possible again");
-    answer(client, std::move(reply));
+    answer(client, reply);
   });
   return true;
 }
@@ -209,7 +215,9 @@ void NodeCore::Impl::answer_request(NodeId origin, std::uint64_t request, AdminR
   const Client client = found->second;
   clients_.erase(found);
   if (client.client == 0) {  // our own overrides, now committed or refused
-    if (reply.error) log(Level::error, "an emergency change could not be committed: " + reply.error->what);
+    if (reply.error && reply.error->code != Errc::unchanged) {
+      log(Level::error, "an emergency change could not be committed: " + reply.error->what);
+    }
     // Those that were given since it was proposed stay, and get their turn.
     const auto done = std::min(client.overrides, overrides_.size());
     overrides_.erase(overrides_.begin(), overrides_.begin() + static_cast<std::ptrdiff_t>(done));

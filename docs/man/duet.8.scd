@@ -19,7 +19,8 @@ duet - look at and change a two-node cluster
 administrators of pcs have in their fingers works with *duet* in place of *pcs*, in the spellings of pcs 0.9 to 0.12.
 
 Options may stand anywhere; *--* ends them. Each change is one commit: it is done when both nodes have stored it, or the
-one node that is left after the other is known to be down. The same command again changes nothing and says _unchanged_.
+one node that is left after the other is known to be down. The same command again changes nothing and says _unchanged_;
+but a node that has lost the other one may refuse it as it would a change, for it cannot know what that one has stored.
 
 Data goes to standard output; progress, warnings and errors go to standard error. An error says what happened, why, and
 what to do about it.

@@ -102,10 +102,10 @@ class Branches {
   int ended_ = 0;
 };
 
-/// An answer "done" to a change of the configuration. Other requests are answered with its position, too, and so is an
-/// emergency change that is valid on one node only.
+/// An answer "done" to a change of the configuration. Other requests are answered with its position, too, and so are an
+/// emergency change that is valid on one node only, and one that changes nothing.
 bool is_acknowledgement(const TraceEvent& event) {
-  if (event.kind != TraceKind::admin_resp || event.get("result") != "ok") return false;
+  if (event.kind != TraceKind::admin_resp || event.get("result") != "ok" || event.text.contains("code")) return false;
   return event.get("what") == "edit" && event.text.contains("index") && !event.text.contains("local");
 }
 

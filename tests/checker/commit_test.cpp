@@ -34,6 +34,12 @@ TEST_CASE("commit: an answer before the own disk has the entry is caught", "[che
   CHECK(violated_by(pair_joined + on_n2 + edit_answered) == std::set<std::string>{"S3a"});
 }
 
+TEST_CASE("commit: unchanged acknowledges nothing: a joiner may say it before its disk has the entry",
+          "[checker][S3]") {
+  const std::string unchanged = "7 n1/a admin_resp client=1 what=edit result=ok code=unchanged epoch=1 index=2\n";
+  CHECK(violated_by(pair_joined + on_n2 + unchanged).empty());
+}
+
 TEST_CASE("commit: an answer before the joined peer's disk has the entry is caught", "[checker][S3]") {
   CHECK(violated_by(pair_joined + on_n1 + edit_answered) == std::set<std::string>{"S3a"});
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S21: what an administrator is told is true. "Done" means that this very change is committed, after everything that
-// was done before he asked; "failed" that it never is. Requests carry "#NUMBER" in their words, the number of the
-// client.
+// was done before he asked; "failed" that it never is; "unchanged" is said of a configuration that has all of that.
+// Requests carry "#NUMBER" in their words, the number of the client.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -122,8 +122,8 @@ class Promises final : public Checker {
         violated(now, fmt::format("request {} is answered with \"failed\", and was committed", client));
       }
     }
-    // With a code: nothing had to be changed. Local: an emergency change, which is no commit (S3b).
-    if (event.get("result") != "ok" || event.text.contains("code") || event.text.contains("local")) return;
+    if (event.get("result") != "ok" || event.text.contains("local")) return;  // an emergency change is no commit (S3b)
+    if (event.get("code") == "unchanged") return unchanged(now, client, number(event, "index"));
     if (!stored_.contains({client, position(event)})) {
       violated(now, fmt::format("request {} is answered with \"done\", and commit {} is not that request", client,
                                 position(event)));
@@ -135,6 +135,12 @@ class Promises final : public Checker {
                                 asked_[client]));
     }
     newest_ = std::max(newest_, index);
+  }
+
+  void unchanged(Duration now, const std::string& client, std::uint64_t index) {
+    if (branches_ || index >= asked_[client]) return;
+    violated(now, fmt::format("request {} is \"unchanged\" by commit {}, but commit {} was done before it was asked",
+                              client, index, asked_[client]));
   }
 
   const ClusterModel& model_;

@@ -51,6 +51,15 @@ TEST_CASE("promises: what was done before somebody asked comes before what he as
   CHECK_FALSE(violates("S21", done("1", "4", "5") + done("3", "5", "6")));
 }
 
+TEST_CASE("promises: unchanged is said of a configuration with all that was done before", "[checker][S21]") {
+  const auto unchanged = [](const std::string& rest) { return says("4.0", "5", "ok code=unchanged epoch=1 " + rest); };
+  const std::string later = done("1", "4", "5") + asks("3.0", "5");
+  CHECK(violates("S21", later + unchanged("index=4")));
+  CHECK_FALSE(violates("S21", later + unchanged("index=5")));
+  CHECK_FALSE(violates("S21", later + unchanged("index=4 local=yes")));
+  CHECK_FALSE(violates("S21", asks("0.5", "5") + done("1", "4", "5") + unchanged("index=4")));
+}
+
 TEST_CASE("promises: a device that lied makes two branches, until both nodes have one chain again", "[checker][S21]") {
   const std::string first = done("1", "4", "5");
   const std::string evidence = "2.2 n2/b evidence id=e evidence_kind=E3 target=1 target_boot=a left=\n";

@@ -76,6 +76,77 @@ TEST_CASE("commits: of two changes that cross on the wire the later one is propo
   CHECK(config.properties.at("no-quorum-policy") == "stop");
 }
 
+TEST_CASE("commits: a request is not judged by a configuration that a prepared one may have replaced", "[node][S21]") {
+  Pair pair;
+  pair.meet();
+  REQUIRE_FALSE(pair.edit(n1, timeout_edit("30s")).error);
+  std::vector<ConfigEdit> first = timeout_edit("40s");
+  std::vector<ConfigEdit> second = timeout_edit("30s");
+  SECTION("it would be unchanged") {}
+  SECTION("it would be a mistake") {
+    first = {CreateResource{primitive("web"), {}}};
+    second = {UpdateResource{"web", {}, {{"target-role", "Stopped"}}, {}}};
+  }
+  pair.node(n4).disk_slow = true;
+  pair.ask(n4, edit_request(first));
+  const auto client = pair.ask(n1, edit_request(second));
+  CHECK_FALSE(pair.node(n1).answers.contains(client));
+  pair.node(n4).disk_slow = false;
+  pair.flush_disk(n4);
+  pair.run();
+  REQUIRE(pair.node(n1).answers.contains(client));
+  CHECK_FALSE(pair.node(n1).answers[client].error);
+  const AdminReply again = pair.edit(n4, second);
+  REQUIRE(again.error);
+  CHECK(again.error->code == Errc::unchanged);
+  CHECK(again.position == pair.node(n1).answers[client].position);
+}
+
+TEST_CASE("commits: a node that was away does not call anything unchanged by what it remembers", "[node][S21]") {
+  Serving pair;
+  const auto role = [](const std::string& value) {
+    return std::vector<ConfigEdit>{UpdateResource{"haproxy", {}, {{"target-role", value}}, {}}};
+  };
+  REQUIRE_FALSE(pair.edit(n1, role("Stopped")).error);
+  REQUIRE_FALSE(pair.edit(n1, timeout_edit("30s")).error);
+  pair.lose(n4);
+  pair.advance(20s);
+  REQUIRE_FALSE(pair.edit(n1, role("Started")).error);
+  REQUIRE_FALSE(pair.edit(n1, timeout_edit("40s")).error);
+  pair.boot(n4, "later");
+
+  const AdminReply refused = pair.edit(n4, timeout_edit("30s"));
+  REQUIRE(refused.error);
+  CHECK(refused.error->code != Errc::unchanged);
+  CHECK_FALSE(pair.edit(n4, role("Stopped")).error);
+  const AdminReply again = pair.edit(n4, role("Stopped"));
+  REQUIRE(again.error);
+  CHECK(again.error->code == Errc::unchanged);
+  CHECK(pair.node(n4).disk.overrides.size() == 1);
+
+  pair.meet();
+  pair.advance(5s);
+  CHECK(pair.runs_on("VIP"));
+  CHECK_FALSE(pair.runs_on("haproxy"));
+}
+
+TEST_CASE("commits: an emergency change that no longer fits takes no other one with it", "[node][S3b]") {
+  Serving pair;
+  const std::vector<ConfigEdit> disable{UpdateResource{"haproxy", {}, {{"target-role", "Stopped"}}, {}}};
+  REQUIRE_FALSE(pair.edit(n1, disable).error);
+  pair.lose(n4);
+  pair.advance(20s);
+  REQUIRE_FALSE(pair.edit(n1, {DeleteObjects{{"haproxy"}}}).error);
+  pair.boot(n4, "later");
+  REQUIRE_FALSE(pair.edit(n4, disable, "disable").error);
+  const bool standby = GENERATE(true, false);
+  if (standby) REQUIRE_FALSE(pair.edit(n4, {SetNodeAttributes{{n4}, {{"standby", "on"}}}}, "standby").error);
+  pair.meet();
+  pair.advance(5s);
+  CHECK(node_options(*pair.node(n1).core->committed().config.node(n4)).standby == standby);
+  CHECK(pair.node(n4).disk.overrides.empty());
+}
+
 TEST_CASE("commits: refused while the peer is lost without evidence, a stop is possible on this node", "[node][S3]") {
   Pair pair;
   pair.meet();
