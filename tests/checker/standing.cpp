@@ -30,10 +30,12 @@ class Standing final : public Checker {
     switch (event.kind) {
       case TraceKind::evidence:
         if (event.get("evidence_kind") != "E3") return;
-        fenced_.try_emplace({event.node, std::string{event.get("target_boot")}}, rings_[event.node]);
+        fenced_.try_emplace({event.node, std::string{event.get("target_boot")}}, Record{rings_[event.node]});
         return;
       case TraceKind::view:
         rings_[event.node] = std::max(rings_[event.node], number(event, "ring"));
+        for (auto& [about, record] : fenced_)
+          record.said |= about.first == event.node && event.text.contains("members");
         return;
       case TraceKind::store_load:  // what it had recorded is gone
         if (!event.text.contains("damaged")) return;
@@ -68,13 +70,13 @@ class Standing final : public Checker {
     return end.get("action") != "stop" && end.get("status") == "done" && end.get("rc") == "0";
   }
 
-  /// The hello of a node that holds the record says so, unless it is of a ring before the record.
+  /// The hello of a node that holds the record says so, unless it is of a view before the record.
   void heard(Duration now, const TraceEvent& event) {
     const auto holder = static_cast<NodeNumber>(number(event, "member"));
     const auto& held = model_.node(holder).evidence;
     const auto record = fenced_.find({holder, event.boot});
     const bool about_me = held.contains(fmt::format("{}/{}", event.node, event.boot)) && record != fenced_.end() &&
-                          rings_[event.node] >= record->second;
+                          record->second.said && rings_[event.node] >= record->second.ring;
     if (about_me && !told_[event.node]) told_[event.node] = now;
   }
 
@@ -119,11 +121,14 @@ class Standing final : public Checker {
   }
 
   const ClusterModel& model_;
-  /// Who has recorded the fencing (E3) of which boot: in which ring.
-  std::map<std::pair<NodeNumber, std::string>, std::uint64_t> fenced_;
-  std::map<NodeNumber, std::uint64_t> rings_;  ///< the newest that each was told of
-  std::set<std::string> ran_;                  ///< "resource/boot"
-  RuleBook<bool> book_;                        ///< no-quorum-policy=ignore
+  struct Record {
+    std::uint64_t ring = 0;  ///< in which it was made
+    bool said = false;       ///< its holder has had a view since: only then is a hello said
+  };
+  std::map<std::pair<NodeNumber, std::string>, Record> fenced_;  ///< who has recorded the fencing (E3) of which boot
+  std::map<NodeNumber, std::uint64_t> rings_;                    ///< the newest that each was told of
+  std::set<std::string> ran_;                                    ///< "resource/boot"
+  RuleBook<bool> book_;                                          ///< no-quorum-policy=ignore
   std::map<NodeNumber, std::optional<Duration>> told_;
 };
 

@@ -18,6 +18,7 @@ const std::string daemons_up = R"(
   3 n1/a evidence id=x evidence_kind=E3 target=2 target_boot=b
 )";
 const std::string hello_told =
+    "4.9 n1/a view members=1,2 joined=2 ring=5\n"
     "4.9 n2/b view members=1,2 joined=1 ring=5\n"
     "5 n2/b join member=1 member_boot=a step=hello\n";
 const std::string later_phase = "9 -- fault fault=phase target=later\n";
@@ -29,8 +30,9 @@ TEST_CASE("standing: who hears that he was fenced goes down within a second", "[
   CHECK_FALSE(violates("S6", daemons_up + hello_told + "5.1 n2/b self_fence\n" + later_phase));
   CHECK_FALSE(violates("S6", daemons_up + hello_told + "5.5 n2/b power_off\n" + later_phase));
   CHECK_FALSE(violates("S6", daemons_up + later_phase));
-  const std::string old_hello = "4.9 n2/b view members=1,2 ring=2\n5 n2/b join member=1 member_boot=a step=hello\n";
-  CHECK_FALSE(violates("S6", daemons_up + old_hello + later_phase));
+  const std::string hello = "5 n2/b join member=1 member_boot=a step=hello\n" + later_phase;
+  CHECK_FALSE(violates("S6", daemons_up + "4 n1/a view members=1 ring=4\n4.9 n2/b view members=1,2 ring=2\n" + hello));
+  CHECK_FALSE(violates("S6", daemons_up + "4.9 n2/b view members=1,2 ring=3\n" + hello));  // said before the record
 }
 
 TEST_CASE("standing: who hears that he was fenced begins nothing more", "[checker][S6]") {
