@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Configuration commits: proposed, prepared on every required node, committed, acknowledged (protocol.md 5). While the
-// peer is lost, emergency commands are node-local overrides instead (S3b).
+// Configuration commits: proposed, prepared on every required node, committed, acknowledged (protocol.md 5).
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -68,8 +67,13 @@ void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
     if (mine) answer_request(origin, body.request, AdminReply{std::move(error), chain_.committed().position, {}, {}});
   };
   if (state_.prepared) {  // the other node was quicker: proposed again when its commit is through
-    if (const auto client = clients_.find(body.request); mine && client != clients_.end())
-      client->second.in_flight = false;
+    const auto client = clients_.find(body.request);
+    if (!mine || client == clients_.end()) return;
+    client->second.in_flight = false;
+    if (client->second.client == 0) {  // overrides: which of them fit is looked at anew then
+      clients_.erase(client);
+      overrides_in_flight_ = 0;
+    }
     return;
   }
   if (auto obstacle = commit_obstacle(); obstacle) return refuse(std::move(*obstacle));
@@ -280,37 +284,6 @@ void NodeCore::Impl::configuration_changed() {
   drop_devices();
   follow_devices();
   fencer_.retry_now(now_);
-}
-
-/// What was ordered in an emergency becomes an ordinary commit as soon as one is possible, under its own words.
-void NodeCore::Impl::maintain_overrides() {
-  if (overrides_.empty() || overrides_in_flight_ > 0 || state_.prepared || commit_obstacle() || !can_send()) return;
-  resume_fencing();  // the other node is back, or known to be down
-  if (overrides_.empty()) return;
-  AdminRequest all = overrides_.back();
-  std::vector<ConfigEdit> edits;
-  std::string words;
-  ClusterConfig config = chain_.committed().config;
-  for (const AdminRequest& request : overrides_) {
-    const auto& more = std::get<std::vector<ConfigEdit>>(request.body);
-    if (auto edited = apply_edits(config, more, true); edited) {
-      config = std::move(*edited);
-    } else if (edited.error().code != Errc::unchanged) {  // a commit is all or nothing: the others would fail with it
-      log(Level::error, fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
-      continue;
-    }
-    edits.insert(edits.end(), more.begin(), more.end());
-    words += (words.empty() ? "" : "; ") + request.command;
-  }
-  all.body = std::move(edits);
-  all.command = fmt::format("{} (given on {} while the other node was lost)", words, identity_.name);
-  Client client;
-  client.request = all;
-  client.deadline = now_ + 1h;
-  client.overrides = overrides_.size();
-  client.in_flight = send(Propose{++request_number_, all});
-  overrides_in_flight_ = client.in_flight ? overrides_.size() : 0;
-  clients_.emplace(request_number_, std::move(client));
 }
 
 }  // namespace duet

@@ -122,6 +122,14 @@ void NodeCore::Impl::evidence_stored(const StoreSolo& solo, bool ok, const std::
   if (adopted) return answer(pending.client, AdminReply{std::nullopt, chain_.committed().position, {}, {}});
   fenced_event_.reset();
   if (ok && fork_mark_) owe({StoreFork{fork_mark_}});  // a word that came too late has taken it off the disk
+  // Nor may the next duetd rely on that word: a join takes the evidence against its boot away.
+  const NodeState& node = state_.nodes[evidence.node];
+  const bool lives = evidence.kind == EvidenceKind::administrator && node.incarnation.boot == evidence.boot;
+  if (ok && lives && node.in_ledger) {
+    std::vector<StoreRecord> records{StoreJoin{evidence.node, node.incarnation}};
+    if (node.evidence) records.emplace_back(StoreEvidence{*node.evidence});  // an older one, which holds
+    owe(std::move(records));
+  }
   answer_error(pending.client, ok ? Error{Errc::refused, "that node is back in the cluster", {}, {}}
                                   : Error{Errc::storage, "it could not be stored, nothing was changed", error,
                                           "see to the disk of this node, then repeat the command"});

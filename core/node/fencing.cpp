@@ -193,7 +193,6 @@ void NodeCore::Impl::maintain_fencing() {
   for (ExecRequest& request : fencer_.advance(clock, fence_run_)) execute(std::move(request));
   fencer_notes();
   maintain_device_monitors();
-  maintain_trials();
   maintain_device_reports();
   maintain_device_ledger();
   if (const auto next = fencer_.next_wakeup(); next) wake_at(*next);

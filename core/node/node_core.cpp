@@ -152,6 +152,7 @@ void NodeCore::Impl::settle_once() {
   maintain_lifetimes();
   maintain_unconfirmed();
   maintain_fencing();
+  maintain_trials();
   insist_on_evidence();  // after it: of two records at a time the newer one would be lost
   maintain_orders();
   maintain_monitors();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Administrators' requests: what is answered here, what goes through the stream, what is possible in an emergency.
+// Administrators' requests: what is answered here, and what goes through the stream.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -13,30 +13,12 @@
 #include "core/node/impl.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet {
 
 namespace {
 
 constexpr Duration answer_within = 30s;  ///< L8
-
-/// Commands that only stop something here, or repair fencing: possible while the peer is in doubt (S3b, protocol.md 4,
-/// 5).
-bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId self) {
-  if (const auto* update = std::get_if<UpdateResource>(&edit); update != nullptr) {
-    if (config.device(update->id) != nullptr) return true;
-    const bool only_role = update->parameters.empty() && update->operations.empty() && update->meta.size() == 1;
-    const auto role = update->meta.find("target-role");
-    return only_role && role != update->meta.end() && role->second == "Stopped";
-  }
-  if (const auto* node = std::get_if<SetNodeAttributes>(&edit); node != nullptr) {
-    if (node->nodes != std::vector<NodeId>{self}) return false;
-    return std::all_of(node->values.begin(), node->values.end(),
-                       [](const auto& value) { return value.first == "standby" || value.first == "maintenance"; });
-  }
-  return std::holds_alternative<CreateDevice>(edit);
-}
 
 /// What keeps it from there now: the move would take place when that ends, and nobody expects it any more. Its company
 /// may be moved next.
@@ -104,41 +86,6 @@ void NodeCore::Impl::dry_run(std::uint64_t client, const std::vector<ConfigEdit>
   answer(client, std::move(reply));
 }
 
-bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& request, const ClusterConfig& edited) {
-  const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
-  const bool emergency = std::all_of(
-      edits.begin(), edits.end(), [&](const ConfigEdit& edit) { return is_emergency(edit, effective_, identity_.id); });
-  if (!emergency || edits.empty() || !damaged_.empty() || state_.fork) return false;
-  if (request.confirm_within || request.verdict != Verdict::none) return false;  // only a commit can be taken back
-  if (request.based_on) return false;  // one of several steps, and the next would be refused: it would stay stopped
-  // Probes have to follow the end of a maintenance, and beside another node only the stream can ask for them (S11).
-  const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
-  if (maintained(effective_) && !maintained(edited) && present_nodes(state_).size() > 1) return false;
-  // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
-  AdminReply reply;
-  reply.position = chain_.committed().position;
-  reply.notes.emplace_back(
-      "valid on this node only, because the other one is lost; it becomes a commit when that is possible again");
-  // What changes nothing here is kept, too, but once: the other node may bring a configuration in which it does.
-  if (edited == effective_ && std::ranges::count(overrides_, request.command, &AdminRequest::command) > 0) {
-    reply.error = Error{Errc::unchanged, "unchanged"};
-    answer(client, std::move(reply));
-    return true;
-  }
-  persist({StoreOverride{request}}, [this, client, request, reply](bool ok, const std::string& error) {
-    if (!ok) return answer_error(client, {Errc::storage, "the change was not stored, nothing was changed", error, {}});
-    overrides_.push_back(request);
-    if (!owed_.empty()) store_overrides();  // perhaps after what is on its way: that earlier ones are gone
-    tell_request(identity_.id, request);
-    const ClusterConfig before = effective_;
-    refresh_effective();
-    if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, effective_);
-    configuration_changed();
-    answer(client, reply);
-  });
-  return true;
-}
-
 void NodeCore::Impl::propose_for(std::uint64_t client, const AdminRequest& request) {
   Client entry;
   entry.client = client;
@@ -175,7 +122,9 @@ void NodeCore::Impl::maintain_clients() {
         answer_error(number, std::move(*obstacle));
         continue;
       }
-      client.in_flight = send(Propose{item->first, client.request});
+      // Emergency changes were acknowledged before it was asked: it must not overtake them (S21).
+      const bool waits = edit && client.client != 0 && !overrides_.empty();
+      if (!waits) client.in_flight = send(Propose{item->first, client.request});
     }
     wake_at(client.deadline);
     ++item;
@@ -210,6 +159,13 @@ void NodeCore::Impl::answer_request(NodeId origin, std::uint64_t request, AdminR
   // Our own overrides stay until they are a commit. A disk that is full now is tried again in a moment.
   if (found->second.client == 0 && reply.error && reply.error->code == Errc::storage) {
     found->second.deadline = now_ + write_retry;
+    std::erase_if(clients_, [&](const auto& item) {  // changes that wait behind them would fare no better
+      const Client& waiting = item.second;
+      const bool edit = std::holds_alternative<std::vector<ConfigEdit>>(waiting.request.body);
+      if (!edit || waiting.client == 0 || waiting.in_flight || waiting.accepted) return false;
+      answer_error(waiting.client, *reply.error);
+      return true;
+    });
     return;
   }
   const Client client = found->second;
@@ -228,12 +184,6 @@ void NodeCore::Impl::answer_request(NodeId origin, std::uint64_t request, AdminR
     return;
   }
   answer(client.client, std::move(reply));
-}
-
-void NodeCore::Impl::store_overrides() {
-  std::vector<StoreRecord> records{StoreClearOverrides{}};
-  for (const AdminRequest& left : overrides_) records.emplace_back(StoreOverride{left});
-  owe(std::move(records));
 }
 
 /// Resources that may be running and would be gone, or be something else: nobody could stop them any more.

@@ -3,7 +3,7 @@
 duet_test(node_test LABEL unit
   SOURCES pair.cpp cluster_view_test.cpp commits_test.cpp devices_test.cpp driver_trace_test.cpp emergency_test.cpp
           evidence_test.cpp fencing_test.cpp join_test.cpp leave_test.cpp lifetimes_test.cpp members_test.cpp
-          node_core_test.cpp notices_test.cpp operations_test.cpp requests_test.cpp
+          node_core_test.cpp notices_test.cpp operations_test.cpp overrides_test.cpp requests_test.cpp
           resource_use_test.cpp story_test.cpp stream_test.cpp
           timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
   DEPENDS node)

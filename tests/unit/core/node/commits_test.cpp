@@ -130,23 +130,6 @@ TEST_CASE("commits: a node that was away does not call anything unchanged by wha
   CHECK_FALSE(pair.runs_on("haproxy"));
 }
 
-TEST_CASE("commits: an emergency change that no longer fits takes no other one with it", "[node][S3b]") {
-  Serving pair;
-  const std::vector<ConfigEdit> disable{UpdateResource{"haproxy", {}, {{"target-role", "Stopped"}}, {}}};
-  REQUIRE_FALSE(pair.edit(n1, disable).error);
-  pair.lose(n4);
-  pair.advance(20s);
-  REQUIRE_FALSE(pair.edit(n1, {DeleteObjects{{"haproxy"}}}).error);
-  pair.boot(n4, "later");
-  REQUIRE_FALSE(pair.edit(n4, disable, "disable").error);
-  const bool standby = GENERATE(true, false);
-  if (standby) REQUIRE_FALSE(pair.edit(n4, {SetNodeAttributes{{n4}, {{"standby", "on"}}}}, "standby").error);
-  pair.meet();
-  pair.advance(5s);
-  CHECK(node_options(*pair.node(n1).core->committed().config.node(n4)).standby == standby);
-  CHECK(pair.node(n4).disk.overrides.empty());
-}
-
 TEST_CASE("commits: refused while the peer is lost without evidence, a stop is possible on this node", "[node][S3]") {
   Pair pair;
   pair.meet();

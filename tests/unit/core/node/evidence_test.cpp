@@ -183,6 +183,25 @@ TEST_CASE("evidence: with fencing switched off, a peer that is back before the r
   CHECK(pair.state(n1).joined().size() == 2);
 }
 
+TEST_CASE("evidence: a word that is refused because the node is back does not stay on the disk", "[node][S1][S21]") {
+  Serving pair;
+  pair.fence_works = false;
+  pair.lose(n4);
+  pair.advance(1s);
+  pair.node(n1).disk_slow = true;
+  AdminRequest confirm;
+  confirm.body = ClusterAction{ConfirmFenced{n4}};
+  const auto client = pair.ask(n1, confirm);
+  pair.step(n1, ViewChanged{100, {n1, n4}, {}, {n4}});  // and no hello follows
+  pair.node(n1).disk_slow = false;
+  pair.flush_disk(n1);
+  pair.run();
+  REQUIRE(pair.node(n1).answers.at(client).error);
+  pair.restart(n1);
+  pair.alone(n1);
+  CHECK_FALSE(pair.state(n1).nodes.at(n4).evidence);
+}
+
 TEST_CASE("evidence: a node that was set up alone does not take the other one for down in its next boot",
           "[node][S3e]") {
   Pair pair;

@@ -145,3 +145,11 @@ TEST_CASE("trials: a swapped map is known by the UUID of the machine", "[node][t
   CHECK(fault_of(reply, n1) == TrialFault::none);
   CHECK(fault_of(reply, n4) == TrialFault::other_machine);
 }
+
+TEST_CASE("trials: the other node reports although its duet-execd is away", "[node][trial][L8]") {
+  Serving pair;
+  pair.step(n4, ExecLost{});
+  const auto client = pair.ask(n1, trial_request());
+  REQUIRE(pair.node(n1).answers.contains(client));
+  CHECK(fault_of(pair.node(n1).answers[client], n4) == TrialFault::not_tried);
+}
