@@ -32,6 +32,9 @@ class TrueCause final : public Checker {
       case TraceKind::exec_end:
         if (event.get("status") != "voided" && event.get("status") != "cancelled") ended(now, event);
         return;
+      case TraceKind::op_end:  // a probe that has outlived its duetd tells nobody anything: the next one probes anew
+        if (event.get("action") == "probe") end_failed_stop(now, event);
+        return;
       case TraceKind::dev_result:
         if (event.get("action") == "status") says_off_[event.boot] = {now, event.get("rc") == "2"};
         return;
@@ -121,14 +124,18 @@ class TrueCause final : public Checker {
                        [&](const auto& stop) { return !stop.second || heard - *stop.second <= told_within; });
   }
 
+  void end_failed_stop(Duration now, const TraceEvent& end) {
+    auto& stops = failed_stops_[end.boot];
+    const auto stop = stops.find(std::string{end.get("resource")});
+    if (stop != stops.end() && !stop->second && says_stopped(end)) stop->second = now;
+  }
+
   /// Configured with on-fail=fence, now or earlier, and not a success (7 is one for a probe only).
   void ended(Duration now, const TraceEvent& event) {
     const bool failed = event.get("status") != "done" || event.get("rc") != "0";
-    auto& stops = failed_stops_[event.boot];
-    if (const auto stop = stops.find(std::string{event.get("resource")}); stop != stops.end() && !stop->second) {
-      if (says_stopped(event)) stop->second = now;
-    }
-    if (event.get("action") == "stop" && failed) stops[std::string{event.get("resource")}] = std::nullopt;
+    if (event.get("action") != "probe") end_failed_stop(now, event);
+    if (event.get("action") == "stop" && failed)
+      failed_stops_[event.boot][std::string{event.get("resource")}] = std::nullopt;
     const std::string rule = fmt::format("{}/{}", event.get("resource"), event.get("action"));
     if (failed && rules_.contains(rule)) failed_by_rule_.insert(event.boot);
   }

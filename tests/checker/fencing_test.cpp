@@ -90,12 +90,18 @@ TEST_CASE("fencing: who is known to be down is left alone, until he is back", "[
 
 TEST_CASE("fencing: a failed stop that has succeeded since is no reason any more", "[checker][S4]") {
   const std::string failed = "4 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n";
-  const std::string stopped = "5 n2/b exec_end resource=r action=probe op=1.2.1 status=done rc=7\n";
-  const std::string other = "5 n2/b exec_end resource=q action=probe op=1.2.1 status=done rc=7\n";
+  const std::string stopped = "5 n2/b op_end resource=r action=probe op=1.2.1 status=done rc=7\n";
+  const std::string other = "5 n2/b op_end resource=q action=probe op=1.2.1 status=done rc=7\n";
   CHECK(violated_by(both_up + failed + stopped + dispatch_of("stop_failed", "14"))
             .empty());  // it may not have heard of it
   CHECK(violated_by(both_up + failed + stopped + dispatch_of("stop_failed", "16")) == std::set<std::string>{"S4"});
   CHECK(violated_by(both_up + failed + other + dispatch_of("stop_failed", "16")).empty());
+  const auto run = [&](const std::string& words) {
+    return violated_by(both_up + failed + "5 n2/b exec_end resource=r op=1.2.1 status=done " + words + "\n" +
+                       dispatch_of("stop_failed", "16"));
+  };
+  CHECK(run("action=stop rc=0").contains("S4"));
+  CHECK(run("action=probe rc=7").empty());  // no duetd has taken that result
 }
 
 TEST_CASE("fencing: the word of a host is none without that of the device", "[checker][S4]") {
