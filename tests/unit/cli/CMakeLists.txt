@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of cli.
 duet_test(cli_test LABEL unit
-  SOURCES access_test.cpp cluster_test.cpp commands_test.cpp connection_test.cpp crash_test_test.cpp debug_test.cpp
-          device_trial_test.cpp doctor_test.cpp events_test.cpp file_test.cpp fixture.cpp furnished.cpp
+  SOURCES access_test.cpp behind_test.cpp cluster_test.cpp commands_test.cpp connection_test.cpp crash_test_test.cpp
+          debug_test.cpp device_trial_test.cpp doctor_test.cpp events_test.cpp file_test.cpp fixture.cpp furnished.cpp
           golden_test.cpp http_probe_test.cpp key_test.cpp last_move_test.cpp machine_check_test.cpp manual_test.cpp
           message_ids_test.cpp messages_test.cpp moves_test.cpp outage_test.cpp pairing_test.cpp parse_test.cpp
           parts_test.cpp placement_test.cpp report_test.cpp schema.cpp schema_test.cpp setup_test.cpp stream_test.cpp

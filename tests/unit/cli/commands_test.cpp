@@ -201,32 +201,6 @@ TEST_CASE("node: standby of this node without a name, of all, the same again is 
   CHECK(duet(daemon, "node attribute").out == "Node Attributes:\n server4: rack=7\n");
 }
 
-TEST_CASE("node, property: where this node may be behind the other, the daemon says what is unchanged", "[cli][node]") {
-  const auto asks_daemon = [](const auto& arrange) {
-    const auto asks = [&](const char* line) {
-      FakeDaemon daemon;
-      daemon.view = tutorial_view();
-      arrange(daemon.view.state);
-      CHECK(duet(daemon, line).code == 0);
-      return !daemon.requests.empty();
-    };
-    const bool asked = asks("node unstandby");
-    CHECK(asks("property set maintenance-mode=false") == asked);
-    return asked;
-  };
-  const auto without = [](NodeId node, bool solo) {
-    return [=](ClusterState& state) {
-      state.nodes[node].membership = Membership::absent;
-      state.solo = solo;
-    };
-  };
-  CHECK_FALSE(asks_daemon([](ClusterState&) {}));
-  CHECK(asks_daemon([](ClusterState& state) { state.prepared.emplace(); }));
-  CHECK(asks_daemon(without(server4, false)));
-  CHECK_FALSE(asks_daemon(without(server4, true)));
-  CHECK(asks_daemon(without(server1, true)));
-}
-
 TEST_CASE("stonith create: warns of a device without proof, reads secrets from standard input", "[cli][stonith]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();

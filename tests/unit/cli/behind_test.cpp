@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// "Unchanged", said on a node that may not have the newest configuration.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/cli/fixture.hpp"
+
+namespace duet::cli::test {
+
+TEST_CASE("node, property: where this node may be behind the other, the daemon says what is unchanged", "[cli][node]") {
+  const auto asks_daemon = [](const auto& arrange) {
+    const auto asks = [&](const char* line) {
+      FakeDaemon daemon;
+      daemon.view = tutorial_view();
+      arrange(daemon.view.state);
+      CHECK(duet(daemon, line).code == 0);
+      return !daemon.requests.empty();
+    };
+    const bool asked = asks("node unstandby");
+    CHECK(asks("property unset maintenance-mode") == asked);
+    return asked;
+  };
+  const auto without = [](NodeId node, bool solo) {
+    return [=](ClusterState& state) {
+      state.nodes[node].membership = Membership::absent;
+      state.solo = solo;
+    };
+  };
+  CHECK_FALSE(asks_daemon([](ClusterState&) {}));
+  CHECK(asks_daemon([](ClusterState& state) { state.prepared.emplace(); }));
+  CHECK(asks_daemon(without(server4, false)));
+  CHECK_FALSE(asks_daemon(without(server4, true)));
+  CHECK(asks_daemon(without(server1, true)));
+}
+
+}  // namespace duet::cli::test
