@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/constraint_id.hpp"
 
 namespace duet::v1 {
 
@@ -118,6 +119,13 @@ duet::Error Check::error(std::string_view subject) const {
 void Check::id(const char* field, const std::string& wire, ObjectId& out) {
   if (!within(field, wire.size(), limits::id_length)) return;
   if (!is_id(wire)) return refuse(field, wire, "an id: a letter or '_', then letters, digits, '_', '.', '-'");
+  out = wire;
+}
+
+void Check::constraint_id(const char* field, const std::string& wire, ObjectId& out) {
+  if (!within(field, wire.size(), constraint_id_length)) return;
+  if (!is_constraint_id(wire))
+    return refuse(field, wire, "an id: a letter or '_', then letters, digits, '_', '.', '-', '+'");
   out = wire;
 }
 

@@ -44,6 +44,8 @@ class Check {
 
   /// [A-Za-z_][A-Za-z0-9_.-]{0,63}
   void id(const char* field, const std::string& wire, ObjectId& out);
+  /// As is_constraint_id().
+  void constraint_id(const char* field, const std::string& wire, ObjectId& out);
   /// Not 0.
   void node(const char* field, std::uint32_t wire, NodeId& out);
   /// Letters, digits, '.', '-', '_'; starts with a letter or digit; at most limits::node_name_length.

@@ -143,7 +143,7 @@ void put(LocationConstraint& wire, const duet::LocationConstraint& value) {
 }
 
 void take(Check& check, const LocationConstraint& wire, duet::LocationConstraint& value) {
-  check.id("id", wire.id(), value.id);
+  check.constraint_id("id", wire.id(), value.id);
   check.id("resource", wire.resource(), value.resource);
   check.node("node", wire.node(), value.node);
   take_score(check, wire.score(), value.score);
@@ -158,7 +158,7 @@ void put(ColocationConstraint& wire, const duet::ColocationConstraint& value) {
 }
 
 void take(Check& check, const ColocationConstraint& wire, duet::ColocationConstraint& value) {
-  check.id("id", wire.id(), value.id);
+  check.constraint_id("id", wire.id(), value.id);
   check.id("resource", wire.resource(), value.resource);
   check.id("with", wire.with(), value.with);
   take_score(check, wire.score(), value.score);
@@ -175,7 +175,7 @@ void put(OrderConstraint& wire, const duet::OrderConstraint& value) {
 }
 
 void take(Check& check, const OrderConstraint& wire, duet::OrderConstraint& value) {
-  check.id("id", wire.id(), value.id);
+  check.constraint_id("id", wire.id(), value.id);
   check.id("first", wire.first(), value.first);
   check.id("then", wire.then(), value.then);
   take_enum(check, "first_action", wire.first_action(), value.first_action);

@@ -153,7 +153,7 @@ void take(Check& check, const AddOrder& wire, duet::AddOrder& value) {
 }
 
 void take(Check& check, const DeleteConstraints& wire, duet::DeleteConstraints& value) {
-  take_ids(check, "ids", wire.ids(), limits::constraints, value.ids);
+  take_ids(check, "ids", wire.ids(), limits::constraints, value.ids, &Check::constraint_id);
 }
 
 void take(Check& check, const ClearResource& wire, duet::ClearResource& value) {

@@ -48,13 +48,13 @@ inline void put_ids(Repeated<std::string>& wire, const std::vector<ObjectId>& va
 }
 
 inline void take_ids(Check& check, const char* field, const Repeated<std::string>& wire, std::size_t limit,
-                     std::vector<ObjectId>& out) {
+                     std::vector<ObjectId>& out, decltype(&Check::id) take_one = &Check::id) {
   const auto size = static_cast<std::size_t>(wire.size());
   if (!check.within(field, size, limit)) return;
   out.resize(size);
   for (std::size_t i = 0; i < size; ++i) {
     const Check::Scope scope{check, field, i};
-    check.id("", wire.Get(static_cast<int>(i)), out[i]);
+    (check.*take_one)("", wire.Get(static_cast<int>(i)), out[i]);
   }
 }
 

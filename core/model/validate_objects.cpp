@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/constraint_id.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/validate_parts.hpp"
 
@@ -38,15 +39,6 @@ bool good_node_name(std::string_view name) {
     return false;
   return std::all_of(name.begin(), name.end(),
                      [](char c) { return letter(c) || digit(c) || c == '_' || c == '.' || c == '-'; });
-}
-
-/// Constraint ids are made by us from other ids and scores, so they may be longer than what people choose.
-constexpr std::size_t constraint_id_length = 3 * limits::id_length + 32;
-
-bool good_constraint_id(std::string_view id) {
-  return !id.empty() && id.size() <= constraint_id_length && (letter(id.front()) || id.front() == '_') &&
-         std::all_of(id.begin(), id.end(),
-                     [](char c) { return letter(c) || digit(c) || c == '_' || c == '.' || c == '-' || c == '+'; });
 }
 
 class ObjectCheck {
@@ -95,7 +87,7 @@ class ObjectCheck {
   }
 
   void id(std::string_view kind, const ObjectId& id, bool constraint = false) {
-    if (constraint ? !good_constraint_id(id) : !good_id(id)) {
+    if (constraint ? !is_constraint_id(id) : !good_id(id)) {
       error(out_, escape_line(id, 80), fmt::format("{} is not an id of a {}", quoted(id), kind),
             "a letter or '_', then letters, digits, '.', '_' or '-', together at most 64");
     }
@@ -113,10 +105,15 @@ class ObjectCheck {
     for (const auto& item : config_.locations) id("location constraint", item.id, true);
     for (const auto& item : config_.colocations) id("colocation constraint", item.id, true);
     for (const auto& item : config_.orders) id("order constraint", item.id, true);
-    const std::size_t count = config_.primitives.size() + config_.devices.size();
-    if (count > limits::resources) {
-      error(out_, {}, fmt::format("{} resources are more than the limit of {}", count, limits::resources));
-    }
+    at_most("resources", config_.primitives.size() + config_.devices.size(), limits::resources);
+    at_most("location constraints", config_.locations.size(), limits::constraints);
+    at_most("colocation constraints", config_.colocations.size(), limits::constraints);
+    at_most("order constraints", config_.orders.size(), limits::constraints);
+  }
+
+  /// Beyond these limits the decoder refuses a configuration: it must not be committed.
+  void at_most(std::string_view what, std::size_t count, std::size_t limit) {
+    if (count > limit) error(out_, {}, fmt::format("{} {} are more than the limit of {}", count, what, limit));
   }
 
   void groups() {

@@ -190,6 +190,11 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
   constexpr std::array<std::string_view, 12> known{"start",        "stop",         "monitor", "status",
                                                    "reload",       "reload-agent", "promote", "demote",
                                                    "migrate_from", "migrate_to",   "notify",  "validate-all"};
+  if (operations.size() > limits::operations_per_resource) {
+    error(out, subject,
+          fmt::format("{}: {} operations are more than the limit of {}", subject, operations.size(),
+                      limits::operations_per_resource));
+  }
   std::set<std::pair<std::string_view, Duration>> seen;
   for (const Operation& operation : operations) {
     const std::string interval = format_duration(operation.interval);

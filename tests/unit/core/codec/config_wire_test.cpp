@@ -145,3 +145,18 @@ TEST_CASE("config wire: a commit has hashes that can be hashes, and a typed comm
   other.set_author("a\nb");
   CHECK(why_refused<ConfigEntry>(other).starts_with("author: 'a\\nb' is not"));
 }
+
+TEST_CASE("config wire: the id of a constraint may be as long as those that are made of other ids", "[codec]") {
+  const auto refused = [](const std::string& id) {
+    return spoiled_config([&](v1::ClusterConfig& wire) {
+      wire.mutable_locations(0)->set_id(id);
+      wire.mutable_colocations(0)->set_id(id);
+      wire.mutable_orders(0)->set_id(id);
+    });
+  };
+  const std::string accepted = refused("short");
+  const std::string name(limits::id_length, 'a');
+  CHECK(refused("colocation-" + name + "-" + name + "-+INFINITY") == accepted);
+  CHECK(refused(std::string(225, 'a')) != accepted);
+  CHECK(refused("a b") != accepted);
+}

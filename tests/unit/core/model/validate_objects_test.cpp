@@ -103,3 +103,20 @@ TEST_CASE("validate: more than 1,000 resources are refused", "[model][S22]") {
   }
   CHECK(finds(config, "more than the limit of 1000", true));
 }
+
+TEST_CASE("validate: no more operations and constraints than the other node would read", "[model][S22]") {
+  ClusterConfig config = test::valid_config();
+  const ObjectId id = config.primitives.front().id;
+  for (std::size_t i = 1; i <= limits::operations_per_resource + 1; ++i) {
+    Operation operation;
+    operation.action = "monitor";
+    operation.interval = std::chrono::hours{i};
+    config.primitives.front().operations.push_back(operation);
+  }
+  CHECK(finds(config, "operations are more than the limit of 64", true));
+  config = test::valid_config();
+  for (std::size_t i = 0; i <= limits::constraints; ++i) {
+    config.locations.push_back({"L" + std::to_string(i), id, NodeId{1}, Score{1}, {}});
+  }
+  CHECK(finds(config, "location constraints are more than the limit of 10000", true));
+}
