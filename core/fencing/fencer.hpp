@@ -81,6 +81,8 @@ class Fencer {
   /// The request for which power has been switched already, or tried to be. The victim may leave the cluster in an
   /// orderly way because of it (libvirt ends a container by SIGTERM first): that takes no cause away.
   [[nodiscard]] std::optional<FenceRequest> begun() const { return attempts_ > 0 ? request_ : std::nullopt; }
+  /// The last try has failed, and the next one has not begun.
+  [[nodiscard]] bool backs_off() const { return phase_ == Phase::backing_off; }
   /// Retries now instead of after the back-off (a device was repaired, the administrator asks).
   void retry_now(Instant now);
 

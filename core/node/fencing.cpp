@@ -149,6 +149,12 @@ std::optional<FenceRequest> NodeCore::Impl::current_cause() const {
   const bool outdated = begun && begun->cause == CauseKind::silent && request && request->cause == CauseKind::lost;
   // An administrator has had his answer by now: it takes another cause to go on.
   const bool answered = begun && begun->cause == CauseKind::administrator;
+  // While not even our own messages come back a duetd may have returned unheard: no new try for its silence (S4).
+  const auto& next = begun ? begun : request;
+  const bool between_tries = !begun || fencer_.backs_off();
+  const bool silence_only = !request || request->cause == CauseKind::silent;
+  if (next && next->cause == CauseKind::silent && silence_only && between_tries && tick_is_overdue())
+    return std::nullopt;
   if (same_boot && !outdated && !answered && !in_view(*target) && !node->second.evidence) return begun;
   // Not even our own messages come back: nobody knows since when the other one has been without us. Who may lose waits
   // until they do (S5).

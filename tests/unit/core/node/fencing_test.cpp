@@ -329,3 +329,21 @@ TEST_CASE("fencing: a node in maintenance whose machine is there is not fenced b
   pair.advance(150s);
   CHECK(pair.powered_off.empty());
 }
+
+TEST_CASE("fencing: a silent duetd is not tried again while nobody could hear it come back", "[node][S4]") {
+  Serving pair;
+  pair.fence_works = false;
+  pair.lose(pair.active, LeaveReason::process_down);
+  pair.advance(45s);
+  const auto& calls = pair.node(pair.other).fence_calls;
+  REQUIRE_FALSE(calls.empty());
+  pair.wire_cut = true;
+  pair.advance(3s);
+  const std::size_t before = calls.size();
+  pair.advance(70s);
+  CHECK(calls.size() == before);
+  pair.wire_cut = false;
+  pair.fence_works = true;
+  pair.advance(45s);
+  CHECK(pair.powered_off.contains(pair.active));
+}
