@@ -45,7 +45,6 @@ void Executor::want_monitors(std::vector<WantedMonitor> wanted, Instant now) {
   for (auto& [resource, jobs] : by_resource) {
     if (jobs.empty()) continue;
     Lane& lane = lanes_[resource];
-    lane.deleted = false;
     for (auto& [interval, monitor] : jobs) {
       auto& job = monitor.job;
       const auto [slot, added] = lane.monitors.try_emplace(interval);
@@ -60,8 +59,8 @@ void Executor::want_monitors(std::vector<WantedMonitor> wanted, Instant now) {
   });
 }
 
-void Executor::forget(const ObjectId& resource) {
-  if (const auto lane = lanes_.find(resource); lane != lanes_.end()) lane->second.deleted = true;
+void Executor::forget_all_but(const std::function<bool(const ObjectId&)>& configured) {
+  for (auto& [resource, lane] : lanes_) lane.deleted = !configured(resource);
 }
 
 void Executor::accept(const Order& order, RunAgent job, Instant) {
@@ -71,7 +70,7 @@ void Executor::accept(const Order& order, RunAgent job, Instant) {
   if (lane.queued) void_order(lane, "superseded by a later order");
   job.op = order.id;
   lane.queued = std::move(job);
-  lane.hinted = lane.deleted = false;
+  lane.hinted = false;
   const bool monitor_runs = lane.running && !is_order(lane.running->job);
   if (monitor_runs && !lane.running->cancelled) {
     lane.running->cancelled = true;

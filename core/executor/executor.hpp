@@ -3,6 +3,7 @@
 // and results that are kept until the stream has them. Local state: it only proposes messages.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -66,8 +67,8 @@ class Executor {
   /// duet-execd goes on keeping the results of its stops, also when the stream has them, until release_stops().
   void hold_stops(const ObjectId& resource);
   void release_stops(const ObjectId& resource);
-  /// It is configured no longer: nothing is remembered of it once its last operation has ended.
-  void forget(const ObjectId& resource);
+  /// What is not configured: nothing is remembered of it once its last operation has ended.
+  void forget_all_but(const std::function<bool(const ObjectId&)>& configured);
 
   /// For the join report. Kept results of before this process are part of it and are not proposed.
   [[nodiscard]] std::vector<ReportedOp> report() const;

@@ -271,7 +271,6 @@ void NodeCore::Impl::configuration_changed() {
   for (auto item = known_agents_.begin(); item != known_agents_.end();) {
     if (effective_.primitive(item->first) == nullptr) {
       execute(ForgetResource{item->first, item->second});
-      executor_.forget(item->first);
       std::erase_if(story_.orders, [&](const auto& order) { return order.first.first == item->first; });
       item = known_agents_.erase(item);
     } else {

@@ -289,6 +289,7 @@ void NodeCore::Impl::maintain_monitors() {
     job->check_level = monitor.check_level;
     wanted.push_back({std::move(*job), monitor.start_delay});
   }
+  executor_.forget_all_but([this](const ObjectId& resource) { return known_agents_.contains(resource); });
   executor_.want_monitors(std::move(wanted), now_);
 }
 

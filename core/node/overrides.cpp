@@ -120,6 +120,8 @@ void NodeCore::Impl::maintain_overrides() {
     }
     fitting.push_back(request);
   }
+  // An earlier proposal of them that was prepared, and then overtaken by a join, gets no answer any more.
+  std::erase_if(clients_, [](const auto& item) { return item.second.overrides > 0; });
   Client client;
   client.request = as_one(fitting, identity_.name);
   client.deadline = now_ + 1h;

@@ -232,7 +232,7 @@ TEST_CASE("executor: a resource that was deleted is forgotten when its last resu
   ExecutorBench bench;
   bench.order(Action::probe);
   const RunAgent probe = bench.run();
-  bench.executor.forget("VIP");
+  bench.executor.forget_all_but([](const ObjectId&) { return false; });
   bench.executor.want_monitors({}, bench.now);
   CHECK(bench.executor.lanes() == 1);
   bench.executor.ended(probe.run, outcome(7), bench.now);

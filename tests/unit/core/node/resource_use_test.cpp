@@ -21,3 +21,15 @@ TEST_CASE("resource use: a change waits in the queues until the disks have it", 
   CHECK(length("writes") == "0");
   CHECK(length("requests") == "0");
 }
+
+TEST_CASE("resource use: what duet-execd has kept of a resource that is not configured is forgotten", "[node][S22]") {
+  Serving pair;
+  pair.lose(pair.other, LeaveReason::process_down);
+  PairNode& node = pair.node(pair.other);
+  ExecWelcome welcome{.boot = BootId{node.boot}, .duetd_start = node.starts + 1, .runs = {}};
+  welcome.runs.push_back({77, OpId{1, 1, n1}, "gone", Action::probe, {}, OpOutcome{}});
+  pair.restart(pair.other, welcome);
+  pair.meet();
+  pair.advance(2s);
+  CHECK(node.core->resource_use().get("lanes") == "2");
+}
