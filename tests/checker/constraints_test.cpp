@@ -215,6 +215,33 @@ TEST_CASE("rest: an unmanaged one whose probe has failed holds what it stands on
   CHECK(wrong(config_with(rules, "45") + probed("4")));
 }
 
+TEST_CASE("rest: an unmanaged one whose monitor has failed holds what it stands on", "[checker][S14]") {
+  const auto monitor = [](const std::string& at, const std::string& code) {
+    return at + " n2/b exec_end action=monitor interval_ms=10000 status=done resource=r2 rc=" + code + "\n";
+  };
+  const std::string state = config_with("banned=r1@1; orders=r1>r2; unmanaged=r2", "45") + started("40", node1, "r1");
+  CHECK_FALSE(wrong(state + monitor("46", "1")));
+  CHECK(wrong(state + monitor("46", "7")));
+}
+
+TEST_CASE("rest: a failure that was ignored stays so until somebody looks again", "[checker][S14]") {
+  const auto fails = [](const std::string& at) {
+    return at + " n1/a exec_end action=monitor interval_ms=10000 status=done rc=7 resource=r1\n";
+  };
+  const std::string ignored = config_with("together=r2>r1; tolerant=r1") + started("40", node1, "r1") +
+                              started("41", node1, "r2") + truth("45", node1, "r1", "down") + fails("46") +
+                              config_with("together=r2>r1;", "47");
+  CHECK_FALSE(wrong(ignored));
+  CHECK(wrong(ignored + fails("48")));
+}
+
+TEST_CASE("rest: a node with an emergency change goes by other rules than the committed ones", "[checker][S14]") {
+  const std::string banned =
+      config_with("banned=r1@1;", "45") + started("40", node1, "r1") + "46 n1/a commit_durable step=override\n";
+  CHECK_FALSE(wrong(banned));
+  CHECK(wrong(banned + "47 n1/a commit_durable step=clear_overrides\n"));
+}
+
 TEST_CASE("rest: what something on a node in maintenance comes after cannot stop", "[checker][S14]") {
   const std::string both = started("40", node1, "r1") + started("41", node2, "r2");
   CHECK(wrong(config_with("orders=r1>r2; banned=r1@1;", "45") + both));

@@ -176,7 +176,9 @@ class TrueCause final : public Checker {
 };
 
 /// Two nodes that powered each other off, in the same boots. Outside the promise is what happens, while the two are at
-/// it, to a device that is slower than F_max or fails, and by an order of an administrator.
+/// it, to a device that is slower than F_max or fails, and by an order of an administrator. And a duetd that has
+/// started while the other node slept, and has never seen it: one waits from its start, the other from its waking (ADR
+/// 0037).
 class OneWinner final : public Checker {
  public:
   OneWinner() : Checker{"S5"} {}
@@ -186,6 +188,7 @@ class OneWinner final : public Checker {
     if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") {
       device_fault_ = std::max(device_fault_, fault_end(now, event));
     }
+    follow_strangers(event);
     if (event.kind == TraceKind::fence_cause)
       wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
     if (event.kind == TraceKind::fence_dispatch) {  // it may strike a later boot of its target, too
@@ -203,13 +206,25 @@ class OneWinner final : public Checker {
     const auto back = killed_by_.find(killer);
     const bool mutual = back != killed_by_.end() && back->second == event.boot;
     const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
-    if (mutual && began > std::max({device_fault_, excused_order_[killer], excused_order_[event.boot]}))
+    const bool strangers = strangers_.contains({killer, event.boot}) || strangers_.contains({event.boot, killer});
+    if (mutual && !strangers && began > std::max({device_fault_, excused_order_[killer], excused_order_[event.boot]}))
       violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
   }
 
  private:
   static constexpr Duration usual_order = 2500ms;  // F_max
   static constexpr Duration latest_order = 100s;   // of a device that hangs, tests/sim/fence.cpp
+
+  void follow_strangers(const TraceEvent& event) {
+    if (event.kind == TraceKind::pause) asleep_.insert(event.boot);
+    if (event.kind == TraceKind::resume) asleep_.erase(event.boot);
+    if (event.kind == TraceKind::proc_start && event.get("process") == "duetd") asleep_at_start_[event.boot] = asleep_;
+    if (event.kind != TraceKind::fence_cause) return;
+    const std::pair pair{event.boot, std::string{event.get("target_boot")}};
+    strangers_.erase(pair);
+    if (event.get("cause_kind") == "startup" && asleep_at_start_[event.boot].contains(pair.second))
+      strangers_.insert(pair);
+  }
 
   [[nodiscard]] Duration wanted_since(const std::string& by, const std::string& target, Duration now) const {
     const auto found = wanted_.find({by, target});
@@ -218,8 +233,11 @@ class OneWinner final : public Checker {
 
   std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
   std::map<std::string, std::string> killed_by_;
-  Duration device_fault_{-1};                      ///< the end of the last one
-  std::map<std::string, Duration> excused_order_;  ///< boot: until when such an order of it may strike
+  std::set<std::string> asleep_;                                  ///< boots
+  std::map<std::string, std::set<std::string>> asleep_at_start_;  ///< boot: when its duetd started
+  std::set<std::pair<std::string, std::string>> strangers_;       ///< boot and its target, by the last cause
+  Duration device_fault_{-1};                                     ///< the end of the last one
+  std::map<std::string, Duration> excused_order_;                 ///< boot: until when such an order of it may strike
 };
 
 class RealSuccess final : public Checker {

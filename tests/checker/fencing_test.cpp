@@ -135,6 +135,20 @@ TEST_CASE("fencing: two nodes that kill each other are caught, unless a device w
   CHECK(violated_by(earlier_order("104", "n1/z")).contains("S5"));  // that order has switched off neither
 }
 
+TEST_CASE("fencing: a duetd that has started while the other node slept has no clock in common with it",
+          "[checker][S5]") {
+  const auto caught = [](const std::string& sleep, const std::string& kind) {
+    return violated_by(both_up + sleep + "200 n2/b fence_cause target_boot=a cause_kind=" + kind +
+                       "\n220 n2/b power_off why=fenced_by_n1_boot_a\n221 n1/a power_off why=fenced_by_n2_boot_b\n")
+        .contains("S5");
+  };
+  const std::string starts = "60 n2/b proc_start process=duetd\n";
+  CHECK_FALSE(caught("50 n1/a pause\n" + starts + "190 n1/a resume\n", "startup"));
+  CHECK(caught("50 n1/a pause\n" + starts + "190 n1/a resume\n", "lost"));
+  CHECK(caught("50 n1/a pause\n55 n1/a resume\n" + starts, "startup"));
+  CHECK(caught(starts, "startup"));
+}
+
 TEST_CASE("fencing: a success is caught when the boot is running, or no device said so", "[checker][S7]") {
   CHECK(violated_by(both_up + peer_lost + loss_cause + dispatched + fence_done).contains("S7"));
   const std::set<std::string> caught{"S7"};

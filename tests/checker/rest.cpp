@@ -136,6 +136,7 @@ class AtRest final : public Checker {
         running_.insert(here);
         dead_.erase(here);
         suspected_.erase(here);
+        ignored_.erase(here);
         failure_.erase(here);
         if (event.get("action") == "start") begin(now, here);
         return;
@@ -168,8 +169,7 @@ class AtRest final : public Checker {
     const bool good = event.get("status") == "done" && event.get("rc") == "0";
     if (!good) failure_[here] = fmt::format("{}/{}", here.first, event.get("action"));
     if (!event.get("interval_ms").empty()) {
-      if (!good) dead_.erase(here);
-      if (!good) failed_.insert(here.first);
+      if (!good) monitor_failed(event, here);
       return;
     }
     running_.erase(here);
@@ -182,11 +182,23 @@ class AtRest final : public Checker {
     if (!good) stuck_.insert(here);
   }
 
+  void monitor_failed(const TraceEvent& event, const Place& here) {
+    dead_.erase(here);
+    failed_.insert(here.first);
+    ignored_.erase(here);
+    const bool stopped = event.get("status") == "done" && event.get("rc") == "7";
+    if (stopped) suspected_.erase(here);
+    if (book_.newest() == nullptr) return;
+    if (book_.newest()->tolerant.contains(here.first)) ignored_.insert(here);
+    if (book_.newest()->hands_off.contains(here.first) && !stopped) suspected_.insert(here);
+  }
+
   void forget(NodeNumber node) {
     const auto there = [node](const auto& entry) { return entry.second == node; };
     std::erase_if(running_, there);
     std::erase_if(dead_, there);
     std::erase_if(suspected_, there);
+    std::erase_if(ignored_, there);
     std::erase_if(stuck_, there);
     std::erase_if(failure_, [node](const auto& entry) { return entry.first.second == node; });
     fencing_.erase(node);
@@ -205,6 +217,7 @@ class AtRest final : public Checker {
     if (book_.newest() == nullptr || !running_.empty() || !stuck_.empty() || !fencing_.empty()) return false;
     const NodeModel& one = model_.node(1);
     const NodeModel& two = model_.node(2);
+    if ((one.on && one.disk.overridden) || (two.on && two.disk.overridden)) return false;  // other rules count (S3b)
     if (works(1) && works(2)) {
       return (joined(one, 2) && joined(two, 2)) || (joined(one, 1) && joined(two, 1));
     }
@@ -255,6 +268,7 @@ class AtRest final : public Checker {
     for (const std::string& resource : rules.tolerant) {
       if (failed_.contains(resource)) held.insert(resource);
     }
+    for (const Place& place : ignored_) held.insert(place.first);
     std::set<Place> believed = up_;
     believed.insert(dead_.begin(), dead_.end());
     for (const auto& [resource, node] : believed) {
@@ -337,7 +351,8 @@ class AtRest final : public Checker {
   bool looked_ = false;
   std::set<Place> up_;         ///< in the rest that is looked at
   std::set<Place> dead_;       ///< unnoticed
-  std::set<Place> suspected_;  ///< a probe has failed: it counts as a copy until it is stopped there
+  std::set<Place> suspected_;  ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
+  std::set<Place> ignored_;    ///< its last monitor has failed while that asked for nothing
   std::set<Place> running_;    ///< operations
   std::set<Place> stuck_;      ///< a stop has failed
   std::set<std::string> failed_;
