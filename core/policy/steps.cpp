@@ -232,16 +232,21 @@ class Stepper {
     }
   }
 
+  [[nodiscard]] const NodeInfo* joining() const {
+    const auto found = std::ranges::find(picture_.nodes, Membership::present,
+                                         [](const NodeInfo& node) { return node.state->membership; });
+    return found == picture_.nodes.end() ? nullptr : &*found;
+  }
+
   /// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
   void wait_for_maintenance(std::size_t i, std::size_t n, std::vector<Why>& waits) const {
     const auto& prepared = picture_.input.state.prepared;
-    const auto joining = std::ranges::find(picture_.nodes, Membership::present,
-                                           [](const NodeInfo& node) { return node.state->membership; });
-    if (!prepared || joining == picture_.nodes.end()) return;
+    const NodeInfo* node = joining();
+    if (!prepared || node == nullptr) return;
     const ClusterConfig& next = prepared->entry.config;
     if (!is_left_alone(next, cluster_options(next), resource(i).id(), picture_.nodes[n].id)) return;
-    waits.push_back({"maintenance",
-                     fmt::format("a maintenance of it is prepared, and may hold when {} has joined", joining->name)});
+    waits.push_back(
+        {"maintenance", fmt::format("a maintenance of it is prepared, and may hold when {} has joined", node->name)});
   }
 
   /// With multiple-active=block a copy on another node than `n` would block it, and what comes after it. That holds
@@ -312,13 +317,18 @@ class Stepper {
   }
 
   /// Who is started without the one he must be with, or where one comes whom he must not be with, is stopped again.
+  /// The place of one that is down may change when a join ends: that may be later than its own probes.
   void wait_for_company(const ColocationEdge& edge, std::size_t n, std::vector<Why>& waits) const {
     const Resource& other = resource(edge.with);
     const bool together = edge.score.is_infinity() && !picture_.carries(other, n);
     const bool apart = edge.score.is_minus_infinity() && placed_[edge.with].node == n;
-    if (!doubtful_[edge.with] || (!together && !apart)) return;
-    waits.push_back({"colocation", fmt::format("it must {}be with {}, and it is not known yet if that can run",
-                                               apart ? "not " : "", other.id())});
+    if (doubtful_[edge.with] && (together || apart)) {
+      waits.push_back({"colocation", fmt::format("it must {}be with {}, and it is not known yet if that can run",
+                                                 apart ? "not " : "", other.id())});
+    } else if (const NodeInfo* node = joining(); node != nullptr && together && !up(edge.with, n)) {
+      waits.push_back({"colocation", fmt::format("it must be with {}, whose place is open until {} has joined",
+                                                 other.id(), node->name)});
+    }
   }
 
   void wait_for_first(const OrderEdge& edge, std::size_t n, std::vector<Why>& waits) const {
