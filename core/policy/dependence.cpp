@@ -52,9 +52,14 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
   for (const auto* edges : {&resource.colocations, &resource.group_colocations}) {
     for (const std::size_t index : *edges) {
       const ColocationEdge& edge = picture.colocations[index];
-      if (!edge.score.is_infinity() || !down(edge.with)) continue;
-      return Why{"colocation",
-                 fmt::format("it must be with {}, which does not run", picture.resources[edge.with].id())};
+      if (!edge.score.is_infinity()) continue;
+      // The last member of a group may stay behind one that people have in hand, while one in front is down.
+      const auto front = std::ranges::find_if(edge.front, [&](std::size_t m) {
+        return down(m) && !picture.resources[m].people_decide() && !picture.held(picture.resources[m]);
+      });
+      if (!down(edge.with) && front == edge.front.end()) continue;
+      const Resource& missing = picture.resources[down(edge.with) ? edge.with : *front];
+      return Why{"colocation", fmt::format("it must be with {}, which does not run", missing.id())};
     }
   }
   return std::nullopt;

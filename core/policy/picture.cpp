@@ -159,7 +159,8 @@ void Picture::add_colocations() {
     for (std::size_t k = 1; k < followers.size(); ++k)
       resources[followers[k]].group_colocations.push_back(colocations.size());
     resources[with].followers.push_back(colocations.size());
-    colocations.push_back({followers.front(), with, item.score, &item});
+    colocations.push_back(
+        {followers.front(), with, item.score, &item, {leaders.begin(), std::ranges::find(leaders, with)}});
   }
 }
 

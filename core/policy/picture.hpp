@@ -51,6 +51,7 @@ struct ColocationEdge {
   std::size_t with = 0;
   Score score;
   const ColocationConstraint* source = nullptr;
+  std::vector<std::size_t> front;  ///< if it must be with a group: the members before `with`
 };
 
 struct Resource {

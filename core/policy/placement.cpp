@@ -157,6 +157,7 @@ class Placer {
   void follow(std::size_t i, const ColocationEdge& edge) {
     const std::size_t base = met_by(edge);
     follow(i, edge, base);
+    follow_front(i, edge);
     if (!shuns_group(edge)) return;
     // A group may be torn where people have one of its members in hand.
     const auto& members = picture_.units[resource(base).unit].members;
@@ -167,6 +168,14 @@ class Placer {
       return node != placed_[base].node || only_wished(base, *node);
     });
     if (torn != members.end()) follow(i, edge, *torn);
+  }
+
+  /// Who must be with a group has no node if its last member is cut off from one in front.
+  void follow_front(std::size_t i, const ColocationEdge& edge) {
+    const auto last = placed_[edge.with].node;
+    const auto apart = std::ranges::find_if(
+        edge.front, [&](std::size_t m) { return !resource(m).people_decide() && placed_[m].node != last; });
+    if (last && apart != edge.front.end()) follow(i, edge, *apart);
   }
 
   void follow(std::size_t i, const ColocationEdge& edge, std::size_t base) {
@@ -208,8 +217,18 @@ class Placer {
     }
     return false;
   }
-  [[nodiscard]] bool served_here(const Unit& unit) const {
-    return std::any_of(unit.members.begin(), unit.members.end(), [this](std::size_t i) { return runs_here(i); });
+  /// The first member that is down and in people's hands.
+  [[nodiscard]] auto gap_of(const Unit& unit) const {
+    return std::ranges::find_if(unit.members,
+                                [this](std::size_t m) { return resource(m).people_decide() && !runs_here(m); });
+  }
+  /// For a member in front of a gap what runs behind that does not count: it stays where it is, and the move of that
+  /// member would stop it for good.
+  [[nodiscard]] bool served_here(const Unit& unit, std::size_t member) const {
+    const auto gap = gap_of(unit);
+    const bool in_front = std::find(unit.members.begin(), gap, member) != gap;
+    return std::any_of(unit.members.begin(), in_front ? gap : unit.members.end(),
+                       [this](std::size_t i) { return runs_here(i); });
   }
 
   /// The members that can be placed, from the front. The rest gets its reason here.
@@ -218,12 +237,12 @@ class Placer {
     std::optional<std::size_t> cut;
     bool people_decide = false;
     std::optional<std::size_t> stays;  // where the members behind the cut are
-    const bool served = served_here(unit);
     for (const std::size_t i : unit.members) {
       const Resource& member = resource(i);
       // A member that is only held elsewhere draws nothing away from where the group serves: it waits.
       const auto node = pinned_node(picture_, member);
-      const bool only_held = node && served && !picture_.nodes[*node].joined && picture_.held(member) == node;
+      const bool only_held =
+          node && !picture_.nodes[*node].joined && picture_.held(member) == node && served_here(unit, i);
       if (node && !only_held) {
         pin = pin ? pin : node;
         fix_at(i, *node, pinned_why(member, *node));
@@ -362,9 +381,7 @@ class Placer {
 
   /// A member that runs behind one that is down and in people's hands: once stopped it could start nowhere.
   [[nodiscard]] std::optional<std::size_t> stranded(const Unit& unit) const {
-    const auto cut = std::find_if(unit.members.begin(), unit.members.end(),
-                                  [this](std::size_t m) { return resource(m).people_decide() && !runs_here(m); });
-    const auto found = std::find_if(cut, unit.members.end(), [this](std::size_t m) {
+    const auto found = std::find_if(gap_of(unit), unit.members.end(), [this](std::size_t m) {
       const Resource& member = resource(m);
       return runs_here(m) && member.options.critical && !member.people_decide() && !cannot_run_[m];
     });

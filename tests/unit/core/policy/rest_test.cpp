@@ -81,10 +81,8 @@ class Rest {
     };
     for (const ColocationConstraint& rule : config_.colocations) {
       const bool together = rule.score.is_infinity();
-      const Words all = primitives_of(config_, rule.with);
       for (const ObjectId& follower : primitives_of(config_, rule.resource)) {
-        // The last member stands for all that come before it.
-        for (const ObjectId& leader : together ? Words{all.back()} : all) {
+        for (const ObjectId& leader : primitives_of(config_, rule.with)) {
           note(rule.id, follower, leader, runs_where(follower, leader, !together));
         }
       }
