@@ -205,6 +205,17 @@ TEST_CASE("rest: an unmanaged member holds all that come before it, also across 
   CHECK(wrong(config_with(rules + " unmanaged=r2", "45") + ends));
 }
 
+TEST_CASE("rest: orders hold across one that is down as groups do, and a chain may be of both", "[checker][S14]") {
+  const std::string ends = started("40", node1, "r1") + started("41", node1, "r3");
+  for (const char* chain : {"groups=r1,r2 orders=r2>r3;", "orders=r1>r2; groups=r2,r3", "orders=r1>r2;r2>r3;"}) {
+    CAPTURE(chain);
+    const std::string rules = std::string{chain} + " banned=r1@1;";
+    CHECK_FALSE(wrong(config_with(rules + " unmanaged=r2,r3", "45") + ends));
+    CHECK(wrong(config_with(rules + " unmanaged=r2", "45") + ends));
+    CHECK(wrong(config_with(rules + " unmanaged=r2,r3", "45") + started("40", node1, "r1")));
+  }
+}
+
 TEST_CASE("rest: an unmanaged one whose probe has failed holds what it stands on", "[checker][S14]") {
   const auto probed = [](const std::string& code) {
     return started("40", node1, "r1") + begin("42", node1, "probe", "r2") + end("42", node1, "probe", "r2", code);

@@ -262,7 +262,7 @@ class AtRest final : public Checker {
       return entry.first.first == resource && rules.blocks.contains(entry.second);
     });
   }
-  /// Also what cannot stop because somebody out of hands comes after it and is up; in a group somewhere after it.
+  /// Also what cannot stop because somebody out of hands comes after it and is up, also over others that are down.
   [[nodiscard]] std::set<std::string> out_of_hands(const Rules& rules) const {
     std::set<std::string> held = rules.hands_off;
     for (const std::string& resource : rules.tolerant) {
@@ -275,17 +275,18 @@ class AtRest final : public Checker {
       const bool twice = is_active(resource, 3 - node) && rules.blocks.contains(resource + "/multiple-active");
       if (rules.maintenance.contains(node) || twice) held.insert(resource);
     }
-    std::set<std::string> behind;  // members of groups that have such a one after them
+    std::set<std::string> behind;  // those that have such a one after them
     const auto holds = [&](const std::string& then) {
       return held.contains(then) && (is_active(then, 1) || is_active(then, 2) || is_blocked(rules, then));
     };
     for (bool more = true; more;) {
       more = false;
-      for (const auto& [first, then] : rules.orders) more = (holds(then) && held.insert(first).second) || more;
-      for (const auto& [first, then] : rules.in_group) {
-        if (!holds(then) && !behind.contains(then)) continue;
-        more = behind.insert(first).second || more;
-        held.insert(first);
+      for (const Pairs* pairs : {&rules.orders, &rules.in_group}) {
+        for (const auto& [first, then] : *pairs) {
+          if (!holds(then) && !behind.contains(then)) continue;
+          more = behind.insert(first).second || more;
+          held.insert(first);
+        }
       }
     }
     add_waiting(rules, held);
