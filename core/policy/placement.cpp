@@ -131,6 +131,27 @@ class Placer {
     return !joining && picture_.current(resource(i), node);
   }
 
+  [[nodiscard]] bool is_blocked_by(std::size_t i, std::string_view rule) const {
+    return resource(i).blocked && resource(i).blocked->rule == rule;
+  }
+
+  /// It runs here and may run on a node that is not joined, and one that is blocked on both keeps it from stopping.
+  [[nodiscard]] bool may_be_held_twice(std::size_t i) const {
+    bool away = false;
+    for (std::size_t n = 0; n < nodes(); ++n) away = away || (!picture_.nodes[n].joined && resource(i).on[n]->may_run);
+    if (!away || !runs_here(i)) return false;
+    std::vector<bool> after(picture_.resources.size(), false);
+    after[i] = true;
+    for (const std::size_t k : picture_.start_order) {
+      if (!after[k]) continue;
+      if (k != i && (is_blocked_by(k, "second_copy") || is_blocked_by(k, "multiple_active"))) return true;
+      for (const std::size_t index : resource(k).after) {
+        if (picture_.orders[index].pulls_down()) after[picture_.orders[index].then] = true;
+      }
+    }
+    return false;
+  }
+
   /// What the places of the resources that this one follows mean for it.
   void follow(std::size_t i) {
     for (const std::size_t edge : resource(i).colocations) follow(i, picture_.colocations[edge]);
@@ -184,7 +205,7 @@ class Placer {
     const std::string fix = fmt::format("duet constraint delete {}", edge.source->id);
     const std::optional<std::size_t> holder = picture_.held(resource(base));
     // Of two copies it was the other one, perhaps, that counted as its place.
-    const bool either_copy = resource(base).blocked && resource(base).blocked->rule == "second_copy";
+    const bool either_copy = is_blocked_by(base, "second_copy") || may_be_held_twice(base);
     for (std::size_t n = 0; n < nodes(); ++n) {
       if ((holder && stays_in_doubt(i, n, *holder)) || (either_copy && is_up_or_starting(i, n))) continue;
       const bool wished = edge.score < Score{0} && leader == n && only_wished(base, n);

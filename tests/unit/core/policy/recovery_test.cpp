@@ -88,3 +88,16 @@ TEST_CASE("recovery: nothing makes room for what may be active twice while a due
               "on G server4 running\n"};
   CHECK_FALSE(needs(scene)[scene.at("G")].goes_down());
 }
+
+TEST_CASE("recovery: nor for what is held on both nodes by one that is active twice", "[policy][L6]") {
+  const std::string chain = GENERATE("group g F M R\n", "order o F then M\norder p M then R\n");
+  const std::string there = GENERATE(
+      "state server1 absent\non F server1 unknown may-run\non R server1 unknown may-run\n",
+      "state server1 present\non F server1 running\non R server1 unknown unprobed may-run\n",
+      "state server1 present\non F server1 running\non R server1 running\n", "state server1 absent evidence=fenced\n");
+  CAPTURE(chain, there);
+  Scene scene{"primitive F\nprimitive M\nprimitive R multiple-active=block\nprimitive G\n" + chain +
+              "colocation c G with F -INFINITY\n" + there +
+              "on F server4 running\non M server4 running\non R server4 running\non G server4 running\n"};
+  CHECK(needs(scene)[scene.at("G")].goes_down() == there.ends_with("fenced\n"));
+}
