@@ -6,6 +6,16 @@
 #include <utility>
 
 namespace duet::corosync {
+namespace {
+
+/// Its place among the members does not tell: they are in the order of their pids, which wrap around.
+bool comes_second(Member member, const GroupChange& change) {
+  const auto arrives = [&](Member one) { return std::ranges::count(change.joined, one) != 0; };
+  const auto was_there = [&](Member one) { return one.node == member.node && !arrives(one); };
+  return arrives(member) && std::ranges::any_of(change.members, was_there);
+}
+
+}  // namespace
 
 std::optional<View> ViewTracker::change(const GroupChange& change) {
   apply(change);
@@ -46,7 +56,7 @@ void ViewTracker::apply(const GroupChange& change) {
   // The list of members, not that of arrivals, is what counts: the first change names those who were there before us.
   for (const Member& member : change.members) {
     present_.insert(member);
-    if (counting_.contains(member.node)) continue;
+    if (counting_.contains(member.node) || comes_second(member, change)) continue;
     counting_[member.node] = member.pid;
     joined_.push_back(member.node);
     changed_ = true;

@@ -54,6 +54,7 @@ struct View {
 class ViewTracker {
  public:
   /// `self` is this process. A second process of a node is not a member (A11): only the one that came first counts.
+  /// Of two that were both there before this one corosync does not tell the order: the lower pid counts.
   explicit ViewTracker(Member self) : self_{self} {}
 
   /// A view, if it is complete now. Nothing is reported before this process itself is in.

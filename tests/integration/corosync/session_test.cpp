@@ -201,5 +201,29 @@ TEST_CASE("corosync: a second process of the node in the group is no member and 
   CHECK(recorder.views.size() == 1);
 }
 
+TEST_CASE("corosync: the second process of the node is no member, also with the lower pid", "[corosync][A11]") {
+  if (!test::enter_sandbox()) return;
+  const test::PrivateCorosync corosync;
+  const pid_t child = fork();  // the higher pid, but for the moment when they wrap around
+  REQUIRE(child >= 0);
+  if (child == 0) {
+    Recorder first;
+    first.session.start();
+    if (first.in_view()) std::raise(SIGSTOP);
+    std::raise(SIGKILL);
+  }
+  int status = 0;
+  REQUIRE(waitpid(child, &status, WUNTRACED) == child);
+  REQUIRE(WIFSTOPPED(status));
+  Recorder second;
+  second.session.start();
+  CHECK(second.until([&] { return second.session.connected(); }));
+  second.loop->run_for(200ms);
+  CHECK(second.views.empty());
+  kill(child, SIGKILL);
+  waitpid(child, nullptr, 0);
+  CHECK(second.in_view());
+}
+
 }  // namespace
 }  // namespace duet::corosync

@@ -2,6 +2,7 @@
 // The orders of callbacks are those that corosync 3.1 makes: departures, arrivals, then the number of the ring.
 #include "platform/corosync/view_tracker.hpp"
 
+#include <algorithm>
 #include <catch2/catch.hpp>
 
 namespace duet::corosync {
@@ -96,6 +97,17 @@ TEST_CASE("view: a second process of a node does not count", "[corosync][A11]") 
     CHECK(view->joined == std::vector{NodeId{2}});
     CHECK(tracker.counts(second));
   }
+}
+
+TEST_CASE("view: who comes second on its node does not count itself, whatever its pid", "[corosync][A11]") {
+  const Member second{NodeId{1}, GENERATE(99U, 101U)};
+  std::vector members{n1, n2, second};
+  std::ranges::sort(members);  // as corosync lists them
+  ViewTracker tracker{second};
+  CHECK_FALSE(tracker.change({members, {}, {second}, false}));
+  CHECK_FALSE(tracker.ring(8));
+  CHECK(tracker.counts(n1));
+  CHECK_FALSE(tracker.counts(second));
 }
 
 TEST_CASE("view: nothing is reported once this process is out of the group", "[corosync]") {
