@@ -24,7 +24,9 @@ remember_owner = 0
 LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
-DOMAIN = """<domain type='{accelerator}'>
+# pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
+# of the speed, and believes it more than the HPET. Its clock races then, and each service of its boot times out.
+DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/domain/qemu/1.0'>
   <name>{domain}</name>
   <memory unit='MiB'>1024</memory>
   <vcpu>1</vcpu>
@@ -52,6 +54,7 @@ DOMAIN = """<domain type='{accelerator}'>
     <controller type='usb' model='none'/>
     <memballoon model='none'/>
   </devices>
+  <qemu:commandline><qemu:arg value='-machine'/><qemu:arg value='pit=off'/></qemu:commandline>
 </domain>
 """
 
