@@ -532,6 +532,7 @@ class NodeCore::Impl {
     std::uint64_t run = 0;          ///< the question that is open
     std::uint64_t tick = 0;         ///< own tick that was sent since
     bool tick_came = false;         ///< one has come back before that
+    bool acted_on = false;          ///< a fencing has begun since all were off
   };
   std::optional<HostNotice> notice_;       ///< that is looked into, or a cause
   std::optional<HostNotice> next_notice_;  ///< the newest that came meanwhile

@@ -70,8 +70,11 @@ bool NodeCore::Impl::is_settled(const HostNotice& notice) const {
 }
 
 void NodeCore::Impl::maintain_notice() {
-  // Nothing could be done about it while it was true, for want of quorum perhaps (S4).
-  const bool stale = notice_ && notice_->steps.empty() && !fencer_.begun() && now_ > notice_->came + notice_holds;
+  const bool is_cause = notice_ && notice_->steps.empty();
+  if (is_cause && fencer_.begun()) notice_->acted_on = true;
+  // Nothing could be done about it while it was true, for want of quorum perhaps; or its fencing was cancelled, and the
+  // device may have said "on" in that (S4).
+  const bool stale = is_cause && !fencer_.begun() && (notice_->acted_on || now_ > notice_->came + notice_holds);
   if (notice_ && (stale || is_settled(*notice_))) {
     if (notice_->run != 0) execute(CancelRun{notice_->run});
     notice_.reset();

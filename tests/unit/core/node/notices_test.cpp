@@ -100,6 +100,24 @@ TEST_CASE("notice: who could not act on it does not strike the machine that was 
   CHECK_FALSE(pair.powered_off.contains(pair.active));
 }
 
+TEST_CASE("notice: it is the cause of one fencing, and not of a second one when that was cancelled", "[node][S4]") {
+  Noticed pair;
+  pair.cut();
+  pair.fence_is_slow = true;
+  pair.notice(pair.vm);
+  pair.answer_fencing();  // it is off
+  pair.answer_fencing();  // switched off
+  pair.powered_off.erase(pair.active);
+  pair.answer_fencing();  // it is on again
+  const auto& calls = pair.node(pair.other).fence_calls;
+  REQUIRE(std::ranges::count(calls, "off " + pair.vm) == 1);
+  for (const bool quorate : {false, true}) {
+    pair.step(pair.other, QuorumChanged{quorate, false, {n1, n4}});
+    pair.run();
+  }
+  CHECK(std::ranges::count(calls, "off " + pair.vm) == 1);
+}
+
 TEST_CASE("notice: ten thousand of them lead to one question a second", "[node][S15][PM5]") {
   Noticed pair;
   for (int i = 0; i < 100; ++i) {
