@@ -84,7 +84,7 @@ struct ReportedFailures {
 /// In parts of at most report_part items each, so that it fits into messages whatever the number of resources.
 struct JoinReport {
   std::vector<ReportedOp> operations;
-  std::vector<ObjectId> stop_failed;  ///< marks in its ledger
+  std::vector<ObjectId> stop_failed;  ///< marks in its ledger; a cleared one is in `failures`, a stop with count 0
   bool more = false;                  ///< another part follows; only the last one completes the report
   std::vector<ReportedFailures>
       failures;  ///< of this life; they count instead of what the donor knew of the same operation

@@ -30,6 +30,14 @@ std::optional<Evidence> fencing_of(const ClusterState& state, NodeId id, const s
   return history_lags ? ledger : newest;
 }
 
+std::vector<ObjectId> failed_stops(const ClusterState& state, NodeId node) {
+  std::vector<ObjectId> failed;
+  for (const auto& [id, resource] : state.resources) {
+    if (const ResourceOnNode* on = state.find(id, node); on != nullptr && on->stop_failed) failed.push_back(id);
+  }
+  return failed;
+}
+
 }  // namespace
 
 void NodeCore::Impl::say_hello() {
@@ -262,6 +270,10 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
   // What was saved of a damaged store may tell of another epoch.
   if (!damaged_.empty()) records.emplace_back(chain_.solo_base_record());
   note_orphans(snapshot->state);
+  // A mark that the ledger lacks counts as cleared (make_report), but this store may have lost it (S2).
+  for (const ObjectId& resource : failed_stops(snapshot->state, identity_.id)) {
+    if (!damaged_.empty() || !state_.resources.contains(resource)) note_stop_failed(resource, true);
+  }
   state_ = std::move(snapshot->state);
   if (gave_up_branch()) {
     overrides_.clear();
@@ -322,7 +334,6 @@ void NodeCore::Impl::keep_own_failures() {
 
 JoinReport NodeCore::Impl::make_report() const {
   JoinReport report;
-  for (const auto& [id, failures] : own_failures_) report.failures.push_back(failures);
   report.operations = executor_.report();
   std::set<ObjectId> failed;
   for (const auto& [resource, boot] : stop_failed_) failed.insert(resource);
@@ -330,6 +341,11 @@ JoinReport NodeCore::Impl::make_report() const {
     if (op.outcome && is_failed_stop(op.action, *op.outcome)) failed.insert(op.resource);
   }
   report.stop_failed.assign(failed.begin(), failed.end());
+  // Only evidence takes a mark from the ledger: here it came while the donor did not hear.
+  for (const ObjectId& resource : failed_stops(state_, identity_.id)) {
+    if (!failed.contains(resource)) report.failures.push_back({resource, {{Action::stop, Duration{0}, 0, {}}}, false});
+  }
+  for (const auto& [id, failures] : own_failures_) report.failures.push_back(failures);
   return report;
 }
 

@@ -271,7 +271,11 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
       std::erase_if(on.failures, [&](const FailureRecord& known) {
         return known.action == failure.action && known.interval == failure.interval;
       });
-      on.failures.push_back(failure);
+      if (failure.action == Action::stop && failure.count == 0) {
+        on.stop_failed = false;  // it stays in the may-run set, and the probe of the join follows (S2)
+      } else {
+        on.failures.push_back(failure);
+      }
     }
   }
 }

@@ -451,3 +451,55 @@ TEST_CASE("join: what was saved of a damaged store does not make its node the do
   CHECK(pair.runs_on("VIP"));
   CHECK(pair.node(n1).disk.solo.epoch == pair.node(n4).disk.solo.epoch);
 }
+
+namespace {
+
+/// The stop of haproxy has failed, and both nodes know. The node is not fenced yet, and its standby is over.
+struct AfterFailedStop : Serving {
+  AfterFailedStop() {
+    fence_works = false;
+    node(active).next_exit["haproxy stop"] = 1;
+    REQUIRE_FALSE(edit(other, {SetNodeAttributes{{active}, {{"standby", "on"}}}}).error);
+    advance(1s);
+    REQUIRE(is_marked());
+    REQUIRE_FALSE(edit(other, {SetNodeAttributes{{active}, {{"standby", "off"}}}}).error);
+    lose(active, LeaveReason::process_down);
+  }
+  bool is_marked() { return state(other).resources.at("haproxy").on.at(active).stop_failed; }
+  void rejoin() {
+    restart(active);
+    meet();
+    advance(1s);
+    REQUIRE(runs_on("haproxy") == active);
+  }
+};
+
+}  // namespace
+
+TEST_CASE("join: a failed stop that its node has cleared meanwhile is no cause for fencing", "[node][S4]") {
+  AfterFailedStop pair;
+  pair.node(pair.active).disk.stop_failed.push_back({"haproxy", BootId{pair.node(pair.active).boot}, false});
+  pair.rejoin();
+  CHECK_FALSE(pair.is_marked());
+  pair.fence_works = true;
+  pair.advance(120s);
+  CHECK(pair.powered_off.empty());
+  CHECK(pair.runs_on("haproxy"));
+}
+
+TEST_CASE("join: a failed stop stays unless a store that is whole says otherwise", "[node][S2]") {
+  AfterFailedStop pair;
+  StoreImage& disk = pair.node(pair.active).disk;
+  SECTION("the mark is there") {}
+  SECTION("the store is damaged") {
+    disk.stop_failed.clear();
+    disk.damaged = "a row is damaged";
+  }
+  SECTION("the store was removed") {
+    disk = {};
+  }
+  pair.rejoin();
+  CHECK(pair.is_marked());
+  REQUIRE_FALSE(disk.stop_failed.empty());
+  CHECK(disk.stop_failed.back().failed);
+}
