@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What real nodes have written with --trace, and who watched them from outside, made into one trace for the checkers.
-// Their clock is that of the machine that they run on: containers share it, virtual machines do not.
+// Their clock is that of the machine that they run on: containers share it; of VMs it is the host's.
 #pragma once
 
 #include <istream>

@@ -74,10 +74,7 @@ def test_power_cut_that_the_host_tells(c):
     expect(stayed, "the address moved again when corosync had seen it")
     expect("reported by its host" in c.duet("server4", "events").stdout, "events does not tell who said it")
     rejoined(c, "server1")
-    # The checkers pass a lab that traces nothing, too: duetd, duet-execd and observer must have given them work.
-    judged = checkers.judge(c)
-    idle = [name for name in ("S1a", "S1b", "S4", "S7", "S9", "S16", "S20") if judged is not None and not judged[name]]
-    expect(not idle, f"the traces of a take-over have nothing for the checkers {idle}")
+    checkers.expect_judged(c, ("S1a", "S1b", "S4", "S7", "S9", "S16", "S20"))  # of duetd, duet-execd and observer
 
 
 def test_power_cut_of_the_active_node(c):

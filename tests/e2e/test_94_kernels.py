@@ -5,6 +5,7 @@ QEMU driver; corosync's token is 10 s there, because such a machine stands still
 import functools
 import time
 
+from harness import checkers
 from harness.lives import Lives
 from harness.runner import expect, figure
 from harness.watch import Watch
@@ -36,6 +37,7 @@ def taken_over(c, fault, victim="server1"):
     expect(after[own] <= before[own] + 1 and after[others] == before[others], f"fenced: {before}, {after}")
     expect(node.boot_id() != boot, f"{victim} was not started again")
     expect(c.where("haproxy", heir) == heir, "its return moved the service")
+    checkers.expect_judged(c, ("S1b", "S4", "S7", "S9", "S16", "S20"))
     return seen
 
 

@@ -26,6 +26,7 @@ LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 # pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
 # of the speed, and believes it more than the HPET. Its clock races then, and each service of its boot times out.
+# ioeventfd=off: a write to a channel returns when it is in the host's file, which so has both machines in true order.
 DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/domain/qemu/1.0'>
   <name>{domain}</name>
   <memory unit='MiB'>1024</memory>
@@ -49,14 +50,34 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
     </disk>
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/><model type='virtio'/></interface>
     <serial type='file'><source path='{console}' append='on'/></serial>
+    <channel type='file'><source path='{trace}' append='on'/><target type='virtio' name='duetd'/></channel>
+    <channel type='file'><source path='{trace}' append='on'/><target type='virtio' name='execd'/></channel>
     <rng model='virtio'><backend model='random'>/dev/urandom</backend></rng>
     <panic model='isa'/>
     <controller type='usb' model='none'/>
     <memballoon model='none'/>
   </devices>
-  <qemu:commandline><qemu:arg value='-machine'/><qemu:arg value='pit=off'/></qemu:commandline>
+  <qemu:commandline>
+    <qemu:arg value='-machine'/><qemu:arg value='pit=off'/>
+    <qemu:arg value='-global'/><qemu:arg value='virtio-serial-pci.ioeventfd=off'/>
+  </qemu:commandline>
 </domain>
 """
+
+
+def trace_path(settings):
+    """The file to which both machines append what is written to their channels."""
+    return os.path.join(settings.data, "traced")
+
+
+def qemu_pid(settings, spec):
+    """Pid of a machine's QEMU; None when it is off."""
+    try:
+        with open(os.path.join(settings.libvirt_run, "qemu", spec.domain + ".pid"), encoding="ascii") as pid:
+            return int(pid.read())
+    except (OSError, ValueError):
+        return None
+
 
 def accelerator():
     """"kvm" if the processor has what it needs, else "qemu". That /dev/kvm can be opened does not say so: without that
@@ -107,7 +128,7 @@ def start(settings, journal, layers, prepare=()):
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
-            lean=LEAN, console=os.path.join(settings.logs, f"{spec.name}.console")))
+            lean=LEAN, trace=trace_path(settings), console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 
 def make_key(settings):
@@ -161,12 +182,10 @@ class Machine(Node):
 
     def init(self):
         """Pid of the machine's QEMU; LabError when it is off."""
-        try:
-            path = os.path.join(self.settings.libvirt_run, "qemu", self.spec.domain + ".pid")
-            with open(path, encoding="ascii") as pid:
-                return int(pid.read())
-        except (OSError, ValueError) as missing:
-            raise LabError(f"{self.name} is off") from missing
+        pid = qemu_pid(self.settings, self.spec)
+        if pid is None:
+            raise LabError(f"{self.name} is off")
+        return pid
 
     def cut_power(self):
         """Power cut: QEMU is gone at once. Returns the moment."""

@@ -95,11 +95,11 @@ class Watch:
 
 
 class Tail:
-    """What a growing file gets after this object was made, line by line."""
+    """What a growing file gets after this object was made, or the `whole` of it, line by line."""
 
-    def __init__(self, path):
+    def __init__(self, path, whole=False):
         self.file = open(path, "rb")  # pylint: disable=consider-using-with
-        self.file.seek(0, os.SEEK_END)
+        self.file.seek(0, os.SEEK_SET if whole else os.SEEK_END)
         self.rest = b""
 
     def lines(self):

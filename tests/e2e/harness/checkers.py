@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The simulator's checkers over what the daemons of a lab have traced (trace*.conf) and what observer.py has seen from
-outside: tests/checker/duet-check."""
+"""The simulator's checkers over what the daemons of a lab have traced (trace*.conf) and what has been seen from outside
+(observer.py for containers, scribe.py for virtual machines): tests/checker/duet-check."""
 
 import collections
+import glob
 import os
 import re
 import subprocess
@@ -18,25 +19,44 @@ def _seen(settings):
     return os.path.join(settings.data, "seen")
 
 
+def node_files(settings):
+    """What makes the daemons of a node trace: {path: (source, mode)}."""
+    units = "/etc/systemd/system"
+    sources = {f"{units}/duetd.service.d/trace.conf": "trace.conf",
+               f"{units}/duet-execd.service.d/trace.conf": "trace-execd.conf"}
+    if settings.vm:
+        sources |= {f"{units}/duetd.service.d/trace-ports.conf": "trace-ports.conf",
+                    f"{units}/trace-ports.service": "trace-ports.service", "/usr/local/sbin/trace-ports": "trace-ports"}
+    return {path: (os.path.join(HERE, name), 0o644 if path.startswith(units) else 0o755)
+            for path, name in sources.items()}
+
+
 def observe(cluster):
     """Starts the observer; it ends with the lab."""
     settings = cluster.lab.settings
-    if settings.vm:
-        return
-    child = procs.spawn([os.path.join(HERE, "observer.py"), settings.id, _seen(settings)],
+    program = "scribe.py" if settings.vm else "observer.py"
+    child = procs.spawn([os.path.join(HERE, program), settings.id, _seen(settings)],
                         os.path.join(settings.logs, "observer.log"))
     cluster.journal.add_process(child.pid, "observer")
     hypervisor.favour_process(settings, child.pid)
 
 
 def files(cluster):
-    """All traces since the lab is up. None of virtual machines: each has a clock of its own."""
+    """All traces since the lab is up."""
     settings = cluster.lab.settings
     if settings.vm:
-        return []
+        return sorted(glob.glob(_seen(settings) + "-*"))
     paths = [os.path.join(settings.node_dir(node.spec), "upper/var/log", trace)
              for node in cluster.nodes.values() for trace in TRACES]
     return [path for path in (*paths, _seen(settings)) if os.path.exists(path)]
+
+
+def expect_judged(cluster, names):
+    """The checkers pass a lab that traces nothing, too: these must have had work."""
+    judged = judge(cluster)
+    idle = [name for name in names if judged is not None and not judged[name]]
+    if idle:
+        raise AssertionError(f"the traces have nothing for the checkers {idle}")
 
 
 def judge(cluster):
@@ -44,7 +64,7 @@ def judge(cluster):
     lab is up; None if nothing can be judged."""
     traces = files(cluster)
     if not traces:
-        return None if cluster.lab.settings.vm else collections.Counter()
+        return collections.Counter()
     builds = (cluster.build_dir, os.path.join(ROOT, "build", "dev"))
     programs = [os.path.join(build, "tests/checker/duet-check") for build in builds]
     program = next(filter(os.path.exists, programs), None)

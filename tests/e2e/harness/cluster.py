@@ -50,8 +50,7 @@ class Cluster:
         files = dict(example.files())
         for agent in ("Puppet", "Life"):
             files[f"/usr/lib/ocf/resource.d/labtest/{agent}"] = (os.path.join(HERE, "agents", agent), 0o755)
-        for unit, source in (("duetd", "trace.conf"), ("duet-execd", "trace-execd.conf")):
-            files[f"/etc/systemd/system/{unit}.service.d/trace.conf"] = (os.path.join(HERE, "harness", source), 0o644)
+        files.update(checkers.node_files(self.lab.settings))
         self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files)
         checkers.observe(self)
         self.lab.wait_corosync(40 * self.patience)

@@ -1,0 +1,83 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Makes of what two virtual machines have traced files for the checkers, and adds when one of them went off.
+
+Each machine has a clock of its own. But both append to one file of the host, and a write returns when it is there: its
+lines are in the order in which things happened. They get the host's time at which they are read.
+"""
+
+import json
+import os
+import sys
+import time
+
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
+sys.path.insert(0, os.path.join(ROOT, "tools"))
+
+from lab import machine, procs, sampler  # noqa: E402  pylint: disable=wrong-import-position
+from lab.settings import NODES, Settings  # noqa: E402  pylint: disable=wrong-import-position
+
+INTERVAL = 0.01
+
+
+def now():
+    """The clock of all traces."""
+    return time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def write(prefix, event):
+    """A file for each node: a line without a boot belongs to the next one of its file. duet-execd knows no node."""
+    with open(f"{prefix}-{event.get('node', 0)}", "a", encoding="ascii") as out:
+        print(json.dumps(event), file=out)
+
+
+class Power:
+    """The QEMU of one machine. A kernel that has crashed counts as running until that one has ended."""
+
+    def __init__(self, settings, spec):
+        self.spec, self.settings = spec, settings
+        self.process, self.boot, self.seen = None, None, 0.0
+
+    def hear(self, event):
+        """Only the machine knows the name of its boot."""
+        if event.get("node") == self.spec.nodeid:
+            self.boot = event.get("boot") or self.boot
+
+    def is_over(self):
+        """Whether it has ended since the last look."""
+        moment = now()
+        if self.process and procs.start_time(self.process[0]) != self.process[1]:
+            self.process = None
+            return True
+        self.seen = moment
+        if not self.process:
+            pid = machine.qemu_pid(self.settings, self.spec)
+            began = pid and procs.start_time(pid)
+            self.process = (pid, began) if began else None
+        return False
+
+    def end(self):
+        """The events of its end, dated with the last look that saw it."""
+        boot, self.boot = self.boot, None
+        return [{"t": self.seen, "kind": "power_off", "node": self.spec.nodeid, "boot": boot}] if boot else []
+
+
+def main():
+    """scribe.py LAB PREFIX"""
+    settings, prefix = Settings(sys.argv[1], True), sys.argv[2]
+    os.nice(-10)
+    traced = sampler.Tail(machine.trace_path(settings), whole=True)
+    machines = [Power(settings, spec) for spec in NODES]
+    while True:
+        ended = [power for power in machines if power.is_over()]
+        for event in map(json.loads, traced.lines()):
+            write(prefix, {**event, "t": now()})
+            for power in machines:
+                power.hear(event)
+        for event in (event for power in ended for event in power.end()):
+            write(prefix, event)
+        time.sleep(INTERVAL)
+
+
+if __name__ == "__main__":
+    main()
