@@ -7,6 +7,7 @@ import re
 import shlex
 import time
 
+from harness import checkers
 from harness.runner import expect, figure
 from harness.terminal import Terminal
 from lab import fencehost
@@ -174,6 +175,7 @@ def test_tutorial_new_words(c):
         expect(left == "", f"{name} still has {left}")
     c.duet("server1", "host deauth")
     c.duet("server4", "host deauth")
+    checkers.forget_cluster(c)
     run_tutorial(c, NEW)
 
 

@@ -43,7 +43,7 @@ def _prepare(c):
         for agent, target in agents.items():
             with open(os.path.join(HERE, "agents", agent), "rb") as content:
                 node.write(target, content.read(), 0o755)
-        node.write("/etc/default/duetd", "DUETD_OPTIONS='--debug --trace /var/lib/duet/trace'\n")
+        node.write("/etc/default/duetd", "DUETD_OPTIONS='--debug --trace /var/log/duet-trace/duetd'\n")
         node.write("/etc/default/duet-admind", "DUET_ADMIND_OPTIONS=--debug\n")
         with open(f"/proc/{node.init()}/root/usr/lib/pam.d/duet", encoding="utf-8") as rules:
             looked = "auth optional pam_exec.so /usr/sbin/fence_canary -o status\n" + rules.read()

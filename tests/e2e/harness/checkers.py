@@ -51,6 +51,14 @@ def files(cluster):
     return [path for path in (*paths, _seen(settings)) if os.path.exists(path)]
 
 
+def forget_cluster(cluster):
+    """After `cluster destroy` in containers: judges that cluster and forgets it. The next one is no fork of it."""
+    judge(cluster)
+    for path in files(cluster):
+        if path.endswith(TRACES):
+            os.truncate(path, 0)
+
+
 def expect_judged(cluster, names):
     """The checkers pass a lab that traces nothing, too: these must have had work."""
     judged = judge(cluster)

@@ -58,7 +58,9 @@ class Cluster:
 
     def machines(self):
         """A new lab whose nodes have the programs and no cluster; haproxy is configured."""
-        self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=example.files())
+        files = {**example.files(), **checkers.node_files(self.lab.settings)}
+        self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files)
+        checkers.observe(self)
 
     def close(self):
         """Takes the lab down."""
