@@ -53,7 +53,7 @@ def files(cluster):
 
 def forget_cluster(cluster):
     """After `cluster destroy` in containers: judges that cluster and forgets it. The next one is no fork of it."""
-    judge(cluster)
+    expect_judged(cluster, ("S3a",))
     for path in files(cluster):
         if path.endswith(TRACES):
             os.truncate(path, 0)
