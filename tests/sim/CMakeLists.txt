@@ -33,7 +33,8 @@ add_test(NAME sim.corpus COMMAND duet-sim --corpus "${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(sim.corpus PROPERTIES LABELS sim TIMEOUT 900)
 # One fault at steps of the base scenarios: every 13th combination here, all of them in tools/test.
 add_test(NAME sim.enumeration COMMAND duet-sim --enumerate 1 --step 13)
-set_tests_properties(sim.enumeration PROPERTIES LABELS sim TIMEOUT 900)
+add_test(NAME sim.triples COMMAND duet-sim --enumerate 3 --seeds 1..500 --self-check)
+set_tests_properties(sim.enumeration sim.triples PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.stories COMMAND duet-sim --stories "${PROJECT_SOURCE_DIR}/tests/scenario")
 set_tests_properties(sim.stories PROPERTIES LABELS sim TIMEOUT 900)
 if(DUET_MUTANTS)

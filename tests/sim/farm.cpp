@@ -84,7 +84,7 @@ class Farm {
     while (std::any_of(workers_.begin(), workers_.end(), [](const Worker& w) { return w.pid != 0; })) watch();
     result_.real_time = Duration{real_ns() - begin_};
     for (const auto& [id, count] : result_.evaluations) {
-      if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0) continue;
+      if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0 || id == options_.out_of_reach) continue;
       if (options_.ends_early && checker::Suite{}.by_name().at(id)->needs_whole_runs()) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;

@@ -27,8 +27,9 @@ struct FarmOptions {
   bool canary = false;  ///< every 100th seed once more with a mistake in it that the checkers must find
   /// nullopt: there is nothing at this number.
   std::function<std::optional<Plan>(std::uint64_t)> plan_of = draw_plan;
-  bool ends_early = false;  ///< when all is well after the faults: no bound of the liveness phase is put to the test
-  std::string mutant;       ///< a seed counts as failed only if it passes without this mistake
+  bool ends_early = false;   ///< when all is well after the faults: no bound of the liveness phase is put to the test
+  std::string out_of_reach;  ///< the checker, if any, to which the faults of these runs can give no work
+  std::string mutant;        ///< a seed counts as failed only if it passes without this mistake
   std::string commit;
   std::string family;          ///< "--enumerate 2 " or "--storm " in front of a number, for who replays it
   std::string plan_directory;  ///< where shrunk plans go; empty = nowhere

@@ -140,6 +140,7 @@ int run_many(const Arguments& arguments) {
   farm.canary = arguments.canary;
   farm.family = family_of(arguments);
   farm.ends_early = !farm.family.empty();
+  if (arguments.enumerate == 3) farm.out_of_reach = "S17";  // none of the core dozen brings another version
   if (arguments.storm) farm.plan_of = draw_storm;
   std::optional<Enumeration> enumeration;
   if (arguments.enumerate != 0) {
