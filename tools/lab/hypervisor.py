@@ -244,23 +244,31 @@ def state(settings, spec):
     return virsh(settings, "domstate", spec.domain, check=False).stdout.strip()
 
 
+def _run_file(settings, spec, suffix):
+    return os.path.join(settings.libvirt_run, "qemu" if settings.vm else "lxc", spec.domain + suffix)
+
+
 def known_boot(settings, spec):
     """A number for the boot that libvirtd takes for running, else None. From its own notes: that starts no process."""
-    path = os.path.join(settings.libvirt_run, "qemu" if settings.vm else "lxc", spec.domain + ".xml")
     try:
-        return ElementTree.parse(path).find("domain").get("id")
+        return ElementTree.parse(_run_file(settings, spec, ".xml")).find("domain").get("id")
     except FileNotFoundError:
+        return None
+
+
+def domain_pid(settings, spec):
+    """Pid of the process that libvirt has started for the node, QEMU or libvirt_lxc; None when it is off."""
+    try:
+        with open(_run_file(settings, spec, ".pid"), encoding="ascii") as out:
+            return int(out.read())
+    except (OSError, ValueError):
         return None
 
 
 def init_pid(settings, spec):
     """Pid of the node's init, or None when the node is off: the only child of libvirt_lxc."""
-    try:
-        with open(os.path.join(settings.libvirt_run, "lxc", spec.domain + ".pid"), encoding="ascii") as out:
-            controller = int(out.read())
-    except (OSError, ValueError):
-        return None
-    if procs.comm(controller) != "libvirt_lxc":
+    controller = domain_pid(settings, spec)
+    if controller is None or procs.comm(controller) != "libvirt_lxc":
         return None
     inits = procs.children(controller)
     return inits[0] if len(inits) == 1 else None

@@ -70,15 +70,6 @@ def trace_path(settings):
     return os.path.join(settings.data, "traced")
 
 
-def qemu_pid(settings, spec):
-    """Pid of a machine's QEMU; None when it is off."""
-    try:
-        with open(os.path.join(settings.libvirt_run, "qemu", spec.domain + ".pid"), encoding="ascii") as pid:
-            return int(pid.read())
-    except (OSError, ValueError):
-        return None
-
-
 def accelerator():
     """"kvm" if the processor has what it needs, else "qemu". That /dev/kvm can be opened does not say so: without that
     it may run a guest for a while and then meet an instruction that it cannot emulate."""
@@ -182,7 +173,7 @@ class Machine(Node):
 
     def init(self):
         """Pid of the machine's QEMU; LabError when it is off."""
-        pid = qemu_pid(self.settings, self.spec)
+        pid = hypervisor.domain_pid(self.settings, self.spec)
         if pid is None:
             raise LabError(f"{self.name} is off")
         return pid

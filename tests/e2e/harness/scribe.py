@@ -14,7 +14,7 @@ import time
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 sys.path.insert(0, os.path.join(ROOT, "tools"))
 
-from lab import machine, procs, sampler  # noqa: E402  pylint: disable=wrong-import-position
+from lab import hypervisor, machine, procs, sampler  # noqa: E402  pylint: disable=wrong-import-position
 from lab.settings import NODES, Settings  # noqa: E402  pylint: disable=wrong-import-position
 
 INTERVAL = 0.01
@@ -51,7 +51,7 @@ class Power:
             return True
         self.seen = moment
         if not self.process:
-            pid = machine.qemu_pid(self.settings, self.spec)
+            pid = hypervisor.domain_pid(self.settings, self.spec)
             began = pid and procs.start_time(pid)
             self.process = (pid, began) if began else None
         return False
