@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S22: what grows.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violates;

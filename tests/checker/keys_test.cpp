@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // L13: a change of the fence key that stops half-way, and one that locks a node out.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violated_by;

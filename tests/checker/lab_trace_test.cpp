@@ -2,9 +2,9 @@
 // Files of two nodes become one trace; what is no trace is refused.
 #include "tests/checker/lab_trace.hpp"
 
-#include <catch2/catch.hpp>
 #include <sstream>
 
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using namespace duet;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S20, S3e, S3f: what may rest on a record that is not on the disk, on a damaged store, on an old boot.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violates;

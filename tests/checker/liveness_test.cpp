@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // L1, L3 - L8: what an `expect` event demands is compared with the truth.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violated_by;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S9, S10, S12, S14, S16: traces that must be caught and traces that must pass.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violated_by;

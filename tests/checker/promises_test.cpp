@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S21: answers that are not true.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violates;

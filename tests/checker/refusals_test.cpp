@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S15 and S17: who takes part in what he cannot read.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violates;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S6: who was fenced and lives, and who has lost quorum.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
 using duet::checker::violates;

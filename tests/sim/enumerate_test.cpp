@@ -4,9 +4,9 @@
 #include "tests/sim/enumerate.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <set>
 
+#include "tests/catch.hpp"
 #include "tests/sim/coverage.hpp"
 
 using namespace duet;

@@ -3,8 +3,8 @@
 #include "tests/sim/plan.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
+#include "tests/catch.hpp"
 #include "tests/sim/rng.hpp"
 
 using namespace duet;

@@ -3,8 +3,8 @@
 #include "tests/sim/requests.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
+#include "tests/catch.hpp"
 #include "tests/sim/request_parts.hpp"
 
 using namespace duet;

@@ -4,8 +4,8 @@
 #include "tests/sim/run.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
+#include "tests/catch.hpp"
 #include "tests/sim/world.hpp"
 
 using namespace duet;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shrinking: what is left still fails, nothing superfluous is left, and the limit of runs holds.
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/base/mutant.hpp"
+#include "tests/catch.hpp"
 #include "tests/sim/run.hpp"
 
 using namespace duet;

@@ -133,10 +133,8 @@ class Borders:
         "sqlite3.h": ("platform/store",),
         "corosync/": ("platform/corosync",),
         "qb/": ("platform/loop", "platform/log"),
-        "netlink/": ("platform/net",),
         "systemd/sd-bus": ("platform/units",),
         "CLI/": ("cli",),
-        "libsmartcols": ("cli",),
         "nlohmann/": ("cli", "core/trace", "core/agentapi"),
         "libvirt/": ("platform/virt",),
         "openssl/ssl.h": ("platform/tls",),
@@ -157,11 +155,12 @@ class Borders:
         ({"core/policy/x.cpp": '#include "proto/state.pb.h"\n'}, "proto/state.pb.h is for core/codec only"),
         ({"daemon/x.cpp": "#include <sqlite3.h>\n"}, "sqlite3.h is for platform/store only"),
         ({"platform/net/x.cpp": "#include <corosync/cpg.h>\n"}, "corosync/cpg.h is for platform/corosync only"),
+        ({"tests/unit/x_test.cpp": "#include <catch2/catch.hpp>\n"}, "x_test.cpp: include tests/catch.hpp"),
     ]
     GOOD = [
         {"core/codec/x.cpp": '#include <vector>\n#include "proto/state.pb.h"\n',
          "platform/store/y.cpp": "#include <sqlite3.h>\n#include <unistd.h>\n",
-         "core/base/invariant.cpp": "#include <cstdio>\n"},
+         "core/base/invariant.cpp": "#include <cstdio>\n", "tests/catch.hpp": "#include <catch2/catch.hpp>\n"},
     ]
 
     @classmethod
@@ -178,4 +177,7 @@ class Borders:
                 if path.startswith("core/") and (path, header) not in cls.ALLOWED and (
                         cls.IMPURE.search(header) or header in ("cstdio", "cstdlib")):
                     found.append(f"{place}: <{header}> is not for core")
+        for path in tree.select(*CPP, under=("tests",)):
+            if path != "tests/catch.hpp" and "<catch2/" in tree.text(path):
+                found.append(f"{path}: include tests/catch.hpp, the one place that knows the version of Catch2")
         return found

@@ -6,13 +6,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <filesystem>
 
 #include "core/codec/machine_codec.hpp"
 #include "core/codec/setup_codec.hpp"
 #include "platform/ipc/listen.hpp"
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::test {

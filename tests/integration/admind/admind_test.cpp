@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Two duet-admind in two networks: pairing, set-up, and what a stranger gets.
-#include <catch2/catch.hpp>
-
 #include "core/codec/node_codec.hpp"
 #include "daemon/virtd/key_fetch.hpp"
 #include "platform/tls/client.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/admind/admind_process.hpp"
 #include "tests/waiting.hpp"
 

@@ -8,12 +8,12 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <string>
 #include <vector>
 
 #include "platform/corosync/health_watch.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"

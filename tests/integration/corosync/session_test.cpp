@@ -5,11 +5,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <string>
 #include <vector>
 
+#include "tests/catch.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
 #include "tests/waiting.hpp"
 

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -21,6 +20,7 @@
 #include "platform/ipc/listen.hpp"
 #include "platform/ipc/server.hpp"
 #include "platform/log/log.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
 #include "tests/integration/daemon/hardship.hpp"
 #include "tests/waiting.hpp"

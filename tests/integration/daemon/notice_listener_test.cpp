@@ -2,8 +2,7 @@
 // Notices over a real network, from a host to duetd's listener: the good ones arrive once, the others never.
 #include "daemon/duetd/notice_listener.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"
 

@@ -4,12 +4,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {
@@ -201,7 +201,7 @@ TEST_CASE("execd: what a monitor leaves behind is killed", "[execd][R27]") {
   CHECK(eventually([&] { return !is_alive(left); }));
 }
 
-TEST_CASE("execd: a flood of output costs neither memory nor time", "[execd][R28]") {
+TEST_CASE("execd: a flood of output costs neither memory nor time", "[execd][R28][not-sanitized]") {
   Executor executor;
   executor.install("ocf/test", "flood",
                    "while head -c 268435456 /dev/zero | tr '\\0' 'x'; do [ -e " + executor.scratch("enough") +

@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 
 #include "core/codec/exec_codec.hpp"
 #include "platform/process/cgroup.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Hints: what goes away by itself is told at once, what we end ourselves is not. Units and addresses are tested in the
 // lab's nodes, where ending them harms nobody.
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <cstdlib>
 
 #include "platform/process/cgroup.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {

@@ -6,13 +6,13 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <fstream>
 #include <memory>
 
 #include "daemon/execd/agent_limits.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {

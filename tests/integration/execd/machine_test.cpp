@@ -3,12 +3,12 @@
 // the one of this machine. tests/e2e does that.
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <fstream>
 #include <memory>
 
 #include "core/codec/machine_codec.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 using namespace duet;

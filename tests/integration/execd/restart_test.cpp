@@ -4,12 +4,12 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <climits>
 #include <csignal>
 #include <filesystem>
 
 #include "platform/loop/unique_fd.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {

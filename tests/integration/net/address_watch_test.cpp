@@ -4,8 +4,7 @@
 
 #include <poll.h>
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"

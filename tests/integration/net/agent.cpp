@@ -6,9 +6,10 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <fstream>
 #include <memory>
+
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -5,9 +5,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <fstream>
 
+#include "tests/catch.hpp"
 #include "tests/integration/net/agent.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"

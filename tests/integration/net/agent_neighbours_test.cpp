@@ -4,10 +4,9 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
-
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/net/agent.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"

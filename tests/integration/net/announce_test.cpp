@@ -8,12 +8,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <functional>
 
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"

@@ -6,9 +6,9 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <sstream>
 
+#include "tests/catch.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"

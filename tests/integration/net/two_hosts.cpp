@@ -10,11 +10,11 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
 
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::test {

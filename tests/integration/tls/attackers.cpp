@@ -6,9 +6,9 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "platform/tls/session.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
 

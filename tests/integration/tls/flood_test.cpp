@@ -3,10 +3,10 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <fstream>
 
 #include "platform/tls/client.hpp"
+#include "tests/catch.hpp"
 #include "tests/integration/tls/attackers.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
@@ -63,7 +63,7 @@ Service measure(const Identity& known, const Target& target, Client& session) {
 
 }  // namespace
 
-TEST_CASE("flood: a thousand hostile connections disturb no known node", "[tls][V3][V6][V18][F63]") {
+TEST_CASE("flood: a thousand hostile connections disturb no known node", "[tls][V3][V6][V18][F63][not-sanitized]") {
   const Identity known = new_identity();
   TestServer server{new_identity()};
   server.trust(known);

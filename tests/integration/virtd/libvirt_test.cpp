@@ -5,11 +5,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <mutex>
 
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::virt {

@@ -2,11 +2,11 @@
 // Who may talk to corosync: files in its own language, and only for accounts that it knows.
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 
 #include "cli/shell/access_files.hpp"
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

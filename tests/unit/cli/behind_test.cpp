@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // "Unchanged", said on a node that may not have the newest configuration.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Starting and stopping the cluster, its corosync.conf, quorum.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

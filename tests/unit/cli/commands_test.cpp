@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What commands ask of the daemon, and what they print when it is done.
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/base/duration_text.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

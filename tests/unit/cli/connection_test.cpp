@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
@@ -18,6 +17,7 @@
 #include "core/codec/setup_codec.hpp"
 #include "platform/ipc/frame.hpp"
 #include "platform/ipc/listen.hpp"
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::cli::test {

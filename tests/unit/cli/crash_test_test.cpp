@@ -2,13 +2,13 @@
 // duet crash-test against a pair that is only played: what is asked of whom, when it is refused, and the verdict.
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
 #include "cli/render/drill.hpp"
 #include "core/codec/ipc_codec.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/schema.hpp"
 
@@ -16,7 +16,7 @@ namespace duet::cli::test {
 
 namespace {
 
-using Catch::Matchers::Contains;
+using Catch::Contains;
 
 /// server1 serves and is harmed, server4 watches, fences it and takes over.
 struct Pair {

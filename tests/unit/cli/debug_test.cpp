@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Actions by hand: what is run, what is told, and above all what is refused.
-#include <catch2/catch.hpp>
-
 #include "cli/agents/by_hand.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith test: what both nodes find about each device, in words. Trials before a commit: commands_test.cpp.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet doctor: what it asks, prints and returns. The checks themselves: tests/unit/core/doctor.
-#include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
 #include "cli/render/doctor_text.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet events: the last fail-over as a whole, choice of events, following; `status ID` with its last events.
-#include <catch2/catch.hpp>
-
 #include "cli/commands/moment.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {
 
 namespace {
 
-using Catch::Matchers::Contains;
+using Catch::Contains;
 
 constexpr std::int64_t noon = 1'790'000'000'000;
 

@@ -5,13 +5,13 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <filesystem>
 
 #include "cli/render/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/admin/admin.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"
 

@@ -2,7 +2,7 @@
 // See furnished.hpp.
 #include "tests/unit/cli/furnished.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::cli::test {
 

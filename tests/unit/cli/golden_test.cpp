@@ -2,12 +2,12 @@
 // Golden files tests/golden/cli/STATE.txt: comment lines that say what the file protects, then commands ("$ duet ...")
 // with all that they print in that state. DUET_REWRITE=1 writes them anew.
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

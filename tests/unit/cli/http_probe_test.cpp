@@ -6,12 +6,12 @@
 
 #include <array>
 #include <atomic>
-#include <catch2/catch.hpp>
 #include <thread>
 
 #include "cli/shell/probe.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::cli {
 

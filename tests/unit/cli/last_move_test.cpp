@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet why --last-move: what on record took a resource to its node, and the plain word when nothing did.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // E21, E22, E23: what the machines say to a resource before it is committed.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The manual pages against the tables of the program: an administrator finds every command and every option there.
-#include <catch2/catch.hpp>
 #include <fstream>
 #include <sstream>
 
 #include "cli/commands/table.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

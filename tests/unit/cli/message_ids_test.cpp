@@ -2,12 +2,12 @@
 // The ids of messages are stable: scripts and people look for them. Each is provoked once, with its text.
 #include <fmt/core.h>
 
-#include <catch2/catch.hpp>
 #include <set>
 
 #include "core/setup/pairing.hpp"
 #include "core/setup/set_up_addresses.hpp"
 #include "core/setup/setup_check.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"
 #include "tests/unit/core/setup/machines.hpp"
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Messages and exit codes of cli.md section 7: each wrong input gives its message and changes nothing.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commands that say where a resource runs: move, ban, clear, restart.
-#include <catch2/catch.hpp>
 #include <csignal>
 
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -2,15 +2,14 @@
 // How long a change would interrupt a service, by how long stops and starts took before.
 #include "cli/render/outage.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 using namespace duet;
 using duet::cli::expected_outage;
 using duet::cli::OutageStep;
 namespace test = duet::cli::test;
-using Catch::Matchers::Contains;
+using Catch::Contains;
 
 namespace {
 

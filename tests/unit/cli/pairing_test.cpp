@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pairing from the administrator's side: who is asked what, and where a password goes.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -2,13 +2,13 @@
 // The grammar: options anywhere, longest words first, and the table itself.
 #include "cli/grammar/parse.hpp"
 
-#include <catch2/catch.hpp>
 #include <set>
 
 #include "cli/commands/run.hpp"
 #include "cli/commands/table.hpp"
 #include "cli/grammar/help.hpp"
 #include "cli/grammar/words.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small parts: words, times, agent values, the catalogue of a directory, running programs.
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -13,6 +12,7 @@
 #include "cli/render/time_text.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::cli::test {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commands about where resources run that are not moves by name: relocate, utilization.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

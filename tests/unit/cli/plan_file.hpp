@@ -5,11 +5,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <string>
 
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::cli::test {
 

@@ -2,19 +2,19 @@
 // duet report: what is in it, that no secret is, who may read it.
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 
 #include "cli/render/scrub.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {
 
 namespace {
 
-using Catch::Matchers::Contains;
+using Catch::Contains;
 namespace fs = std::filesystem;
 
 struct ReportFolder {

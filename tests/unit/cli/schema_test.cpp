@@ -3,7 +3,6 @@
 // examples from the help.
 #include "tests/unit/cli/schema.hpp"
 
-#include <catch2/catch.hpp>
 #include <fstream>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -11,6 +10,7 @@
 
 #include "cli/commands/table.hpp"
 #include "cli/grammar/words.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"
 #include "tests/unit/cli/plan_file.hpp"
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // `cluster setup` in every spelling that pcs 0.9 to 0.12 know, and `init`.
-#include <catch2/catch.hpp>
-
 #include "cli/commands/setup_words.hpp"
 #include "cli/commands/table.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

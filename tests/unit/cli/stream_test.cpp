@@ -6,10 +6,11 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <map>
 #include <thread>
+
+#include "tests/catch.hpp"
 
 namespace duet::cli::test {
 

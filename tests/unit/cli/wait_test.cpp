@@ -2,9 +2,8 @@
 // --wait: what counts as done, as impossible, as under way.
 #include "cli/commands/wait.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "cli/render/status_model.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

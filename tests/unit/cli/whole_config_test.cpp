@@ -2,11 +2,11 @@
 // Commands that treat the configuration as a whole: export, apply, config backup and restore, rollback, simulate.
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
 #include "cli/render/config_text.hpp"
 #include "core/admin/admin.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet why RESOURCE: the next step, and what it waits for.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {

@@ -2,7 +2,7 @@
 // Which addresses of a machine a request is sent from.
 #include "agents/fence_xvm/addresses.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::xvm;

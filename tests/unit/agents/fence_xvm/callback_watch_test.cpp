@@ -2,7 +2,7 @@
 // Which packets are a call-back that is about to be lost.
 #include "agents/fence_xvm/callback_watch.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::xvm;

@@ -2,8 +2,9 @@
 // Each cause of a failure has its own words; the first line is the original's where it has one.
 #include "agents/fence_xvm/diagnosis.hpp"
 
-#include <catch2/catch.hpp>
 #include <set>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::xvm;

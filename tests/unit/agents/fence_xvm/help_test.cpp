@@ -2,9 +2,8 @@
 // Metadata: parameters, attributes and actions as the original has them (fence_xvm 4.12.1), in its order.
 #include "agents/fence_xvm/help.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/agentapi/metadata.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

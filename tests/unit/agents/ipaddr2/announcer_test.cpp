@@ -3,7 +3,8 @@
 #include "agents/ipaddr2/announcer.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::ipaddr2;

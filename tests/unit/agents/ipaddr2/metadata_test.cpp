@@ -6,11 +6,11 @@
 #include <libxml/xpath.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <memory>
 #include <string_view>
 
 #include "agents/ipaddr2/parameter_table.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet::ipaddr2;
 

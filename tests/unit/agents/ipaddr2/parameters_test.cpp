@@ -2,10 +2,10 @@
 // Parameters of IPaddr2: what is accepted, what is refused and why.
 #include "agents/ipaddr2/parameters.hpp"
 
-#include <catch2/catch.hpp>
 #include <vector>
 
 #include "agents/ipaddr2/parameter_table.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::ipaddr2;

@@ -2,7 +2,7 @@
 // Where IPaddr2 finds its address and where it would add it.
 #include "agents/ipaddr2/place.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::ipaddr2;

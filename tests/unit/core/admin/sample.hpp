@@ -2,10 +2,10 @@
 // The tutorial's cluster, and short forms for edits.
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <string>
 
 #include "core/admin/admin.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -2,7 +2,7 @@
 // Names that may become paths, units and environment variables, and those that may not.
 #include "core/agentapi/agent_name.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 

@@ -2,7 +2,7 @@
 // Secrets that a node keeps: references, the file, what is put back.
 #include "core/agentapi/kept_secrets.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

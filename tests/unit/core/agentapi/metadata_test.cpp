@@ -2,7 +2,7 @@
 // Meta-data as agents print it, and as an attacker would (SEC-HOST 4, V31).
 #include "core/agentapi/metadata.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 

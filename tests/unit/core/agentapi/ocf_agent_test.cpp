@@ -3,7 +3,8 @@
 #include "core/agentapi/ocf_agent.hpp"
 
 #include <array>
-#include <catch2/catch.hpp>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -3,8 +3,9 @@
 #include "core/agentapi/ocf_call.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <cerrno>
+
+#include "tests/catch.hpp"
 
 namespace duet {
 

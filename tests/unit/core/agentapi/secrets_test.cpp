@@ -2,7 +2,7 @@
 // Names of secret parameters, and what an agent says about them.
 #include "core/agentapi/secrets.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 

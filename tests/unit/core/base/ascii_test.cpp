@@ -2,9 +2,8 @@
 // Lower case: letters of ASCII and nothing else.
 #include "core/base/ascii.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/same_word.hpp"
+#include "tests/catch.hpp"
 
 using duet::ascii_lower;
 

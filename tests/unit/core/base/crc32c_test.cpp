@@ -2,7 +2,7 @@
 // CRC32C against its published vectors, and that one flipped bit is always seen.
 #include "core/base/crc32c.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,8 +2,9 @@
 // Digests: known answers, and that lengths are part of what is compared.
 #include "core/base/digest.hpp"
 
-#include <catch2/catch.hpp>
 #include <set>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,9 +2,10 @@
 // Times as administrators write them, good and bad forms in one table.
 #include "core/base/duration_text.hpp"
 
-#include <catch2/catch.hpp>
 #include <optional>
 #include <string>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,8 +2,9 @@
 // Every error code has a name of its own.
 #include "core/base/error.hpp"
 
-#include <catch2/catch.hpp>
 #include <set>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Foreign text stays one line and valid UTF-8 (V14, V26).
 #include "core/base/escape.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

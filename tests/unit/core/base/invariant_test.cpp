@@ -5,8 +5,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
+
+#include "tests/catch.hpp"
 
 TEST_CASE("invariant: a false condition runs the hook and aborts", "[base]") {
   const pid_t child = fork();

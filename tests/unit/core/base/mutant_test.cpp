@@ -2,7 +2,7 @@
 // Seeded mutants: off, and unable to be on, in everything but a build made for them.
 #include "core/base/mutant.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

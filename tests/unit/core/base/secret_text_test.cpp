@@ -4,10 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <new>
 #include <utility>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -3,7 +3,8 @@
 #include "core/base/wipe.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,9 +2,8 @@
 // Requests and replies: both kinds of body, and what is refused.
 #include "core/codec/admin_wire.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/fields.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 

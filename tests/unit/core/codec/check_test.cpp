@@ -2,10 +2,9 @@
 // The rules for single values.
 #include "core/codec/check.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using v1::Check;

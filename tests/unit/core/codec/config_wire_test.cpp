@@ -2,9 +2,8 @@
 // What a configuration may not contain.
 #include "core/codec/config_wire.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 

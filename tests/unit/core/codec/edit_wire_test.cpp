@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Edits of the configuration: every alternative in both directions, and what is refused.
-#include <catch2/catch.hpp>
-
 #include "core/codec/admin_wire.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/fields.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 

@@ -2,10 +2,9 @@
 // The short header: kind, version and length decide before anything is parsed.
 #include "core/codec/envelope.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/digest.hpp"
 #include "proto/config.pb.h"
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/exchange.hpp"
 
 using namespace duet;

@@ -3,10 +3,10 @@
 // vectors in the tree.
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <string>
 
 #include "core/base/bytes.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/fields.hpp"
 #include "tests/unit/core/codec/generate.hpp"
 

@@ -2,8 +2,7 @@
 // What duet-execd, which is root, may never be handed.
 #include "core/codec/exec_wire.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 

@@ -2,8 +2,7 @@
 // What duet-execd, which is root, may never be handed about the machine: V15.
 #include "core/codec/machine_wire.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 

@@ -2,8 +2,7 @@
 // What messages of the stream may not contain.
 #include "core/codec/replica_wire.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 

@@ -2,9 +2,9 @@
 // Type numbers of the stream: each kind has its own, and it is the one that other versions know.
 #include "core/codec/stream_body.hpp"
 
-#include <catch2/catch.hpp>
 #include <map>
 
+#include "tests/catch.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 
 using namespace duet;

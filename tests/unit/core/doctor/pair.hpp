@@ -2,11 +2,11 @@
 // Two healthy machines in a cluster with an address, haproxy and a fence device, and what is wrong with them.
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <string>
 #include <vector>
 
 #include "core/doctor/doctor.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::doctor {
 

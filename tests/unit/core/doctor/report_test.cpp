@@ -2,7 +2,7 @@
 // How findings are told: by area, once for both nodes.
 #include "core/doctor/report.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::doctor {
 

@@ -2,9 +2,8 @@
 // An executor with a clock and agents that answer by hand.
 #pragma once
 
-#include <catch2/catch.hpp>
-
 #include "core/executor/executor.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

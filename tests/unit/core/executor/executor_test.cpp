@@ -2,9 +2,8 @@
 // One operation per resource, orders before monitors, results until the stream has them (S9).
 #include "core/executor/executor.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "executor_support.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using duet::test::ExecutorBench;

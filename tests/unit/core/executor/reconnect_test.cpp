@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // A restart of duetd or of duet-execd loses no operation and no result (R12, R13).
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/executor/executor.hpp"
 #include "executor_support.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using duet::test::ExecutorBench;

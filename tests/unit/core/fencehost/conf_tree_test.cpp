@@ -2,7 +2,7 @@
 // The language of fence_virt.conf, with the original's oddities (fence-virt.md 4.1).
 #include "core/fencehost/conf_tree.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::fencehost {
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <string>
 #include <vector>
 
 #include "core/fencehost/host_service.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::fencehost::bench {
 

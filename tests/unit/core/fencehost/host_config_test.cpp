@@ -3,7 +3,8 @@
 #include "core/fencehost/host_config.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
+
+#include "tests/catch.hpp"
 
 namespace duet::fencehost {
 

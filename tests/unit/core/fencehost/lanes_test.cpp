@@ -2,7 +2,7 @@
 // One at a time in each lane, in order; a holder that is overdue closes it.
 #include "core/fencehost/lanes.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::fencehost {
 

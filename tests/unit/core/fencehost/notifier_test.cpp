@@ -2,8 +2,7 @@
 // Whom the host tells that a domain has ended, and how often.
 #include "core/fencehost/notifier.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/fencehost/addresses.hpp"
 
 namespace duet::fencehost {

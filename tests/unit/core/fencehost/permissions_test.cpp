@@ -2,8 +2,7 @@
 // Groups: who may do what to whom, and which lane that is.
 #include "core/fencehost/permissions.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/fencehost/addresses.hpp"
 
 namespace duet::fencehost {

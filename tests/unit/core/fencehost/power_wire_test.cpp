@@ -2,7 +2,7 @@
 // Orders and replies between the two halves of the daemon.
 #include "core/fencehost/power_wire.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::fencehost {
 

@@ -2,7 +2,7 @@
 // What was seen stays seen: in memory, and over the file's form.
 #include "core/fencehost/replay_memory.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::fencehost {
 

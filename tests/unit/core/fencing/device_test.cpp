@@ -2,7 +2,7 @@
 // What a fence agent is given, for every way to configure the target.
 #include "core/fencing/device.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

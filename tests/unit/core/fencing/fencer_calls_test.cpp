@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which call comes next and what is told about it.
-#include <catch2/catch.hpp>
-
 #include "core/fencing/fencer.hpp"
 #include "fencer_support.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using duet::test::FencerBench;

@@ -2,9 +2,8 @@
 // A fencer with a clock and answers given by hand.
 #pragma once
 
-#include <catch2/catch.hpp>
-
 #include "core/fencing/fencer.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -2,9 +2,8 @@
 // From cause to verified off: what counts as success, what never does (S4, S7, S8).
 #include "core/fencing/fencer.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "fencer_support.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using duet::test::FencerBench;

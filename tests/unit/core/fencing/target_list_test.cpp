@@ -2,9 +2,8 @@
 // What fence agents print for `list`, in each form of the field, and UUIDs of machines.
 #include "core/fencing/target_list.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/uuid.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

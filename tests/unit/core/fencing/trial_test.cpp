@@ -2,7 +2,7 @@
 // The questions of a trial, in their order, and what each answer proves.
 #include "core/fencing/trial.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Look-ups and agent names.
 #include "core/model/config.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Host maps, host lists, and which node a device covers.
 #include "core/model/fence_cover.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,8 +2,7 @@
 // What is left alone, and where.
 #include "core/model/maintenance.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
 
 using namespace duet;

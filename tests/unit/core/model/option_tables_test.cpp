@@ -3,10 +3,10 @@
 #include "core/model/option_tables.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <vector>
 
 #include "core/model/options.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Options: defaults, fall-backs, and what an unreadable value means.
 #include "core/model/options.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,9 +2,8 @@
 // Words of outcomes.
 #include "core/model/outcome_text.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/model/text.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of properties is complete, sorted, and its defaults are those that apply.
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/model/options.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Scores: infinity and their text form.
 #include "core/model/score.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using duet::Score;
 

@@ -2,7 +2,7 @@
 // The nearest known word.
 #include "core/model/similar.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using duet::did_you_mean;
 using duet::nearest;

@@ -2,8 +2,9 @@
 // Shared state: look-ups and digest.
 #include "core/model/state.hpp"
 
-#include <catch2/catch.hpp>
 #include <functional>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

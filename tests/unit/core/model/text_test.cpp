@@ -2,8 +2,9 @@
 // Every enumerator has a word of its own that reads back.
 #include "core/model/text.hpp"
 
-#include <catch2/catch.hpp>
 #include <set>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Cycles and contradictions of constraints.
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
 
 using namespace duet;

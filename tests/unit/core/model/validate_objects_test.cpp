@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Nodes, ids, references, groups, levels.
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
 
 using namespace duet;

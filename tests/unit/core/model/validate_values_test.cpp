@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Values of properties, meta attributes, parameters, operations, devices.
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
 
 using namespace duet;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What status is given.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

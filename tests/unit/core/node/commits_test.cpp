@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commits: acknowledged only when both have it on disk; what is possible while the peer is lost (S3).
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Health of fence devices: when they are checked, what both nodes know of it, and that nothing starts before one
 // answered.
-#include <catch2/catch.hpp>
-
 #include "core/model/fence_cover.hpp"
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

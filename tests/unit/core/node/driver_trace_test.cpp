@@ -3,7 +3,7 @@
 // left out.
 #include "core/node/driver_trace.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Causes: the closed list of S4, who is favoured, what ends a cause.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

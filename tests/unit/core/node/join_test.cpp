@@ -2,12 +2,11 @@
 // Joins: who is donor, what is adopted, what is refused.
 #include <fmt/core.h>
 
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/replica/chain.hpp"
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Views and quorum: what a loss means and what it never means.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

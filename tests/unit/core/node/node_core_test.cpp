@@ -2,9 +2,8 @@
 // The whole way once: two nodes meet, a group starts in order on one of them, equal events give equal commands.
 #include "core/node/node_core.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

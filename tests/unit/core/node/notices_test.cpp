@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Notices of the host (S4(g)): they make a node ask, and nothing but "off" makes it act.
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

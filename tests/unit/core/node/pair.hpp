@@ -3,7 +3,6 @@
 // they are told. For tests of one rule each; everything that can go wrong is the simulator's business (tests/sim).
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <deque>
 #include <functional>
 #include <map>
@@ -14,6 +13,7 @@
 #include <vector>
 
 #include "core/node/node_core.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Administrators: confirm, fence, move, cleanup, dry run.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a node tells of a fail-over, a failure, a commit, a node that leaves: in order, each step with its cause.
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/base/limits.hpp"
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The stream: what is refused on delivery, freshness after a pause (S12).
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,9 +2,8 @@
 // What the timeline keeps, and for how long.
 #include "core/node/timeline.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

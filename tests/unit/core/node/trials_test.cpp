@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Trials of fence devices: both nodes ask, nobody is changed, and the administrator is answered in bounded time.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Corosync without encryption or without wait_for_all, and a peer whose messages cannot be understood.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

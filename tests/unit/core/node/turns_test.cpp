@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whatever holds a node up, it does not shoot in the other one's turn (S5).
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

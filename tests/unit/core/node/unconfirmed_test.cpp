@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Changes on trial: they go back by themselves, on both nodes, unless somebody confirms them.
-#include <catch2/catch.hpp>
-
 #include "pair.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,7 +2,7 @@
 // The table of cluster-semantics 5.1, row by row, and what is made of it.
 #include "core/policy/failure.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

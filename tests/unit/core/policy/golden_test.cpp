@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs every case below tests/golden/policy. DUET_REWRITE=1 writes the expected part anew: commit such a change only if
 // you can explain each line.
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -9,6 +8,7 @@
 #include <sstream>
 
 #include "core/model/options.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
 
 namespace {

@@ -2,11 +2,11 @@
 // Short forms for tests of the parts of the policy.
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <string>
 
 #include "core/policy/picture.hpp"
 #include "core/policy/plan.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
 
 namespace duet::test {

@@ -2,8 +2,7 @@
 // Where recurring monitors run.
 #include "core/policy/monitors.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
 
 using namespace duet;

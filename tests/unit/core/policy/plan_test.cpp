@@ -3,12 +3,12 @@
 #include "core/policy/plan.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <map>
 #include <set>
 #include <sstream>
 
 #include "core/policy/forecast.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
 #include "tests/unit/core/policy/random.hpp"
 

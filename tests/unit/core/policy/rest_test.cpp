@@ -4,10 +4,10 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/model/members.hpp"
 #include "core/policy/forecast.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 #include "tests/unit/core/policy/random.hpp"
 

@@ -3,10 +3,10 @@
 #include "core/replica/chain.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // The prepared entry on the own disk: which answer counts, and what may be refused.
 #include "core/replica/disk_tail.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // May-run sets: what adds to them, which evidence removes what (S1, E1 - E7).
 #include "core/replica/membership.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Options of corosync by the names that administrators type.
 #include "core/setup/corosync_options.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::setup {
 

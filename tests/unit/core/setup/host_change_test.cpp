@@ -3,8 +3,7 @@
 // fault also while the machines recover from the first one.
 #include "core/setup/host_change.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/setup/change_lab.hpp"
 
 namespace duet::setup {

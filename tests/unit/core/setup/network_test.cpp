@@ -2,7 +2,7 @@
 // Networks of interfaces.
 #include "core/setup/network.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::setup {
 

@@ -2,8 +2,9 @@
 // One-time codes: what people type, what a machine in the middle can do with what it sees, how long a code counts.
 #include "core/setup/pairing.hpp"
 
-#include <catch2/catch.hpp>
 #include <cctype>
+
+#include "tests/catch.hpp"
 
 namespace duet::setup {
 

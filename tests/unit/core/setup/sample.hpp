@@ -2,10 +2,10 @@
 // A corosync.conf as administrators have it: comments, two links, an option and a section that Duet does not know.
 #pragma once
 
-#include <catch2/catch.hpp>
 #include <string_view>
 
 #include "core/setup/corosync_tree.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::setup {
 

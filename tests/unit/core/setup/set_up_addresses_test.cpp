@@ -2,8 +2,7 @@
 // Which addresses the links of a new cluster get.
 #include "core/setup/set_up_addresses.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/setup/machines.hpp"
 
 namespace duet::setup {

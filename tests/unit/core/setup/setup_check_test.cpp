@@ -2,10 +2,9 @@
 // From two machines to the file of a cluster, or to everything that is in the way.
 #include "core/setup/setup_check.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/digest.hpp"
 #include "core/setup/corosync_guard.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/setup/machines.hpp"
 
 namespace duet::setup {

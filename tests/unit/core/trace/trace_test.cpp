@@ -2,9 +2,10 @@
 // Trace lines: one object on one line, whatever the texts hold, and a name for each kind.
 #include "core/trace/trace.hpp"
 
-#include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 #include <set>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -4,7 +4,7 @@
 
 #include <arpa/inet.h>
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet::xvm;
 

@@ -2,7 +2,7 @@
 // Options of the agent: names, aliases, defaults and ranges of the original, and where we are stricter.
 #include "core/xvm/agent_options.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::xvm;

@@ -2,8 +2,7 @@
 // The agent's side of a call-back against the recorded sessions, cut at every place, and against hosts that misbehave.
 #include "core/xvm/agent_session.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/xvm/vectors.hpp"
 
 using namespace duet;

@@ -2,8 +2,7 @@
 // Challenge and response against the recorded sessions.
 #include "core/xvm/challenge.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/xvm/vectors.hpp"
 
 using namespace duet;

@@ -2,8 +2,7 @@
 // Host list against captured records, and against hostile ones.
 #include "core/xvm/host_list.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/xvm/vectors.hpp"
 
 using namespace duet;

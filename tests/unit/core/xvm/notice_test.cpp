@@ -2,8 +2,9 @@
 // The notice of a host: derived key against RFC 5869, the datagram byte by byte, what is refused, what counts once.
 #include "core/xvm/notice.hpp"
 
-#include <catch2/catch.hpp>
 #include <utility>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::xvm;

@@ -2,8 +2,7 @@
 // Request datagrams against captured ones: bytes, checks, every flipped bit and size.
 #include "core/xvm/request.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/xvm/vectors.hpp"
 
 using namespace duet;

@@ -4,8 +4,7 @@
 
 #include <openssl/evp.h>
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/core/xvm/vectors.hpp"
 
 using namespace duet;

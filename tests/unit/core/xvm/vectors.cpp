@@ -2,9 +2,10 @@
 // Loading of the golden vectors.
 #include "tests/unit/core/xvm/vectors.hpp"
 
-#include <catch2/catch.hpp>
 #include <fstream>
 #include <nlohmann/json.hpp>
+
+#include "tests/catch.hpp"
 
 namespace duet::xvm::test {
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <string>
 #include <vector>
 
 #include "core/xvm/request.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::xvm::test {
 

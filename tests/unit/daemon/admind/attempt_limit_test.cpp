@@ -2,7 +2,7 @@
 // Nobody can try passwords without end.
 #include "daemon/admind/attempt_limit.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using admind::AttemptLimit;

@@ -3,8 +3,7 @@
 // themselves are tested in tests/unit/core/setup; here they run with their memory on a disk and real restarts.
 #include "daemon/admind/changes.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 
 using namespace duet;

@@ -2,9 +2,8 @@
 // Administrator's commands on two machines: what happens, what is printed, what is told when it does not work.
 #include "daemon/admind/commands.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/agentapi/kept_secrets.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 
 using namespace duet;

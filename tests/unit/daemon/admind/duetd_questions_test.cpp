@@ -2,9 +2,8 @@
 // Another machine may ask duetd through duet-admind. duetd would take a change from there for an administrator's.
 #include "daemon/admind/duetd_questions.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/codec/ipc_codec.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::admind {
 

@@ -2,9 +2,8 @@
 // What a machine tells doctor, and who answers for an address.
 #include "daemon/admind/examination.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "daemon/admind/neighbours.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::admind {
 

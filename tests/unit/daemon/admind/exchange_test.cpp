@@ -2,9 +2,8 @@
 // What another machine says reaches a terminal as text only.
 #include "daemon/admind/exchange.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "core/base/limits.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 

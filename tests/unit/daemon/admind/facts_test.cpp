@@ -2,7 +2,7 @@
 // Names of machines with and without their domain.
 #include "daemon/admind/facts.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using duet::admind::same_host;
 

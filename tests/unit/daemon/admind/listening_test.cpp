@@ -2,7 +2,7 @@
 // Where duet-admind listens.
 #include "daemon/admind/listening.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet;
 using admind::where_to_listen;

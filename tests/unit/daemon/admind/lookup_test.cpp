@@ -3,11 +3,11 @@
 #include "daemon/admind/lookup.hpp"
 
 #include <atomic>
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <thread>
 
 #include "daemon/admind/patience.hpp"
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 using namespace duet;

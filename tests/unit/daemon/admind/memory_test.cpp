@@ -2,10 +2,10 @@
 // What duet-admind knows survives restarts and a damaged file.
 #include "daemon/admind/memory.hpp"
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 
 using namespace duet;

@@ -2,8 +2,9 @@
 // The command line of duet-admind.
 #include "daemon/admind/options.hpp"
 
-#include <catch2/catch.hpp>
 #include <vector>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pairing from both sides: pair_hosts.cpp asks, pairing_desk.cpp answers. What TLS proves is given as a value.
-#include <catch2/catch.hpp>
-
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/pairing_desk.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 
 using namespace duet;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `duet cluster setup` on two machines. What is checked is tested in tests/unit/core/setup.
-#include <catch2/catch.hpp>
-
 #include "daemon/admind/commands.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/core/setup/machines.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 

@@ -2,7 +2,7 @@
 // Which clusters a store fits.
 #include "daemon/duetd/cluster_check.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 namespace {

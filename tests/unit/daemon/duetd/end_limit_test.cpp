@@ -5,7 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 TEST_CASE("duetd: what hangs at the end of the process does not change its exit status", "[duetd]") {
   const pid_t child = fork();

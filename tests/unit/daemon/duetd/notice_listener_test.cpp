@@ -2,7 +2,7 @@
 // Where duetd expects the notices of a host; that they arrive is shown in tests/integration/daemon.
 #include "daemon/duetd/notice_listener.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 

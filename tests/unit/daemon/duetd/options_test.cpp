@@ -2,9 +2,10 @@
 // The command line of duetd.
 #include "daemon/duetd/options.hpp"
 
-#include <catch2/catch.hpp>
 #include <string>
 #include <vector>
+
+#include "tests/catch.hpp"
 
 namespace duet {
 namespace {

@@ -2,11 +2,12 @@
 // The trace of a real duetd has the times that the checkers know from the simulator.
 #include "daemon/duetd/tracer.hpp"
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

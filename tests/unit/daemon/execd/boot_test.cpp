@@ -2,7 +2,7 @@
 // By which UUID the hypervisor knows this machine.
 #include "daemon/execd/boot.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 using namespace duet::execd;
 

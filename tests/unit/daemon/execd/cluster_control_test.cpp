@@ -2,9 +2,9 @@
 // Starting and stopping the cluster, against a systemd that says what the test wants.
 #include "daemon/execd/cluster_control.hpp"
 
-#include <catch2/catch.hpp>
 #include <optional>
 
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
 #include "tests/waiting.hpp"
 

@@ -6,11 +6,11 @@
 #include <fcntl.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <filesystem>
 
 #include "daemon/execd/boot.hpp"
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
 #include "tests/waiting.hpp"
 

@@ -7,11 +7,12 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <catch2/catch.hpp>
 #include <charconv>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -2,7 +2,7 @@
 // Contents that may become a file of the machine, and those that may not.
 #include "daemon/execd/file_check.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::execd {
 

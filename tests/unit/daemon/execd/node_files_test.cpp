@@ -4,10 +4,11 @@
 
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+
+#include "tests/catch.hpp"
 
 namespace duet::execd {
 

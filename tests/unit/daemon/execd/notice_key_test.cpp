@@ -5,11 +5,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 
 #include "core/xvm/notice.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::execd {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // From the end of an agent to an outcome, from an order to its carrier, and duet-run's result file.
-#include <catch2/catch.hpp>
 #include <cerrno>
 
 #include "daemon/execd/agent_command.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::execd {
 

@@ -5,11 +5,11 @@
 
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <functional>
 #include <map>
 
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::execd {
 

@@ -2,10 +2,11 @@
 // What duet-execd traces of its runs: each begin once, each end that was one.
 #include "daemon/execd/run_trace.hpp"
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::execd;

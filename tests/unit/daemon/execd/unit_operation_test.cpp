@@ -2,9 +2,9 @@
 // Orders for units, against a systemd that says what the test wants: what counts as stopped, and as started.
 #include "daemon/execd/unit_operation.hpp"
 
-#include <catch2/catch.hpp>
 #include <optional>
 
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
 #include "tests/waiting.hpp"
 

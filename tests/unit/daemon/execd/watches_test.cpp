@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <thread>
 
 #include "platform/net/network.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
 #include "tests/waiting.hpp"
 

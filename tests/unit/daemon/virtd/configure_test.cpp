@@ -2,10 +2,10 @@
 // The dialogue of -c: the original's defaults and result, refusals asked again, no endless loop at the end of input.
 #include "daemon/virtd/configure.hpp"
 
-#include <catch2/catch.hpp>
 #include <deque>
 
 #include "core/fencehost/host_config.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::virtd {
 

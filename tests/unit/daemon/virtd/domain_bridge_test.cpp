@@ -4,9 +4,10 @@
 
 #include <stdlib.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using virtd::bridge_of_domains;

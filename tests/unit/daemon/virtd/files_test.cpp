@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 
@@ -16,6 +15,7 @@
 #include "daemon/virtd/options.hpp"
 #include "daemon/virtd/order_channel.hpp"
 #include "platform/process/read_file.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::virtd {
 

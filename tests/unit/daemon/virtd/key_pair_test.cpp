@@ -4,10 +4,11 @@
 
 #include <stdlib.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using virtd::KeyPair;

@@ -2,8 +2,9 @@
 // Power on a hypervisor made of values: success only for what was seen, nothing for requesters that are gone.
 #include "daemon/virtd/power.hpp"
 
-#include <catch2/catch.hpp>
 #include <deque>
+
+#include "tests/catch.hpp"
 
 namespace duet::virtd {
 

@@ -2,11 +2,11 @@
 // Ring and disk together: what one of them has is remembered, and comes to the disk.
 #include "daemon/virtd/replay_store.hpp"
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <optional>
 
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::virtd {

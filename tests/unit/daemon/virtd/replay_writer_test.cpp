@@ -3,11 +3,11 @@
 #include "daemon/virtd/replay_writer.hpp"
 
 #include <atomic>
-#include <catch2/catch.hpp>
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
 
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::virtd {

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
 #include "core/fencehost/host_config.hpp"
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::virtd;

@@ -2,8 +2,9 @@
 // The two clocks.
 #include "platform/clock/clock.hpp"
 
-#include <catch2/catch.hpp>
 #include <ctime>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 

@@ -2,7 +2,7 @@
 // Names of corosync's nodes.
 #include "platform/corosync/cluster_info.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::corosync {
 

@@ -2,7 +2,7 @@
 // The queue of messages that corosync does not take yet: order and bounds.
 #include "platform/corosync/send_queue.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::corosync {
 namespace {

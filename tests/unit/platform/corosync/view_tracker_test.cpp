@@ -3,7 +3,8 @@
 #include "platform/corosync/view_tracker.hpp"
 
 #include <algorithm>
-#include <catch2/catch.hpp>
+
+#include "tests/catch.hpp"
 
 namespace duet::corosync {
 namespace {

@@ -2,8 +2,7 @@
 // Frames: round trip however the stream is cut, and the bounds.
 #include "platform/ipc/frame.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/platform/ipc/payload.hpp"
 
 namespace duet::ipc {

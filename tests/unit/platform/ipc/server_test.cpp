@@ -7,13 +7,13 @@
 #include <sys/stat.h>
 #include <sys/un.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <optional>
 
 #include "platform/ipc/channel.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/platform/ipc/payload.hpp"
 #include "tests/waiting.hpp"
 

@@ -8,13 +8,13 @@
 
 #include <algorithm>
 #include <array>
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <string>
 
 #include "core/base/invariant.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::log {
 namespace {

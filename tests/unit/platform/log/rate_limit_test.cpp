@@ -2,7 +2,7 @@
 // The limit of lines: what passes, what is counted.
 #include "platform/log/rate_limit.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::log {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fcntl.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <optional>
 #include <thread>
 
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet {

@@ -2,8 +2,7 @@
 // Addresses, prefixes and netmasks.
 #include "platform/net/ip_address.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 
 using namespace duet;

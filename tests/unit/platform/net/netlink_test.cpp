@@ -4,8 +4,9 @@
 
 #include <linux/netlink.h>
 
-#include <catch2/catch.hpp>
 #include <cstring>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::net;

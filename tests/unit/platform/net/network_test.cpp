@@ -8,8 +8,7 @@
 #include <linux/rtnetlink.h>
 #include <sys/socket.h>
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 
 using namespace duet;

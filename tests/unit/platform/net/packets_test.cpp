@@ -2,8 +2,7 @@
 // ARP and neighbour discovery packets, field by field against the layouts of the RFCs.
 #include "platform/net/packets.hpp"
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 
 using namespace duet;

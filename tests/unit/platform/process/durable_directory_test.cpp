@@ -4,9 +4,10 @@
 
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <cstdlib>
 #include <filesystem>
+
+#include "tests/catch.hpp"
 
 namespace duet {
 

@@ -6,7 +6,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -16,6 +15,7 @@
 #include "platform/process/child.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/session.hpp"
+#include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet {

@@ -2,7 +2,7 @@
 // Names for the history of commits, from the local files only.
 #include "platform/service/user_names.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet {
 namespace {

@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -12,6 +11,7 @@
 #include "core/codec/config_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "platform/store/store_file.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

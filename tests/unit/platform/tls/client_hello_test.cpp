@@ -2,9 +2,8 @@
 // A greeting is judged by its first nine bytes, at the first one that is wrong.
 #include "platform/tls/client_hello.hpp"
 
-#include <catch2/catch.hpp>
-
 #include "platform/tls/session.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 
 using namespace duet;

@@ -6,11 +6,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <functional>
 #include <latch>
 
 #include "platform/ipc/wait.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
 

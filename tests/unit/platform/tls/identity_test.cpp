@@ -5,11 +5,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 
 using namespace duet;

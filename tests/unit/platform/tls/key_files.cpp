@@ -7,12 +7,12 @@
 #include <openssl/x509.h>
 #include <sys/stat.h>
 
-#include <catch2/catch.hpp>
 #include <cstdio>
 #include <filesystem>
 #include <string_view>
 
 #include "platform/tls/free.hpp"
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

@@ -2,8 +2,9 @@
 // A flood of strangers is one line each second, and its size stands in the next one.
 #include "platform/tls/reject_log.hpp"
 
-#include <catch2/catch.hpp>
 #include <vector>
+
+#include "tests/catch.hpp"
 
 using namespace duet;
 using namespace duet::tls;

@@ -4,11 +4,10 @@
 
 #include <sys/socket.h>
 
-#include <catch2/catch.hpp>
-
 #include "platform/tls/client.hpp"
 #include "platform/tls/context.hpp"
 #include "platform/tls/session.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
 

@@ -4,8 +4,7 @@
 
 #include <openssl/ssl.h>
 
-#include <catch2/catch.hpp>
-
+#include "tests/catch.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 
 using namespace duet;

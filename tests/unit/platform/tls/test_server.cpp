@@ -5,8 +5,9 @@
 #include <sys/socket.h>
 
 #include <array>
-#include <catch2/catch.hpp>
 #include <cerrno>
+
+#include "tests/catch.hpp"
 
 namespace duet::test {
 

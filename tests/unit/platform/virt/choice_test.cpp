@@ -2,7 +2,7 @@
 // Which of several hosts is believed about one domain.
 #include "platform/virt/choice.hpp"
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::virt {
 

@@ -4,7 +4,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::virt {
 

@@ -5,7 +5,7 @@
 #include <libvirt/libvirt.h>
 #include <libvirt/virterror.h>
 
-#include <catch2/catch.hpp>
+#include "tests/catch.hpp"
 
 namespace duet::virt {
 
