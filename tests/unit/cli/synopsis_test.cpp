@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command line of pcs 0.9 to 0.12 with `duet` in its place: each spelling is understood, and a change that is only
 // shown changes nothing.
-#include <catch2/catch.hpp>
 #include <set>
 
 #include "cli/commands/table.hpp"
 #include "cli/grammar/parse.hpp"
+#include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"
 #include "tests/unit/cli/plan_file.hpp"
 #include "tests/unit/cli/schema.hpp"
@@ -57,7 +57,7 @@ cluster sync corosync
 cluster reload corosync
 cluster corosync
 cluster cib
-cluster cib plan.xml scope=resources
+cluster cib OUTPUT scope=resources
 cluster uidgid
 cluster uidgid list
 cluster uidgid add uid=root gid=root
@@ -300,7 +300,7 @@ help exit-codes
 version --full
 )";
 
-std::vector<std::string> all_lines(const std::string& file) {
+std::vector<std::string> all_lines(const PlanFile& file, const PlanFile& output) {
   std::vector<std::string> found;
   std::string line;
   for (const char c : std::string_view{synopsis_lines}) {
@@ -308,7 +308,8 @@ std::vector<std::string> all_lines(const std::string& file) {
       line += c;
       continue;
     }
-    if (const auto at = line.find("FILE"); at != std::string::npos) line.replace(at, 4, file);
+    if (const auto at = line.find("FILE"); at != std::string::npos) line.replace(at, 4, file.path());
+    if (const auto at = line.find("OUTPUT"); at != std::string::npos) line.replace(at, 6, output.path());
     if (!line.empty()) found.push_back(line);
     line.clear();
   }
@@ -326,8 +327,9 @@ bool only_asks(const SetupRequestBody& request) {
 TEST_CASE("synopsis: each spelling is understood, and --dry-run changes nothing", "[cli][synopsis]") {
   FakeDaemon exporter = furnished();
   const PlanFile file{duet(exporter, "export").out};
+  const PlanFile output{""};
   std::set<std::string_view> covered;
-  for (const auto& line : all_lines(file.path())) {
+  for (const auto& line : all_lines(file, output)) {
     FakeDaemon daemon = furnished();
     const ClusterConfig before = daemon.view.effective;
     const auto call = parse(command_table(), words_of(line));
@@ -343,6 +345,7 @@ TEST_CASE("synopsis: each spelling is understood, and --dry-run changes nothing"
     for (const auto& request : daemon.requests) CHECK(request.dry_run);
     for (const auto& request : daemon.admind.requests) CHECK(only_asks(request));
   }
+  CHECK_FALSE(output.text().empty());
   for (const auto& part : command_table()) {
     for (const Command& command : part) {
       INFO(command.words);
@@ -354,7 +357,8 @@ TEST_CASE("synopsis: each spelling is understood, and --dry-run changes nothing"
 TEST_CASE("synopsis: with JSON there is one object on standard output and nothing else", "[cli][synopsis][schema]") {
   FakeDaemon exporter = furnished();
   const PlanFile file{duet(exporter, "export").out};
-  for (const auto& line : all_lines(file.path())) {
+  const PlanFile output{""};
+  for (const auto& line : all_lines(file, output)) {
     const auto call = parse(command_table(), words_of(line));
     REQUIRE(call);
     if (call->command->kind != Kind::change) continue;  // schema_test.cpp
