@@ -7,6 +7,7 @@ list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(CTest)
 include(DuetOptions)
 include(DuetDependencies)
+include(DuetPrecompiledHeaders)
 include(DuetLibrary)
 
 # Lower layers first: duet_library() refuses a dependency that is not below its user.

@@ -34,8 +34,12 @@ function(duet_library name)
   target_link_libraries(duet_${name} ${scope} ${ARG_LINKS})
   if(ARG_SOURCES)
     target_link_libraries(duet_${name} PRIVATE duet_warnings)
+    duet_use_precompiled_header(duet_${name} libraries)
   endif()
 endfunction()
+
+# All that is installed, without the tests: enough to make the packages.
+add_custom_target(duet_product)
 
 # duet_program(NAME DESTINATION dir SOURCES ... [DEPENDS ...] [LINKS ...]): an installed executable of layer 6.
 function(duet_program name)
@@ -46,10 +50,11 @@ function(duet_program name)
   target_link_libraries(${name} PRIVATE duet_warnings ${ARG_DEPENDS} ${ARG_LINKS})
   if(ARG_DESTINATION)
     install(TARGETS ${name} RUNTIME DESTINATION ${ARG_DESTINATION})
+    add_dependencies(duet_product ${name})
   endif()
 endfunction()
 
-# duet_test(NAME LABEL unit|integration|sim SOURCES ... [DEPENDS ...] [LINKS ...]): a Catch2 program; a ctest each case.
+# duet_test(NAME LABEL unit|integration|sim SOURCES ... [DEPENDS ...] [LINKS ...]): a Catch2 program, one ctest.
 function(duet_test name)
   cmake_parse_arguments(ARG "" "LABEL" "SOURCES;DEPENDS;LINKS" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
@@ -64,15 +69,13 @@ function(duet_test name)
     set_source_files_properties("${selector}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_link_libraries(${name} PRIVATE duet_base)
   endif()
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug")
-    target_compile_options(${name} PRIVATE -O0)  # a test's own code runs once: half of its build would be optimisation
-  endif()
-  set(properties LABELS ${ARG_LABEL} TIMEOUT 900)  # only ends a hang: what a test judges, it measures itself
-  if(ARG_LABEL STREQUAL "integration")
-    list(APPEND properties RESOURCE_LOCK ${name})  # those of one program share names and judge times
-  endif()
-  # A name that ctest passes on damaged (one with a semicolon) would select nothing and pass.
-  catch_discover_tests(${name} EXTRA_ARGS --warn NoTests PROPERTIES ${properties})
+  target_link_libraries(${name} PRIVATE duet_test_options)
+  duet_use_precompiled_header(${name} tests)
+  # A case with the tag [not-sanitized] judges speed or memory, which would be the sanitizer's.
+  add_test(NAME ${name} COMMAND ${name} --warn NoTests --min-duration 1 $<$<BOOL:${DUET_SANITIZE}>:~[not-sanitized]>
+    COMMAND_EXPAND_LISTS)
+  # The limit only ends a hang: what a test judges, it measures itself.
+  set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 1500)
   if(NOT TARGET duet_${ARG_LABEL}_tests)  # builds all tests of one label: duet_unit_tests, ...
     add_custom_target(duet_${ARG_LABEL}_tests)
   endif()

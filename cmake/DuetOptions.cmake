@@ -3,7 +3,9 @@
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+# Targets can share a precompiled header only if they agree in these options. CMAKE_POSITION_INDEPENDENT_CODE would
+# give libraries -fPIC and programs -fPIE (all our libraries are static), and libqb adds -pthread to its users alone.
+add_compile_options(-fPIE -pthread)
 
 set(DUET_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=LIST; empty for none")
 option(DUET_HARDEN "Hardening flags of a release (PIE, full RELRO, stack protector, control-flow protection)" OFF)
@@ -38,8 +40,24 @@ endif()
 add_library(duet_warnings INTERFACE)
 target_compile_options(duet_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum
-  -Werror -D_GLIBCXX_ASSERTIONS
-  $<$<BOOL:${CMAKE_UNITY_BUILD}>:-Wno-shadow>)  # batches of core shadow names of other files; `dev` keeps the warning
+  -Werror -D_GLIBCXX_ASSERTIONS)
+# In a batch, a file also shadows the names of other files. Which ones depends on the batch size and the compiler, so
+# only `gate` and `dev` keep the warning.
+option(DUET_WARN_SHADOW_IN_BATCHES "Keep -Wshadow although CMAKE_UNITY_BUILD is set" OFF)
+if(CMAKE_UNITY_BUILD AND NOT DUET_WARN_SHADOW_IN_BATCHES)
+  target_compile_options(duet_warnings INTERFACE -Wno-shadow)
+endif()
+if(DUET_HARDEN AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # With the hardening options at -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
+  # `release` keeps the warnings.
+  target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
+endif()
+
+add_library(duet_test_options INTERFACE)
+if(CMAKE_BUILD_TYPE STREQUAL "Debug")
+  # A test's own code runs once: half of its build would be optimisation. _FORTIFY_SOURCE needs optimisation.
+  target_compile_options(duet_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
+endif()
 
 if(DUET_SANITIZE)
   add_compile_options(-fsanitize=${DUET_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)

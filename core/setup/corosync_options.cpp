@@ -40,7 +40,7 @@ constexpr ConfOption refused(std::string_view why, ConfOption option) {
 
 using enum OptionGroup;
 
-constexpr std::array options{
+constexpr std::array known_options{
     number(totem, "token", 130),  // the retransmit time, token / 4.2, may not be below 30 ms
     number(totem, "token_warning", 0, 100),
     number(totem, "token_coefficient"),
@@ -142,7 +142,7 @@ std::vector<std::string_view> keys_of(std::string_view section) {
       std::find_if(sections.begin(), sections.end(), [&](const Section& entry) { return entry.path == section; });
   if (found == sections.end()) return {};
   std::vector<std::string_view> keys = split_words(found->keys);
-  for (const ConfOption& option : options) {
+  for (const ConfOption& option : known_options) {
     const std::string_view place = option.group == link     ? "totem.interface"
                                    : option.group == quorum ? "quorum"
                                                             : "totem";
@@ -173,7 +173,7 @@ std::string_view to_string(OptionGroup group) {
 
 Result<const ConfOption*> check_option(OptionGroup group, std::string_view name, std::string_view value) {
   std::vector<std::string_view> names;
-  for (const ConfOption& option : options) {
+  for (const ConfOption& option : known_options) {
     if (option.group != group) continue;
     names.push_back(option.name);
     if (option.name != name && option.key != name) continue;

@@ -21,6 +21,7 @@ if(NOT DUET_SANITIZE)
   target_link_options(duet-run PRIVATE -static-pie)
 endif()
 install(TARGETS duet-run RUNTIME DESTINATION libexec/duet)
+add_dependencies(duet_product duet-run)
 
 # The only program that loads libpam; see its own words.
 duet_program(duet-checkpw DESTINATION libexec/duet SOURCES duet_checkpw.cpp LINKS PkgConfig::PAM)

@@ -24,3 +24,4 @@ foreach(page duet.8 duet-admind.8 duetd.8 duet-execd.8 duet-virtd.8 fence_virt.c
   list(APPEND pages "${made}")
 endforeach()
 add_custom_target(duet_man ALL DEPENDS ${pages})
+add_dependencies(duet_product duet_man)
