@@ -194,9 +194,6 @@ def test_fails_on_the_spot_is_restarted_on_the_spot(c):
     c.wait_online(90)  # by the fencing that is still due: it would hit a server4 that the next test switches on
 
 
-test_fails_on_the_spot_is_restarted_on_the_spot.alone = True
-
-
 def test_stonith_fence_by_hand(c):
     """`stonith fence` of the passive node: off, verified, on again; the history tells it."""
     c.ready("server1")

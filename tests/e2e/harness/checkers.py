@@ -73,12 +73,12 @@ def judge(cluster):
     traces = files(cluster)
     if not traces:
         return collections.Counter()
-    builds = (cluster.build_dir, os.path.join(ROOT, "build", "dev"))
+    builds = (cluster.build_dir, *(os.path.join(ROOT, "build", preset) for preset in ("gate", "dev")))
     programs = [os.path.join(build, "tests/checker/duet-check") for build in builds]
     program = next(filter(os.path.exists, programs), None)
     if program is None:
         if os.environ.get("DUET_TEST_STRICT"):
-            raise AssertionError("no duet-check: ninja -C build/dev duet-check")
+            raise AssertionError("no duet-check: ninja -C build/gate duet-check")
         return None
     done = subprocess.run([program, *traces], capture_output=True, text=True, timeout=60, check=False)
     if done.returncode != 0:

@@ -25,18 +25,20 @@ from .cluster import Cluster
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 FIGURES = {}
-# Files with bounds of some milliseconds, and emulated machines: tools/test runs nothing beside these.
-ALONE = ("test_20_recovery", "test_40_power", "test_42_drills", "test_59_fence_matrix", "test_70_slow_and_failing",
-         "test_80_configuration", "test_90_agents", "test_94_kernels")
-PAUSE = 0.3  # seconds: what a busy machine may add to an answer when nothing happens to the service
+# Files that look for what any lab has left on the machine, races, and emulated machines: tools/test runs nothing
+# beside these.
+ALONE = ("test_00_lab", "test_45_races", "test_94_kernels", "test_95_readme")
+# Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
+SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
+PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service
 
 
 def figure(name, seconds, limit=None):
-    """Notes a measured time; with a limit (s), a longer time is a failure."""
+    """Notes a measured time; with a limit (s), a time longer than that and SLACK is a failure."""
     FIGURES.setdefault(name, []).append(seconds)
     print(f"      {name}: {seconds * 1000:.0f} ms" + (f" (limit {limit * 1000:.0f} ms)" if limit else ""), flush=True)
-    if limit is not None and seconds > limit:
-        raise AssertionError(f"{name}: {seconds:.3f} s, limit {limit} s")
+    if limit is not None and seconds > limit + SLACK:
+        raise AssertionError(f"{name}: {seconds:.3f} s, limit {limit} s and {SLACK} s for a busy machine")
 
 
 def expect(condition, text):
@@ -60,6 +62,16 @@ def discover(pattern, long=False):
             if not pattern or pattern in f"{name[:-3]}.{test}":
                 found.append((name[:-3], test, function))
     return found
+
+
+def of_the_gate():
+    """The tests that gate.txt names, in its order."""
+    with open(os.path.join(HERE, "gate.txt"), encoding="utf-8") as lines:
+        names = [line.strip() for line in lines if line.strip() and not line.startswith("#")]
+    known = {f"{test[0]}.{test[1]}": test for test in discover("")}
+    if unknown := [name for name in names if name not in known]:
+        raise LabError(f"tests/e2e/gate.txt names tests that do not exist: {', '.join(unknown)}")
+    return [known[name] for name in names]
 
 
 def keep_logs(cluster, name):
@@ -96,14 +108,16 @@ def main():
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
     parser.add_argument("--long", action="store_true", help="also the tests that take half an hour")
-    parser.add_argument("--part", choices=["alone", "beside"],
-                        help="only those that need the processors for themselves, or only the others")
+    parser.add_argument("--part", choices=["gate", "alone", "beside"],
+                        help="only those of gate.txt; those that need the machine for themselves; those that do not")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
     tests = discover(args.k, args.long)
-    if args.part:
+    if args.part == "gate":
+        tests = [test for test in of_the_gate() if args.k in f"{test[0]}.{test[1]}"]
+    elif args.part:
         tests = [(file, name, function) for file, name, function in tests
                  if getattr(function, "alone", file in ALONE) == (args.part == "alone")]
     if args.list or not tests:
