@@ -65,12 +65,16 @@ def _yield_to_others(child):
         group.write("19")
 
 
+def yield_from_now_on():
+    """What this thread runs gets only the processor time that nobody else wants."""
+    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))  # of this thread; its threads and processes inherit it
+
+
 def run(name, argv, timeout):
-    """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds. Called
-    by another thread than the main one, it gets only the processor time that nobody else wants."""
-    yields = threading.current_thread() is not threading.main_thread()
+    """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds."""
+    yields = os.sched_getscheduler(0) == os.SCHED_IDLE
     if yields:
-        argv, timeout = ["chrt", "--idle", "0", *argv], timeout * _YIELDING_FACTOR
+        timeout *= _YIELDING_FACTOR
     os.makedirs(LOGS, exist_ok=True)
     log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
     with open(log_path, "w", encoding="utf-8", buffering=1) as log:  # by lines: people follow it
@@ -106,6 +110,7 @@ def run(name, argv, timeout):
         finally:
             timer.cancel()
             _running.discard(child)
+            child.stdout.close()
         if killed.is_set():
             output.append(f"killed: not ended after {timeout} s\n")
             log.write(output[-1])

@@ -2,15 +2,17 @@
 """The parts of the suite. Each returns a Count; a part that ran nothing has failed."""
 
 import os
+import queue
 import re
 import sys
 import xml.etree.ElementTree
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from lab import rootfs
 from lab.settings import LabError
 
-from . import command
+from . import command, lint
 from .command import ROOT, say
 
 
@@ -63,18 +65,28 @@ def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
     return Count(passed=1)
 
 
+def _catch_cases(output):
+    """(passed, failed) cases of a Catch2 program by its last lines; None for another test, and for one that crashed."""
+    if match := re.search(r"^All tests passed \(\d+ assertions? in (\d+) test cases?\)", output, re.MULTILINE):
+        return int(match.group(1)), 0
+    if match := re.search(r"^test cases: .*", output, re.MULTILINE):
+        counts = {word: int(number) for number, word in re.findall(r"(\d+) (passed|failed)", match.group(0))}
+        return counts.get("passed", 0), counts.get("failed", 0)
+    return None
+
+
 def _read_junit(path):
-    """(passed, {name of one that did not pass: its output})"""
-    passed, failed = 0, {}
+    """(passed, failed, {name of one that did not pass: its output}); each case of a Catch2 program counts."""
+    count, failed = Count(), {}
     for case in xml.etree.ElementTree.parse(path).getroot().iter("testcase"):
         output = case.findtext("system-out") or ""
+        cases = _catch_cases(output)
         if case.get("status") == "run" and case.find("failure") is None:
-            passed += 1
-        elif case.get("status") != "disabled" and case.find("skipped") is None:
-            failed[case.get("name")] = output
-        elif case.find("skipped") is not None:
-            failed[case.get("name") + " (not run)"] = output
-    return passed, failed
+            count.passed += cases[0] if cases else 1
+        elif case.get("status") != "disabled" or case.find("skipped") is not None:
+            failed[case.get("name") + ("" if case.find("skipped") is None else " (not run)")] = output
+            count.add(Count(cases[0], max(cases[1], 1)) if cases else Count(0, 1))
+    return count.passed, count.failed, failed
 
 
 def _gist(output):
@@ -91,10 +103,10 @@ def ctest(name, folder, arguments, jobs, timeout):
     if os.path.exists(report):
         os.unlink(report)
     ended = command.run(name, ["ctest", "--test-dir", folder, "-j", jobs, "--output-on-failure", "--no-tests=error",
-                               "--output-junit", report, *arguments], timeout)
+                               "--test-output-truncation", "head", "--output-junit", report, *arguments], timeout)
     if not os.path.exists(report):
         return Count(0, 1, [_show_failure(name, ended)])
-    passed, failed = _read_junit(report)
+    passed, failures, failed = _read_junit(report)
     if failed:
         say(f"  {name}: output of the failed tests in {ended.log}")
         for test, output in failed.items():
@@ -103,7 +115,7 @@ def ctest(name, folder, arguments, jobs, timeout):
     elif not ended.ok:
         _show_failure(name, ended)
     causes = [f"{test}: {_gist(output)}" for test, output in failed.items()]
-    return Count(passed, max(len(failed), 0 if ended.ok else 1), causes)
+    return Count(passed, max(failures, 0 if ended.ok else 1), causes)
 
 
 def node_root():
@@ -114,6 +126,18 @@ def node_root():
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
     return Count(passed=1)
+
+
+def linters():
+    """Each linter on each new file is a test."""
+    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "duet-lint")
+    verdicts = lint.check(Path(ROOT), lint.compiler_options(Path(ROOT, "build", "gate")), cache)
+    failed = [verdict for verdict in verdicts if verdict.findings]
+    for verdict in failed:
+        say(f"  failed: {verdict.linter} {verdict.path}")
+        _print_indented(verdict.findings.splitlines()[:25])
+    return Count(len(verdicts) - len(failed), len(failed),
+                 [f"{verdict.linter} {verdict.path}: {verdict.findings}" for verdict in failed])
 
 
 def threads():
@@ -157,7 +181,7 @@ def _sanitized_seed(seed, storm):
     """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
     name = f"{'storm' if storm else 'seed'} {seed}"
     how = [f"--seed={seed}", *(["--storm"] if storm else [])]
-    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300) for preset in ("asan", "dev"))
+    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300) for preset in ("asan", "gate"))
     if not sanitized.ok:
         return Count(0, 1, [f"{name}: " + _show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])
     if sanitized.output != plain.output:
@@ -177,7 +201,7 @@ def sanitized_seeds(seeds, storms):
 def _simulate(name, what, limit):
     commit = command.run("commit", ["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], 10)
     words = commit.output.split()
-    program = _simulator("dev")
+    program = _simulator("gate")
     known = words[0] if commit.ok and words else "unknown"
     ended = command.run(name, [program, *what, "--shrink=200", "--plans", command.LOGS, "--commit", known], limit)
     match = re.search(r"(\d+) seeds, (\d+) failed", ended.output)
@@ -193,10 +217,12 @@ def _simulate(name, what, limit):
 
 
 def mutants_build():
-    """The programs that find mutants, with the switch that puts them in."""
+    """The programs that find mutants, with the switch that puts them in. Core and simulator are compiled file by file,
+    as for `dev`: a batch hides a missing #include."""
     folder = os.path.join(ROOT, "build", "mutants")
     targets = ["duet-sim", "node_test", "process_test", "store_test"]
-    return build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=ON"], folder)
+    return build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=OFF",
+                                                   "-DDUET_PRECOMPILED_HEADERS=ON"], folder)
 
 
 def mutants():
@@ -210,10 +236,37 @@ def mutants():
     return Count(len(verdicts) - len(survivors), len(survivors), survivors)
 
 
-def end_to_end(name, part):
-    """Two real nodes; the runner prints PASS and FAIL lines and its own sum."""
-    program = os.path.join(ROOT, "tests/e2e/run")
-    ended = command.run(name, [program, "--part", part, "--build", os.path.join(ROOT, "build/release")], 3600)
+def end_to_end(name, preset, part, labs):
+    """Real nodes, with the packages of a preset's build. So many labs each take the next file of tests."""
+    runner = [os.path.join(ROOT, "tests/e2e/run"), "--part", part, "--build", os.path.join(ROOT, "build", preset)]
+    listed = command.run(f"{name} list", [*runner, "--list"], 60)
+    if not listed.ok:
+        return Count(0, 1, [_show_failure(name, listed)])
+    free = queue.SimpleQueue()
+    for number in range(labs):
+        free.put(f"e2e{number + 1}")
+
+    def run_file(file):
+        lab = free.get()
+        try:
+            return _end_to_end_file(f"{name} {file}", [*runner, "-k", f"{file}.", "--lab", lab])
+        finally:
+            free.put(lab)
+
+    count = Count()
+    with ThreadPoolExecutor(labs) as pool:
+        try:
+            for one in pool.map(run_file, dict.fromkeys(re.findall(r"^(test_\w+)\.", listed.output, re.MULTILINE))):
+                count.add(one)
+        except KeyboardInterrupt:
+            command.end_all()  # the pool waits for its threads
+            raise
+    return count
+
+
+def _end_to_end_file(name, argv):
+    """The runner prints PASS and FAIL lines and its own sum."""
+    ended = command.run(name, argv, 3600)
     sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
     causes = []
     for text in re.findall(r"^FAIL  (.*(?:\n      .*)*)", ended.output, re.MULTILINE):
@@ -223,7 +276,5 @@ def end_to_end(name, part):
         causes.append(_show_failure(name, ended))
         return Count(len(re.findall(r"^PASS  ", ended.output, re.MULTILINE)), len(causes), causes)
     passed, failed = (int(number) for number in sums[-1])
-    measured = ended.output.find("measured (")
-    if measured >= 0:
-        print(ended.output[measured:].rstrip().rpartition("\n")[0], flush=True)
+    say(f"  {name}: {passed} passed, {failed} failed")
     return Count(passed, max(failed, 0 if ended.ok else 1), causes)

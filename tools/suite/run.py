@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The order of the parts, and the sum at the end."""
+"""The command line of tools/test: runs the stages of a mode (modes.py) and prints the sum."""
 
 import argparse
 import os
 import signal
+import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -11,83 +12,12 @@ from concurrent.futures import ThreadPoolExecutor
 from lab import packages
 from lab.settings import LabError
 
-from . import command, parts
-from .command import ROOT, say
+from . import command
+from .command import say
+from .modes import MODES
 from .parts import Count
 
-QUICK_SEEDS = 100
-PAIRS = 3000  # of the pairs of faults; any slice of them has all kinds
-SANITIZED_SEEDS = 5
-SANITIZED_STORMS = 25  # as many faults as a seed, at a fifth of its cost there
-# Pacemaker's root has no library of a sanitizer; the others judge speed and memory, which are the sanitizer's then.
-NOT_SANITIZED = (r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_not_closed"
-                 r"|flood: a thousand hostile connections .*|execd: a flood of output .*)$")
-# The simulator has eight minutes of the suite. What its fixed parts leave goes to fresh seeds; half a minute is for
-# its tests under ctest and for the seeds that run when the time is over.
-SIMULATOR_SECONDS = 450
-SIMULATED = ("each fault", "pairs of faults", "simulator with sanitizers", "mutants", "fresh seeds")
-FRESH_SEEDS = 200  # at least: two canaries
-SEEDS_ALONE_SECONDS = 300
 CAUSES_SHOWN = 10  # of each part
-
-
-def _folder(preset):
-    return os.path.join(ROOT, "build", preset)
-
-
-def _ctest(name, needs, preset, arguments, timeout):
-    return name, needs, lambda: parts.ctest(name, _folder(preset), arguments, str(os.cpu_count() or 2), timeout)
-
-
-def _simulated_seconds(times):
-    return sum(times.get(name, 0) for name in SIMULATED)
-
-
-def _fresh_seeds(seconds):
-    """`seconds` is asked when the part begins."""
-    return "fresh seeds", ("build",), lambda: parts.fresh_seeds(max(1, int(seconds())), FRESH_SEEDS)
-
-
-def _stages(how, times):
-    """[(parts, parts beside them)]; a part is (name, names of parts that must have passed before, function). Tests of
-    real nodes mostly wait: what only computes runs beside those that can bear it."""
-    if how == "seeds":
-        build = ("build", (), lambda: parts.build("build", "dev", ["duet-sim"]))
-        return [([build, _fresh_seeds(lambda: SEEDS_ALONE_SECONDS)], [])]
-    root = "nodes' file system"  # corosync of the integration tests comes from there, too
-    first = [
-        ("build", (), lambda: parts.build("build", "dev")),
-        (root, (), parts.node_root),
-        _ctest("unit and architecture", ("build",), "dev", ["-LE", "integration"], 600),
-        _ctest("integration", ("build", root), "dev", ["-L", "integration"], 1200),
-    ]
-    if how == "quick":
-        return [([*first, ("simulator", ("build",), lambda: parts.simulator(QUICK_SEEDS))], [])]
-    waiting = [
-        ("release build", (), lambda: parts.build("release build", "release", options=["-DBUILD_TESTING=OFF"])),
-        ("end to end", ("release build", root), lambda: parts.end_to_end("end to end", "beside")),
-    ]
-    computing = [
-        ("each fault", ("build",), lambda: parts.enumerated("each fault", 1)),
-        ("pairs of faults", ("build",), lambda: parts.enumerated("pairs of faults", 2, PAIRS)),
-        # Everything, for this is the second compiler, too.
-        ("sanitizer build", (), lambda: parts.build("sanitizer build", "asan")),
-        ("simulator with sanitizers", ("build", "sanitizer build"),
-         lambda: parts.sanitized_seeds(SANITIZED_SEEDS, SANITIZED_STORMS)),
-        ("thread sanitizer build", (), lambda: parts.build("thread sanitizer build", "tsan", parts.THREADED)),
-        ("mutants build", (), parts.mutants_build),
-        ("mutants", ("mutants build",), parts.mutants),
-        _fresh_seeds(lambda: SIMULATOR_SECONDS - _simulated_seconds(times)),
-    ]
-    last = [
-        ("end to end alone", ("release build", root), lambda: parts.end_to_end("end to end alone", "alone")),
-        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-        _ctest("unit with sanitizers", ("sanitizer build",), "asan", ["-L", "unit"], 1500),
-        _ctest("integration with sanitizers", ("sanitizer build", root), "asan",
-               ["-L", "integration", "-E", NOT_SANITIZED], 1500),
-        ("threads with sanitizer", ("thread sanitizer build", root), parts.threads),
-    ]
-    return [(first, []), (waiting, computing), (last, [])]
 
 
 def _run_parts(chosen, results, times):
@@ -104,7 +34,7 @@ def _run_parts(chosen, results, times):
 
 
 def _run_stages(stages, results, times):
-    with ThreadPoolExecutor(1) as second:
+    with ThreadPoolExecutor(1, initializer=command.yield_from_now_on) as second:
         try:
             for own, beside in stages:
                 others = second.submit(_run_parts, beside, results, times)
@@ -114,15 +44,27 @@ def _run_stages(stages, results, times):
             command.end_all()
 
 
-def _prepare():
-    packages.check_machine()
-    # Also for `quick`: the integration tests speak with the original fence agent and its daemon.
-    packages.install("build", "package", "test", "lab", "vm", tell=lambda text: say("  " + text))
-    os.environ["DUET_TEST_STRICT"] = "1"  # a test that finds a prerequisite missing fails
+def _prepare(mode):
+    if mode.needs_root or os.geteuid() == 0:
+        packages.check_machine()
+        packages.install(*mode.packages, tell=lambda text: say("  " + text))
+        os.environ["DUET_TEST_STRICT"] = "1"  # a test that finds a prerequisite missing fails
+    elif wanted := packages.missing(packages.load(*mode.packages)):
+        raise LabError("packages are missing, and only root can install them: "
+                       f"sudo apt-get install --no-install-recommends {' '.join(wanted)}")
 
 
 def _minutes(seconds):
     return f"{int(seconds) // 60:2d}:{int(seconds) % 60:02d}"
+
+
+def _print_times(times):
+    rows = [*times.items(), ("all", time.monotonic() - command.BEGAN)]
+    table = "".join(f"  {_minutes(seconds)}  {name}\n" for name, seconds in rows)
+    print(f"\nminutes of each part; some ran side by side:\n{table}")
+    os.makedirs(command.LOGS, exist_ok=True)
+    with open(os.path.join(command.LOGS, "times.txt"), "w", encoding="utf-8") as kept:
+        kept.write(table)
 
 
 def _print_failures(results):
@@ -138,29 +80,27 @@ def main(text):
     """Runs everything; returns the exit status."""
     parser = argparse.ArgumentParser(prog="tools/test", description=text,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("how", nargs="?", choices=["quick", "seeds"],
-                        help="quick: only what is fast and needs no real nodes; seeds: fresh seeds of the simulator")
+    parser.add_argument("how", nargs="?", choices=MODES, default="gate", help="what to run (default: gate)")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # whoever ends this ends what it has started
     try:
-        _prepare()
+        _prepare(MODES[arguments.how])
+        stages = MODES[arguments.how].stages()
     except LabError as error:
         print(f"Error: {error}", file=sys.stderr)
         return 2
+    except subprocess.CalledProcessError as error:
+        print(f"Error: git cannot tell which files have changed: {error.stderr.strip()}", file=sys.stderr)
+        return 2
     total, results, times = Count(), {}, {}
     try:
-        _run_stages(_stages(arguments.how, times), results, times)
+        _run_stages(stages, results, times)
     except KeyboardInterrupt:
         say("interrupted")
         total.failed += 1
     for count in results.values():
         total.add(count)
-    print("\nminutes of each part; some ran side by side:")
-    for name, seconds in times.items():
-        print(f"  {_minutes(seconds)}  {name}")
-    if arguments.how is None:
-        print(f"  {_minutes(_simulated_seconds(times))}  the simulator's parts together")
-    print(f"  {_minutes(time.monotonic() - command.BEGAN)}  all\n")
+    _print_times(times)
     _print_failures(results)
     print(f"{total.passed} passed, {total.failed} failed", flush=True)
     return 1 if total.failed else 0

@@ -12,7 +12,7 @@ add_dependencies(execd_test duet-execd duet-run duet-checkpw slow_disk)
 set(slow_disk "${PROJECT_SOURCE_DIR}/tests/e2e/agents/slow_disk.c")
 set_source_files_properties("${slow_disk}" PROPERTIES LANGUAGE CXX)
 add_library(slow_disk MODULE EXCLUDE_FROM_ALL "${slow_disk}")
-target_compile_options(slow_disk PRIVATE -w)
+target_compile_options(slow_disk PRIVATE -w -fPIC)
 
 add_executable(duet-exec-client EXCLUDE_FROM_ALL exec_client.cpp)
 target_link_libraries(duet-exec-client PRIVATE duet_warnings duet_codec duet_ipc duet_process duet_clock duet_message

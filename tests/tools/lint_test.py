@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The real linters on small trees: a finding in a new file fails, and the files of the first release are left alone."""
+
+import contextlib
+import io
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from suite import lint, modes, parts
+
+BAD_CPP = "int* nothing() { return 0; }\n"
+GOOD_CPP = "int* nothing() { return nullptr; }\n"
+UNTYPED = "def twice(value):\n    return 2 * value\n"
+UNQUOTED = "#!/bin/sh\nrm $1\n"
+
+
+class Linters(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, files):
+        for name, text in files.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / name).write_text(text)
+
+    def verdicts(self, files):
+        self.write(files)
+        found = lint.check(self.root, ["-std=c++20", f"-I{self.root}"], self.root / ".cache")
+        return {(verdict.linter, verdict.path): verdict.findings for verdict in found}
+
+    def test_each_linter_finds_its_fault(self):
+        found = self.verdicts({"core/new.cpp": BAD_CPP, "core/new.hpp": "#pragma once\ninline " + BAD_CPP,
+                               "tools/unused.py": "import os\n", "tools/untyped.py": UNTYPED, "tools/script": UNQUOTED,
+                               "tools/program": "#!/usr/bin/python3\n" + UNTYPED})
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "core/new.cpp"])
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "core/new.hpp"])
+        self.assertIn("F401", found["flake8", "tools/unused.py"])
+        self.assertIn("no-untyped-def", found["mypy", "tools/untyped.py"])
+        self.assertIn("no-untyped-def", found["mypy", "tools/program"])
+        self.assertIn("SC2086", found["shellcheck", "tools/script"])
+
+    def test_tests_are_linted_but_need_no_annotations(self):
+        found = self.verdicts({"tests/untyped.py": UNTYPED, "tests/unused.py": "import os\n", "tests/new.cpp": BAD_CPP})
+        self.assertEqual({key: bool(findings) for key, findings in found.items()},
+                         {("flake8", "tests/untyped.py"): False, ("flake8", "tests/unused.py"): True,
+                          ("clang-tidy", "tests/new.cpp"): True})
+
+    def test_files_of_the_first_release_are_not_checked(self):
+        self.assertEqual(self.verdicts({"cli/main.cpp": BAD_CPP, "tools/lab/lab.py": UNTYPED, ".ci/run": UNQUOTED}), {})
+
+    def test_a_remembered_pass_ends_with_any_change(self):
+        key, silenced = ("clang-tidy", "core/new.cpp"), BAD_CPP.replace("\n", "  // NOLINT\n")
+        self.assertEqual(self.verdicts({"core/new.cpp": silenced})[key], "")
+        self.assertNotEqual(self.verdicts({"core/new.cpp": BAD_CPP})[key], "")
+        user = '#include "core/base/error.hpp"\nNumber zero() { return 0; }\n'
+        self.assertEqual(self.verdicts({"core/new.cpp": user, "core/base/error.hpp": "using Number = int;\n"})[key], "")
+        self.assertNotEqual(self.verdicts({"core/base/error.hpp": "using Number = int*;\n"})[key], "")
+
+    def test_a_finding_fails_the_gate(self):
+        gate = [part for stage in modes.MODES["gate"].stages() for part in (*stage.parts, *stage.beside)]
+        linters = next(part for part in gate if part.name == "linters")
+        self.write({"build/gate/compile_commands.json": "[]", "core/good.cpp": GOOD_CPP, "tools/script": UNQUOTED})
+        with mock.patch.object(parts, "ROOT", str(self.root)), contextlib.redirect_stdout(io.StringIO()), \
+                mock.patch.dict("os.environ", XDG_CACHE_HOME=str(self.root / ".cache")):
+            count = linters.run()
+        self.assertEqual((count.passed, count.failed), (1, 1))
+
+    def test_the_list_has_only_files_of_the_first_release(self):
+        listed = subprocess.run(["git", "-C", lint.HERE, "ls-tree", "-r", "--full-tree", "--name-only", "350c4cc"],
+                                capture_output=True, text=True, check=False)
+        if listed.returncode != 0:
+            self.skipTest("this checkout lacks the commit")
+        self.assertEqual(lint.unlinted() - set(listed.stdout.splitlines()), set())
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What the modes of tools/test choose, and how they count."""
+
+import contextlib
+import io
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from harness import runner
+from suite import changed, command, modes, parts
+
+ROOT = Path(command.ROOT)
+
+
+def names(mode):
+    return [part.name for stage in modes.MODES[mode].stages() for part in (*stage.parts, *stage.beside)]
+
+
+class Modes(unittest.TestCase):
+    def test_the_gate_takes_no_seeds_from_the_clock(self):
+        self.assertNotIn("fresh seeds", names("gate"))
+        self.assertIn("fresh seeds", names("full"))
+
+    def test_full_has_all_of_the_gate(self):
+        self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT})
+
+    def test_a_part_needs_only_what_has_ended_before_it(self):
+        for name in modes.MODES.keys() - {"changed"}:
+            ended = set()
+            for stage in modes.MODES[name].stages():
+                for row in stage:
+                    for place, part in enumerate(row):
+                        self.assertLessEqual(set(part.needs), ended | {before.name for before in row[:place]}, name)
+                ended |= {part.name for row in stage for part in row}
+
+    def test_the_end_to_end_tests_of_the_gate_exist_and_can_share_the_machine(self):
+        files = {file for file, _, _ in runner.of_the_gate()}
+        self.assertTrue(files)
+        self.assertFalse(files & set(runner.ALONE))
+
+
+class Changed(unittest.TestCase):
+    def test_a_file_selects_the_tests_of_its_folder(self):
+        for path, programs, simulator in [("core/policy/trouble.cpp", ["policy_test"], True),
+                                          ("cli/render/events.cpp", ["cli_test"], False),
+                                          ("tests/unit/platform/log/log_test.cpp", ["log_test"], False),
+                                          ("proto/state.proto", ["codec_test"], False),
+                                          ("tests/sim/main.cpp", ["sim_test"], True)]:
+            self.assertEqual(changed.select(ROOT, [path]), (programs, simulator, []))
+
+    def test_a_file_without_unit_tests_is_named(self):
+        paths = ["README.md", "tests/integration/tls/flood_test.cpp"]
+        self.assertEqual(changed.select(ROOT, paths), ([], False, paths))
+
+    def test_edits_or_else_the_last_commit(self):
+        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        git = ["git", "-C", root, "-c", "user.name=test", "-c", "user.email=test@example.org"]
+        for name in ("first", "second"):
+            (root / name).write_text("1")
+            for words in (["init"], ["add", "."], ["commit", "-m", name]):
+                subprocess.run([*git, *words], capture_output=True, check=True)
+        self.assertEqual(changed.edited(root), ["second"])
+        (root / "first").write_text("2")
+        (root / "a new one").write_text("1")
+        self.assertEqual(changed.edited(root), ["a new one", "first"])
+
+
+class Counting(unittest.TestCase):
+    def counted(self, script):
+        """(passed, failed) of the real ctest with one program."""
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "program").write_text(script)
+        (folder / "CTestTestfile.cmake").write_text("add_test(program sh program)\n")
+        with mock.patch.object(command, "LOGS", str(folder)), contextlib.redirect_stdout(io.StringIO()):
+            count = parts.ctest("counting", str(folder), [], "1", 60)
+        return count.passed, count.failed
+
+    def test_each_case_of_a_program_counts(self):
+        self.assertEqual(self.counted("seq 5000; echo 'All tests passed (90 assertions in 7 test cases)'"), (7, 0))
+        self.assertEqual(self.counted("echo 'test cases:  7 |  5 passed | 2 failed'; exit 2"), (5, 2))
+
+    def test_another_program_is_one_test(self):
+        self.assertEqual(self.counted("true"), (1, 0))
+        self.assertEqual(self.counted("false"), (0, 1))
+
+    def test_a_failure_after_the_last_case_counts(self):
+        self.assertEqual(self.counted("echo 'All tests passed (9 assertions in 7 test cases)'; exit 1"), (7, 1))
+
+
+if __name__ == "__main__":
+    unittest.main()

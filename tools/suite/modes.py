@@ -1,0 +1,141 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What each mode of tools/test runs, in which order, and what runs side by side."""
+
+import os
+from functools import partial
+from pathlib import Path
+from typing import Callable, NamedTuple, Sequence
+
+from . import changed, parts
+from .command import ROOT, say
+from .parts import Count
+
+QUICK_SEEDS = 100
+CHANGED_SEEDS = 20
+PAIRS = 3000  # of the pairs of faults; any slice of them has all kinds
+SANITIZED_SEEDS = 5
+SANITIZED_STORMS = 25  # as many faults as a seed, at a fifth of its cost there
+# Pacemaker's root has no library of a sanitizer; the others judge speed and memory, which are the sanitizer's then.
+NOT_SANITIZED = r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_not_closed)$"
+FRESH_SEEDS = 200  # at least: two canaries
+FULL_SEEDS_SECONDS = 60
+SEEDS_ALONE_SECONDS = 300
+BUILD = "build"
+PRODUCT = "build of the programs"
+NODE_ROOT = "nodes' file system"  # corosync of the integration tests comes from there, too
+
+
+class Part(NamedTuple):
+    """Tests that are counted and timed together; it runs only if the parts in `needs` have passed."""
+    name: str
+    needs: Sequence[str]
+    run: Callable[[], Count]
+
+
+class Stage(NamedTuple):
+    """Two rows of parts that run at the same time. Tests of real nodes mostly wait, so what only computes runs
+    `beside` them, on the processor time that they leave."""
+    parts: Sequence[Part]
+    beside: Sequence[Part] = ()
+
+
+class Mode(NamedTuple):
+    """`packages` are sections of tools/packages.txt."""
+    stages: Callable[[], list[Stage]]
+    packages: Sequence[str]
+    needs_root: bool
+
+
+def _build(name: str, preset: str, targets: Sequence[str] = (), options: Sequence[str] = ()) -> Part:
+    return Part(name, (), partial(parts.build, name, preset, targets, options))
+
+
+def _ctest(name: str, needs: Sequence[str], arguments: Sequence[str], preset: str = "gate") -> Part:
+    folder = os.path.join(ROOT, "build", preset)
+    return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 1800))
+
+
+def _end_to_end(name: str, needs: Sequence[str], preset: str, part: str, labs: int) -> Part:
+    return Part(name, (*needs, NODE_ROOT), partial(parts.end_to_end, name, preset, part, labs))
+
+
+def _seeds(last: int) -> Part:
+    return Part("fixed seeds", (BUILD,), partial(parts.simulator, last))
+
+
+def _fresh_seeds(seconds: int) -> Part:
+    return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FRESH_SEEDS))
+
+
+_ALL = _build(BUILD, "gate")
+_NODE_ROOT = Part(NODE_ROOT, (), parts.node_root)
+_UNIT = _ctest("unit", (BUILD,), ["-L", "unit"])
+_RULES = _ctest("tree rules and tools", (BUILD,), ["-LE", "unit|sim|integration"])
+_SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])
+_INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])
+_LINT = Part("linters", (BUILD,), parts.linters)
+
+
+def _gate() -> list[Stage]:
+    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"])], [_NODE_ROOT]),
+            Stage([_end_to_end("end to end", (PRODUCT,), "gate", "gate", 2)], [_ALL, _RULES, _SIMULATOR]),
+            Stage([_UNIT, _INTEGRATION], [_LINT])]
+
+
+def _full() -> list[Stage]:
+    release, sanitized, threads, mutants = "release build", "sanitizer build", "thread sanitizer build", "mutants build"
+    computing = [
+        _RULES,
+        _SIMULATOR,
+        Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
+        Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
+        _build(sanitized, "asan"),  # everything, for this is the second compiler, too
+        Part("simulator with sanitizers", (BUILD, sanitized),
+             partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
+        _build(threads, "tsan", parts.THREADED),
+        Part(mutants, (), parts.mutants_build),
+    ]
+    last = [
+        _UNIT,
+        _INTEGRATION,
+        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
+        _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
+        _ctest("integration with sanitizers", (sanitized, NODE_ROOT), ["-L", "integration", "-E", NOT_SANITIZED],
+               "asan"),
+        Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads),
+    ]
+    return [Stage([_ALL, _build(release, "release", options=["-DBUILD_TESTING=OFF"])], [_NODE_ROOT]),
+            Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 2)], computing),
+            Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1)]),
+            Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS), _LINT])]
+
+
+def _quick() -> list[Stage]:
+    return [Stage([_ALL, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)], [_NODE_ROOT]), Stage([_UNIT, _INTEGRATION], [_LINT])]
+
+
+def _changed() -> list[Stage]:
+    selection = changed.select(Path(ROOT), changed.edited(Path(ROOT)))
+    for path in selection.uncovered:
+        say(f"no unit test program covers {path}; `sudo tools/test` runs the other tests")
+    if not selection.programs and not selection.simulator:
+        return []
+    chosen = [_build(BUILD, "gate", [*selection.programs, *(["duet-sim"] if selection.simulator else [])])]
+    if selection.programs:
+        chosen.append(_ctest("unit", (BUILD,), ["-R", f"^({'|'.join(selection.programs)})$"]))
+    return [Stage(chosen[:1]), Stage(chosen[1:], [_seeds(CHANGED_SEEDS)] if selection.simulator else [])]
+
+
+_COMPILE = ("build", "test")
+# The integration tests speak with the original fence agent and its daemon, so `quick` needs those of the lab, too.
+_EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
+MODES = {
+    "gate": Mode(_gate, _EVERYTHING, True),
+    "full": Mode(_full, _EVERYTHING, True),
+    "quick": Mode(_quick, _EVERYTHING, True),
+    "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
+    "changed": Mode(_changed, _COMPILE, False),
+    "lint": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet_proto"]), _LINT])], (*_COMPILE, "lint"), False),
+    "seeds": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
+                  _COMPILE, False),
+}
