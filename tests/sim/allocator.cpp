@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `new` and `delete` of duet-sim, which has one thread: the block that was freed last is given out first, for it is
 // still in the processor's cache. A run makes millions of small, short-lived objects, and with a general allocator it
-// waits for memory a seventh of its time (docs/testing.md). A build with sanitizers has theirs instead.
+// waits for memory a seventh of its time. A build with sanitizers has theirs instead.
 #include <sys/mman.h>
 
 #include <array>
