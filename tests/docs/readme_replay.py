@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Types what the README tells a newcomer to type, in its order, and reads what it promises: every `sudo tools/demo ...`
+"""Types the commands of docs/tutorial.md, in their order, and reads what the page promises: every `sudo tools/demo ...`
 of the ten-minute tour runs, and every line of output that the page shows must really appear (times, numbers and blanks
 apart). Then what the page only names: a second `up`, which must be quick, `url`, `plug`, `freeze`, `thaw`; and after
 each `down` nothing of the demo may be left. Needs root, like the demo.
@@ -22,7 +22,7 @@ sys.path.insert(0, os.path.join(ROOT, "tests", "e2e"))
 from harness.traces import traces  # noqa: E402  pylint: disable=wrong-import-position
 
 SECOND_UP = 40.0  # seconds that `up` may take when packages, build and root are there
-BEGIN, END = "## See a fail-over in ten minutes", "## Two machines of your own"
+PAGE = "docs/tutorial.md"
 PATIENCE = 45  # seconds until an output must be there: corosync's token, a fencing, a boot
 BOTH = "Online: [ server1 server4 ]"
 PROGRESS = re.compile(r"\w+: (starting|stopping) on \w+$")
@@ -32,13 +32,13 @@ HARM = ("crash", "unplug", "fencehost stop", "exec server1 -- systemctl stop")
 
 
 class Mismatch(Exception):
-    """The README promises what does not happen."""
+    """The tutorial promises what does not happen."""
 
 
 def steps(text):
     """[(command, [lines that the page shows after it])] of the tour."""
     found, fenced = [], False
-    lines = iter(text[text.index(BEGIN):text.index(END)].splitlines())
+    lines = iter(text.splitlines())
     for line in lines:
         if line.startswith("```"):
             fenced = not fenced
@@ -177,10 +177,10 @@ class Replay:
 def replay(name="readme", build=None):
     """Runs the tour and what it leaves out; always ends with `down`. Returns (number of commands, seconds of a second
     `up`). Raises Mismatch."""
-    with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as page:
+    with open(os.path.join(ROOT, PAGE), encoding="utf-8") as page:
         tour = steps(page.read())
     if len(tour) < 15 or sum(len(shown) for _, shown in tour) < 20:
-        raise Mismatch(f"only {len(tour)} commands found in the README: this test does not work any more")
+        raise Mismatch(f"only {len(tour)} commands found in {PAGE}: this test does not work any more")
     if tour[-1][0] != "tools/demo down":
         raise Mismatch(f"the tour ends with '{tour[-1][0]}'")
     run, before = Replay(name, build), traces(name)
@@ -200,7 +200,7 @@ def main():
     parser.add_argument("--id", default="readme", help="name of the demo")
     args = parser.parse_args()
     try:
-        print(f"{replay(args.id, args.build)[0]} commands of the demo did what the README says")
+        print(f"{replay(args.id, args.build)[0]} commands of the demo did what {PAGE} says")
     except Mismatch as mismatch:
         print(f"FAILED: {mismatch}", file=sys.stderr)
         return 1

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The README's tour, typed by a newcomer, in a demo of its own beside this lab."""
+"""The tour of docs/tutorial.md, typed by a newcomer, in a demo of its own beside this lab."""
 
 import os
 import sys
@@ -13,8 +13,8 @@ import readme_replay  # noqa: E402  pylint: disable=wrong-import-position
 
 
 def test_the_tour_does_what_it_says(c):
-    """Every command of the ten-minute tour runs and shows what the README shows; a second `up` is quick; `down` leaves
-    nothing."""
+    """Every command of the ten-minute tour runs and shows what the tutorial shows; a second `up` is quick; `down`
+    leaves nothing."""
     own = os.path.join(ROOT, "build", "release")  # which `up` would use, and bring up to date, by itself
     try:
         count, second = readme_replay.replay("readme", None if c.build_dir == own else c.build_dir)
