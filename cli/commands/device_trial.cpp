@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <vector>
 
 #include "cli/agents/catalog.hpp"
@@ -36,6 +37,34 @@ std::string between(std::string_view text, std::string_view before, std::string_
   return std::string{rest.substr(0, rest.find(after))};
 }
 
+/// What fence_xvm's error output says. Fields that the output does not contain are empty.
+struct XvmDiagnosis {
+  enum class Kind : std::uint8_t { other, no_callback, wrong_key, unknown_domain };
+  Kind kind = Kind::other;
+  std::string seconds_waited;
+  std::string host;
+  std::string visible_domains;
+};
+
+/// The only code that reads fence_xvm's text. An agent has no other channel for its reason, and the output may come
+/// from fence-virt or from an older Duet on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
+XvmDiagnosis parse_xvm_output(std::string_view output) {
+  using Kind = XvmDiagnosis::Kind;
+  const auto says = [&](std::string_view phrase) { return output.find(phrase) != std::string_view::npos; };
+  XvmDiagnosis diagnosis;
+  if (says("Timed out waiting for response")) {
+    diagnosis.kind = Kind::no_callback;
+    diagnosis.seconds_waited = between(output, "No host called back within ", " s.");
+  } else if (says("Invalid response to challenge")) {
+    diagnosis.kind = Kind::wrong_key;
+  } else if (says("knows no domain")) {
+    diagnosis.kind = Kind::unknown_domain;
+    diagnosis.host = between(output, "The host ", " knows no domain");
+    diagnosis.visible_domains = between(output, "It shows this node: ", ". Names are");
+  }
+  return diagnosis;
+}
+
 std::vector<std::string> lines_of(std::string_view said) {
   std::vector<std::string> lines;
   for (const auto line : split(said, '\n')) {
@@ -54,7 +83,7 @@ struct Trouble {
   bool for_commit = false;  ///< the device is about to be committed, which could be done without a proof
 
   [[nodiscard]] std::string fix(std::string cure) const {
-    return for_commit ? std::move(cure) + "; without proof: --no-proof" : cure;
+    return for_commit ? std::move(cure) + "; to skip this test: --no-proof" : cure;
   }
   [[nodiscard]] std::string value(const char* name, std::string_view usual) const {
     const auto found = device.parameters.find(name);
@@ -63,16 +92,15 @@ struct Trouble {
 };
 
 /// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.
-Failure nobody_answered(const Trouble& trouble) {
-  const std::string limit = between(trouble.finding.said, "No host called back within ", " s.");
+Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
   return {.id = "E12",
           .what = fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
                               shown(trouble.value("multicast_address", xvm::default_group(xvm::Family::ipv4))),
                               shown(trouble.value("ipport", std::to_string(xvm::default_port))),
                               limit.empty() ? "4" : limit),
           .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("{} heard nothing{}", trouble.where,
-                             trouble.everywhere ? "" : "; the other node is answered: look at the network between"),
+          .why = fmt::format("{} received no answer{}", trouble.where,
+                             trouble.everywhere ? "" : "; the other node did, so check the network to the host"),
           .fix = trouble.fix("on the host: duet-virtd --check")};
 }
 
@@ -80,22 +108,19 @@ Failure other_key(const Trouble& trouble) {
   return {.id = "E13",
           .what = fmt::format("{}: a host answered, but the key differs", trouble.device.id),
           .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("{} has another key than the host, or another hash", trouble.where),
+          .why = fmt::format("the key or hash type on {} differs from the host's", trouble.where),
           .fix = trouble.fix("duet stonith key distribute HOST")};
 }
 
-Failure no_such_machine(const Trouble& trouble) {
-  const std::string host = between(trouble.finding.said, "The host ", " knows no domain");
-  std::string has = between(trouble.finding.said, "It shows this node: ", ". Names are");
-  if (trouble.finding.fault == TrialFault::unknown_plug) has = trouble.finding.said;
+Failure no_such_machine(const Trouble& trouble, const std::string& host, const std::string& has) {
   const std::string plug =
       trouble.finding.plug.empty() ? "of the cluster's nodes" : fmt::format("'{}'", shown(trouble.finding.plug));
   return {.id = "E14",
           .what = fmt::format("{}: {} has no VM {}", trouble.device.id,
                               host.empty() ? "the device" : "host " + shown(host), plug),
-          .why = has.empty() ? fmt::format("it shows {} nothing", trouble.where)
+          .why = has.empty() ? fmt::format("no VM is visible to {}", trouble.where)
                              : fmt::format("it has: {}", escape_line(has, line_shown)),
-          .fix = trouble.fix("mend pcmk_host_map=\"NODE:VM;NODE2:VM2\", letter for letter")};
+          .fix = trouble.fix("correct pcmk_host_map=\"NODE:VM;NODE2:VM2\" (names are case-sensitive)")};
 }
 
 /// E16: what the map says is proven wrong.
@@ -106,7 +131,7 @@ Failure wrong_map(const Trouble& trouble) {
     return {
         .id = "E16",
         .what = fmt::format("{}, but {} is off and {} is in the cluster", claim, shown(finding.plug), finding.target),
-        .why = "fencing would switch off another machine, or none",
+        .why = "fencing would power off the wrong machine, or none",
         .fix = fmt::format("give {} its own VM in pcmk_host_map", finding.target)};
   }
   const auto identity = lines_of(finding.said);
@@ -132,7 +157,7 @@ Failure no_agent(const Trouble& trouble) {
 Failure no_answer(const Trouble& trouble) {
   const TrialFinding& finding = trouble.finding;
   auto lines = lines_of(finding.said);
-  std::string why = lines.empty() ? "its agent said nothing" : lines[0];
+  std::string why = lines.empty() ? "its agent printed no error message" : lines[0];
   if (!lines.empty()) lines.erase(lines.begin());
   const std::string what = finding.target.empty()
                                ? "no answer"
@@ -141,7 +166,7 @@ Failure no_answer(const Trouble& trouble) {
                               trouble.for_commit ? "; nothing is changed" : ""),
           .detail = std::move(lines),
           .why = std::move(why),
-          .fix = trouble.fix("mend it")};
+          .fix = trouble.fix("check the device and its parameters")};
 }
 
 Failure words_for(const Trouble& trouble) {
@@ -149,7 +174,7 @@ Failure words_for(const Trouble& trouble) {
     case TrialFault::no_agent:
       return no_agent(trouble);
     case TrialFault::unknown_plug:
-      return no_such_machine(trouble);
+      return no_such_machine(trouble, "", trouble.finding.said);
     case TrialFault::alive_but_off:
     case TrialFault::other_machine:
       return wrong_map(trouble);
@@ -159,11 +184,17 @@ Failure words_for(const Trouble& trouble) {
     case TrialFault::no_power_state:
       break;
   }
-  // The messages of our fence_xvm and of the original one.
-  const std::string& said = trouble.finding.said;
-  if (said.find("Timed out waiting for response") != std::string::npos) return nobody_answered(trouble);
-  if (said.find("Invalid response to challenge") != std::string::npos) return other_key(trouble);
-  if (said.find("knows no domain") != std::string::npos) return no_such_machine(trouble);
+  const XvmDiagnosis diagnosis = parse_xvm_output(trouble.finding.said);
+  switch (diagnosis.kind) {
+    case XvmDiagnosis::Kind::no_callback:
+      return nobody_answered(trouble, diagnosis.seconds_waited);
+    case XvmDiagnosis::Kind::wrong_key:
+      return other_key(trouble);
+    case XvmDiagnosis::Kind::unknown_domain:
+      return no_such_machine(trouble, diagnosis.host, diagnosis.visible_domains);
+    case XvmDiagnosis::Kind::other:
+      break;
+  }
   return no_answer(trouble);
 }
 
@@ -189,7 +220,7 @@ Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& cal
   AdminRequest request;
   request.command = call.typed;
   request.body = ClusterAction{TryDevice{device}};
-  shell.live(fmt::format("{}: both nodes ask for the power state of each machine", device.id));
+  shell.live(fmt::format("{}: querying the power state of each machine from both nodes", device.id));
   auto reply = shell.change(std::move(request));
   shell.end_live();
   if (!reply) return tl::unexpected(reply.error());
@@ -220,7 +251,7 @@ Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConf
   if (!findings) return tl::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {
     if (finding.fault != TrialFault::not_tried) continue;
-    shell.warn(fmt::format("{} is not tried on {}: {}", device.id, config.node_name(finding.node),
+    shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
                            escape_line(finding.said, line_shown)));
   }
   if (auto failed = worst_of(*findings, config, device, true)) return failure(std::move(*failed));
@@ -243,7 +274,7 @@ Outcome<void> refuse_if_on(Shell& shell, const ClusterConfig& config, const Node
       return failure(
           {.code = Exit::dangerous,
            .what = fmt::format("{} is not off: {} says that {} is running", node.name, device.id, plug),
-           .why = "what runs there would be started here, too",
+           .why = "its resources would be started here while they are still running there",
            .fix = fmt::format("duet stonith fence {}; if the device is wrong: --skip-check=power-state", node.name),
            .subject = node.name});
     }

@@ -20,8 +20,8 @@ namespace {
 Outcome<std::string> key_path(const Invocation& call) {
   std::string path = call.args.empty() ? std::string{xvm::default_key_file} : call.args[0];
   if (path.empty() || path.back() == '/' || path.find('\0') != std::string::npos) {
-    return usage_failure(fmt::format("'{}' is no name of a file", escape_line(path, 200)),
-                         fmt::format("a path, or nothing for {}", xvm::default_key_file));
+    return usage_failure(fmt::format("'{}' is not a valid file name", escape_line(path, 200)),
+                         fmt::format("give a path, or omit it to use {}", xvm::default_key_file));
   }
   return path;
 }
@@ -42,7 +42,7 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     AdminReply shown;
     shown.preview = fmt::format("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
-                                shell.force ? ", in place of what is there" : "");
+                                shell.force ? ", replacing any existing file" : "");
     const bool json = shell.format == Format::json;
     shell.out(json ? result_json({.changed = false, .dry_run = true, .reply = shown}) : shown.preview);
     return Exit::ok;
@@ -53,7 +53,7 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   shell.note(
       fmt::format("The other node and the fence host need the same key:\n"
                   "  duet stonith key distribute FENCE-HOST\n"
-                  "or, where that cannot be, as the key_file of its fence_virt.conf:\n"
+                  "or copy it manually to the key_file named in the host's fence_virt.conf:\n"
                   "  scp -p {0} root@FENCE-HOST:{0}\n",
                   escape_line(*path, 200)));
   return Exit::ok;
@@ -83,9 +83,9 @@ Outcome<Exit> offer_key(Shell& shell, const std::string& host, bool renew) {
     return Exit::ok;
   }
   shell.out(command + "\n");
-  shell.note(fmt::format("Give this command on {}, as root, within 10 minutes. {}\n", escape_line(host, 64),
+  shell.note(fmt::format("Run this command on {} as root within 10 minutes. {}\n", escape_line(host, 64),
                          renew ? "The nodes change to the new key when the host accepts it."
-                               : "It gets the key, and the other node, too."));
+                               : "The host and the other node then receive the key."));
   return Exit::ok;
 }
 

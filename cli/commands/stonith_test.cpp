@@ -33,7 +33,7 @@ std::string in_words(const TrialStep& step, const std::string& agent) {
 }
 
 std::string line_of(const TrialFinding& finding, const std::string& agent) {
-  if (finding.fault == TrialFault::not_tried) return "not tried: " + escape_line(finding.said, 300);
+  if (finding.fault == TrialFault::not_tried) return "not tested: " + escape_line(finding.said, 300);
   if (finding.fault != TrialFault::none) return "FAILED";
   std::string line;
   for (const TrialStep& step : trial_steps(finding)) {
