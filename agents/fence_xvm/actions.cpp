@@ -48,9 +48,9 @@ int print(const std::string& text) {
 }
 
 void warn_of_weakness(const AgentOptions& options) {
-  if (options.hash == HashType::none) warn("hash=none: the request is not signed, anybody could send it");
+  if (options.hash == HashType::none) warn("hash=none: requests are not signed, so any machine can forge them");
   if (options.hash == HashType::sha1) warn("hash=sha1 is weak; sha256 is the default");
-  if (options.auth == HashType::none) warn("auth=none: whoever calls back is believed");
+  if (options.auth == HashType::none) warn("auth=none: the host that calls back is not authenticated");
   if (options.auth == HashType::sha1) warn("auth=sha1 is weak; sha256 is the default");
 }
 
@@ -196,7 +196,7 @@ int run(const AgentCall& call) {
   for (const std::string& warning : call.warnings) complain(warning);
   if (!call.errors.empty()) {
     failed(call.errors);
-    complain("fence_xvm -h lists the options.");
+    complain("Run fence_xvm -h for a list of options.");
     return exit_failed;
   }
   const AgentOptions& options = call.options;
@@ -206,7 +206,7 @@ int run(const AgentCall& call) {
   if (options.needs_key()) {
     auto read = read_key_file(options.key_file);
     if (!read) {  // V32: nothing is sent, nobody is believed
-      return failed({read.error().what, "Without the key nothing is sent. Copy it from the host, mode 0600."});
+      return failed({read.error().what, "No request was sent. Copy the key from the host and set mode 0600."});
     }
     key = std::move(*read);
     for (const std::string& warning : key->warnings) warn(warning);

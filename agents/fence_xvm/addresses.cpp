@@ -57,7 +57,7 @@ Result<void> wait_for_refusal(const Fd& socket, const Address& host, std::uint16
 Result<std::vector<LocalAddress>> local_addresses(Family family) {
   ifaddrs* head = nullptr;
   if (::getifaddrs(&head) != 0) {
-    return fail(Errc::backend, concat("addresses of this machine: ", std::strerror(errno)));
+    return fail(Errc::backend, concat("cannot list the addresses of this machine: ", std::strerror(errno)));
   }
   const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> owner{head, &::freeifaddrs};
   std::vector<LocalAddress> out;

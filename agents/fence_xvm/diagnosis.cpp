@@ -31,7 +31,7 @@ std::string addresses(const std::vector<LocalAddress>& tried) {
 Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const Secret* secret) {
   if (outcome.blocked) {
     return {"Timed out waiting for response",
-            concat("The host ", to_text(*outcome.blocked), " has the request and called back to TCP port ",
+            concat("The host ", to_text(*outcome.blocked), " received the request and called back to TCP port ",
                    outcome.callback_port, ", but something on this machine drops that connection."),
             "Hint: allow TCP from the host in the firewall of this node; for a fixed port set callback_port=1229."};
   }
@@ -40,9 +40,9 @@ Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const
                  to_text(options.group), " UDP port ", options.port, " from ", addresses(outcome.tried),
                  "; listened on TCP port ", outcome.callback_port, "."),
           key_facts(options, secret),
-          "Hint: a host is silent when its daemon is not running or has not joined that group on the network of this "
-          "node, when its key is another one (compare the fingerprints; its log tells), when it asks for a stronger "
-          "hash, or when its firewall drops UDP in or TCP out."};
+          "Hint: a host does not answer if its daemon is not running or has not joined that group on this node's "
+          "network, if its key differs (compare with the fingerprint in its log), if it requires a stronger hash, or "
+          "if its firewall drops incoming UDP or outgoing TCP."};
 }
 
 Lines explain_not_sent(const Outcome& outcome, const AgentOptions& options) {
@@ -58,23 +58,23 @@ Lines explain_not_sent(const Outcome& outcome, const AgentOptions& options) {
 }
 
 std::string wrong_response(const Outcome& outcome, const AgentOptions& options) {
-  if (!outcome.clue) return "Its key is another one than ours: compare the fingerprints, copy the key file again.";
+  if (!outcome.clue) return "The host has a different key: compare the fingerprints and copy the key file again.";
   const std::string_view type = to_string(outcome.clue->type);
   switch (outcome.clue->key) {
     case ResponseClue::Key::same:
-      return concat("It has our key but answers with ", type, ", we ask for ", to_string(options.auth),
+      return concat("The host has the same key but answers with ", type, " instead of ", to_string(options.auth),
                     ": set auth=", type, " here or in its configuration.");
     case ResponseClue::Key::without_newline:
-      return "Its key is ours without the newline at the end: copy the key file again, byte for byte.";
+      return "The host's key is the same but without the newline at the end: copy the key file again, byte for byte.";
     case ResponseClue::Key::with_newline:
-      return "Its key is ours with a newline at the end: copy the key file again, byte for byte.";
+      return "The host's key is the same but with a newline at the end: copy the key file again, byte for byte.";
   }
   return {};
 }
 
 Lines explain_silent_or_closed(const Outcome& outcome, const AgentOptions& options) {
   const SessionEnd& end = outcome.end;
-  const std::string how = end.kind == SessionEnd::Kind::silent ? "said nothing more" : "closed the connection";
+  const std::string how = end.kind == SessionEnd::Kind::silent ? "stopped responding" : "closed the connection";
   const std::string host = to_text(outcome.peer);
   switch (end.phase) {
     case SessionPhase::response:
@@ -87,19 +87,19 @@ Lines explain_silent_or_closed(const Outcome& outcome, const AgentOptions& optio
               concat(host, " called back, then ", how, " instead of proving that it has the key."),
               "Hint: is auth the same on both sides?"};
     case SessionPhase::challenge:
-      return {"Operation failed", concat("The host ", host, " has our key, then ", how, " before it began to act."),
-              "Hint: its log says why: too busy, or the request was out of date."};
+      return {"Operation failed",
+              concat("The host ", host, " proved that it has the key, then ", how, " before acting."),
+              "Hint: see the host's log. It may be too busy, or the request may have expired."};
     case SessionPhase::answer:
       if (options.auth == HashType::none) {
         return {"Operation failed", concat(host, " called back, then ", how, " without an answer."),
-                "Hint: does it ask for authentication, which auth=none leaves out?"};
+                "Hint: the host may require authentication, which auth=none disables."};
       }
-      return {
-          "Operation failed",
-          concat("The host ", host, " took the request, then ", how, " without an answer; it may have acted or not."),
-          "Hint: is libvirt on the host well? Does the request need more time (timeout)?"};
+      return {"Operation failed",
+              concat("The host ", host, " accepted the request, then ", how, " without an answer; it may have acted."),
+              "Hint: check libvirt on the host, or increase the timeout parameter."};
     case SessionPhase::records:
-      return {"Operation failed", concat("The host ", host, " ", how, " amid its list.")};
+      return {"Operation failed", concat("The host ", host, " ", how, " while sending the domain list.")};
     case SessionPhase::ended:
       break;
   }
@@ -120,11 +120,11 @@ Lines explain_no_answer(const Outcome& outcome, const AgentOptions& options, con
       break;
   }
   if (outcome.end.kind == SessionEnd::Kind::broken_list) {
-    return {"Operation failed", concat("The list of ", to_text(outcome.peer), " has no end.")};
+    return {"Operation failed", concat("The domain list from ", to_text(outcome.peer), " is not terminated.")};
   }
   if (outcome.end.kind != SessionEnd::Kind::wrong_response) return explain_silent_or_closed(outcome, options);
   return {"Invalid response to challenge",
-          concat(to_text(outcome.peer), " called back but could not prove that it has our key."),
+          concat(to_text(outcome.peer), " called back but could not prove that it has the same key."),
           wrong_response(outcome, options), key_facts(options, secret)};
 }
 
@@ -133,12 +133,13 @@ Lines explain_answer(const Outcome& outcome, const AgentOptions& options) {
   const std::string domain = escape_line(options.domain);
   switch (outcome.end.answer) {
     case static_cast<std::uint8_t>(Answer::failure):
-      return {"Operation failed", concat("The host ", host, " could not do it; its log says why.")};
+      return {"Operation failed", concat("The host ", host, " reported a failure; see its log for the reason.")};
     case static_cast<std::uint8_t>(Answer::denied):
-      return {"Permission denied",
-              concat("The groups of the host ", host, " do not let this node touch the domain \"", domain, "\"."),
-              "Hint: a group in its fence_virt.conf must name an address of this node (ip) and the domain (uuid); with "
-              "the original host the domain must be written there as it is asked for, by name or by UUID."};
+      return {
+          "Permission denied",
+          concat("The groups of the host ", host, " do not allow this node to control the domain \"", domain, "\"."),
+          "Hint: a group in its fence_virt.conf must name an address of this node (ip) and the domain (uuid); "
+          "fence_virtd also requires the same form as in the request, name or UUID."};
     default:
       break;
   }
@@ -160,7 +161,7 @@ Lines explain_unknown_domain(const AgentOptions& options, const std::vector<Host
   return {"Operation failed",
           concat("The host ", to_text(host), " knows no domain \"", escape_line(options.domain),
                  "\", or its groups hide it from this node."),
-          known.empty() ? std::string{"It shows this node no domain at all."}
+          known.empty() ? std::string{"No domain is visible to this node."}
                         : concat("It shows this node: ", known, ". Names are case-sensitive.")};
 }
 

@@ -28,9 +28,9 @@ std::string metadata() {
       "<?xml version=\"1.0\" ?>\n"
       "<resource-agent name=\"fence_xvm\" shortdesc=\"Fence agent for virtual machines and containers\">\n"
       "<longdesc>Powers a libvirt domain off and on through the host daemon of its hypervisor (duet-virtd or "
-      "fence_virtd), which is asked by multicast and authenticated by a shared key.\n\n"
-      "With duet-virtd a reboot ends with the domain on, whatever it was before; fence_virtd leaves a domain off that "
-      "was off.</longdesc>\n"
+      "fence_virtd), which is contacted by multicast and authenticated with a shared key.\n\n"
+      "With duet-virtd, a reboot always leaves the domain running; fence_virtd does not start a domain that was "
+      "off.</longdesc>\n"
       "<vendor-url>https://libvirt.org</vendor-url>\n"
       "<parameters>\n";
   for (const AgentParameter& parameter : agent_parameters()) append_parameter(out, parameter);
@@ -43,7 +43,7 @@ std::string metadata() {
 std::string usage() {
   std::string out =
       "usage: fence_xvm [options]\n"
-      "Without options, lines key=value are read from standard input.\n\n";
+      "Without options, key=value lines are read from standard input.\n\n";
   for (const AgentParameter& parameter : agent_parameters()) {
     const std::string option = parameter.letter == 0 ? std::string{} : concat("-", parameter.letter);
     const std::string fallback = parameter.fallback.empty() ? "" : concat(" (default ", parameter.fallback, ")");
@@ -52,7 +52,7 @@ std::string usage() {
   out +=
       "  -h                      This help\n"
       "  -V                      Version\n\n"
-      "Exit status: 0 done, or on; 1 failed; 2 off (status only); 3 not permitted by the host.\n";
+      "Exit status: 0 success (status: on); 1 failed; 2 off (status only); 3 not permitted by the host.\n";
   return out;
 }
 

@@ -24,8 +24,8 @@ std::string octal(mode_t mode) {
 std::vector<std::string> judge(const std::string& path, const duet::KeyFile& key) {
   std::vector<std::string> warnings;
   if ((key.mode & (S_IRWXG | S_IRWXO)) != 0) {
-    warnings.push_back(
-        concat("others than its owner can read the key file '", path, "' (mode ", octal(key.mode), "); chmod 0600 it"));
+    warnings.push_back(concat("users other than the owner can read the key file '", path, "' (mode ", octal(key.mode),
+                              "); set its mode to 0600"));
   }
   if (key.owner != 0 && key.owner != ::geteuid()) {
     warnings.push_back(concat("the key file '", path, "' belongs to user ", key.owner));
@@ -43,8 +43,9 @@ Result<KeyFile> read_key_file(const std::string& path) {
   auto key = duet::read_key_file(path);
   if (!key) return fail(key.error().code, concat("Invalid key file: '", path, "' (", key.error().why, ")"));
   if (others_may_write(*key)) {
-    return fail(Errc::not_permitted, concat("Invalid key file: '", path, "' (others than its owner can write it, mode ",
-                                            octal(key->mode), ": whose key is it?)"));
+    return fail(Errc::not_permitted,
+                concat("Invalid key file: '", path, "' (users other than the owner can write to it, mode ",
+                       octal(key->mode), ", so it cannot be trusted)"));
   }
   auto warnings = judge(path, *key);
   return KeyFile{std::move(key->secret), std::move(warnings)};

@@ -144,7 +144,8 @@ OcfResult<void> wait_until_usable(net::NetlinkSocket& netlink, const Target& tar
     }
     if (!holding.address->tentative) return {};
     if (boot_now() >= end) {
-      return ocf_fail(OcfExit::generic, target.ip.to_string() + ": the kernel's duplicate detection does not end");
+      return ocf_fail(OcfExit::generic,
+                      target.ip.to_string() + ": the kernel's duplicate address detection did not finish");
     }
     pause_for(poll_pause);
   }
@@ -263,7 +264,7 @@ OcfResult<void> stop(const OcfEnvironment& environment) {
   const auto after = net::read_network(*netlink);
   if (!after) return failed(after.error());
   if (!find_holdings(*after, *target).empty()) {
-    return ocf_fail(OcfExit::generic, target->ip.to_string() + " is still there after its removal");
+    return ocf_fail(OcfExit::generic, target->ip.to_string() + " is still present after its removal");
   }
   if (parse_ocf_boolean(environment.parameter("flush_routes").value_or("false")).value_or(false)) {
     write_setting("/proc/sys/net/ipv4/route/flush", "-1");

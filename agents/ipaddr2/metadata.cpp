@@ -14,9 +14,9 @@ constexpr std::string_view head = R"(<?xml version="1.0"?>
 <resource-agent name="IPaddr2" version="1.0">
 <version>1.1</version>
 <longdesc lang="en">
-Brings one IPv4 or IPv6 address up on one node, takes it down, and tells the neighbours where it is now. A start is
+Brings one IPv4 or IPv6 address up on one node, takes it down, and announces it to the neighbours. A start is
 refused while another host has the address. A monitor also fails when the interface is down or has no carrier.
-Takes the parameters of ocf:heartbeat:IPaddr2 that concern a single address.
+Accepts the parameters of ocf:heartbeat:IPaddr2 that apply to a single address.
 </longdesc>
 <shortdesc lang="en">Manages a virtual IPv4 or IPv6 address</shortdesc>
 <parameters>

@@ -23,7 +23,7 @@ tl::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, 
 
 tl::unexpected<OcfFailure> not_offered(std::string_view name, std::string_view value) {
   return ocf_fail(OcfExit::configured, "parameter " + std::string{name} + "=" + std::string{value} +
-                                           " is not supported by this agent: it keeps one address on one node");
+                                           " is not supported by this agent: it manages one address on one node");
 }
 
 std::string_view text_of(const OcfEnvironment& environment, std::string_view name) {
@@ -94,7 +94,7 @@ OcfResult<void> read_broadcast(const OcfEnvironment& environment, Parameters& pa
   const auto text = environment.parameter("broadcast");
   if (!text) return {};
   if (parameters.target.ip.family() == net::Family::ipv6) {
-    return ocf_fail(OcfExit::configured, "parameter broadcast: an IPv6 address has none");
+    return ocf_fail(OcfExit::configured, "parameter broadcast: IPv6 has no broadcast address");
   }
   if (*text == "+") return {};
   if (*text == "-") {

@@ -33,16 +33,20 @@ bool is_attribute_name(std::string_view name) {
 
 Result<std::string> unit_name(std::string_view type) {
   const auto refused = [&](const char* why) {
-    return fail(Errc::invalid_argument, "'" + std::string{type.substr(0, 64)} + "' is no name of a unit", why);
+    return fail(Errc::invalid_argument, "'" + std::string{type.substr(0, 64)} + "' is not a valid unit name", why);
   };
   if (!consists_of(type, "_.:-@\\", 255)) return refused("letters, digits and : - _ . \\ @ are allowed");
-  if (type.front() == '.' || type.front() == '-' || type.front() == '@') return refused("it begins with a sign");
+  if (type.front() == '.' || type.front() == '-' || type.front() == '@') {
+    return refused("it must not begin with '.', '-' or '@'");
+  }
   std::string name{type};
   const bool complete = std::any_of(unit_suffixes.begin(), unit_suffixes.end(),
                                     [&](std::string_view suffix) { return type.ends_with(suffix); });
   if (!complete) name += ".service";
   if (name.size() > 255) return refused("it is longer than 255 bytes");
-  if (name.find("@.") != std::string::npos) return refused("it is a template: an instance must follow the @");
+  if (name.find("@.") != std::string::npos) {
+    return refused("it is a template; name an instance after the @, such as NAME@main");
+  }
   return name;
 }
 

@@ -58,7 +58,7 @@ std::string secret_reference(const std::string& digits) {
 Result<SecretText> secret_line(std::string_view reference, std::string_view value) {
   constexpr std::string_view forbidden{"\n\0", 2};
   if (value.empty() || value.size() > value_max || value.find_first_of(forbidden) != std::string_view::npos) {
-    return fail(Errc::invalid_argument, "the secret cannot be kept", "it has to be one line of 1 to 512 bytes");
+    return fail(Errc::invalid_argument, "the secret cannot be stored", "it has to be one line of 1 to 512 bytes");
   }
   std::string line;
   line.reserve(reference.size() + value.size() + 2);  // no copy of it stays behind
@@ -108,7 +108,7 @@ Result<void> reveal_secrets(std::map<std::string, std::string>& parameters, std:
     const std::string_view secret = value_of(kept, value);
     if (secret.empty()) {
       return fail(Errc::not_found, "the secret of " + name, "is not on this node",
-                  "duet cluster sync, on the node where it was set");
+                  "run 'duet cluster sync' on the node where it was set");
     }
     value = secret;
   }

@@ -151,7 +151,7 @@ const AgentAction* AgentMetadata::action(std::string_view wanted) const {
 Result<AgentMetadata> parse_agent_metadata(std::string_view xml) {
   if (xml.size() > limits::agent_output_large) return fail(Errc::limit, "meta-data has more than 1 MiB");
   const std::unique_ptr<xmlParserCtxt, FreeContext> context{xmlNewParserCtxt()};
-  if (!context) return fail(Errc::backend, "libxml2 has no memory");
+  if (!context) return fail(Errc::backend, "libxml2 is out of memory");
   // No XML_PARSE_NOENT, DTDLOAD, HUGE: entities stay unexpanded, nothing is fetched, libxml2's own bounds hold.
   const int options = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING | XML_PARSE_NOCDATA;
   const std::unique_ptr<xmlDoc, FreeDocument> document{
@@ -163,7 +163,9 @@ Result<AgentMetadata> parse_agent_metadata(std::string_view xml) {
     return fail(Errc::malformed, "meta-data declares entities");
   }
   const xmlNode* const root = xmlDocGetRootElement(document.get());
-  if (root == nullptr || name_of(root) != "resource-agent") return fail(Errc::malformed, "meta-data of another kind");
+  if (root == nullptr || name_of(root) != "resource-agent") {
+    return fail(Errc::malformed, "meta-data has no resource-agent root element");
+  }
   if (depth_of(root, depth_limit) > depth_limit) return fail(Errc::limit, "meta-data is nested too deeply");
   return read_agent(root);
 }

@@ -71,9 +71,9 @@ class Reader {
         into.values.push_back(ConfValue{key, value, began});
         return {};
       }
-      if (peek() != '{') return unexpected("; behind the value of " + escape_line(key, 64));
+      if (peek() != '{') return unexpected("; after the value of " + escape_line(key, 64));
     }
-    if (peek() != '{') return unexpected("= or { behind " + escape_line(key, 64));
+    if (peek() != '{') return unexpected("= or { after " + escape_line(key, 64));
     ++pos_;
     ConfNode node;
     node.name = key;
@@ -127,9 +127,8 @@ class Reader {
     if (at_end()) return fail(Errc::malformed, place(), wanted + " expected, but the file ends");
     const std::string found = escape_line(text_.substr(pos_, 16), 48);
     const bool windows = text_.find('\r') != std::string_view::npos;
-    return fail(
-        Errc::malformed, place(), wanted + " expected before '" + found + "'",
-        windows ? "the file has carriage returns at the ends of lines, which this language does not allow" : "");
+    return fail(Errc::malformed, place(), wanted + " expected before '" + found + "'",
+                windows ? "the file has carriage returns (Windows line endings), which are not allowed" : "");
   }
 
   std::string_view text_;
@@ -226,7 +225,7 @@ Result<ConfNode> parse_conf(std::string_view text) {
 Result<std::string> write_conf(const ConfNode& root) {
   if (!writable(root)) {
     return fail(Errc::malformed, "the configuration cannot be written",
-                "a value is empty or has a quotation mark in it, for which this language has no form");
+                "a value is empty or contains a quotation mark, which the file format cannot represent");
   }
   std::string out;
   write_items(root, 0, out);

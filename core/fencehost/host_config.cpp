@@ -38,7 +38,7 @@ Result<void> read_hash(const ConfNode& from, const char* key, xvm::HashType& int
     if (!type) return tl::unexpected{bad_value(where, *text, "none, sha1, sha256, sha512")};
     into = *type;
     if (into == xvm::HashType::none) {
-      warnings.push_back(where + " = \"none\": whoever reaches this port " +
+      warnings.push_back(where + " = \"none\": any machine that reaches this port " +
                          (std::string_view{key} == "hash" ? "may send requests without a key"
                                                           : "may take over a request that a node has signed"));
     } else if (into == xvm::HashType::sha1) {
@@ -90,7 +90,7 @@ Result<void> read_libvirt(const ConfNode& from, HostConfig& config) {
     if (uri != nullptr) config.uris.push_back(*uri);
   }
   if (config.uris.empty()) {
-    return fail(Errc::invalid_config, "backends/libvirt/uri is not set", "no hypervisor to talk to",
+    return fail(Errc::invalid_config, "backends/libvirt/uri is not set", "duet-virtd needs a hypervisor to connect to",
                 "for example uri = \"qemu:///system\";");
   }
   if (config.uris.size() > uris_max) {
@@ -107,12 +107,13 @@ Group read_group(const ConfNode& from, std::size_t number, std::vector<std::stri
   for (const std::string& text : from.all_values("ip")) {
     const auto address = xvm::parse_address(text);
     if (address) group.addresses.push_back(*address);
-    if (!address)
-      warnings.push_back(label + ": ip = \"" + escape_line(text, 64) + "\" is no address and allows nobody");
+    if (!address) {
+      warnings.push_back(label + ": ip = \"" + escape_line(text, 64) + "\" is not an IP address and matches no node");
+    }
   }
   group.domains = from.all_values("uuid");
-  if (group.addresses.empty()) warnings.push_back(label + ": no ip, so it allows nobody anything");
-  if (group.domains.empty()) warnings.push_back(label + ": no uuid, so it allows nothing");
+  if (group.addresses.empty()) warnings.push_back(label + ": no ip, so it matches no node");
+  if (group.domains.empty()) warnings.push_back(label + ": no uuid, so it matches no domain");
   return group;
 }
 
@@ -127,7 +128,7 @@ void read_groups(const ConfNode& root, HostConfig& config) {
   for (const ConfNode* node : groups->all_nodes("group")) {
     config.groups->push_back(read_group(*node, config.groups->size() + 1, config.warnings));
   }
-  if (config.groups->empty()) config.warnings.emplace_back("groups is empty: nobody is allowed anything");
+  if (config.groups->empty()) config.warnings.emplace_back("groups is empty: no node may control any domain");
   const auto shared = Permissions{config.groups}.shared_lanes();
   config.warnings.insert(config.warnings.end(), shared.begin(), shared.end());
 }
@@ -136,7 +137,7 @@ Result<void> choose(const ConfNode& daemon, const char* key, const char* support
   const std::string* chosen = daemon.find_value(key);
   if (chosen == nullptr) {
     return fail(Errc::invalid_config, std::string{"fence_virtd/"} + key + " is not set",
-                std::string{"this version has: "} + supported,
+                std::string{"this version supports: "} + supported,
                 std::string{key} + " = \"" + supported + "\"; in the section fence_virtd");
   }
   if (same_word(*chosen, supported)) return {};
@@ -144,7 +145,7 @@ Result<void> choose(const ConfNode& daemon, const char* key, const char* support
   return fail(known ? Errc::refused : Errc::invalid_config,
               std::string{"fence_virtd/"} + key + " = \"" + escape_line(*chosen, 64) + "\" is " +
                   (known ? "not supported by duet-virtd" : "unknown"),
-              std::string{"this version has: "} + supported,
+              std::string{"this version supports: "} + supported,
               known ? "use fence_virtd for it, or change it to " + std::string{supported} : "");
 }
 

@@ -37,10 +37,10 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
     std::string text =
         "datagram from " + xvm::to_text(arrival.from) + " dropped: " + std::string{xvm::to_string(verdict)};
     if (verdict == xvm::MacVerdict::mismatch && rules_.secret != nullptr) {
-      text += " (our key file has fingerprint " + rules_.secret->fingerprint() + ")";
+      text += " (this host's key has fingerprint " + rules_.secret->fingerprint() + ")";
       if (!trimmed_) trimmed_ = rules_.secret->without_newline();
       if (trimmed_ && xvm::verify_request(bytes, rules_.least_hash, &*trimmed_) == xvm::MacVerdict::good) {
-        text += "; the sender's key lacks the newline at the end of ours: copy the file byte by byte";
+        text += "; the sender's key lacks the newline at the end of this host's key: copy the file byte for byte";
       }
     }
     say_seldom(now, "mac", text);
@@ -56,16 +56,16 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
   }
   if (!remember(*request, bytes)) {
     ++counters_.replayed;
-    say_seldom(
-        now, "replay",
-        describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: this very datagram was here before");
+    say_seldom(now, "replay",
+               describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: replay of an earlier datagram");
     return;
   }
   if (!acceptable(*request, arrival)) {
     say_seldom(now, "callback",
-               describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: it is to be answered to " +
+               describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: it asks for a callback to " +
                    endpoint(*request) +
-                   (permissions_.knows(request->callback) ? ", which is not possible" : ", which is in no group"));
+                   (permissions_.knows(request->callback) ? ", which is not a usable callback address"
+                                                          : ", which is in no group"));
     return;
   }
   const auto run = runs_.find(key_of(*request));
@@ -220,7 +220,7 @@ bool HostService::make_room(Instant now) {
   if (!victim) return false;
   mark_failing(calls_.at(*victim).request.callback, now);
   ++counters_.calls_failed;
-  give_up(now, *victim, "did not answer while others waited", true);
+  give_up(now, *victim, "did not answer while other requests were waiting", true);
   return true;
 }
 

@@ -69,7 +69,7 @@ void HostService::received(Instant now, CallId id, ByteView bytes) {
       });
       if (ours) {
         ++counters_.wrong_proof;
-        give_up(now, id, "sent our own challenge back", true);
+        give_up(now, id, "sent this host's challenge back", true);
         break;
       }
       const xvm::Block response = call.shake.response();
@@ -82,7 +82,7 @@ void HostService::received(Instant now, CallId id, ByteView bytes) {
       break;
     case Callback::Progress::wrong:
       ++counters_.wrong_proof;
-      give_up(now, id, "does not have our key, or uses another auth type", true);
+      give_up(now, id, "has a different key or auth type", true);
       break;
   }
   pump(now);
@@ -109,7 +109,7 @@ void HostService::proved(Instant now, CallId id, Call& call) {
   const RunKey key = key_of(call.request);
   Run& run = runs_[key];
   run.touched = now;
-  if (run.served) return give_up(now, id, "another address of this agent was quicker", true);
+  if (run.served) return give_up(now, id, "is redundant: another address of this agent answered first", true);
   // Who may not do this, or asks the wrong host, takes the run from nobody: it may come from another address of the
   // same agent, or be somebody else's that was overheard.
   run.served = call.looked_up.code == OutcomeCode::done;
@@ -129,7 +129,7 @@ void HostService::dismiss_twins(Instant now, CallId id, const RunKey& key) {
     if (other != id && !with_helper && key_of(call.request) == key) twins.push_back(other);
   }
   for (const CallId twin : twins) {
-    if (calls_.contains(twin)) give_up(now, twin, "another address of this agent was quicker", true);
+    if (calls_.contains(twin)) give_up(now, twin, "is redundant: another address of this agent answered first", true);
   }
 }
 
@@ -164,7 +164,7 @@ void HostService::helper_said(Instant now, const PowerReply& reply) {
 void HostService::outcome(Instant now, const Outcome& outcome) {
   const auto whose = orders_.find(outcome.id);
   if (whose == orders_.end()) {
-    if (!outcome.text.empty()) say(Weight::warning, "too late: " + escape_line(outcome.text, power_text_max));
+    if (!outcome.text.empty()) say(Weight::warning, "late result: " + escape_line(outcome.text, power_text_max));
     return;
   }
   const CallId id = whose->second;
@@ -176,7 +176,7 @@ void HostService::outcome(Instant now, const Outcome& outcome) {
   orders_.erase(whose);
   call.order = 0;
   if (call.phase == Phase::overdue) {
-    say(Weight::warning, "too late: " + describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
+    say(Weight::warning, "late result: " + describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
                              (outcome.text.empty() ? "" : ": " + escape_line(outcome.text, power_text_max)));
     return release(now, id);
   }
@@ -194,16 +194,16 @@ void HostService::enter_lane(Instant now, CallId id, Call& call, LaneId lane) {
       return demand_proof(now, id, call);
     case Lanes::Entry::waiting:
       say(has_twin(id, call) ? Weight::debug : Weight::info,
-          describe_for(call.request) + " waits: another power action of its lane is under way");
+          describe_for(call.request) + " waits: another power action holds the lock");
       return;
     case Lanes::Entry::refused:
-      say(Weight::warning, describe_for(call.request) + " refused: too many wait for this lane");
-      return give_up(now, id, "too many wait for this lane", true);
+      say(Weight::warning, describe_for(call.request) + " refused: too many power actions are waiting");
+      return give_up(now, id, "was refused: too many power actions are waiting", true);
     case Lanes::Entry::closed:
       say(Weight::warning, describe_for(call.request) +
                                " refused: " + describe_for(calls_.at(*lanes_.holder_of(lane)).request) +
                                " still hangs in the hypervisor");
-      return give_up(now, id, "a power action of its lane hangs in the hypervisor", true);
+      return give_up(now, id, "was refused: the power action that holds the lock hangs in the hypervisor", true);
   }
 }
 
@@ -227,7 +227,7 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
       return answer(now, id, one_byte(xvm::Answer::denied));
     case OutcomeCode::requester_gone:
       ++counters_.gone;
-      return give_up(now, id, "had gone before the hypervisor was called", true);
+      return give_up(now, id, "disconnected before the hypervisor was called", true);
     case OutcomeCode::failed:
     case OutcomeCode::unknown_domain:
     case OutcomeCode::unreachable:
@@ -289,7 +289,8 @@ void HostService::ended(Instant now, CallId id, std::string_view why) {
   if (call.phase == Phase::acting && power && lanes_.holds(id) && call.order != 0) {
     // The order is with the helper, which holds the connection too and looks at it; the lane stays taken until it says
     // how that ended.
-    say(Weight::info, describe_for(call.request) + ": the requester closed the connection while the hypervisor works");
+    say(Weight::info,
+        describe_for(call.request) + ": the requester closed the connection while the hypervisor call was in progress");
     return;
   }
   if (!has_twin(id, call)) {
@@ -305,7 +306,7 @@ void HostService::ended(Instant now, CallId id, std::string_view why) {
 void HostService::lane_expired(Instant now, const Lanes::Expired& expired) {
   for (const CallId waited : expired.waited) {
     ++counters_.power_failed;
-    give_up(now, waited, "waited in vain: another power action of its lane hangs in the hypervisor", true);
+    give_up(now, waited, "timed out: the power action that holds the lock hangs in the hypervisor", true);
   }
   const auto holder = calls_.find(expired.holder);
   DUET_INVARIANT(holder != calls_.end());
@@ -321,8 +322,8 @@ void HostService::lane_expired(Instant now, const Lanes::Expired& expired) {
   } else {
     ++counters_.power_failed;
     say(Weight::warning, describe_for(call.request) +
-                             ": the hypervisor did not end it in 20 s; failed. Until it does, " +
-                             "nothing else of its lane is served");
+                             ": failed: the hypervisor did not complete it in 20 s. Until it does, power actions that "
+                             "need the same lock are refused");
   }
   commands_.emplace_back(
       AnswerTo{expired.holder, one_byte(call.off_verified ? xvm::Answer::success : xvm::Answer::failure)});
@@ -387,7 +388,7 @@ void HostService::say_seldom(Instant now, const char* reason, const std::string&
     return;
   }
   const std::uint64_t left_out = std::exchange(silence.left_out, 0);
-  say(Weight::warning, left_out == 0 ? text : text + " (" + std::to_string(left_out) + " more like this)");
+  say(Weight::warning, left_out == 0 ? text : text + " (" + std::to_string(left_out) + " similar messages suppressed)");
   silence.until = now + 1s;
 }
 

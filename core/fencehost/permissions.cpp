@@ -130,9 +130,9 @@ std::vector<std::string> Permissions::shared_lanes() const {
     if (same < 2) continue;
     const std::string label = "groups/" + escape_line((*groups_)[i].name, 64);
     lines.push_back(label + (lanes_[i] == common_lane
-                                 ? ": one domain only, or domains that other groups may list too: it waits for the "
-                                   "power actions of all groups like this"
-                                 : ": shares an address with another group: they wait for each other"));
+                                 ? ": has only one domain, or domains that other groups may list too: all such groups "
+                                   "share one power-action lock"
+                                 : ": shares an address with another group: their power actions wait for each other"));
   }
   return lines;
 }

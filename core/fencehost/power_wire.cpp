@@ -48,8 +48,8 @@ class Fields {
   }
   void refuse(const char* why) { wrong_ = why; }
   [[nodiscard]] Result<void> end(const char* what) const {
-    if (!in_.ok()) return fail(Errc::malformed, what, "it is cut");
-    if (!in_.rest().empty()) return fail(Errc::malformed, what, "something is behind its end");
+    if (!in_.ok()) return fail(Errc::malformed, what, "it is truncated");
+    if (!in_.rest().empty()) return fail(Errc::malformed, what, "it has trailing bytes");
     if (wrong_ != nullptr) return fail(Errc::malformed, what, wrong_);
     return {};
   }
@@ -127,7 +127,7 @@ std::string_view to_string(OutcomeCode code) {
     case OutcomeCode::denied:
       return "denied by the groups";
     case OutcomeCode::requester_gone:
-      return "the requester has gone";
+      return "the requester disconnected";
     case OutcomeCode::unreachable:
       return "the hypervisor does not answer";
     case OutcomeCode::off_verified:
@@ -150,10 +150,10 @@ Bytes encode(const Order& order) {
 }
 
 Result<Order> decode_order(ByteView bytes) {
-  constexpr const char* what = "order to the helper";
+  constexpr const char* what = "request to the helper";
   if (bytes.size() > power_message_max) return fail(Errc::limit, what, "it is too long");
   Fields in{bytes};
-  if (in.number<std::uint8_t>() != order_kind) return fail(Errc::malformed, what, "it is none");
+  if (in.number<std::uint8_t>() != order_kind) return fail(Errc::malformed, what, "it has the wrong message type");
   Order order;
   order.id = in.number<std::uint64_t>();
   order.verb = in.one_of(Verb::probe, Verb::reboot);
@@ -250,7 +250,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
       break;
     }
     default:
-      return fail(Errc::malformed, what, "it is of no known kind");
+      return fail(Errc::malformed, what, "it has an unknown message type");
   }
   if (auto end = in.end(what); !end) return tl::unexpected{end.error()};
   return reply;

@@ -14,25 +14,25 @@ namespace duet::xvm {
 namespace {
 
 constexpr std::array<AgentParameter, 16> parameters{{
-    {"debug", 'd', false, "boolean", "", "Tell on standard error what is done; given twice or as 2, more of it"},
+    {"debug", 'd', false, "boolean", "", "Print debug output on standard error; give it twice or as 2 for more detail"},
     {"ip_family", 'i', true, "string", "auto", "IP family: auto, ipv4 or ipv6"},
     {"multicast_address", 'a', true, "string", "",
      "Multicast group of the host (225.0.0.12 or ff05::3:1 if not set), or the address of one host"},
     {"ipport", 'p', true, "string", "1229", "UDP port of the host"},
     {"retrans", 'r', true, "string", "20", "Tenths of a second until a request is sent again"},
-    {"auth", 'C', true, "string", "sha256", "Authentication of the call-back: none, sha1, sha256 or sha512"},
+    {"auth", 'C', true, "string", "sha256", "Authentication of the callback: none, sha1, sha256 or sha512"},
     {"hash", 'c', true, "string", "sha256", "Signature of the request: none, sha1, sha256 or sha512"},
     {"key_file", 'k', true, "string", default_key_file, "File with the key that host and nodes share"},
     {"plug", 'n', true, "string", "", "Name or UUID of the domain (virtual machine, container)", true, "port"},
     {"port", 'H', true, "string", "", "The same as plug", true, "", true},
-    {"use_uuid", 'u', false, "string", "0", "The domain is given as a UUID; hosts find that out by themselves"},
+    {"use_uuid", 'u', false, "string", "0", "Treat the domain as a UUID; hosts also detect this automatically"},
     {"action", 'o', true, "string", "reboot",
-     "What to do: null, on, off, reboot, metadata, status, monitor, list, list-status or validate-all"},
+     "Action: null, on, off, reboot, metadata, status, monitor, list, list-status or validate-all"},
     {"timeout", 't', true, "string", "30", "Seconds to wait for the host to call back, and for each of its answers"},
     {"delay", 'w', true, "string", "0", "Seconds to wait before the action; not for status, monitor and list"},
     {"domain", 0, true, "string", "", "The same as plug", false, "", true},
     {"callback_port", 'l', true, "string", "0",
-     "TCP port on which the host calls back; 0: any free one. The original uses 1229"},
+     "TCP port on which the host calls back; 0 for any free port (fence-virt uses 1229)"},
 }};
 
 std::string quoted(std::string_view text) {
@@ -171,7 +171,7 @@ void Reader::settle_family() {
   AgentOptions& options = call_.options;
   options.default_group = !group_;
   if (group_ && family_ && group_->family != *family_) {
-    error(concat("multicast_address ", to_text(*group_), " is not of the family that was asked for"));
+    error(concat("multicast_address ", to_text(*group_), " does not match ip_family"));
   }
   options.family = family_ ? *family_ : group_ ? group_->family : Family::ipv4;
   options.group = group_ ? *group_ : *parse_address(default_group(options.family));

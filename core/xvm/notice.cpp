@@ -74,7 +74,7 @@ std::string_view to_string(MachineEnd how) {
     case MachineEnd::crashed:
       return "crashed";
     case MachineEnd::switched_off:
-      return "was switched off";
+      return "was powered off";
     case MachineEnd::shut_down:
       return "went down";
   }
@@ -115,16 +115,16 @@ bool looks_like_notice(ByteView datagram) {
 }
 
 Result<Notice> decode_notice(ByteView datagram, const Sha256& key) {
-  constexpr const char* what = "notice of a host";
-  if (!looks_like_notice(datagram)) return fail(Errc::malformed, what, "it is none");
+  constexpr const char* what = "host notice";
+  if (!looks_like_notice(datagram)) return fail(Errc::malformed, what, "the datagram is not a notice");
   const Sha256 mac = hmac(key, datagram.first(place::mac));
   if (CRYPTO_memcmp(mac.data(), datagram.data() + place::mac, mac.size()) != 0) {
-    return fail(Errc::not_permitted, what, "another key has signed it, or it was changed on its way");
+    return fail(Errc::not_permitted, what, "it was signed with a different key or modified in transit");
   }
-  if (datagram[place::version] != version) return fail(Errc::malformed, what, "it is of another version");
+  if (datagram[place::version] != version) return fail(Errc::malformed, what, "it has an unsupported version");
   const std::uint8_t how = datagram[place::how];
   if (how < static_cast<std::uint8_t>(MachineEnd::panicked) || how > static_cast<std::uint8_t>(MachineEnd::shut_down)) {
-    return fail(Errc::malformed, what, "it tells something unknown");
+    return fail(Errc::malformed, what, "it reports an unknown event");
   }
   Notice notice;
   notice.how = static_cast<MachineEnd>(how);
@@ -136,7 +136,7 @@ Result<Notice> decode_notice(ByteView datagram, const Sha256& key) {
   const ByteView uuid = datagram.subspan(place::uuid, uuid_length);
   notice.uuid = ascii_lower(std::string{uuid.begin(), uuid.end()});
   const bool good = end != name.end() && is_uuid(notice.uuid) && notice.sequence != 0;
-  if (!good) return fail(Errc::malformed, what, "a field of it has no meaning");
+  if (!good) return fail(Errc::malformed, what, "it has an invalid field");
   return notice;
 }
 

@@ -23,7 +23,7 @@ inline constexpr std::size_t notice_bytes = request_bytes;  ///< a shorter one t
 
 /// How a machine ended; the numbers are those of the wire.
 enum class MachineEnd : std::uint8_t { panicked = 1, crashed = 2, switched_off = 3, shut_down = 4 };
-/// What people say of it: "crashed (kernel panic)", "crashed", "was switched off", "went down".
+/// What people say of it: "crashed (kernel panic)", "crashed", "was powered off", "went down".
 [[nodiscard]] std::string_view to_string(MachineEnd how);
 
 struct Notice {

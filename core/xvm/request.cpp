@@ -72,9 +72,9 @@ std::string_view to_string(MacVerdict verdict) {
     case MacVerdict::too_weak:
       return "hash too weak";
     case MacVerdict::no_key:
-      return "no key here";
+      return "no key is configured";
     case MacVerdict::mismatch:
-      return "wrong key or changed on its way";
+      return "wrong key or modified in transit";
   }
   return "unknown";
 }
@@ -145,7 +145,7 @@ Result<Request> decode_request(ByteView datagram) {
   if (family != static_cast<std::uint32_t>(Family::ipv4) && family != static_cast<std::uint32_t>(Family::ipv6)) {
     return fail(Errc::malformed, concat("unknown address family ", family));
   }
-  if (request.port == 0) return fail(Errc::malformed, "call-back port 0");
+  if (request.port == 0) return fail(Errc::malformed, "callback port 0");
   request.callback.family = Family{family};
   std::copy_n(datagram.begin() + at_address, byte_length(request.callback.family), request.callback.bytes.begin());
   return request;

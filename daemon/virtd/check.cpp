@@ -53,8 +53,8 @@ void check_bridge(const std::string& interface, Report& report) {
   const std::string querier = trimmed(read_file(folder + "multicast_querier"));
   if (snooping == "1" && querier == "0") {
     report.warn(interface +
-                " watches multicast listeners but asks for none: unless another querier is on the network, "
-                "requests will be lost after some minutes. echo 1 >" +
+                " has multicast snooping on but no querier: unless the network has another querier, fence requests "
+                "will be lost after a few minutes. To enable it: echo 1 >" +
                 folder + "multicast_querier");
   }
 }
@@ -64,8 +64,8 @@ void check_network(const fencehost::HostConfig& config, Report& report) {
     const auto network = net::read_network();
     const net::Link* link = network ? network->find_link(config.interface) : nullptr;
     if (link == nullptr) {
-      report.bad({Errc::not_found, "interface " + config.interface, "there is none of this name",
-                  "the daemon starts and listens there as soon as it appears"});
+      report.bad({Errc::not_found, "interface " + config.interface, "no such interface",
+                  "check the name; the daemon starts anyway and listens on the interface once it appears"});
       return;
     }
     if (!link->usable()) report.warn("interface " + config.interface + " is down");
@@ -75,7 +75,7 @@ void check_network(const fencehost::HostConfig& config, Report& report) {
   if (!group) return report.bad(group.error());
   auto listener = net::MulticastListener::open({*group, config.port, config.interface});
   if (!listener && listener.error().code == Errc::busy) {
-    report.warn("UDP port " + std::to_string(config.port) + " is in use: the daemon runs already?");
+    report.warn("UDP port " + std::to_string(config.port) + " is in use: the daemon may already be running");
     listener = net::MulticastListener::open({*group, 0, config.interface});
   }
   if (!listener) return report.bad(listener.error());
@@ -134,7 +134,7 @@ std::optional<Result<std::vector<virt::Domain>>> ask_hypervisor(const std::vecto
 
 void check_hypervisor(const fencehost::HostConfig& config, Report& report) {
   const auto asked = ask_hypervisor(config.uris);
-  if (!asked) return report.bad({Errc::disconnected, "libvirt", "it takes the question and does not answer"});
+  if (!asked) return report.bad({Errc::disconnected, "libvirt", "it accepted the connection but does not answer"});
   const auto& domains = *asked;
   if (!domains) return report.bad(domains.error());
   report.good("libvirt answers and has " + std::to_string(domains->size()) + " domains");
@@ -173,12 +173,12 @@ int check_installation(const std::string& conf_file, const std::string& user,
   for (const std::string& warning : warnings) report.warn(warning);
   if (key) {
     report.good("key " + config->key_file + ": " + std::to_string(key->size()) + " bytes, fingerprint " +
-                key->fingerprint() + " (the same on each node?)");
+                key->fingerprint() + " (must be the same on each node)");
   } else {
     report.bad(key.error());
   }
   if (getpwnam(user.c_str()) == nullptr) {
-    report.bad({Errc::not_found, "user " + user, "there is no such user", "systemd-sysusers makes it"});
+    report.bad({Errc::not_found, "user " + user, "there is no such user", "run systemd-sysusers to create it"});
   }
   check_network(*config, report);
   check_hypervisor(*config, report);

@@ -74,7 +74,7 @@ class Questions {
       if (!answer) return false;
       if (!writable(*answer)) continue;
       if (!same_word(*answer, supported)) {
-        dialogue_.print("No such module: " + escape_line(*answer, 64) + ". duet-virtd has: " + supported + "\n");
+        dialogue_.print("No such module: " + escape_line(*answer, 64) + ". duet-virtd supports: " + supported + "\n");
         const auto anyway = yes("Use this value anyway", false);
         if (!anyway) return false;
         if (!*anyway) continue;
@@ -148,13 +148,13 @@ class Questions {
         "which can use the same file.");
     if (!plain(daemon, "module_path", "Module search path", module_path_default)) return false;
     dialogue_.print("\nAvailable backends:\n    libvirt\nAvailable listeners:\n    multicast\n");
-    explain("The listener takes the requests of the fence agents in the virtual machines.");
+    explain("The listener receives requests from the fence agents in the virtual machines.");
     if (!choice(daemon, "listener", "Listener module", "multicast")) return false;
     if (same_word(value_or(daemon, "listener", ""), "multicast")) {
       ConfNode& multicast = root_.node("listeners").node("multicast");
       explain("The group to which fence_xvm sends, by default 225.0.0.12 (IPv4) or ff05::3:1 (IPv6).");
       if (!multicast_address(multicast) || !port(multicast)) return false;
-      explain("The bridge of the virtual machines, for example virbr0. none: the interface of the route to the group.");
+      explain("The bridge of the virtual machines, for example virbr0. With none, the route to the group decides.");
       if (!plain(multicast, "interface", "Interface", "none", true)) return false;
       explain("The key that this host shares with the fence agents. The same file must be on each node.");
       if (!key_file(multicast)) return false;

@@ -44,13 +44,12 @@ Result<std::string> bridge_of_domains(const std::string& links) {
   }
   if (found.size() == 1) return found.front();
   if (found.size() > 1) {
-    return fail(Errc::exists, "there are domains on several bridges", all,
-                "name that of the cluster's: --interface=IF");
+    return fail(Errc::exists, "there are domains on several bridges", all, "name the cluster's bridge: --interface=IF");
   }
   std::error_code error;
   if (fs::exists(fs::path{links} / default_bridge / "bridge", error)) return std::string{default_bridge};
   return fail(Errc::not_found, "no domain is on any bridge",
-              "none runs, and there is no " + std::string{default_bridge},
+              "no domain is running, and there is no " + std::string{default_bridge},
               "start one, or name the interface: --interface=IF");
 }
 

@@ -46,7 +46,7 @@ Result<fencehost::ConfNode> read_conf_file(const std::string& path) {
   const auto text = read_file(path, fencehost::conf_size_max);
   if (!text) {
     Error error = text.error();
-    error.fix = "duet-virtd setup writes one";
+    error.fix = "run 'duet-virtd setup' to create it";
     return tl::unexpected{std::move(error)};
   }
   auto root = fencehost::parse_conf(*text);
@@ -70,12 +70,12 @@ Result<xvm::Secret> read_key_file(const std::string& path, std::vector<std::stri
                 "chown root:root " + path);
   }
   if ((key->mode & 077) != 0) {
-    return fail(Errc::not_permitted, "key file " + path, "others than its owner may read or write it",
-                "chmod 0600 " + path + "; if somebody else has an account here, make a new key");
+    return fail(Errc::not_permitted, "key file " + path, "users other than the owner can read or write it",
+                "chmod 0600 " + path + "; if other users have accounts on this host, generate a new key");
   }
   if (key->secret.size() < xvm::key_bytes_good) {
     warnings.push_back("key file " + path + " has only " + std::to_string(key->secret.size()) +
-                       " bytes: 4096 random bytes are usual, 32 the least that is safe");
+                       " bytes: 4096 random bytes are usual, and 32 is the safe minimum");
   }
   return std::move(key->secret);
 }
@@ -85,7 +85,7 @@ Result<void> make_directory(const std::string& path, unsigned mode) {
   struct stat about {};
   if (lstat(path.c_str(), &about) != 0) return tl::unexpected{last_error(path)};
   if (!S_ISDIR(about.st_mode) || about.st_uid != geteuid() || (about.st_mode & 022) != 0) {
-    return fail(Errc::storage, path, "it is not a directory of this user in which nobody else may write");
+    return fail(Errc::storage, path, "it must be a directory that this user owns and no other user can write to");
   }
   return {};
 }
@@ -111,7 +111,7 @@ Result<UniqueFd> write_pid_file(const std::string& path) {
   if (!fd) return tl::unexpected{last_error(path)};
   // The lock, not the number, tells whether it runs: a number may belong to another process by now.
   if (flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
-    return fail(Errc::busy, path, "another duet-virtd runs", "stop it, or give each its own file with -p");
+    return fail(Errc::busy, path, "another duet-virtd is running", "stop it, or give each its own file with -p");
   }
   const std::string text = std::to_string(getpid());
   if (ftruncate(fd.get(), 0) != 0 ||

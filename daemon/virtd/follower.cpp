@@ -67,7 +67,7 @@ void wait_for_end(pid_t watcher, int socket) {
     if (poll(&parser, 1, look_milliseconds) > 0) _exit(0);
   } while (getppid() == watcher);
   const fencehost::Note note{fencehost::NoteLevel::warning,
-                             "what watches over the follower of domains has died; its heir goes on"};
+                             "the supervisor of the libvirt event listener died; its standby process takes over"};
   static_cast<void>(send_packet(socket, fencehost::encode(fencehost::PowerReply{note}), -1, true));
 }
 

@@ -83,7 +83,7 @@ class Helper {
     auto shared = std::make_shared<UniqueFd>(std::move(requester));
     const auto work = [this, order = std::move(order), shared] { carry_out(order, *shared); };
     if (!pool.run(work)) {
-      send(Outcome{id, OutcomeCode::unreachable, 0, 0, "too many orders wait for the hypervisor"});
+      send(Outcome{id, OutcomeCode::unreachable, 0, 0, "too many requests are waiting for the hypervisor"});
     }
   }
 

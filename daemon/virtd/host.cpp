@@ -143,7 +143,7 @@ void Host::read_helper() {
     if (!packet && packet.error().code == Errc::try_again) break;
     if (!packet || !*packet) {
       if (!stopping_) {
-        log::write(log::Level::error, "the helper that talks to the hypervisor has ended; so does this process");
+        log::write(log::Level::error, "the hypervisor helper process exited; shutting down");
         exit_code_ = 1;
       }
       helper_events_.reset();
@@ -219,8 +219,8 @@ void Host::tell_replay_news() {
 void Host::flush() {
   if (parts_.replay.flush(flush_limit)) return;
   log::write(log::Level::warning, std::to_string(parts_.replay.waiting()) +
-                                      " slots of the replay memory are not on the disk yet; the next start brings "
-                                      "them there, if the host does not end before");
+                                      " slots of the replay memory are not on the disk yet; the next start writes "
+                                      "them, unless the host goes down first");
 }
 
 void Host::perform(const fencehost::Say& command) {
@@ -262,7 +262,7 @@ std::string Host::status() const {
                           std::to_string(service_.backend().configured) + " connected");
   number("uptime seconds", static_cast<std::uint64_t>((boot_now() - started_) / 1s));
   number("connections", service_.open_calls());
-  number("lanes in use", service_.lanes_held());
+  number("power-action locks held", service_.lanes_held());
   number("remembered power requests", service_.remembered());
   number("of them not on the disk yet", parts_.replay.waiting());
   number("datagrams", count.datagrams);
@@ -280,11 +280,11 @@ std::string Host::status() const {
   number("calls failed", count.calls_failed);
   number("calls with wrong proof", count.wrong_proof);
   number("requesters gone", count.gone);
-  number("questions answered", count.queries);
+  number("queries answered", count.queries);
   number("power actions done", count.power_done);
   number("power actions failed", count.power_failed);
   number("denied", count.denied);
-  number("ends of domains told", notices_.count());
+  number("domain stops reported", notices_.count());
   return text;
 }
 

@@ -124,7 +124,7 @@ void Host::peer_ready(CallId call, short events) {
   }
   // The service may still hold it (its order is with the helper); then the answer finds nobody.
   service_.ended(boot_now(), call,
-                 got == 0 ? "closed the connection" : std::string{"broke off: "} + std::strerror(errno));
+                 got == 0 ? "closed the connection" : std::string{"dropped the connection: "} + std::strerror(errno));
   peers_.erase(call);
 }
 
@@ -135,7 +135,7 @@ void Host::perform(const fencehost::SendTo& command) {
   const ssize_t sent = send(found->second.fd.get(), command.bytes.data(), command.bytes.size(), MSG_NOSIGNAL);
   if (sent == static_cast<ssize_t>(command.bytes.size())) return;
   peers_.erase(found);
-  service_.ended(boot_now(), command.call, "takes no bytes");
+  service_.ended(boot_now(), command.call, "does not accept data");
 }
 
 void Host::perform(const fencehost::AnswerTo& command) {

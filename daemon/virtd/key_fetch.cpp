@@ -55,7 +55,7 @@ int serve(const UniqueFd& socket, const std::string& from, const std::string& co
 Result<SecretText> hear(const UniqueFd& socket) {
   auto packet = receive_packet(socket.get(), true);
   if (!packet) return tl::unexpected{packet.error()};
-  if (!*packet || (*packet)->bytes.empty()) return fail(Errc::backend, "the process that asks the node has died");
+  if (!*packet || (*packet)->bytes.empty()) return fail(Errc::backend, "the process that fetches the key died");
   Bytes& bytes = (*packet)->bytes;
   const std::string_view text{reinterpret_cast<const char*>(bytes.data()) + 1, bytes.size() - 1};
   if (bytes.front() == static_cast<std::uint8_t>(good_mark)) {
@@ -75,7 +75,7 @@ Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& cod
   auto channel = make_channel();
   if (!channel) return tl::unexpected{channel.error()};
   const pid_t child = fork();
-  if (child < 0) return fail(Errc::backend, "no process can be started");
+  if (child < 0) return fail(Errc::backend, "cannot start a process");
   if (child == 0) {
     channel->parser.reset();
     _exit(serve(channel->helper, from, code, user));

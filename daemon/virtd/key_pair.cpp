@@ -22,7 +22,7 @@ Result<UniqueFd> take_turn(const std::string& path) {
   if (!fd) return fail(Errc::storage, path, std::strerror(errno));
   if (flock(fd.get(), LOCK_EX | LOCK_NB) == 0) return fd;
   return fail(Errc::busy, "the key of this host", "another 'duet-virtd setup' is changing it",
-              "give the command again when that one has ended");
+              "run the command again when it has finished");
 }
 
 }  // namespace
@@ -61,8 +61,8 @@ Result<KeyPair::Taken> KeyPair::accept(const SecretText& key) const {
   if (replacing) {
     // Which of the two the nodes have is known to them alone.
     return fail(Errc::refused, "the key of this host is being replaced already",
-                "two are accepted, and this is a third",
-                "the one that the nodes use: duet stonith key distribute HOST, there");
+                "the host already accepts an old and a new key and cannot add a third",
+                "finish the replacement first; on a node: duet stonith key distribute HOST");
   }
   if (!present->empty()) {
     if (auto kept = directory_.keep(name_, former_); !kept) return tl::unexpected{kept.error()};

@@ -35,7 +35,7 @@ Result<KeySource> KeySource::connect(const std::string& from, const std::string&
     for (const std::string& address : addresses_of(name)) target.endpoints.push_back({address, KnownNode{}.port});
   }
   if (target.endpoints.empty()) {
-    return fail(Errc::not_found, from + " has no address that this host knows", "", "give the node's address");
+    return fail(Errc::not_found, from + " cannot be resolved on this host", "", "give the node's address");
   }
   // Known to nobody, and gone with this process: the code is what counts.
   const auto identity = tls::Identity::generate();
@@ -62,8 +62,9 @@ Result<FenceKey> KeySource::ask(bool accepted, Duration limit) {
   auto* const given = std::get_if<FenceKey>(&reply->body);
   const std::string expected = setup::pairing_proof(key_, setup::PairingSide::answerer, session_);
   if (given == nullptr || !setup::same_proof(given->proof, expected)) {
-    return fail(Errc::not_permitted, "who answers does not know the code", "another machine is in the node's place",
-                "check the address, and who is in the network between");
+    return fail(Errc::not_permitted, "the machine that answered does not know the code",
+                "another machine may be impersonating the node",
+                "check the address and the network between this host and the node");
   }
   return std::move(*given);
 }

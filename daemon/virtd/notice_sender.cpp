@@ -40,7 +40,8 @@ void NoticeSender::read() {
     auto packet = receive_packet(follower_.get(), false);
     if (!packet && packet.error().code == Errc::try_again) break;
     if (!packet || !*packet) {
-      log::write(log::Level::warning, "nodes are not told any more that a domain has ended: its follower is gone");
+      log::write(log::Level::warning,
+                 "the libvirt event listener exited: nodes are no longer notified when a domain stops");
       return events_.reset();
     }
     const auto reply = fencehost::decode_power_reply((*packet)->bytes);

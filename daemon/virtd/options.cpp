@@ -17,15 +17,15 @@ const char* const usage_text =
     "  -f FILE   configuration, instead of /etc/fence_virt.conf\n"
     "  -F        stay in the foreground, log to stderr\n"
     "  -d N      debug level\n"
-    "  -w        wait for libvirt instead of failing when it is not there\n"
+    "  -w        wait for libvirt instead of failing when it is unavailable\n"
     "  -p FILE   pid file, instead of /run/duet-virtd.pid\n"
-    "  setup     write configuration and key where there are none, and check everything\n"
-    "  -c        ask questions and write the configuration\n"
+    "  setup     create the configuration and the key if they are missing, then run --check\n"
+    "  -c        write the configuration interactively\n"
     "  -l        list listeners and back ends\n"
     "  -V, -h    version, this help\n"
-    "  --check   look for what is wrong: configuration, key, interface, multicast, libvirt\n"
-    "  --status  what the running daemon has done\n"
-    "  --user NAME, --helper-user NAME      users of the two processes; the helper stays root without a name\n"
+    "  --check   check the configuration, key, interface, multicast and libvirt\n"
+    "  --status  show the state and counters of the running daemon\n"
+    "  --user NAME, --helper-user NAME      users of the two processes; by default the helper runs as root\n"
     "  --state-directory PATH, --run-directory PATH\n";
 
 namespace {
@@ -163,10 +163,10 @@ Result<Options> read_options(int argc, char** argv) {
     }
   }
   if (options.set_up.from.empty() != options.set_up.token.empty()) {
-    return fail(Errc::invalid_argument, "--from and --token", "one is of no use without the other",
+    return fail(Errc::invalid_argument, "--from and --token", "they must be given together",
                 "on a node: duet stonith key distribute HOST prints both");
   }
-  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is no option", "duet-virtd -h");
+  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duet-virtd -h");
   return options;
 }
 

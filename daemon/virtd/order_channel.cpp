@@ -41,7 +41,8 @@ Result<void> send_packet(int socket, ByteView bytes, int descriptor, bool wait) 
   } while (sent < 0 && errno == EINTR);
   if (sent >= 0) return {};
   const bool full = errno == EAGAIN || errno == EWOULDBLOCK || errno == ENOBUFS || errno == ETOOMANYREFS;
-  return fail(full ? Errc::try_again : Errc::disconnected, "packet to the other half", std::strerror(errno));
+  return fail(full ? Errc::try_again : Errc::disconnected, "packet to the other duet-virtd process",
+              std::strerror(errno));
 }
 
 Result<std::optional<Packet>> receive_packet(int socket, bool wait) {
@@ -60,7 +61,8 @@ Result<std::optional<Packet>> receive_packet(int socket, bool wait) {
   } while (got < 0 && errno == EINTR);
   if (got < 0) {
     const bool nothing = errno == EAGAIN || errno == EWOULDBLOCK;
-    return fail(nothing ? Errc::try_again : Errc::disconnected, "packet of the other half", std::strerror(errno));
+    return fail(nothing ? Errc::try_again : Errc::disconnected, "packet from the other duet-virtd process",
+                std::strerror(errno));
   }
   for (cmsghdr* carried = CMSG_FIRSTHDR(&header); carried != nullptr; carried = CMSG_NXTHDR(&header, carried)) {
     if (carried->cmsg_level != SOL_SOCKET || carried->cmsg_type != SCM_RIGHTS) continue;
@@ -70,7 +72,7 @@ Result<std::optional<Packet>> receive_packet(int socket, bool wait) {
   }
   if (got == 0) return std::optional<Packet>{};
   if ((header.msg_flags & (MSG_TRUNC | MSG_CTRUNC)) != 0) {
-    return fail(Errc::malformed, "packet of the other half", "it is too long");
+    return fail(Errc::malformed, "packet from the other duet-virtd process", "it is too long");
   }
   packet.bytes.resize(static_cast<std::size_t>(got));
   return std::optional<Packet>{std::move(packet)};

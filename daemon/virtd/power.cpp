@@ -69,7 +69,9 @@ struct Power::Task {
 Outcome Power::carry_out(const Order& order, const std::function<bool()>& requester_there,
                          const std::function<void(const Outcome&)>& tell) {
   Task task{order, requester_there, clock_.now()};
-  if (task.began - order.issued > order_fresh) return task.end(OutcomeCode::failed, "the order waited for too long");
+  if (task.began - order.issued > order_fresh) {
+    return task.end(OutcomeCode::failed, "the request was queued for too long");
+  }
   if (order.verb == Verb::probe) {
     const auto answered = hypervisor_.ask_all();
     return answered ? task.end(OutcomeCode::done) : task.end(OutcomeCode::unreachable, reason(answered.error()));
@@ -94,7 +96,7 @@ Outcome Power::carry_out(const Order& order, const std::function<bool()>& reques
   tell(task.end(OutcomeCode::off_verified));
   const auto started = start(task);
   // The fencing is done. That the node stays down is for people to see, not for the cluster to fence again.
-  off.text += started ? "; on again" : "; BUT IT COULD NOT BE SWITCHED ON AGAIN: " + reason(started.error());
+  off.text += started ? "; on again" : "; BUT IT COULD NOT BE POWERED ON AGAIN: " + reason(started.error());
   return off;
 }
 
@@ -105,13 +107,13 @@ Outcome Power::find(Task& task) {
   if (!domain) return domain.error().code == Errc::not_found ? unknown(task) : task.failed(domain.error());
   task.domain = std::move(*domain);
   forget_gone(task.domain);
-  if (task.renamed()) return task.end(OutcomeCode::failed, "another domain has this name since it was looked up");
+  if (task.renamed()) return task.end(OutcomeCode::failed, "the name now belongs to a different domain");
   const fencehost::DomainId id{task.domain.name, task.domain.uuid};
   if (!permissions_.allows(order.source, id)) {
     return task.end(OutcomeCode::denied, "no group has both " + xvm::to_text(order.source) + " and " + id.name);
   }
   if (order.verb == Verb::status && task.domain.migrated_away) {
-    return task.end(OutcomeCode::failed, id.name + " was migrated to another host: shut off here says nothing");
+    return task.end(OutcomeCode::failed, id.name + " was migrated to another host: its power state there is unknown");
   }
   Outcome found = task.end(OutcomeCode::done);
   found.lane = permissions_.lane_of(id);
@@ -127,15 +129,17 @@ Outcome Power::unknown(Task& task) {
   const fencehost::DomainId id =
       gone ? fencehost::DomainId{gone->name, gone->uuid} : fencehost::DomainId{order.domain, order.domain};
   // Who may not act on that name does not learn whether it exists.
-  if (!permissions_.allows(order.source, id)) return task.end(OutcomeCode::denied, "it is in no group of the source");
+  if (!permissions_.allows(order.source, id)) {
+    return task.end(OutcomeCode::denied, "no group has both the requester and this domain");
+  }
   if (!gone) return task.end(OutcomeCode::unknown_domain);
   task.domain = *gone;
   task.domain.state = State::shut_off;
   if (task.renamed()) return task.end(OutcomeCode::unknown_domain);
   if (order.verb == Verb::on || order.verb == Verb::reboot) {
-    return task.end(OutcomeCode::unknown_domain, "it was transient, was switched off and is not defined any more");
+    return task.end(OutcomeCode::unknown_domain, "the transient domain was powered off and no longer exists");
   }
-  Outcome outcome = task.end(OutcomeCode::done, "off, and gone with it");
+  Outcome outcome = task.end(OutcomeCode::done, "off; the transient domain no longer exists");
   outcome.lane = permissions_.lane_of(id);
   outcome.uuid = id.uuid;
   return outcome;
@@ -178,19 +182,19 @@ Outcome Power::switch_off(Task& task) {
 Outcome Power::end_migration(Task& task) {
   if (task.domain.migration == Migration::outgoing) {
     if (auto aborted = hypervisor_.abort_migration(task.domain); !aborted) {
-      return task.end(OutcomeCode::failed, "its migration cannot be ended: " + reason(aborted.error()));
+      return task.end(OutcomeCode::failed, "its migration cannot be aborted: " + reason(aborted.error()));
     }
   }
   for (;;) {
     const auto now = hypervisor_.look_again(task.domain);
     if (!now && now.error().code != Errc::not_found) return task.failed(now.error());
     if (!now || now->state == State::shut_off) {
-      return task.end(OutcomeCode::failed, "it ended here during a migration: it may run on another host");
+      return task.end(OutcomeCode::failed, "it stopped here during a migration: it may run on another host");
     }
     task.domain = *now;
     if (now->migration == Migration::none) return task.end(OutcomeCode::done);
     if (clock_.now() - task.began > off_limit) {
-      return task.end(OutcomeCode::failed, "it is still on its way from one host to another, or just being started");
+      return task.end(OutcomeCode::failed, "it is still migrating or starting");
     }
     clock_.sleep(look_interval);
   }
@@ -206,7 +210,7 @@ Outcome Power::verify_off(Task& task, const std::string& trouble) {
     if (now) task.domain = *now;
     may_be_elsewhere = may_be_elsewhere || (now && (now->migrated_away || now->migration != Migration::none));
     if ((vanished || (now && now->state == State::shut_off)) && may_be_elsewhere) {
-      return task.end(OutcomeCode::failed, "it ended here during a migration: it may run on another host");
+      return task.end(OutcomeCode::failed, "it stopped here during a migration: it may run on another host");
     }
     if (now && is_off(*now)) {
       // With it the boot that was fenced would come back at the next start.
@@ -216,7 +220,8 @@ Outcome Power::verify_off(Task& task, const std::string& trouble) {
     if (vanished) {
       remember_gone(task.domain);
       task.domain.state = State::shut_off;
-      return task.end(OutcomeCode::done, "off (was " + virt::to_string(before) + ") and gone with it, verified");
+      return task.end(OutcomeCode::done,
+                      "off (was " + virt::to_string(before) + "), verified; the transient domain no longer exists");
     }
     if (now && before == State::shut_off) return task.end(OutcomeCode::failed, "it has just been started");
     if (!trouble.empty()) return now ? task.end(OutcomeCode::failed, trouble) : task.failed(now.error());

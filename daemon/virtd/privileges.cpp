@@ -73,7 +73,7 @@ Result<void> become(const std::string& user) {
   if (auto emptied = empty_bounding_set(); !emptied) return emptied;
   if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return tl::unexpected{rights_error("setresuid")};
   if (auto dropped = drop_capabilities(); !dropped) return dropped;
-  if (setresuid(0, 0, 0) == 0) return fail(Errc::backend, "giving root away", "it came back");
+  if (setresuid(0, 0, 0) == 0) return fail(Errc::backend, "dropping root privileges", "the process could regain them");
   return seal();
 }
 
@@ -98,7 +98,9 @@ Result<void> only_local_sockets() {
 #else
   constexpr std::uint32_t machine = 0;
 #endif
-  if (machine == 0) return fail(Errc::refused, "no network for the helper", "not known for this processor");
+  if (machine == 0) {
+    return fail(Errc::refused, "cannot block network access for the helper", "not supported on this architecture");
+  }
   // Calls of another machine's numbering (32-bit programs) are refused altogether. The x32 bit of x86-64 makes a number
   // that is none of ours; SYS_socket with it is refused by kernels without x32, which are all of Debian's.
   std::array<sock_filter, 8> code{{

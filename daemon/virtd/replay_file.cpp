@@ -65,7 +65,7 @@ Result<UniqueFd> open_slots(const std::string& path, ByteView key, std::size_t s
   struct stat about {};
   if (fstat(fd.get(), &about) != 0) return tl::unexpected{replay_error(path)};
   if (!S_ISREG(about.st_mode) || about.st_uid != geteuid() || (about.st_mode & 077) != 0) {
-    return fail(Errc::not_permitted, path, "it is not a regular file of this user alone", "remove it");
+    return fail(Errc::not_permitted, path, "it must be a regular file that only this user can access", "remove it");
   }
   if (flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
     return fail(Errc::busy, path, "another duet-virtd uses it", "give each its own --state-directory");

@@ -21,7 +21,7 @@ namespace {
 using Steady = std::chrono::steady_clock;
 
 constexpr Duration late_after = std::chrono::seconds{2};  ///< a disk that takes longer hangs
-constexpr const char* danger = ": if the host loses power now, old requests could be repeated";
+constexpr const char* danger = ": if the host loses power now, old requests could be replayed";
 
 /// Signals are for the thread that has the loop.
 class SignalsElsewhere {
@@ -120,7 +120,7 @@ std::optional<std::string> ReplayWriter::news() {
     const std::uint64_t more = state.dropped - state.told_dropped;
     state.told_dropped = state.dropped;
     return std::to_string(more) + " slots of the replay memory will not reach the disk: after the next restart " +
-           "these requests could be repeated";
+           "these requests could be replayed";
   }
   const bool late = state.began && Steady::now() - *state.began > late_after;
   const bool trouble = late || state.failure.has_value();

@@ -69,7 +69,9 @@ class Background {
     if (!told_) return;
     const char byte = static_cast<char>(code);
     // If the other one was killed, nobody waits.
-    if (write(told_.get(), &byte, 1) != 1) log::write(log::Level::warning, "nobody waits for the start");
+    if (write(told_.get(), &byte, 1) != 1) {
+      log::write(log::Level::warning, "cannot report the startup result: the parent process has exited");
+    }
     told_.reset();
     const UniqueFd null{open("/dev/null", O_RDWR | O_CLOEXEC)};
     for (int fd = 0; fd < 3; ++fd) dup2(null.get(), fd);
@@ -122,7 +124,7 @@ Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore
   if (!store) return tl::unexpected{store.error()};
   replay.add(std::move(*store));
   prepared.config.warnings.push_back("the former key (fingerprint " + prepared.former->fingerprint() +
-                                     ") is accepted, too, until the nodes have the new one: duet-virtd setup --from");
+                                     ") is also accepted until the nodes have the new one: duet-virtd setup --from");
   return {};
 }
 
@@ -153,8 +155,8 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
     if (auto opened = open_former(options, prepared, *replay); !opened) return tl::unexpected{opened.error()};
   }
   if (!replay->in_memory()) {
-    config.warnings.push_back(options.run_directory + " is on a disk, not on a tmpfs as /run is: a disk that hangs " +
-                              "holds up fencing");
+    config.warnings.push_back(options.run_directory +
+                              " is on a disk, not on a tmpfs as /run is: a hanging disk would delay fencing");
   }
   auto status = ipc::listen_on_path(options.run_directory + "/status", 0600);
   if (!status) return tl::unexpected{status.error()};
@@ -236,7 +238,9 @@ int serve_here(const Options& options, Prepared& prepared, Background& backgroun
   auto events = make_channel();
   if (!events) return refuse(events.error(), Tell::stderr_only);
   const pid_t follower = fork();
-  if (follower < 0) return refuse({Errc::backend, "the follower cannot be started", "fork failed"}, Tell::stderr_only);
+  if (follower < 0) {
+    return refuse({Errc::backend, "the libvirt event listener cannot be started", "fork failed"}, Tell::stderr_only);
+  }
   if (follower == 0) run_follower(std::move(events->helper), helper);
   events->helper.reset();
   log::Options log_options;
@@ -253,7 +257,8 @@ int serve_here(const Options& options, Prepared& prepared, Background& backgroun
   if (root) {
     if (auto dropped = become(options.user); !dropped) return refuse(dropped.error(), tell);
   } else {
-    log::write(log::Level::warning, "not started as root: both processes run as the caller, nothing is kept apart");
+    log::write(log::Level::warning,
+               "not started as root: both processes run as the calling user, without privilege separation");
   }
   return run_host(options, prepared, std::move(*parts), background);
 }

@@ -60,7 +60,7 @@ Result<std::vector<NodeDomain>> nodes_of(const SetUpWishes& wishes) {
   for (NodeDomain& node : *nodes) {
     node.addresses = addresses_of(node.node);
     if (!node.addresses.empty()) continue;
-    return fail(Errc::not_found, escape_line(node.node, 64) + " has no address that this host knows", "",
+    return fail(Errc::not_found, escape_line(node.node, 64) + " cannot be resolved on this host", "",
                 "give its address in place of the name, or add it to /etc/hosts");
   }
   return nodes;
@@ -89,7 +89,7 @@ Result<void> write_conf(const Options& options, const Print& print) {
   const auto text = configured(std::move(existing), options.set_up, *interface, *nodes);
   if (!text) return tl::unexpected{text.error()};
   if (before && *before == *text) {
-    print(options.conf_file + " stays as it is");
+    print(options.conf_file + " exists and is left unchanged");
     return {};
   }
   if (auto written = replace_with_backup(options.conf_file, *text); !written) return written;
@@ -104,8 +104,9 @@ Result<void> make_key(const std::string& path, const Print& print) {
   std::string random(new_key_bytes, '\0');
   fill_random({reinterpret_cast<std::uint8_t*>(random.data()), random.size()});
   if (const auto written = files->accept(std::move(random)); !written) return tl::unexpected{written.error()};
-  print(path + " made. The nodes need the same key; or this host takes theirs, as 'duet stonith key distribute HOST' " +
-        "says on a node");
+  print(path +
+        " created. The nodes need the same key. To use their key instead, run 'duet stonith key distribute HOST' on a "
+        "node");
   return {};
 }
 
@@ -119,7 +120,7 @@ Result<void> restart_daemon(const Options& options, const Print& print) {
   while (poll(&ended, 1, -1) < 0 && errno == EINTR) continue;
   const auto status = reap(child->pidfd);
   if (status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) {
-    print("duet-virtd restarted, if it ran");
+    print("duet-virtd restarted if it was running");
     return {};
   }
   return fail(Errc::backend, "duet-virtd could not be restarted", "", "systemctl status duet-virtd");
@@ -136,15 +137,15 @@ Result<void> take_key(const Options& options, const std::string& path, const Pri
   const auto taken = files->accept(fetch->key());
   if (!taken) return tl::unexpected{taken.error()};
   const bool added = *taken == KeyPair::Taken::added;
-  print(path + (added ? " has the key of the nodes" : " had the key of the nodes already"));
+  print(path + (added ? " now holds the nodes' key" : " already holds the nodes' key"));
   if (added) {
     if (auto restarted = restart_daemon(options, print); !restarted) return restarted;
   }
   if (auto used = fetch->accepted(); !used) {
-    print("the nodes have not confirmed that they use it; whichever key they have is accepted here");
+    print("the nodes have not confirmed that they use this key; this host accepts both the old and the new key");
     return used;
   }
-  print("the nodes use it");
+  print("the nodes use this key");
   const auto settled = files->settle_on(fetch->key());
   if (!settled) return tl::unexpected{settled.error()};
   return *settled ? restart_daemon(options, print) : Result<void>{};
@@ -160,7 +161,7 @@ Result<std::vector<NodeDomain>> read_node_domains(const std::string& text) {
     from = end + 1;
     const std::size_t colon = entry.rfind(':');  // an IPv6 address has some, too
     if (colon == std::string::npos || colon == 0 || colon + 1 == entry.size()) {
-      return fail(Errc::invalid_argument, "'" + escape_line(entry, 64) + "' is no NODE:DOMAIN", "",
+      return fail(Errc::invalid_argument, "'" + escape_line(entry, 64) + "' is not of the form NODE:DOMAIN", "",
                   "--domains=server1:Node1,server4:Node4");
     }
     nodes.push_back({entry.substr(0, colon), entry.substr(colon + 1), {}});

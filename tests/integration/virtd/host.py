@@ -221,9 +221,9 @@ def watchers():
             watcher = heir
         heir, _follower = family(watcher)
         os.kill(heir, signal.SIGKILL)
-        lab.wait_log(b"its heir goes on", process=process)
+        lab.wait_log(b"its standby process takes over", process=process)
         family(watcher, without=heir)
-        check("not told any more" not in lab.log().decode(), "there was always one")
+        check("no longer notified" not in lab.log().decode(), "there was always one")
         expect(lab, 0, "-o", "reboot", "-H", "vm1", agents=[AGENT])
         lab.end(process)
         end = time.monotonic() + PATIENCE
@@ -518,7 +518,7 @@ def check_finds_trouble():
             return done.stdout
 
         check("WRONG" not in look(False), "nothing is wrong")
-        check("WRONG    interface virbr7: there is none of this name" in look(True, interface="virbr7"), "interface")
+        check("WRONG    interface virbr7: no such interface" in look(True, interface="virbr7"), "interface")
         lab._ip(host, "link add br1 type bridge mcast_snooping 1")
         check("br1 is down" in look(False, interface="br1"), "a link that is down")
         lab._ip(host, "link set br1 up")

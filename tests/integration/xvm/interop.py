@@ -191,7 +191,7 @@ def diagnosis():
         unknown = lab.run(AGENT, "-o", "off", "-H", "VM1")
         check(unknown.code == 1 and 'knows no domain "VM1"' in unknown.err and "vm1, vm2" in unknown.err, unknown)
         none = lab.run(AGENT, "-t", "2", "-C", "none", "-o", "status", "-H", "vm1")
-        check(none.code == 1 and "said nothing more" in none.err, none)
+        check(none.code == 1 and "stopped responding" in none.err, none)
         check(lab.run(AGENT, "-o", "status", "-H", "vm1").code == 0, "none of that did anything")
         lab.stop(daemon)
         lab.daemon('hash = "none"; auth = "none";', key="wrong")
@@ -205,7 +205,7 @@ def blocked_callback():
         rules = "table inet t { chain c { type filter hook input priority 0; iifname br0 tcp flags syn drop; }; }"
         subprocess.run(lab.inside(0, ["nft", rules]), check=True)
         ours = lab.run(AGENT, "-t", "3", "-r", "5", "-o", "status", "-H", "vm1")
-        check(ours.code == 1 and "10.99.0.1 has the request and called back" in ours.err, ours)
+        check(ours.code == 1 and "10.99.0.1 received the request and called back" in ours.err, ours)
         check("callback_port=1229" in ours.err, ours)
         subprocess.run(lab.inside(0, ["nft", "flush", "ruleset"]), check=True)
         rules = rules.replace("tcp flags syn drop", "tcp dport != 1229 drop")

@@ -56,7 +56,7 @@ TEST_CASE("conf_tree: what the language allows and what not", "[fencehost]") {
       {"a {\n", "not closed", 2},
       {"a = \"\";", "may not be empty", 1},
       {"a = 'x';", "quotation marks", 1},
-      {"a = \"x\"", "; behind", 1},
+      {"a = \"x\"", "; after", 1},
       {"a = \"x", "not closed", 1},
       {"a;\n", "= or {", 1},
       {"a { };\n", "name of a value", 1},

@@ -217,7 +217,7 @@ TEST_CASE("host_datagram: junk is counted, and told once a second", "[fencehost]
   host.service.datagram(host.now, junk, {});
   const auto said = host.take<Say>();
   REQUIRE(said.size() == 1);
-  CHECK_THAT(said[0].text, Catch::Contains("9999 more"));
+  CHECK_THAT(said[0].text, Catch::Contains("9999 similar messages"));
 }
 
 TEST_CASE("host_datagram: a lost newline at the end of the key is found out", "[fencehost]") {

@@ -152,6 +152,6 @@ TEST_CASE("xvm request: operations are known by their number", "[xvm]") {
 }
 
 TEST_CASE("xvm request: verdicts have words of their own", "[xvm]") {
-  CHECK(to_string(MacVerdict::mismatch) == "wrong key or changed on its way");
+  CHECK(to_string(MacVerdict::mismatch) == "wrong key or modified in transit");
   CHECK(to_string(MacVerdict::good) == "good");
 }

@@ -100,7 +100,7 @@ TEST_CASE("configure: what this daemon does not have is named before it is taken
   Typed typed{{"y", "", "serial", "n", "serial", "y", "", "", "y"}, {}};
   const Configuration result = configure(typed.dialogue(), "f", std::nullopt, "no file");
   REQUIRE(result.end == Configured::write);
-  CHECK_THAT(typed.printed, Catch::Contains("duet-virtd has: multicast"));
+  CHECK_THAT(typed.printed, Catch::Contains("duet-virtd supports: multicast"));
   CHECK_THAT(typed.printed, Catch::Contains("would not start with it"));
 }
 

@@ -119,7 +119,8 @@ TEST_CASE("set-up: file and key are made once, for root's eyes only", "[virtd]")
   std::string said;
   const auto print = [&said](const std::string& line) { said += line + "\n"; };
   static_cast<void>(set_up(options, print));  // the checks depend on the machine
-  CHECK_THAT(said, Catch::Contains("fence_virt.conf written, interface lo\n") && Catch::Contains("fence_xvm.key made"));
+  CHECK_THAT(said,
+             Catch::Contains("fence_virt.conf written, interface lo\n") && Catch::Contains("fence_xvm.key created"));
   const std::string conf = content(options.conf_file);
   const std::string key = content(options.set_up.key_file);
   CHECK(key.size() == 4096);
@@ -128,7 +129,7 @@ TEST_CASE("set-up: file and key are made once, for root's eyes only", "[virtd]")
   CHECK((about.st_mode & 0777) == 0600);
   said.clear();
   static_cast<void>(set_up(options, print));
-  CHECK_THAT(said, Catch::Contains("fence_virt.conf stays as it is\n") && !Catch::Contains("made"));
+  CHECK_THAT(said, Catch::Contains("fence_virt.conf exists and is left unchanged\n") && !Catch::Contains("created"));
   CHECK(content(options.conf_file) == conf);
   CHECK(content(options.set_up.key_file) == key);
 }
