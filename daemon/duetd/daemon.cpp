@@ -72,7 +72,7 @@ void Daemon::terminate() {
   if (std::exchange(terminating_, true)) return;
   // Nobody would take over, and without the other node nothing could be started here again (F19).
   if (driver_->alone() && units::is_being_restarted()) {
-    log::write(log::Level::notice, "restarted while the other node is away: what runs goes on");
+    log::write(log::Level::notice, "restarting while the other node is offline: resources keep running");
     return loop_->stop();
   }
   log::write(log::Level::notice, "asked to stop: leaving the cluster");
@@ -82,7 +82,8 @@ void Daemon::terminate() {
 
 void Daemon::make_way() {
   if (terminating_) return;
-  log::write(log::Level::notice, "asked to make way for another duetd: what runs goes on, this node does not leave");
+  log::write(log::Level::notice,
+             "asked to make way for a new duetd: resources keep running and this node stays in the cluster");
   loop_->stop();
 }
 
@@ -90,7 +91,7 @@ void Daemon::ended(const std::string& reason, int status) {
   if (reason.empty()) {
     log::write(log::Level::notice, "left the cluster cleanly");
   } else {
-    log::write(log::Level::error, "ends without a clean leave: " + reason);
+    log::write(log::Level::error, "exiting without leaving the cluster cleanly: " + reason);
   }
   status_ = status;
   if (!terminating_ && status == 0) status_ = reason.empty() ? left_by_command : EXIT_FAILURE;

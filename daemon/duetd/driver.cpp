@@ -88,7 +88,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                group_name,
                {[this](const auto& info, const auto& votes) { opened(info, votes); },
                 [this](const std::string& why) {
-                  log::write(log::Level::warning, "corosync is lost: " + why);
+                  log::write(log::Level::warning, "lost the connection to corosync: " + why);
                   health_.stop();
                   feed(StreamClosed{});
                 },
@@ -106,7 +106,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                {[this](const DeriveNoticeKey& order) { static_cast<void>(exec_->send(encode(ExecRequest{order}))); },
                 [this](const xvm::Notice& notice) { feed(HostNoticed{notice}); },
                 [this](const std::string& why) {
-                  warn("notices", why.empty() ? why : "what the fence host tells of its machines is not heard: " + why);
+                  warn("notices", why.empty() ? why : "cannot receive notices from the fence host: " + why);
                 },
                 [](const std::string& text) { log::write(log::Level::info, text); }}},
       node_name_{host_name()} {}
@@ -161,13 +161,14 @@ void Driver::opened(const corosync::ClusterInfo& info, const corosync::VoteSetti
     if (const std::string why = cluster_mismatch(info, image); !why.empty()) return handlers_.ended(why, EX_CONFIG);
     make_core(info, std::move(image));
   } else if (!same_cluster(info)) {
-    return handlers_.ended("corosync came back with another node id, cluster name or node list", EXIT_FAILURE);
+    return handlers_.ended("corosync restarted with a different node id, cluster name or node list", EXIT_FAILURE);
   }
   info_ = info;
   log::write(log::Level::notice,
              fmt::format("connected to corosync: cluster {}, node {} {}, token {} ms, consensus {} ms", info.name,
                          info.self.get(), node_name_, info.token / 1ms, info.consensus / 1ms));
-  warn("quorum", votes.two_node ? "" : "corosync has no two_node: 1: after the loss of a node no node is quorate");
+  warn("quorum",
+       votes.two_node ? "" : "two_node: 1 is not set in corosync.conf: if one node fails, the other loses quorum");
   std::vector<NodeId> others;
   for (const auto& node : info.nodes) {
     if (node.id != info.self) others.push_back(node.id);
@@ -187,7 +188,7 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   for (const auto& node : info.nodes) identity.nodes.push_back({node.id, node.name, {}});
   identity.name = node_name_ = info.node(info.self)->name;
   warn("names", names_differ(info, image));
-  if (!image.damaged.empty()) log::write(log::Level::error, "the store was damaged: " + image.damaged);
+  if (!image.damaged.empty()) log::write(log::Level::error, "the store was corrupt: " + image.damaged);
   if (trace_) trace_->begin(boot_now(), info.self, image);
   core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image));
   for (Event& event : std::exchange(before_core_, {})) feed(std::move(event));
@@ -215,9 +216,9 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
   if (decoded && decoded->sender == sender) return feed(Delivered{std::move(*decoded)});
   ++refused_messages_;
   const std::string why = decoded ? "it names another sender" : decoded.error().why;
-  log::write(log::Level::warning, fmt::format("message of node {} refused: {}", sender.get(), why));
+  log::write(log::Level::warning, fmt::format("message from node {} refused: {}", sender.get(), why));
   if (sender == info_.self) return;
-  warn("message", fmt::format("{} messages of the cluster were refused, the last one of node {}: {}", refused_messages_,
+  warn("message", fmt::format("{} cluster messages were refused, the last one from node {}: {}", refused_messages_,
                               sender.get(), why));
   feed(MessageRefused{sender, why});
 }
@@ -227,8 +228,8 @@ void Driver::health_changed(const corosync::Health& health) {
   if (health.gives_up_after != Duration{0}) feed(DetectionChanged{health.gives_up_after});
   tell_links(health.links_down);
   const std::string stall = fmt::format(
-      "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stands still "
-      "longer is fenced; look at the load of this machine and of its host",
+      "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stalls for longer "
+      "is fenced; check the load of this machine and of its host",
       node_name_, std::chrono::duration<double>{health.stalled}.count(), format_duration(corosync::stall_told_for),
       format_duration(info_.token));
   warn("stall", health.stalled == Duration{0} ? "" : stall);
@@ -247,7 +248,7 @@ void Driver::tell_links(const std::vector<corosync::LinkDown>& down) {
   }
   const bool mended = text.empty() && warnings_.contains("links");
   warn("links", text.empty() ? text : "corosync's " + text);
-  if (mended) log::write(log::Level::notice, "all links of corosync are up again");
+  if (mended) log::write(log::Level::notice, "all corosync links are up again");
 }
 
 void Driver::exec_frame(const Bytes& bytes) {
@@ -269,7 +270,7 @@ void Driver::exec_frame(const Bytes& bytes) {
 }
 
 void Driver::exec_lost(const std::string& why) {
-  log::write(log::Level::warning, "duet-execd is not there: " + why);
+  log::write(log::Level::warning, "duet-execd is not reachable: " + why);
   if (std::exchange(exec_welcomed_, false)) feed_of_exec(ExecLost{});
 }
 

@@ -103,7 +103,7 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   if (!driver_.view().executor_connected) {
     return refuse(caller, {Errc::not_running, "duet-execd", "has not answered duetd", "systemctl status duet-execd"});
   }
-  refuse(caller, {Errc::not_running, "corosync", "is not running on this node, or does not let duetd in",
+  refuse(caller, {Errc::not_running, "corosync", "is not running on this node, or refuses connections from duetd",
                   "systemctl start corosync; journalctl -u corosync -u duetd"});
 }
 

@@ -119,7 +119,7 @@ void NoticeListener::read(Place& place) {
 
 std::optional<xvm::Notice> NoticeListener::check(const net::MulticastDatagram& datagram) {
   if (!xvm::looks_like_notice(datagram.bytes)) return std::nullopt;  // an agent's request, for example
-  std::string why = "there is no key to check it with";
+  std::string why = "no fence key is available to verify it";
   for (const Key& key : keys_) {
     if (!key.value) continue;
     auto notice = xvm::decode_notice(datagram.bytes, *key.value);

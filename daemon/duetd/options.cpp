@@ -56,27 +56,27 @@ Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
         options.exec_socket = optarg;
         break;
       default:
-        return fail(Errc::invalid_argument, argv[optind > 1 ? optind - 1 : 0], "is no option, or has no value",
-                    "duetd --help");
+        return fail(Errc::invalid_argument, argv[optind > 1 ? optind - 1 : 0],
+                    "is not a valid option, or its value is missing", "duetd --help");
     }
   }
-  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is no option", "duetd --help");
+  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duetd --help");
   return options;
 }
 
 const char* duetd_help() {
-  return "duetd: decides for one node of a Duet cluster. Started by systemd (duetd.service).\n"
+  return "duetd: the cluster manager on each node of a Duet cluster. Started by systemd (duetd.service).\n"
          "\n"
-         "  -f, --foreground      log to stderr instead of the system's log\n"
+         "  -f, --foreground      log to stderr instead of the system log\n"
          "  -d, --debug           log everything\n"
          "      --state-dir DIR   where the node keeps its state (/var/lib/duet)\n"
-         "      --trace FILE      append what is decided and done as JSON lines, for the checkers\n"
-         "      --socket PATH     listen here instead of on the descriptor of the socket unit\n"
+         "      --trace FILE      append decisions and actions to FILE as JSON lines (for tests)\n"
+         "      --socket PATH     listen on PATH instead of the socket passed by systemd\n"
          "      --exec-socket P   where duet-execd listens (/run/duet/execd.sock)\n"
-         "  -h, --help            this text\n"
-         "      --version         the version\n"
+         "  -h, --help            show this help\n"
+         "      --version         show the version\n"
          "\n"
-         "Signals: TERM leaves the cluster cleanly and ends; USR1 writes the recent log to the state directory.\n";
+         "Signals: TERM leaves the cluster cleanly and exits; USR1 writes the recent log to the state directory.\n";
 }
 
 }  // namespace duet

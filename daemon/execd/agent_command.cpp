@@ -28,7 +28,7 @@ namespace {
 constexpr Duration metadata_timeout{10s};  ///< printing a text; shell agents take up to a second on a busy machine
 
 Error bad_name(const AgentRef& agent) {
-  return Error{Errc::invalid_argument, "'" + escape_line(agent.text(), 200) + "' is no name of an agent"};
+  return Error{Errc::invalid_argument, "'" + escape_line(agent.text(), 200) + "' is not a valid agent name"};
 }
 
 Result<AgentFile> open_ocf_agent(const AgentRef& agent, const Settings& settings) {
@@ -205,7 +205,7 @@ OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult&
 
 Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& settings) {
   if (!is_agent_name(order.agent) || !order.agent.starts_with("fence_")) {
-    return fail(Errc::invalid_argument, "'" + escape_line(order.agent, 64) + "' is no name of a fence agent");
+    return fail(Errc::invalid_argument, "'" + escape_line(order.agent, 64) + "' is not a valid fence agent name");
   }
   auto file = open_fence_agent(order.agent, settings);
   if (!file) return tl::unexpected{file.error()};

@@ -36,8 +36,8 @@ ClusterControl::ClusterControl(Loop& loop, units::UnitManager& units, Hooks hook
 
 void ClusterControl::carry_out(ClusterVerb verb, Done done) {
   if (verb != ClusterVerb::kill && !slow_.expired()) {
-    return done(fail(Errc::busy, "the cluster of this machine is being started or stopped",
-                     "another order for it has not ended", "wait, or 'duet cluster kill'"));
+    return done(fail(Errc::busy, "the cluster services on this machine are being started or stopped",
+                     "an earlier request is still in progress", "wait, or 'duet cluster kill'"));
   }
   const auto sequence = std::make_shared<Sequence>(Sequence{steps_of(verb), 0, std::move(done)});
   sequence->again = std::make_unique<Timer>(loop_, [this, weak = std::weak_ptr{sequence}] {
@@ -88,7 +88,7 @@ ClusterControl::Step ClusterControl::start(const char* service) {
       hooks_.complaints(name, began, [error = result.error(), done](const std::string& words) {
         Error full = error;
         if (!words.empty()) full.why += "; it logged: " + words;
-        full.fix = "journalctl has all of it; mend that, then start it again";
+        full.fix = "see journalctl for the full log, fix the cause and start it again";
         done(tl::unexpected{std::move(full)});
       });
     });

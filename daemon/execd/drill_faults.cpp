@@ -72,7 +72,7 @@ void run_nft(const std::string& directory, const std::string& rules) {
   if (poll(&ended, 1, nft_limit_ms) <= 0) static_cast<void>(send_signal(child->pidfd, SIGKILL));
   poll(&ended, 1, nft_limit_ms);
   const auto code = reap(child->pidfd);
-  if (!code || *code != 0) log::write(log::Level::error, "drill: nft does not take the rules");
+  if (!code || *code != 0) log::write(log::Level::error, "crash test: nft rejected the rules");
 }
 
 void log_failure(const Result<void>& result) {
@@ -147,20 +147,24 @@ void DrillFaults::carry_out(const CauseFault& order, Done done) {
     // Checked once more: another drill may have begun meanwhile.
     loop_.post([this, order, done, own = std::move(own)] { answer(order, own ? check(order) : own, done); });
   });
-  if (!taken) done(fail(Errc::busy, "another drill has not ended", "", "try again in a minute"));
+  if (!taken) done(fail(Errc::busy, "another crash test is still running", "", "try again in a minute"));
 }
 
 Result<void> DrillFaults::check(const CauseFault& order) const {
   if (settings_.sysrq_trigger.empty()) {
-    return fail(Errc::refused, "this duet-execd takes part in no drill", "systemd has not started it");
+    return fail(Errc::refused, "this duet-execd does not run crash tests", "it was not started by systemd");
   }
   if (const auto boot = read_boot_id(); !boot || *boot != order.boot) {
-    return fail(Errc::refused, "another machine was meant, or an earlier boot of this one",
-                "this is not the boot that the cluster knows by that name", "duet status; duet pcsd status");
+    return fail(Errc::refused, "the request is for another machine or an earlier boot of this one",
+                "this machine's boot id differs from the one the cluster has for that node",
+                "duet status; duet pcsd status");
   }
-  if (order_) return fail(Errc::busy, "a drill goes on here", fault_name(order_->fault), "try again in a minute");
+  if (order_) {
+    return fail(Errc::busy, "a crash test is already running on this node", fault_name(order_->fault),
+                "try again in a minute");
+  }
   if (order.fault == DrillFault::resource && !watches_.lifeline(order.resource)) {
-    return fail(Errc::not_found, order.resource + " has nothing here that could be killed",
+    return fail(Errc::not_found, order.resource + " has nothing to kill on this node",
                 "it does not run on this machine, or it has neither a unit, an address nor a process",
                 "another --resource");
   }
@@ -181,7 +185,7 @@ void DrillFaults::answer(const CauseFault& order, const Result<void>& result, co
 
 void DrillFaults::begin() {
   const CauseFault order = *order_;
-  log::write(log::Level::warning, fmt::format("drill: {} {}", fault_name(order.fault), order.resource));
+  log::write(log::Level::warning, fmt::format("crash test: {} {}", fault_name(order.fault), order.resource));
   undo_.arm_in(order.fault == DrillFault::duetd || order.fault == DrillFault::resource ? Duration{1s} : fault_limit);
   if (ends_machine(order.fault)) {
     static_cast<void>(drill_worker().run([order, trigger = settings_.sysrq_trigger] { end_machine(order, trigger); }));
@@ -235,7 +239,7 @@ void DrillFaults::undo_left_over() {
   const int number = note && note->size() == 1 ? note->front() - '0' : -1;
   if (number < 0 || number > static_cast<int>(DrillFault::resource)) return;
   order_ = CauseFault{static_cast<DrillFault>(number), {}};
-  log::write(log::Level::warning, fmt::format("drill: {}: undone after a restart", fault_name(order_->fault)));
+  log::write(log::Level::warning, fmt::format("crash test: {}: undone after a restart", fault_name(order_->fault)));
   undo();
 }
 

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t corosync_key_min = 128;
 
 Result<void> refuse(const char* what, std::string why) {
-  return fail(Errc::invalid_config, std::string{what} + " is not installed", std::move(why));
+  return fail(Errc::invalid_config, std::string{what} + " was not installed", std::move(why));
 }
 
 /// corosync's own default is to encrypt nothing: a file that leaves it to that is a mistake, not a choice (V22).
@@ -28,7 +28,7 @@ Result<void> check_corosync_conf(std::string_view text) {
   if (transport != nullptr && *transport != "knet") return {};  // the others cannot encrypt
   for (const char* option : {"totem.crypto_cipher", "totem.crypto_hash"}) {
     if (setup::find_option(*conf, option) == nullptr) {
-      return refuse("corosync.conf", std::string{option} + " is missing; 'none' has to be written there");
+      return refuse("corosync.conf", std::string{option} + " is missing; to disable it, set it to 'none' explicitly");
     }
   }
   return {};
@@ -36,7 +36,7 @@ Result<void> check_corosync_conf(std::string_view text) {
 
 Result<void> check_corosync_key(std::string_view key) {
   if (key.size() < corosync_key_min) {
-    return refuse("corosync's key", "it has " + std::to_string(key.size()) + " bytes, corosync wants " +
+    return refuse("corosync's key", "it has " + std::to_string(key.size()) + " bytes, corosync requires at least " +
                                         std::to_string(corosync_key_min));
   }
   if (std::all_of(key.begin(), key.end(), [&](char byte) { return byte == key.front(); })) {
@@ -61,9 +61,9 @@ Result<void> check_content(const NodeFile& file) {
     case FileKind::fence_key:
       return check_fence_key(file.content.view());
     case FileKind::agent_secrets:
-      return refuse("the file of secrets", "secrets are added to it, it is never replaced");
+      return refuse("the secrets file", "it can only be added to, not replaced");
   }
-  return refuse("a file", "its kind is not known here");
+  return refuse("a file", "its type is unknown to this node");
 }
 
 }  // namespace duet::execd

@@ -31,7 +31,7 @@ LastStarts::LastStarts(std::string directory) : directory_{std::move(directory)}
     auto request = decode_exec_request(as_bytes(std::string_view{*text}.substr(line_end + 1)));
     auto* const order = request ? std::get_if<RunAgent>(&*request) : nullptr;
     if (order == nullptr || order->resource != entry.path().filename().string()) {
-      log::write(log::Level::warning, "cannot be read: " + entry.path().string());
+      log::write(log::Level::warning, "cannot read " + entry.path().string());
       continue;
     }
     const ObjectId resource = order->resource;

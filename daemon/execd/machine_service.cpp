@@ -64,9 +64,9 @@ std::string describe(const MachineOrderBody& body) {
   if (const auto* change = std::get_if<DropFiles>(&body)) return "drop change " + change->change;
   if (const auto* control = std::get_if<ControlCluster>(&body)) return name_of(control->verb);
   if (std::holds_alternative<ReadKey>(body)) return "hand over a key for the other node";
-  if (std::holds_alternative<AddSecrets>(body)) return "keep secrets of agents";
+  if (std::holds_alternative<AddSecrets>(body)) return "store agent secrets";
   if (const auto* cause = std::get_if<CauseFault>(&body); cause != nullptr && !cause->only_check) {
-    return fmt::format("drill: {} {}", fault_name(cause->fault), cause->resource);
+    return fmt::format("crash test: {} {}", fault_name(cause->fault), cause->resource);
   }
   return {};
 }
@@ -79,7 +79,7 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
   service->drills_.undo_left_over();
   // Here, not in the worker: corosync is started after us and must find the files complete.
   if (auto finished = service->files_.finish(); !finished) {
-    log::write(log::Level::error, "a change of files that was begun cannot be ended: " + in_words(finished.error()));
+    log::write(log::Level::error, "cannot complete an interrupted file change: " + in_words(finished.error()));
   }
   if (auto listening = service->listen(); !listening) return tl::unexpected{listening.error()};
   return service;
@@ -126,7 +126,7 @@ Result<void> MachineService::listen() {
 std::size_t MachineService::admit(const ipc::PeerCredentials& peer) const {
   if (peer.uid == 0 || (client_user_ && peer.uid == *client_user_)) return machine_body_max;
   log::write(log::Level::warning, fmt::format("connection of uid {} (pid {}) refused: only root and the user of "
-                                              "duet-admind may give orders about the machine",
+                                              "duet-admind may send administration requests",
                                               peer.uid, peer.pid));
   return 0;
 }
@@ -134,7 +134,7 @@ std::size_t MachineService::admit(const ipc::PeerCredentials& peer) const {
 void MachineService::take_frame(ipc::ConnectionId client, Bytes frame) {
   auto decoded = decode_machine_order(frame);
   const Order order{client, decoded ? decoded->number : machine_order_number(frame),
-                    decoded ? describe(decoded->body) : "an order that is refused"};
+                    decoded ? describe(decoded->body) : "invalid request"};
   wipe(frame);  // a key or a password may be in it
   if (!decoded) return answer(order, tl::unexpected{decoded.error()});
   std::visit([&](auto& body) { take(order, body); }, decoded->body);
@@ -147,7 +147,7 @@ void MachineService::on_disk(std::function<Result<T>(const NodeFiles&)> work,
     Result<T> result = work(files_);
     loop_.post([done, result = std::move(result)] { done(result); });
   });
-  if (!taken) done(fail(Errc::busy, "the disk has not ended earlier orders", "", "try again"));
+  if (!taken) done(fail(Errc::busy, "earlier requests are still waiting for the disk", "", "try again"));
 }
 
 void MachineService::change_files(const Order& order, std::function<Result<void>(const NodeFiles&)> work) {
@@ -202,7 +202,7 @@ void MachineService::take(const Order& order, TestHaproxy&) {
     Result<void> result = test_haproxy(settings_.fence_directory, settings_.etc_directory + "/haproxy/haproxy.cfg");
     loop_.post([this, order, result = std::move(result)] { answer(order, result); });
   });
-  if (!taken) answer(order, fail(Errc::busy, "other tests have not ended", "", "try again"));
+  if (!taken) answer(order, fail(Errc::busy, "other tests are still running", "", "try again"));
 }
 
 void MachineService::take(const Order& order, CauseFault& body) {

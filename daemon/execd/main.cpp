@@ -29,20 +29,20 @@ constexpr const char* usage =
     "Usage: duet-execd [options]\n"
     "Runs resource agents, units and fence agents for duetd. Started by systemd; the options are for tests.\n"
     "  --foreground             log to stderr\n"
-    "  --socket PATH            listen there instead of on systemd's descriptor\n"
+    "  --socket PATH            listen on PATH instead of the socket passed by systemd\n"
     "  --admin-socket PATH      the same for duet-admind\n"
     "  --run-directory PATH     instead of /run/duet\n"
     "  --supervisor PATH        instead of /usr/libexec/duet/duet-run\n"
     "  --password-checker PATH  instead of /usr/libexec/duet/duet-checkpw\n"
     "  --ocf-directory PATH     instead of /usr/lib/ocf/resource.d\n"
-    "  --own-fence-directory PATH  instead of /usr/libexec/duet; looked into before the next one\n"
+    "  --own-fence-directory PATH  instead of /usr/libexec/duet; searched before --fence-directory\n"
     "  --fence-directory PATH   instead of /usr/sbin\n"
     "  --init-directory PATH    instead of /etc/init.d\n"
     "  --etc-directory PATH     instead of /etc\n"
     "  --lib-directory PATH     instead of /var/lib\n"
-    "  --cgroup NAME            name of the directory of cgroups, instead of duet-ops\n"
-    "  --client-user NAME       who may give orders besides root, instead of duet\n"
-    "  --trace FILE             append which agents ran as JSON lines, for the checkers\n";
+    "  --cgroup NAME            name of the cgroup directory, instead of duet-ops\n"
+    "  --client-user NAME       user that may connect besides root, instead of duet\n"
+    "  --trace FILE             append agent runs to FILE as JSON lines\n";
 
 struct TextOption {
   const char* name;
@@ -122,7 +122,7 @@ int serve(const Settings& settings) {
       duet::execd::MachineService::create(**loop, settings, (*service)->units(), (*service)->watches());
   if (!machine) {
     // duetd is served all the same.
-    duet::log::write(duet::log::Level::warning, "no orders about the machine are taken: " + machine.error().what);
+    duet::log::write(duet::log::Level::warning, "cannot accept administration requests: " + machine.error().what);
   }
   const Watchdog watchdog{**loop};
   sd_notify(0, "READY=1");

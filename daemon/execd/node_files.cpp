@@ -130,7 +130,7 @@ Result<void> NodeFiles::switch_over(const std::string& change) const {
   if (own_files->read("switched", change_size).value_or("") == change) return {};
   if (own_files->read("staged", change_size).value_or("") != change) {
     return fail(Errc::not_found, "the change cannot take effect", "its files are not staged on this machine",
-                "give the command again");
+                "run the command again");
   }
   if (auto kept = keep_previous(); !kept) return kept;
   // From here on there is no way back.
@@ -159,7 +159,7 @@ Result<void> NodeFiles::drop(const std::string& change) const {
   const auto own_files = own();
   if (!own_files) return tl::unexpected{own_files.error()};
   if (own_files->read("switched", change_size).value_or("") == change) {
-    return fail(Errc::refused, "the change cannot be dropped", "it is in force");
+    return fail(Errc::refused, "the change cannot be dropped", "it is already in effect");
   }
   if (own_files->read("staged", change_size).value_or("") != change) return {};
   if (auto gone = own_files->remove("staged"); !gone) return gone;

@@ -12,7 +12,8 @@ RunEnded derive_notice_key(const DeriveNoticeKey& order) {
   const auto file = read_key_file(order.key_file);
   if (!file) return {order.run, refusal({file.error().code, file.error().what + ": " + file.error().why}), {}};
   if (others_may_write(*file)) {
-    return {order.run, refusal({Errc::not_permitted, "key file " + order.key_file + ": others may write it"}), {}};
+    return {
+        order.run, refusal({Errc::not_permitted, "key file " + order.key_file + ": other users can write to it"}), {}};
   }
   const Sha256 key = xvm::notice_key(file->secret);
   OpOutcome done;

@@ -81,7 +81,8 @@ void Operations::adopt(const Place& place) {
   const auto carrier =
       order ? carrier_of(starts_.in_force(*order).agent, settings_) : Result<Carrier>{fail(Errc::malformed, "order")};
   if (!order || !carrier || operations_.count(order->run) != 0) {
-    log::write(log::Level::warning, "no order can be read in " + place.directory + ": what is left of it is killed");
+    log::write(log::Level::warning,
+               "cannot read the operation in " + place.directory + ": killing its remaining processes");
     return places_.kill(place, [this, place](bool) { places_.discard(place); });
   }
   Operation& operation = operations_[order->run];
@@ -112,7 +113,7 @@ void Operations::run(const RunAgent& order) {
   if (order.not_after && boot_now() > *order.not_after) {
     OpOutcome voided;
     voided.status = OpStatus::voided;
-    voided.reason = "the order came too late";
+    voided.reason = "the request arrived too late";
     voided.unix_ms = wall_now().unix_ms;
     return hooks_.reply(RunEnded{order.run, voided, {}});
   }
@@ -174,7 +175,7 @@ Result<void> Operations::begin_agent(Operation& operation) {
 }
 
 void Operations::begin_unit(Operation& operation) {
-  if (units_ == nullptr) return conclude(operation, refusal({Errc::backend, "systemd does not run here"}));
+  if (units_ == nullptr) return conclude(operation, refusal({Errc::backend, "systemd is not running on this node"}));
   operation.unit = UnitOperation::begin(loop_, *units_, settings_, starts_.in_force(operation.order),
                                         [this, run = operation.order.run](OpOutcome outcome) {
                                           const auto found = operations_.find(run);
@@ -197,7 +198,7 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
   if (!result) return clear_up_lost(run);
   result->err = hide_secrets(std::move(result->err), secrets_of(operation.order.parameters, settings_));
   if (result->survivors && operation.order.action == Action::start) starts_.note_undead(operation.order.resource);
-  if (!result->err.empty()) log::write(log::Level::debug, title(operation.order) + " said: " + result->err);
+  if (!result->err.empty()) log::write(log::Level::debug, title(operation.order) + " output: " + result->err);
   conclude(operation, agent_outcome(operation.order, operation.carrier, *result));
 }
 
@@ -205,7 +206,7 @@ void Operations::clear_up_lost(std::uint64_t run) {
   Operation& operation = operations_.at(run);
   drop_process(operation);
   if (!operation.cancelled) {
-    log::write(log::Level::warning, title(operation.order) + ": its result was lost, what is left of it is killed");
+    log::write(log::Level::warning, title(operation.order) + ": its result was lost, killing its remaining processes");
   }
   places_.kill(operation.place, [this, run](bool died) { after_loss(run, died); });
 }
@@ -246,7 +247,7 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
   const RunAgent& order = operation.order;
   // A mount that hangs in its system call may still be done when the other node has long mounted the same disk (S1).
   if (says_down(order.action, outcome) && starts_.has_undead(order.resource)) {
-    return "processes of its start cannot be killed";
+    return "processes left by its start operation cannot be killed";
   }
   // "Not installed" is as good as "not running" where it was never started. Here it was, and nobody has looked.
   const bool unseen = outcome.status == OpStatus::not_installed ||
@@ -254,7 +255,7 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
                        (outcome.exit_code == not_installed || outcome.exit_code == wrong_arguments));
   const bool probe = order.action == Action::probe && operation.carrier != Carrier::unit;
   if (!probe || !unseen || starts_.find(order.resource) == nullptr) return {};
-  return "it was started here, and its agent cannot look at it: " +
+  return "it was started here, but its agent cannot check its state: " +
          (outcome.reason.empty() ? fmt::format("exit code {}", outcome.exit_code) : outcome.reason);
 }
 

@@ -93,11 +93,11 @@ KernelSigns read_kernel_signs() {
 }
 
 Result<void> check_own_kernel(const KernelSigns& signs) {
-  if (signs.process_namespace != first_process_namespace) return shared("PID 1 is in a namespace of its own");
-  if (signs.second_process != "kthreadd\n") return shared("PID 2 is no part of the kernel");
-  if (!at_the_top(signs.init_cgroups)) return shared("PID 1 is in a cgroup of another one");
-  if (names_container(signs.init_environment)) return shared("the environment of PID 1 says so");
-  if (!signs.marks.empty()) return shared(signs.marks.front() + " is there");
+  if (signs.process_namespace != first_process_namespace) return shared("PID 1 is in a separate PID namespace");
+  if (signs.second_process != "kthreadd\n") return shared("PID 2 is not a kernel thread");
+  if (!at_the_top(signs.init_cgroups)) return shared("PID 1 is in a nested cgroup");
+  if (names_container(signs.init_environment)) return shared("the environment of PID 1 names a container");
+  if (!signs.marks.empty()) return shared(signs.marks.front() + " exists");
   if (signs.detected != "none") return shared("systemd-detect-virt says '" + escape_line(signs.detected, 64) + "'");
   return {};
 }
@@ -109,7 +109,9 @@ Result<void> check_own_power(const KernelSigns& signs) {
 
 Result<void> crash_kernel(const KernelSigns& signs, const std::string& trigger) {
   if (auto own = check_own_kernel(signs); !own) return own;
-  if (trigger.empty()) return fail(Errc::refused, "this duet-execd crashes no kernel", "it was started for a test");
+  if (trigger.empty()) {
+    return fail(Errc::refused, "this duet-execd cannot crash the kernel", "it was started for a test");
+  }
   const UniqueFd file{open(trigger.c_str(), O_WRONLY | O_CLOEXEC)};
   if (!file || write(file.get(), "c", 1) != 1) return fail(Errc::backend, trigger + ": " + std::strerror(errno));
   return {};

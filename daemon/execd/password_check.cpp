@@ -43,14 +43,14 @@ const char* reason_of(int code) {
     case Verdict::no_administrator:
       return "the user is not in the group haclient";
     case Verdict::no_answer:
-      return "PAM cannot be asked; the system's log says why";
+      return "PAM failed; see the system log";
   }
   return "PAM gave no answer in time, or crashed";
 }
 
 /// The reason is for our log: duet-admind tells strangers none.
 tl::unexpected<Error> cannot_check(const Error& error) {
-  log::write(log::Level::error, "no password can be checked: " + error.what);
+  log::write(log::Level::error, "cannot check passwords: " + error.what);
   return fail(Errc::not_permitted, "the password cannot be checked", error.what);
 }
 
@@ -90,7 +90,7 @@ void PasswordCheck::take_end(const std::shared_ptr<Question>& question, const st
   question->end.reset();
   const std::string reason = reason_of(*code);
   log::write(reason.empty() ? log::Level::info : log::Level::warning,
-             "password of " + escape_line(user, 64) + (reason.empty() ? ": right" : " refused: " + reason));
+             "password of " + escape_line(user, 64) + (reason.empty() ? " accepted" : " refused: " + reason));
   if (reason.empty()) return tell({});
   tell(fail(Errc::not_permitted, "the password is refused", reason));
 }

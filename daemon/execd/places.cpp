@@ -89,7 +89,7 @@ Result<std::unique_ptr<Places>> Places::open(Loop& loop, const Settings& setting
   struct stat found {};
   if (lstat(settings.operations().c_str(), &found) != 0 || !S_ISDIR(found.st_mode) || found.st_uid != geteuid() ||
       (found.st_mode & 077) != 0) {
-    return fail(Errc::not_permitted, settings.operations() + " must be a directory of root with mode 0700");
+    return fail(Errc::not_permitted, settings.operations() + " must be a directory owned by root with mode 0700");
   }
   remove_directory(settings.operations() + '/' + bin_name);
   std::unique_ptr<Places> places{new Places{loop, settings.operations()}};

@@ -39,10 +39,9 @@ Result<std::unique_ptr<Service>> Service::create(Loop& loop, const Settings& set
   if (const auto hierarchy = (*places)->cgroups()) {
     log::write(log::Level::info, "agents run in cgroups of the hierarchy " + *hierarchy);
   } else {
-    log::write(
-        log::Level::warning,
-        "no cgroup can be made below our own: agents run in sessions of their own, and what they leave behind is "
-        "found only as long as their supervisor lives");
+    log::write(log::Level::warning,
+               "cannot create child cgroups: agents run in separate sessions, and their leftover processes can be "
+               "tracked only while their supervisor is running");
   }
   std::unique_ptr<Service> service{new Service{loop, settings, std::move(*places), std::move(*boot)}};
   service->adopt();
@@ -115,7 +114,7 @@ std::size_t Service::admit(ipc::ConnectionId id, const ipc::PeerCredentials& pee
   if (!known || client_) {
     log::write(log::Level::warning,
                fmt::format("connection of uid {} (pid {}) refused: {}", peer.uid, peer.pid,
-                           known ? "duetd is connected already" : "only root and the user of duetd may give orders"));
+                           known ? "duetd is connected already" : "only root and the user of duetd may connect"));
     return 0;
   }
   client_ = id;
@@ -127,14 +126,14 @@ void Service::take_frame(const Bytes& frame) {
   auto request = decode_exec_request(frame);
   if (!request) {
     // Only this order is not carried out: ending the connection would end the others' fencing and watching with it.
-    const std::string why = "an order is refused: " + request.error().what + ": " + request.error().why;
+    const std::string why = "request refused: " + request.error().what + ": " + request.error().why;
     log::write(log::Level::error, why);
     if (const auto run = run_of_refused(frame)) reply(RunEnded{*run, refusal({Errc::malformed, why}), {}});
     return;
   }
   if (!greeted_ && !std::holds_alternative<ExecHello>(*request)) {
     const ipc::ConnectionId client = *client_;
-    disconnected("it gave an order before it said hello");
+    disconnected("it sent a request before the handshake");
     return server_->close(client);
   }
   if (trace_) trace_->ordered(*request);
@@ -142,7 +141,7 @@ void Service::take_frame(const Bytes& frame) {
 }
 
 void Service::disconnected(const std::string& why) {
-  log::write(log::Level::notice, "duetd has gone" + (why.empty() ? "" : ": " + escape_line(why, 500)));
+  log::write(log::Level::notice, "duetd disconnected" + (why.empty() ? "" : ": " + escape_line(why, 500)));
   client_.reset();
   greeted_ = false;
   watches_->clear();
@@ -159,13 +158,13 @@ void Service::take(const ExecHello& hello) {
   const ExecHello ours;
   if (greeted_ || hello.major != ours.major) {
     const ipc::ConnectionId client = *client_;
-    disconnected(fmt::format("it speaks version {} of the protocol, we {}", hello.major, ours.major));
+    disconnected(fmt::format("it uses protocol version {}, duet-execd uses {}", hello.major, ours.major));
     return server_->close(client);
   }
   auto start = starts_.next();
   if (!start) {
     const ipc::ConnectionId client = *client_;
-    disconnected("its start cannot be counted: " + start.error().what);
+    disconnected("cannot update its start counter: " + start.error().what);
     return server_->close(client);
   }
   log::write(log::Level::info, fmt::format("duetd is connected (pid {}, start {} of this boot)", hello.pid, *start));
@@ -229,7 +228,7 @@ void Service::take(const DeriveNoticeKey& order) {
       if (client == client_) reply(told);
     });
   });
-  if (!taken) reply(RunEnded{order.run, refusal({Errc::busy, "the disk has not ended earlier orders"}), {}});
+  if (!taken) reply(RunEnded{order.run, refusal({Errc::busy, "earlier requests are still waiting for the disk"}), {}});
 }
 
 }  // namespace duet::execd

@@ -86,7 +86,7 @@ std::vector<std::string> supervisor_arguments(const std::string& supervisor, con
 
 Result<RunResult> parse_run_result(std::string_view text) {
   const auto line_end = text.find('\n');
-  if (line_end == std::string_view::npos) return fail(Errc::malformed, "result of duet-run has no head");
+  if (line_end == std::string_view::npos) return fail(Errc::malformed, "result of duet-run has no header");
   Words words{text.substr(0, line_end)};
   const bool known = words.word() == run::result_magic && words.number() == run::result_version;
   const auto how = parse_how(words.word());
@@ -100,7 +100,7 @@ Result<RunResult> parse_run_result(std::string_view text) {
   const std::string_view body = text.substr(line_end + 1);
   if (!known || !how || !words.ended_well() || code < 0 || code > 4096 || out > body.size() ||
       err != body.size() - out) {
-    return fail(Errc::malformed, "result of duet-run is damaged");
+    return fail(Errc::malformed, "result of duet-run is corrupt");
   }
   result.how = *how;
   result.code = static_cast<int>(code);

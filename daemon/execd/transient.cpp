@@ -139,15 +139,16 @@ void TransientRuns::query(const QueryMetadata& order) {
   as_order.agent = order.agent;
   start(order.run, metadata_command(order.agent, settings_), [as_order](const RunResult& result) {
     OpOutcome outcome = agent_outcome(as_order, Carrier::agent, result);
-    if (outcome.status == OpStatus::timed_out) outcome.reason = "its meta-data did not come within 10s";
+    if (outcome.status == OpStatus::timed_out) outcome.reason = "the agent did not return its meta-data within 10s";
     return outcome;
   });
 }
 
 void TransientRuns::describe_script(const QueryMetadata& order) {
   const std::string& name = order.agent.type;
-  const auto file = is_agent_name(name) ? open_agent(settings_.init_directory, name)
-                                        : Result<AgentFile>{fail(Errc::invalid_argument, "no name of an init script")};
+  const auto file = is_agent_name(name)
+                        ? open_agent(settings_.init_directory, name)
+                        : Result<AgentFile>{fail(Errc::invalid_argument, "not a valid init script name")};
   if (!file) return reply_(RunEnded{order.run, refusal(file.error()), {}});
   reply_(RunEnded{order.run, success(), plain_metadata(name, "Init script " + name)});
 }
@@ -155,7 +156,9 @@ void TransientRuns::describe_script(const QueryMetadata& order) {
 void TransientRuns::describe_unit(const QueryMetadata& order) {
   const auto unit = unit_name(order.agent.type);
   if (!unit) return reply_(RunEnded{order.run, refusal(unit.error()), {}});
-  if (units_ == nullptr) return reply_(RunEnded{order.run, refusal({Errc::backend, "systemd does not run here"}), {}});
+  if (units_ == nullptr) {
+    return reply_(RunEnded{order.run, refusal({Errc::backend, "systemd is not running on this node"}), {}});
+  }
   units_->query(*unit, [this, run = order.run, name = order.agent.type,
                         still = std::weak_ptr{connection_}](const Result<units::UnitState>& state) {
     if (still.expired()) return;

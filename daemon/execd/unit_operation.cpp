@@ -59,12 +59,24 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
   const auto present = read_file(path, 64 * 1024);
   if (present && *present == text) return DropIn::present;
   for (const std::string& part : {settings.drop_in_directory, directory}) {
-    if (mkdir(part.c_str(), 0755) != 0 && errno != EEXIST) return fail(Errc::storage, "cannot make " + part);
-    if (chmod(part.c_str(), 0755) != 0) return fail(Errc::storage, "cannot open " + part);
+    if (mkdir(part.c_str(), 0755) != 0 && errno != EEXIST) return fail(Errc::storage, "cannot create " + part);
+    if (chmod(part.c_str(), 0755) != 0) return fail(Errc::storage, "cannot set the mode of " + part);
   }
   if (auto written = replace_file(AT_FDCWD, path, text); !written) return tl::unexpected{written.error()};
-  if (chmod(path.c_str(), 0644) != 0) return fail(Errc::storage, "cannot open " + path);
+  if (chmod(path.c_str(), 0644) != 0) return fail(Errc::storage, "cannot set the mode of " + path);
   return DropIn::written;
+}
+
+/// The state does not show whether the process exited or a condition kept it from starting, so both are named.
+std::string why_down_after_start(const std::string& unit, const units::UnitState& state) {
+  if (!state.has_file()) return fmt::format("{} has no usable unit file and is {}", unit, state.active_state);
+  if (state.active_state != "inactive" || !unit.ends_with(".service")) {
+    return fmt::format("{0} is {1} right after starting; see journalctl -u {0}", unit, state.active_state);
+  }
+  return fmt::format(
+      "{} is inactive right after starting: it exited (a oneshot unit needs RemainAfterExit=yes), or a condition of "
+      "the unit is not met",
+      unit);
 }
 
 }  // namespace
@@ -187,8 +199,7 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
 void UnitOperation::take_state_after_start(const units::UnitState& state) {
   if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
   if (is_on_its_way(state)) return look_again_later(state);
-  finish(OpStatus::done, code(OcfExit::generic),
-         fmt::format("systemd: the start is done, but {} is {}", unit_, state.active_state));
+  finish(OpStatus::done, code(OcfExit::generic), why_down_after_start(unit_, state));
 }
 
 /// While duetd itself is being stopped, as at shutdown, the drop-in's Before= has systemd hold back the unit's stop
@@ -220,7 +231,8 @@ void UnitOperation::take_end_of_job(const std::string& result) {
   // Somebody else's job took its place: the stop is asked for again until the time-out.
   if (order_.action == Action::stop && result != "timeout") return again_.arm_in(retry_pause);
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
-  finish(OpStatus::done, code(OcfExit::generic), "systemd: " + result);
+  finish(OpStatus::done, code(OcfExit::generic),
+         fmt::format("{0} failed to start (systemd: {1}); see journalctl -u {0}", unit_, result));
 }
 
 void UnitOperation::time_out() {

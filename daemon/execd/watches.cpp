@@ -133,13 +133,13 @@ void Watches::refresh_service(const ObjectId& resource) {
   if (start == nullptr || start->cgroup.empty() || changing_.count(resource) != 0) return;
   auto& service = std::get<ServiceOfAgent>(entry.target);
   entry.present = true;
-  auto all = ProcessWatch::of_cgroup(
-      loop_, start->cgroup, [this, resource] { service_ended(resource, "the last of its processes has ended"); });
+  auto all = ProcessWatch::of_cgroup(loop_, start->cgroup,
+                                     [this, resource] { service_ended(resource, "last process exited"); });
   if (all) service.all = std::move(*all);
   const pid_t pid = CgroupTree::main_process(start->cgroup);
   if (pid == 0) return;
   auto main =
-      ProcessWatch::of_process(loop_, pid, [this, resource] { service_ended(resource, "its main process has ended"); });
+      ProcessWatch::of_process(loop_, pid, [this, resource] { service_ended(resource, "main process exited"); });
   if (main) service.main = std::move(*main);
 }
 
@@ -184,7 +184,9 @@ void Watches::take_unit_state(const ObjectId& resource, const Result<units::Unit
   const bool changed = !unit.invocation.empty() && state->invocation != unit.invocation;
   unit.invocation = state->invocation;
   if (is_active(state->active_state)) {
-    if (entry.present && changed) return gone(resource, entry, "unit " + unit.unit + " was restarted by somebody else");
+    if (entry.present && changed) {
+      return gone(resource, entry, "unit " + unit.unit + " was restarted outside the cluster");
+    }
     entry.present = true;
     watch_main_process(resource, unit.path);
   } else if (entry.present && is_gone(state->active_state)) {
@@ -206,7 +208,7 @@ void Watches::watch_main_process(const ObjectId& resource, const std::string& pa
         auto watch = ProcessWatch::of_process(loop_, static_cast<pid_t>(*pid), [this, resource, still] {
           Entry* const watched = still();
           if (watched == nullptr || !watched->present || changing_.count(resource) != 0) return;
-          gone(resource, *watched, "its main process has ended");
+          gone(resource, *watched, "main process exited");
         });
         if (watch) std::get<UnitWatch>(entry->target).main_process = std::move(*watch);
       });
@@ -222,7 +224,7 @@ void Watches::take_unit_change(const units::UnitChange& change) {
     if (is_gone(change.active_state)) {
       gone(resource, entry, "unit " + unit->unit + " is " + change.active_state);
     } else if (restarted) {
-      gone(resource, entry, "unit " + unit->unit + " was restarted by somebody else");
+      gone(resource, entry, "unit " + unit->unit + " was restarted outside the cluster");
     }
   }
 }
@@ -233,7 +235,7 @@ void Watches::open_address_watch() {
                       : Result<FdWatch>{tl::unexpected{opened.error()}};
   if (!ready) {
     // The interval monitors are still there.
-    log::write(log::Level::warning, "addresses are not watched: " + ready.error().what);
+    log::write(log::Level::warning, "cannot watch addresses: " + ready.error().what);
     return open_again_.arm_in(open_pause);
   }
   addresses_ = std::move(*opened);
@@ -264,14 +266,14 @@ void Watches::refresh_address(const ObjectId& resource) {
     target.link_index = found->link_index;
     entry.present = true;
   } else if (entry.present) {
-    gone(resource, entry, "address " + target.address.to_string() + " is not there");
+    gone(resource, entry, "address " + target.address.to_string() + " is missing");
   }
 }
 
 void Watches::read_address_events() {
   auto events = addresses_->read_events();
   if (!events) {
-    log::write(log::Level::warning, "addresses are not watched any more: " + events.error().what);
+    log::write(log::Level::warning, "stopped watching addresses: " + events.error().what);
     addresses_ready_.reset();
     addresses_.reset();
     return open_address_watch_again();

@@ -14,7 +14,7 @@ namespace {
 
 tl::unexpected<Error> not_running(const Error& error) {
   return fail(Errc::not_running, "corosync",
-              "is not running here, or does not let us in: " + error.what + ": " + error.why, "duet cluster start");
+              "is not running here, or refuses the connection: " + error.what + ": " + error.why, "duet cluster start");
 }
 
 }  // namespace

@@ -95,8 +95,9 @@ Result<std::vector<Cpg::Event>> Cpg::dispatch(std::size_t limit) {
 }
 
 Result<void> Cpg::multicast(ByteView message) {
-  if (message.size() > largest_)
-    return fail(Errc::limit, "message for the group", "larger than corosync sends at once");
+  if (message.size() > largest_) {
+    return fail(Errc::limit, "message for the group", "larger than corosync's maximum message size");
+  }
   iovec part{};
   part.iov_base = const_cast<std::uint8_t*>(message.data());  // NOLINT: the C interface has no const here
   part.iov_len = message.size();

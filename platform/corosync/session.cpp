@@ -80,7 +80,7 @@ void Session::connected_to(Result<Links> links) {
   auto cpg_watch = loop_.watch(links->cpg->fd(), POLLIN, [this](short revents) { on_cpg(revents); });
   auto quorum_watch = loop_.watch(links->quorum->fd(), POLLIN, [this](short revents) { on_quorum(revents); });
   if (!cpg_watch || !quorum_watch) {
-    callbacks_.refused("no descriptor to watch corosync with");
+    callbacks_.refused("cannot get corosync's file descriptors");
     retry_later();
     return;
   }
@@ -120,7 +120,9 @@ void Session::on_cpg(short revents) {
   }
   if (tracker_->expelled()) return close("corosync removed this process from the group");
   // corosync's library reports some losses as "nothing there": the hang-up of the descriptor is the sure sign.
-  if (events->empty() && (revents & (POLLHUP | POLLERR | POLLNVAL)) != 0) return close("corosync has gone");
+  if (events->empty() && (revents & (POLLHUP | POLLERR | POLLNVAL)) != 0) {
+    return close("corosync closed the connection");
+  }
   if (!unsent_.empty()) flush();
 }
 
@@ -131,7 +133,9 @@ void Session::on_quorum(short revents) {
     callbacks_.quorum(state);
     if (!links_) return;
   }
-  if (states->empty() && (revents & (POLLHUP | POLLERR | POLLNVAL)) != 0) close("corosync's quorum service has gone");
+  if (states->empty() && (revents & (POLLHUP | POLLERR | POLLNVAL)) != 0) {
+    close("corosync's quorum service closed the connection");
+  }
 }
 
 void Session::handle(Cpg::Event& event) {
@@ -147,7 +151,7 @@ void Session::handle(Cpg::Event& event) {
 void Session::multicast(Bytes message) {
   if (!links_) return;
   if (!unsent_.push(std::move(message))) {
-    failure_ = "more messages are waiting than corosync takes";
+    failure_ = "the send queue is full: corosync does not accept messages fast enough";
     return post(&Session::give_up);
   }
   if (unsent_.size() == 1) flush();

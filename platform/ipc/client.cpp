@@ -32,7 +32,7 @@ Result<void> check_place(const std::string& path, const std::vector<uid_t>& owne
   }
   if (!S_ISSOCK(socket.st_mode) || !is_owner(socket.st_uid, owners)) {
     return fail(Errc::not_permitted, path + " is not the socket of the service",
-                "it is no socket, or belongs to another user");
+                "it is not a socket, or belongs to another user");
   }
   const auto slash = path.rfind('/');
   const std::string directory = slash == 0 ? "/" : path.substr(0, slash);
@@ -41,7 +41,7 @@ Result<void> check_place(const std::string& path, const std::vector<uid_t>& owne
     return fail(Errc::not_permitted, path + " is not an absolute path");
   }
   if ((place.st_uid != 0 && !is_owner(place.st_uid, owners)) || (place.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
-    return fail(Errc::not_permitted, directory + " can be written by others", "a socket there proves nothing");
+    return fail(Errc::not_permitted, directory + " can be written by others", "a socket in it cannot be trusted");
   }
   return {};
 }

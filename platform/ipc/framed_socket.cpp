@@ -45,7 +45,7 @@ void FramedSocket::ready(short events) {
   }
   if ((events & (POLLIN | POLLHUP | POLLERR)) == 0) return;
   if (!reading_) {
-    if ((events & (POLLHUP | POLLERR)) != 0) end("the peer has gone");
+    if ((events & (POLLHUP | POLLERR)) != 0) end("the peer disconnected");
     return;
   }
   read_some();

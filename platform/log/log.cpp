@@ -108,7 +108,7 @@ void write(Level level, std::string_view text) {
   if (!log.open) return;
   const auto left_out = log.limit.admit(RateLimit::reason_of(text), boot_now());
   if (!left_out) return;
-  put(level, text, *left_out > 0 ? " [" + std::to_string(*left_out) + " like this left out]" : "");
+  put(level, text, *left_out > 0 ? " [" + std::to_string(*left_out) + " similar messages suppressed]" : "");
 }
 
 void audit(std::string_view text) {

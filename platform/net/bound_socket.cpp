@@ -30,8 +30,7 @@ Error error_of(int code, const std::string& what) {
   if (code == EADDRNOTAVAIL || code == ENODEV) error.code = Errc::not_found;
   if (code == EADDRINUSE) {
     error.code = Errc::busy;
-    error.fix =
-        "another fence_virtd or duet-virtd runs here, or duetd listens for notices? ss -ulpn shows who has the port";
+    error.fix = "fence_virtd, another duet-virtd or duetd may be using the port; ss -ulpn shows the process";
   }
   return error;
 }

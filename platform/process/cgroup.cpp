@@ -137,7 +137,7 @@ Result<CgroupTree> CgroupTree::create(const std::string& name) {
     rmdir(trial.c_str());
     if (usable) return CgroupTree{root, place.hierarchy};
   }
-  return fail(Errc::not_permitted, "no cgroup can be made below the own one");
+  return fail(Errc::not_permitted, "cannot create a child cgroup");
 }
 
 Result<std::string> CgroupTree::make(const std::string& name) {

@@ -132,10 +132,12 @@ std::optional<int> reap(const UniqueFd& pidfd) {
 
 Result<UniqueFd> open_process(pid_t pid, std::uint64_t start_time) {
   UniqueFd pidfd{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))};
-  if (!pidfd) return fail(Errc::not_found, "process " + std::to_string(pid) + " has gone");
+  if (!pidfd) return fail(Errc::not_found, "process " + std::to_string(pid) + " no longer exists");
   // Only now: from here on the pidfd keeps hold of whatever has this number.
   const auto started = start_time_of(pid);
-  if (!started || *started != start_time) return fail(Errc::not_found, "process " + std::to_string(pid) + " has gone");
+  if (!started || *started != start_time) {
+    return fail(Errc::not_found, "process " + std::to_string(pid) + " no longer exists");
+  }
   return pidfd;
 }
 
@@ -146,7 +148,7 @@ Result<void> send_signal(const UniqueFd& pidfd, int signal) {
 
 Result<std::uint64_t> start_time_of(pid_t pid) {
   const auto text = read_file("/proc/" + std::to_string(pid) + "/stat", 4096);
-  if (!text) return fail(Errc::not_found, "process " + std::to_string(pid) + " has gone");
+  if (!text) return fail(Errc::not_found, "process " + std::to_string(pid) + " no longer exists");
   // The name in parentheses may hold anything, also blanks and parentheses: count behind the last one.
   auto at = text->rfind(')');
   for (int field = 2; at != std::string::npos && field < 22; ++field) at = text->find(' ', at + 1);

@@ -23,7 +23,7 @@ constexpr std::size_t copied_max = 256 * 1024 * 1024;  ///< duetd's store has a 
 tl::unexpected<Error> refused(int error, const std::string& path) {
   if (error == ENOENT) return fail(Errc::not_found, path, "there is no such directory");
   if (error == ELOOP || error == EXDEV || error == ENOTDIR) {
-    return fail(Errc::not_permitted, path, "it is a symbolic link, or no directory",
+    return fail(Errc::not_permitted, path, "it is a symbolic link or not a directory",
                 "put a real directory in its place");
   }
   return fail(Errc::storage, path, std::strerror(error));
@@ -42,7 +42,7 @@ Result<DurableDirectory> DurableDirectory::open(const std::string& base, const s
   struct stat found {};
   if (!fd || fstat(fd.get(), &found) != 0) return refused(errno, path);
   if ((found.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
-    return fail(Errc::not_permitted, path, "others than its owner may write in it", "chmod go-w " + path);
+    return fail(Errc::not_permitted, path, "users other than the owner can write to it", "chmod go-w " + path);
   }
   return DurableDirectory{std::move(fd), path};
 }
@@ -63,7 +63,7 @@ Result<DurableDirectory> DurableDirectory::make(const std::string& base, const s
 tl::unexpected<Error> DurableDirectory::failed(const char* what, const std::string& name) const {
   const int error = errno;
   return fail(Errc::storage, std::string{"cannot "} + what + ' ' + path_ + '/' + name, std::strerror(error),
-              error == ENOSPC || error == EDQUOT ? "make room on that disk, then try again" : "");
+              error == ENOSPC || error == EDQUOT ? "free space on that disk, then try again" : "");
 }
 
 Result<void> DurableDirectory::sync() const {
@@ -104,7 +104,7 @@ Result<std::string> DurableDirectory::read(const std::string& name, std::size_t 
     if (errno == ENOENT) return fail(Errc::not_found, path_ + '/' + name, "there is no such file");
     return failed("read", name);
   }
-  if (!S_ISREG(found.st_mode)) return fail(Errc::not_permitted, path_ + '/' + name, "it is no regular file");
+  if (!S_ISREG(found.st_mode)) return fail(Errc::not_permitted, path_ + '/' + name, "it is not a regular file");
   return read_file(fd_.get(), name, limit);
 }
 

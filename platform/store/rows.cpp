@@ -97,7 +97,9 @@ Result<void> Rows::prepare() {
                 fmt::format("was written by a newer duetd: format {}, this one knows {}", *version, format_version),
                 "install the version of duet that wrote it");
   }
-  if (*version != 0 && *version != format_version) return fail(Errc::malformed, "store", "its format has no sense");
+  if (*version != 0 && *version != format_version) {
+    return fail(Errc::malformed, "store", "its format version is invalid");
+  }
   if (*version == 0) {
     std::string sql = "BEGIN IMMEDIATE;";
     for (const Table table : all_tables) {
@@ -141,7 +143,7 @@ Result<void> Rows::load_state() {
   sequence_ = static_cast<std::int64_t>(reader.get_le<std::uint64_t>());
   const ByteView digest = query->bytes(1);
   if (!reader.ok() || !std::equal(wanted.begin(), wanted.end(), digest.begin(), digest.end())) {
-    return fail(Errc::malformed, "store", "the state row is damaged");
+    return fail(Errc::malformed, "store", "the state row is corrupt");
   }
   return {};
 }
@@ -246,7 +248,7 @@ Result<std::vector<Row>> Rows::read(Table table, Order order, std::string& damag
     const Sha256 digest = row_digest(table, row.sequence, row.key, body);
     const ByteView stored = query->bytes(3);
     if (!std::equal(digest.begin(), digest.end(), stored.begin(), stored.end()) && !mutant::active("M25")) {
-      damage += fmt::format("row {} of {} is damaged; ", row.sequence, to_string(table));
+      damage += fmt::format("row {} of {} is corrupt; ", row.sequence, to_string(table));
       continue;
     }
     row.body.assign(body.begin(), body.end());

@@ -157,7 +157,7 @@ Result<void> Sqlite::allocate(std::int64_t bytes) {
   sqlite3_file_control(connection_.get(), "main", SQLITE_FCNTL_CHUNK_SIZE, &piece);
   sqlite3_int64 wanted = bytes;
   if (sqlite3_file_control(connection_.get(), "main", SQLITE_FCNTL_SIZE_HINT, &wanted) == SQLITE_OK) return {};
-  return fail(Errc::storage, "store", "the disk is full: only the reserve of the ledger is left",
+  return fail(Errc::storage, "store", "the disk is full: only the space reserved for the ledger is left",
               "free space on the file system of the state directory");
 }
 

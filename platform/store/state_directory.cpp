@@ -24,7 +24,7 @@ tl::unexpected<Error> system_failure(const std::string& path) {
 Result<void> check_owner(const std::string& path, const struct stat& found) {
   if (found.st_uid == geteuid() && (found.st_mode & 0077U) == 0) return {};
   return fail(Errc::not_permitted, path,
-              fmt::format("owner {} and mode {:04o}: it must belong to user {} and nobody else may use it",
+              fmt::format("owner {} and mode {:04o}: it must belong to user {} and be inaccessible to other users",
                           found.st_uid, found.st_mode & 07777U, geteuid()),
               "find out who changed it, then: chown -R duet: and chmod 0700 (files 0600)");
 }

@@ -83,7 +83,7 @@ Result<void> StoreFile::load() {
 /// Opens, verifies, fills image_. Returns what is damaged and was not known before.
 Result<std::string> StoreFile::open_rows() {
   const auto witnessed = mutant::active("M26") ? std::nullopt : witness_.read();
-  if (witnessed && witnessed->generation > 0 && !exists(path())) return std::string{"store.db has gone; "};
+  if (witnessed && witnessed->generation > 0 && !exists(path())) return std::string{"store.db is missing; "};
   if (auto done = write_log_again(); !done) return tl::unexpected{done.error()};
   auto rows = Rows::open(path());
   if (!rows) {

@@ -135,7 +135,7 @@ Result<LoadedImage> read_image(Rows& rows) {
   for (StoreFenceEvent& one : *events) image.fencing.push_back(std::move(one.event));
   const auto content = rows.count_content();
   if (!content) return tl::unexpected{content.error()};
-  if (*content != rows.state().content) image.damaged += "rows are missing or came back; ";
+  if (*content != rows.state().content) image.damaged += "rows are missing or deleted rows have reappeared; ";
   return loaded;
 }
 

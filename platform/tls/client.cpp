@@ -44,15 +44,15 @@ Error connect_error(const Place& place, int error) {
   }
   if (error == EHOSTUNREACH || error == EACCES || error == EPERM) {
     return {Errc::timeout, place.no_answer(std::strerror(error)),
-            fmt::format("it is switched off, or its firewall refuses tcp {}", place.endpoint.port),
-            "if it runs, " + place.open_firewall()};
+            fmt::format("it is powered off, or its firewall refuses tcp {}", place.endpoint.port),
+            "if it is running, " + place.open_firewall()};
   }
   if (error == ETIMEDOUT) {
     return {Errc::timeout, place.no_answer("time-out"),
             fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", place.name, place.endpoint.port),
             place.open_firewall()};
   }
-  return {Errc::backend, place.no_answer(std::strerror(error)), "this machine cannot send there",
+  return {Errc::backend, place.no_answer(std::strerror(error)), "this machine cannot send to that address",
           "check its addresses and routes: ip route get " + place.endpoint.address};
 }
 
@@ -64,25 +64,25 @@ Error handshake_error(const Place& place, const Error& error, const Session& ses
             "give each its own address; for a copy: remove /var/lib/duet-admind there, then restart duet-admind"};
   }
   if (error.code == Errc::timeout) {
-    return {error.code, place.no_answer("connected, but no greeting"), "duet-admind hangs there, or has too much to do",
+    return {error.code, place.no_answer("connected, but no TLS handshake"), "duet-admind is hung or overloaded there",
             fmt::format("on {}: systemctl restart duet-admind", place.name)};
   }
   if (error.code == Errc::disconnected && !session.peer_finished()) {
-    return {error.code, place.no_answer("it ended the connection"), "too many strangers connect to it, or it restarts",
-            "try again"};
+    return {error.code, place.no_answer("it closed the connection"),
+            "it has too many unauthenticated connections, or it is restarting", "try again"};
   }
   if (error.code == Errc::not_permitted) {
-    return {error.code, fmt::format("{} has another key than expected on {}", place.name, place.endpoint.to_string()),
-            fmt::format("its fingerprint is {}: it was installed anew, or another machine answers in its place",
+    return {error.code, fmt::format("{} has an unexpected key on {}", place.name, place.endpoint.to_string()),
+            fmt::format("its fingerprint is {}: it was reinstalled, or another machine answers in its place",
                         session.peer_fingerprint()),
-            fmt::format("if it was installed anew, pair it again: duet cluster auth {}", place.name)};
+            fmt::format("if it was reinstalled, pair it again: duet cluster auth {}", place.name)};
   }
   if (session.peer_finished()) {
     return {Errc::not_permitted, place.name + " does not accept the key of this machine",
-            "it does not know this machine, or has been told to forget it",
+            "it is not paired with this machine, or the pairing was removed",
             fmt::format("pair them again: duet cluster auth {}", place.name)};
   }
-  return {Errc::malformed, fmt::format("what answers on {} is not duet-admind", place.endpoint.to_string()),
+  return {Errc::malformed, fmt::format("the service on {} is not duet-admind", place.endpoint.to_string()),
           error.why.empty() ? error.what : error.why,
           fmt::format("on {}: ss -ltnp 'sport = {}' shows the program (pcsd has the same port)", place.name,
                       place.endpoint.port)};
@@ -149,7 +149,7 @@ Result<Client> Client::connect(const Identity& identity, const Target& target, I
     dialer.again(*number);
   }
   for (std::size_t i = 0; i < errors.size(); ++i) {
-    if (greeting[i]) give_up(i, {Errc::timeout, "no greeting"});
+    if (greeting[i]) give_up(i, {Errc::timeout, "no TLS handshake"});
     const int error = dialer.call(i).error;
     if (error != 0) errors[i] = connect_error({target.name, target.endpoints[i]}, error);
   }

@@ -46,7 +46,7 @@ void Connection::ready(short events) {
   }
   if ((events & (POLLIN | POLLHUP | POLLERR)) == 0) return;
   if (reading_) return read_some();
-  if ((events & (POLLHUP | POLLERR)) != 0) end("the peer has gone");
+  if ((events & (POLLHUP | POLLERR)) != 0) end("the peer disconnected");
 }
 
 void Connection::read_some() {
@@ -58,7 +58,7 @@ void Connection::read_some() {
     if (errno != EAGAIN && errno != EINTR) end(std::strerror(errno));
     return;
   }
-  if (got == 0) return end("the peer closed the connection without a goodbye");
+  if (got == 0) return end("the peer closed the connection without a TLS shutdown");
   auto fed = session_->feed(ByteView{data}.first(static_cast<std::size_t>(got)));
   const auto flushed = flush();  // the answer of the handshake, or the alert that says what was wrong
   if (!fed) return end(fed.error().why.empty() ? fed.error().what : fed.error().what + ": " + fed.error().why);
@@ -84,7 +84,7 @@ void Connection::deliver() {
     take(std::move(**frame));
     if (!*alive || ended_) return;
   }
-  if (session_->peer_finished()) return end(session_->receiving() ? "the peer ended in the middle of a frame" : "");
+  if (session_->peer_finished()) return end(session_->receiving() ? "the peer closed in the middle of a frame" : "");
   const auto active = handlers_.active;
   active();
 }

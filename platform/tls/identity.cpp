@@ -36,8 +36,8 @@ tl::unexpected<Error> system_failure(const std::string& path) {
 
 Result<void> check_owner(const std::string& path, const struct stat& found) {
   if (found.st_uid == geteuid() && (found.st_mode & 0077U) == 0) return {};
-  return fail(Errc::not_permitted, path, "it does not belong to the user of this service, or others may use it",
-              "whoever could read it may have the key of this machine: remove it, and pair the nodes again");
+  return fail(Errc::not_permitted, path, "it does not belong to the user of this service, or other users can access it",
+              "the key of this machine may be compromised: remove it and pair the nodes again");
 }
 
 Result<void> make_directory(const std::string& path) {
@@ -104,8 +104,9 @@ Result<void> read_content(int file, const std::string& path, Content& content) {
 }
 
 tl::unexpected<Error> damaged(const std::string& path, const std::string& why) {
-  return fail(Errc::malformed, path + " is damaged", why,
-              "restore it from a backup; or remove it: a new key is made, and the other nodes must be paired again");
+  return fail(
+      Errc::malformed, path + " is corrupt", why,
+      "restore it from a backup; or remove it: a new key is generated, and the other nodes must be paired again");
 }
 
 int no_password(char*, int, int, void*) {
@@ -130,7 +131,7 @@ Result<Identity> Identity::generate() {
   ERR_clear_error();
   Key key{EVP_EC_gen("P-256")};
   Certificate certificate = key ? make_certificate(key.get()) : Certificate{};
-  if (!certificate) return fail(Errc::backend, "cannot make a key", library_reason());
+  if (!certificate) return fail(Errc::backend, "cannot generate a key", library_reason());
   return Identity{std::move(key), std::move(certificate)};
 }
 
@@ -147,7 +148,7 @@ Result<Identity> Identity::load(const std::string& path) {
   Certificate certificate{PEM_read_bio_X509(text.get(), nullptr, no_password, nullptr)};
   if (!certificate) return damaged(path, "it holds no certificate: " + library_reason());
   if (X509_check_private_key(certificate.get(), key.get()) != 1) {
-    return damaged(path, "key and certificate do not belong together: " + library_reason());
+    return damaged(path, "key and certificate do not match: " + library_reason());
   }
   return Identity{std::move(key), std::move(certificate)};
 }

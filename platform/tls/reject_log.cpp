@@ -12,7 +12,7 @@ void RejectLog::add(Reject kind, const std::string& source, const std::string& w
     ++state.left_out;
     return;
   }
-  const std::string more = state.left_out > 0 ? fmt::format(" (and {} like it before)", state.left_out) : "";
+  const std::string more = state.left_out > 0 ? fmt::format(" ({} similar messages suppressed)", state.left_out) : "";
   write_(fmt::format("connection from {} rejected: {}{}", source, why, more));
   state = {.quiet_until = now + 1s, .left_out = 0};
 }

@@ -94,7 +94,7 @@ std::vector<Error> Server::bind_missing() {
 Result<void> Server::listen_on(const Endpoint& endpoint) {
   auto address = to_socket_address(endpoint);
   if (!address) return tl::unexpected{address.error()};
-  if (is_wildcard(*address)) return fail(Errc::invalid_argument, endpoint.to_string() + " is every address");
+  if (is_wildcard(*address)) return fail(Errc::invalid_argument, endpoint.to_string() + " is a wildcard address");
   const auto failed = [&] {
     const Errc code = errno == EADDRINUSE ? Errc::busy : (errno == EACCES ? Errc::not_permitted : Errc::backend);
     return fail(code, "cannot listen on " + endpoint.to_string(), std::strerror(errno));
@@ -141,7 +141,7 @@ void Server::pause_accepting(bool pause) {
 
 void Server::admit(UniqueFd fd, Endpoint source) {
   if (!make_room(source.address)) {
-    return rejects_->add(Reject::crowded, source.to_string(), "too many at once", boot_now());
+    return rejects_->add(Reject::crowded, source.to_string(), "too many connections", boot_now());
   }
   const ConnectionId id = next_id_++;
   auto session = Session::create(context_, Role::server);
@@ -183,7 +183,7 @@ bool Server::make_room(const std::string& source) {
     weakest_id = id;
   }
   if (weakest == nullptr) return false;
-  reject(weakest_id, Reject::crowded, "it made room for a newer one");
+  reject(weakest_id, Reject::crowded, "closed to make room for a newer connection");
   return true;
 }
 
@@ -281,7 +281,7 @@ void Server::check_limits(ConnectionId id) {
   const Instant now = boot_now();
   if (!entry.trusted()) {
     const Duration limit = entry.known_to_owner() ? options_.stranger : options_.handshake;
-    if (now - entry.since >= limit) return reject(id, Reject::slow, "it was not known in time");
+    if (now - entry.since >= limit) return reject(id, Reject::slow, "it did not authenticate in time");
     return arm_limit(entry);
   }
   // While we do not read from it, what is missing of a frame is not the peer's fault.

@@ -69,7 +69,9 @@ Result<void> Session::begin() {
 
 Result<void> Session::feed(ByteView received) {
   bytes_seen_ += received.size();
-  if (!trusted_ && bytes_seen_ > stranger_bytes_max) return fail(Errc::limit, "more than a stranger may send");
+  if (!trusted_ && bytes_seen_ > stranger_bytes_max) {
+    return fail(Errc::limit, "too many bytes from an unauthenticated peer");
+  }
   if (!greeted()) {
     greeting_.insert(greeting_.end(), received.begin(), received.end());
     auto whole = has_client_hello(greeting_);
@@ -93,7 +95,7 @@ Result<void> Session::advance() {
   if (rc == 1) return complete();
   if (SSL_get_error(ssl_.get(), rc) != SSL_ERROR_WANT_READ) {
     if (!peer_.allowed.empty() && !peer_.shown.empty() && SSL_get_verify_result(ssl_.get()) != X509_V_OK) {
-      return fail(Errc::not_permitted, "the peer has another key", peer_.shown);
+      return fail(Errc::not_permitted, "the peer has an unexpected key", peer_.shown);
     }
     return refused_by_library("the TLS handshake failed");
   }
@@ -101,7 +103,7 @@ Result<void> Session::advance() {
   // Both ends of ours begin with the same group. Who needs a second greeting could announce 128 KiB of it.
   EVP_PKEY* key_share = nullptr;
   if (SSL_get_peer_tmp_key(ssl_.get(), &key_share) != 1) {
-    return fail(Errc::malformed, "the TLS handshake failed", "no common group in the greeting");
+    return fail(Errc::malformed, "the TLS handshake failed", "no common key exchange group in the ClientHello");
   }
   EVP_PKEY_free(key_share);
   return {};
@@ -139,12 +141,14 @@ Result<void> Session::decrypt() {
     if (rc != 1) {
       const int reason = SSL_get_error(ssl_.get(), rc);
       if (reason == SSL_ERROR_WANT_READ) return {};
-      if (reason != SSL_ERROR_ZERO_RETURN) return refused_by_library("bytes that are no TLS");
+      if (reason != SSL_ERROR_ZERO_RETURN) return refused_by_library("invalid TLS data");
       peer_finished_ = true;
       return {};
     }
     data_seen_ += got;
-    if (!trusted_ && data_seen_ > stranger_data_max) return fail(Errc::limit, "more data than a stranger may send");
+    if (!trusted_ && data_seen_ > stranger_data_max) {
+      return fail(Errc::limit, "too much data from an unauthenticated peer");
+    }
     frames_.feed(ByteView{data}.first(got));
     explicit_bzero(data.data(), got);
   }

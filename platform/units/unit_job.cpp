@@ -18,11 +18,11 @@ bool is_up(const UnitState& state) {
 std::string in_words(const std::string& result, const std::string& state, const ServiceEnd& end) {
   std::string why = "systemd: " + result + ", the unit is " + state;
   if (end.result == "success") {
-    if (result == "done") why += "; it ended at once, or a condition of the unit is not met";
+    if (result == "done") why += "; it exited right after starting, or a condition of the unit is not met";
   } else if (!end.result.empty()) {
     why += " (" + end.result + ", status " + std::to_string(end.status) + ')';
   }
-  return end.text.empty() ? why : why + "; it said: " + end.text;
+  return end.text.empty() ? why : why + "; its last status: " + end.text;
 }
 
 }  // namespace
@@ -33,7 +33,7 @@ UnitJob::UnitJob(Loop& loop, UnitManager& units, JobKind kind, std::string unit,
       unit_{std::move(unit)},
       done_{std::move(done)},
       again_{loop, [this] { begin(); }},
-      deadline_{loop, [this] { finish(failed(Errc::timeout, "systemd's job has not ended")); }} {
+      deadline_{loop, [this] { finish(failed(Errc::timeout, "the systemd job did not finish in time")); }} {
   observer_ = units_.observe({.job_removed =
                                   [this](const std::string& job, const std::string& result) {
                                     if (!job_.empty() && job == job_) take_end(result);
@@ -52,7 +52,7 @@ UnitJob::UnitJob(Loop& loop, UnitManager& units, JobKind kind, std::string unit,
 }
 
 Result<void> UnitJob::failed(Errc code, std::string why) const {
-  return fail(code, unit_ + (kind_ == JobKind::start ? " does not start" : " does not stop"), std::move(why));
+  return fail(code, unit_ + (kind_ == JobKind::start ? " failed to start" : " failed to stop"), std::move(why));
 }
 
 void UnitJob::begin() {
@@ -72,7 +72,7 @@ void UnitJob::begin() {
 void UnitJob::take_end(const std::string& result) {
   job_.clear();
   result_ = result;
-  if (result == "canceled") return finish(failed(Errc::busy, "another order for this unit took its place"));
+  if (result == "canceled") return finish(failed(Errc::busy, "another job for this unit replaced it"));
   if (result == "done" && kind_ != JobKind::start) return finish({});
   units_.query(unit_, guarded([this](const Result<UnitState>& state) { take_state(state); }));
 }

@@ -167,7 +167,9 @@ void UnitManager::query(const std::string& unit, std::function<void(const Result
   bus_.call(call, [this, done = std::move(done)](Result<sd_bus_message*> answer) {
     if (!answer) return done(tl::unexpected{answer.error()});
     const char* path = nullptr;
-    if (sd_bus_message_read(*answer, "o", &path) < 0) return done(fail(Errc::backend, "answer to LoadUnit"));
+    if (sd_bus_message_read(*answer, "o", &path) < 0) {
+      return done(fail(Errc::backend, "cannot parse systemd's answer to LoadUnit"));
+    }
     get_state(path, done);
   });
 }
@@ -178,7 +180,9 @@ void UnitManager::get_state(const std::string& path, std::function<void(const Re
   bus_.call(call, [path, done = std::move(done)](Result<sd_bus_message*> answer) {
     if (!answer) return done(tl::unexpected{answer.error()});
     Properties properties;
-    if (!read_properties(*answer, properties)) return done(fail(Errc::backend, "properties of a unit"));
+    if (!read_properties(*answer, properties)) {
+      return done(fail(Errc::backend, "cannot parse the properties of the unit"));
+    }
     properties.state.path = path;
     const UnitState& state = properties.state;
     // What runs while its file was removed or broken is there all the same: it can be stopped, and must be.
@@ -213,7 +217,7 @@ void UnitManager::service_end(const std::string& path, std::function<void(const 
       if (name == "ExecMainStatus") return sd_bus_message_read(message, "v", "i", &end.status);
       return sd_bus_message_skip(message, "v");
     };
-    if (!read_dictionary(*answer, take)) return done(fail(Errc::backend, "properties of a service"));
+    if (!read_dictionary(*answer, take)) return done(fail(Errc::backend, "cannot parse the properties of the service"));
     done(end);
   });
 }
@@ -250,7 +254,9 @@ void UnitManager::begin_job(JobKind kind, const std::string& unit,
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
     if (!answer) return done(tl::unexpected{answer.error()});
     const char* job = nullptr;
-    if (sd_bus_message_read(*answer, "o", &job) < 0) return done(fail(Errc::backend, "answer to StartUnit"));
+    if (sd_bus_message_read(*answer, "o", &job) < 0) {
+      return done(fail(Errc::backend, "cannot parse systemd's answer to StartUnit"));
+    }
     done(std::string{job});
   });
 }

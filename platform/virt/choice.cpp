@@ -56,14 +56,14 @@ Result<Domain> choose(std::string_view wanted, const std::vector<Result<Domain>>
     }
     if (best != nullptr && active(*best) && active(*answer) &&
         part_in_migration(*best) + part_in_migration(*answer) == 0) {
-      return fail(Errc::backend, what, "it is active on two hosts, and does not migrate");
+      return fail(Errc::backend, what, "it is active on two hosts and is not migrating");
     }
     if (best == nullptr || better(*answer, *best, own)) best = &*answer;
   }
   // Whoever could not be asked may run what runs nowhere else.
   const bool runs = best != nullptr && active(*best) && best->state != State::crashed;
   if (trouble != nullptr && !runs) return tl::unexpected{*trouble};
-  if (best == nullptr) return fail(Errc::not_found, what, "no hypervisor knows it");
+  if (best == nullptr) return fail(Errc::not_found, what, "not found on any hypervisor");
   return *best;
 }
 

@@ -446,7 +446,7 @@ Result<void> Libvirt::destroy(const Domain& domain, const std::function<bool()>&
     given_up = !wanted();  // the way here may have taken long
     return given_up ? -1 : virDomainDestroy(handle);
   });
-  if (given_up) return fail(Errc::refused, "destroy " + domain.name, "nobody waits for it any more");
+  if (given_up) return fail(Errc::refused, "destroy " + domain.name, "the requester is no longer waiting");
   return destroyed;
 }
 

@@ -71,9 +71,9 @@ TEST_CASE("cluster control: the first step that fails ends a start, and says why
   const auto result = bench.run(ClusterVerb::start);
   REQUIRE_FALSE(result);
   CHECK(result.error().code == Errc::backend);
-  CHECK(result.error().what == "corosync.service does not start");
+  CHECK(result.error().what == "corosync.service failed to start");
   CHECK(result.error().why ==
-        "systemd: failed, the unit is failed (exit-code, status 0); it said: no such link; it logged: "
+        "systemd: failed, the unit is failed (exit-code, status 0); its last status: no such link; it logged: "
         "corosync is unhappy");
   CHECK(bench.systemd.jobs == Jobs{"StartUnit corosync.service"});
 }
@@ -83,7 +83,7 @@ TEST_CASE("cluster control: a start that is done but leaves nothing running has 
   bench.systemd.units["duetd.service"].after_start = "inactive";
   const auto result = bench.run(ClusterVerb::start);
   REQUIRE_FALSE(result);
-  CHECK(result.error().what == "duetd.service does not start");
+  CHECK(result.error().what == "duetd.service failed to start");
 }
 
 TEST_CASE("cluster control: without corosync nothing starts, and there is nothing to stop", "[execd]") {

@@ -27,7 +27,7 @@ TEST_CASE("file check: corosync.conf has two nodes, says whether it encrypts, an
   CHECK(why(FileKind::corosync_conf, conf(" crypto_cipher: none\n crypto_hash: none\n")).empty());
   CHECK(why(FileKind::corosync_conf, conf(" transport: udpu\n")).empty());
   CHECK(why(FileKind::corosync_conf, conf(" crypto_cipher: aes256\n")) ==
-        "corosync.conf is not installed: totem.crypto_hash is missing; 'none' has to be written there");
+        "corosync.conf was not installed: totem.crypto_hash is missing; to disable it, set it to 'none' explicitly");
   CHECK_FALSE(why(FileKind::corosync_conf, "totem {").empty());
   CHECK_FALSE(why(FileKind::corosync_conf, conf(crypto, "  nodeid: 2\n")).empty());
   CHECK_FALSE(why(FileKind::corosync_conf, conf(crypto) + "logging {\n logfile: /etc/cron.d/x\n}\n").empty());
@@ -37,11 +37,11 @@ TEST_CASE("file check: a key is one that its reader takes, and no refusal shows 
   const std::string good = std::string(127, 'k') + 'x';
   CHECK(why(FileKind::corosync_key, good).empty());
   CHECK(why(FileKind::corosync_key, good.substr(1)) ==
-        "corosync's key is not installed: it has 127 bytes, corosync wants 128");
+        "corosync's key was not installed: it has 127 bytes, corosync requires at least 128");
   CHECK(why(FileKind::corosync_key, std::string(256, '\0')) ==
-        "corosync's key is not installed: all its bytes are the same");
+        "corosync's key was not installed: all its bytes are the same");
   CHECK(why(FileKind::fence_key, "k").empty());
-  CHECK(why(FileKind::fence_key, std::string(4096, '\0')).starts_with("the fence key is not installed: "));
+  CHECK(why(FileKind::fence_key, std::string(4096, '\0')).starts_with("the fence key was not installed: "));
 }
 
 }  // namespace duet::execd

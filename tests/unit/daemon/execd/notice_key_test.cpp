@@ -27,7 +27,7 @@ TEST_CASE("notice key: it is derived from the file, and nothing else is told", "
     chmod(path.c_str(), 0622);
     const RunEnded refused = derive_notice_key({7, path});
     CHECK(refused.outcome.status != OpStatus::done);
-    CHECK(refused.outcome.reason.find("others may write it") != std::string::npos);
+    CHECK(refused.outcome.reason.find("other users can write to it") != std::string::npos);
     CHECK(refused.output.empty());
   }
   std::filesystem::remove(path);

@@ -138,7 +138,17 @@ TEST_CASE("unit operation: a start after which nothing runs has failed", "[execd
   const OpOutcome outcome = bench.run(Action::start);
   CHECK(outcome.status == OpStatus::done);
   CHECK(outcome.exit_code == 1);
-  CHECK_THAT(outcome.reason, Catch::Contains(after));
+  CHECK_THAT(outcome.reason, Catch::StartsWith(std::string{"web.service is "} + after + " right after starting"));
+  const bool exited = std::string_view{after} == "inactive";
+  CHECK_THAT(outcome.reason, Catch::Contains(exited ? "RemainAfterExit=yes" : "journalctl -u web.service"));
+}
+
+TEST_CASE("unit operation: a failed start job names the unit and its journal", "[execd]") {
+  UnitBench bench;
+  bench.unit().job_result = "failed";
+  const OpOutcome outcome = bench.run(Action::start);
+  CHECK(outcome.exit_code == 1);
+  CHECK(outcome.reason == "web.service failed to start (systemd: failed); see journalctl -u web.service");
 }
 
 TEST_CASE("unit operation: to a probe a unit whose start waits is not down", "[execd][S1]") {

@@ -92,7 +92,7 @@ TEST_CASE("client: a server that accepts and says nothing is told apart from a f
   const Listener listener{8};
   const Error error = error_at(listener.endpoint);
   CHECK(error.code == Errc::timeout);
-  CHECK(error.why.find("hangs") != std::string::npos);
+  CHECK(error.why.find("is hung") != std::string::npos);
 }
 
 TEST_CASE("client: another program on the port", "[tls]") {
@@ -105,7 +105,7 @@ TEST_CASE("client: another program on the port", "[tls]") {
   const Error error = error_at(listener.endpoint, test::patience);
   other.join();
   CHECK(error.code == Errc::malformed);
-  CHECK(error.what == "what answers on " + listener.endpoint.to_string() + " is not duet-admind");
+  CHECK(error.what == "the service on " + listener.endpoint.to_string() + " is not duet-admind");
 }
 
 TEST_CASE("client: a machine in the middle with a key of its own gets no byte", "[tls][V19]") {
@@ -117,7 +117,7 @@ TEST_CASE("client: a machine in the middle with a key of its own gets no byte", 
       Client::connect(ours, {"server4", {middle.endpoint()}, {expected.fingerprint()}}, boot_now() + test::patience);
   REQUIRE_FALSE(client);
   CHECK(client.error().code == Errc::not_permitted);
-  CHECK(client.error().what == "server4 has another key than expected on " + middle.endpoint().to_string());
+  CHECK(client.error().what == "server4 has an unexpected key on " + middle.endpoint().to_string());
   CHECK(client.error().why.find(evil.fingerprint()) != std::string::npos);
   REQUIRE(middle.wait_until([](Server&, OwnerView& view) { return !view.rejected.empty(); }));
   // It has not even learnt whose connection it was.

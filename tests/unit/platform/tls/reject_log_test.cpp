@@ -20,5 +20,5 @@ TEST_CASE("reject log: one line for each kind and second, with the number of the
   CHECK(lines.size() == 2);
   log.add(Reject::broken, "192.0.2.9:2", "no TLS greeting", start + 1s);
   REQUIRE(lines.size() == 3);
-  CHECK(lines[2].find("999 like it") != std::string::npos);
+  CHECK(lines[2].find("999 similar messages") != std::string::npos);
 }
