@@ -18,6 +18,7 @@ What each rule protects:
   protos     schemas: no maps, enumerations start with UNSPECIFIED, no number twice
   format     every file is as clang-format 14 writes it
   links      documents point to files that exist
+  citations  every cited page, section, decision and id can be looked up in docs/
 """
 import argparse
 import pathlib
@@ -27,7 +28,7 @@ import tempfile
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
-from rules import banned, documents, formatting, includes, mirror, protos, purity, sizes, state  # noqa: E402
+from rules import banned, citations, documents, formatting, includes, mirror, protos, purity, sizes, state  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -43,6 +44,7 @@ RULES = {
     "protos": protos.Protos(),
     "format": formatting.Format(),
     "links": documents.Links(),
+    "citations": citations.Citations(),
 }
 
 
