@@ -12,10 +12,11 @@ namespace {
 constexpr std::array general_table{
     Command{.words = "help",
             .synopsis = "[TOPIC | COMMAND...]",
-            .summary = "Help of a command or topic: tutorial exit-codes status-words scores fencing two-node formats "
-                       "pcs-differences.",
+            .summary =
+                "Show help for a command or topic: tutorial exit-codes status-words scores fencing two-node formats "
+                "pcs-differences.",
             .options = "json",
-            .examples = "help resource move\nhelp tutorial\nhelp --json | every command, for programs",
+            .examples = "help resource move\nhelp tutorial\nhelp --json | all commands, machine-readable",
             .json = true,
             .run = help},
     Command{.words = "version",
@@ -28,18 +29,18 @@ constexpr std::array general_table{
     Command{.words = "report",
             .also = "cluster report",
             .synopsis = "[FILE] [--from=T] [--to=T] [--overwrite]",
-            .summary = "Collect state, history, checks and journal of this node in one file, without secrets.",
+            .summary = "Collect this node's state, history, checks and journal in a file, without secrets.",
             .options = "from to overwrite",
-            .examples = "report | the last day, into a new file in this folder\n"
-                        "report crash.tar.gz --from 02:00 --to 02:30 | half an hour of tonight",
+            .examples = "report | the last day, into a new file in the current directory\n"
+                        "report crash.tar.gz --from 02:00 --to 02:30 | today from 02:00 to 02:30",
             .see = "duet events, duet doctor",
             .json = true,
             .max_args = 1,
             .run = report},
     Command{.words = "completion",
             .synopsis = "bash|zsh",
-            .summary = "Print the completion for a shell. The package has installed it already.",
-            .examples = "completion bash | for a shell without the package's files: source <(duet completion bash)",
+            .summary = "Print the shell completion script. The package already installs it.",
+            .examples = "completion bash | without the package, use: source <(duet completion bash)",
             .min_args = 1,
             .max_args = 1,
             .run = completion},
@@ -63,7 +64,7 @@ constexpr std::array later_ones{
     later("stonith sbd", "Watchdog self-fencing."),
     later("alert", "Alerts."),
     later("tag", "Tags."),
-    later("acl", "Roles.", "root and members of the group haclient administrate the cluster"),
+    later("acl", "Roles.", "root and members of the group haclient can administer the cluster"),
     later("watch", "Full screen view.", "duet status -w"),
     later("import", "Import a configuration."),
     later("resource clone", "Clones."),

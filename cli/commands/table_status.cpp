@@ -16,11 +16,11 @@ constexpr std::array status_table{
             .summary = "Show the cluster: health, nodes, resources, failures, fencing.",
             .options = "full hide-inactive check watch",
             .examples = "status | everything at a glance\n"
-                        "status hagroup | one resource, group, device or node with its reason\n"
+                        "status hagroup | state of one resource, group, device or node, with the reason\n"
                         "status --full | with node ids, fail counts and fencing history\n"
-                        "status --output-format json | for programs\n"
+                        "status --output-format json | machine-readable\n"
                         "status --output-format classic | the layout of CentOS 7\n"
-                        "status xml | the XML of Pacemaker's crm_mon, for monitoring systems\n"
+                        "status xml | Pacemaker's crm_mon XML, for monitoring systems\n"
                         "status --check | one line and exit code for a monitoring system",
             .exits = "0 shown   69 duetd is not running here   --check: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN",
             .see = "duet why, duet verify",
@@ -70,15 +70,15 @@ constexpr std::array status_table{
             .run = status_groups},
     Command{.words = "status wait",
             .synopsis = "[T]",
-            .summary = "Wait until nothing is under way any more.",
+            .summary = "Wait until the cluster is idle, with no actions in progress.",
             .examples = "status wait 60 | at most 60 seconds",
-            .exits = "0 at rest   124 time-out",
+            .exits = "0 idle   124 timeout",
             .json = true,
             .max_args = 1,
             .run = status_wait},
     Command{.words = "status query resource",
             .synopsis = "ID exists|is-type TYPE|is-state STATE [on-node NODE]|is-in-group [GROUP]",
-            .summary = "Answer one question by the exit code.",
+            .summary = "Test a condition on a resource and report the result in the exit code.",
             .examples = "status query resource VIP is-state started\n"
                         "status query resource VIP is-state started on-node server1\n"
                         "status query resource VIP is-in-group hagroup --quiet",
@@ -96,35 +96,35 @@ constexpr std::array status_table{
             .run = cluster_status},
     Command{.words = "why",
             .synopsis = "[ID [NODE] | NODE | health | --last-move ID]",
-            .summary = "Explain why something is where it is, or does not run, and what would change that.",
+            .summary = "Explain where a resource runs, why it does not run, and what would change that.",
             .options = "last-move",
-            .examples = "why VIP | why it runs where it runs, or does not run\n"
-                        "why VIP server4 | why it is not there\n"
-                        "why server4 | why a node is lost, fenced, in standby\n"
-                        "why health | all reasons of the health\n"
-                        "why --last-move VIP | what brought it to its node",
-            .exits = "0 explained   1 it is as it should be; --last-move: not known   105 no such object",
+            .examples = "why VIP | why VIP runs on its current node, or is not running\n"
+                        "why VIP server4 | why VIP is not running on server4\n"
+                        "why server4 | why a node is unreachable, fenced or in standby\n"
+                        "why health | all reasons for the current health state\n"
+                        "why --last-move VIP | what caused its last move",
+            .exits = "0 explained   1 nothing to explain (--last-move: cause unknown)   105 no such object",
             .see = "duet why-not, duet status",
             .json = true,
             .max_args = 2,
             .run = why},
     Command{.words = "why-not",
             .synopsis = "ID NODE",
-            .summary = "Explain why a resource is not on a node, and what would end each obstacle.",
+            .summary = "Explain why a resource is not running on a node and how to remove each blocker.",
             .examples = "why-not VIP server4",
-            .exits = "0 explained   1 it should be there",
+            .exits = "0 explained   1 nothing keeps it off that node",
             .json = true,
             .min_args = 2,
             .max_args = 2,
             .run = why_not},
     Command{.words = "events",
             .synopsis = "[-f] [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE] [--kind=K]",
-            .summary = "Tell the last fail-over step by step, or what happened last.",
+            .summary = "Show the last failover step by step, or the most recent events.",
             .options = "follow count since until resource node kind",
-            .examples = "events | the last fail-over: each step, and after how long the service was back\n"
+            .examples = "events | the last failover: each step and the time to recovery\n"
                         "events -n 50 | the last 50 events\n"
-                        "events -f | go on with what happens, until interrupted\n"
-                        "events --resource hagroup --since 10min | of one group, in the last 10 minutes",
+                        "events -f | follow new events until interrupted\n"
+                        "events --resource hagroup --since 10min | events of one group in the last 10 minutes",
             .see = "duet why --last-move, duet history, journalctl -u duetd",
             .json = true,
             .max_args = 0,
@@ -132,15 +132,15 @@ constexpr std::array status_table{
     Command{.words = "simulate",
             .synopsis = "[--down=NODE] [--down-link=N|all] [--fence-host-down[=DEVICE]] [--fail=ID@NODE] "
                         "[--standby=NODE] [-f FILE] [--at=N]",
-            .summary = "Show what would happen if: each step and each place with its reason. Changes nothing.",
+            .summary = "Predict the actions and placement after a failure or change. Changes nothing.",
             .options = "down down-link fence-host-down fail standby at",
-            .examples = "simulate --down server1 | the node is lost\n"
-                        "simulate --down-link all | the nodes lose each other: which one is fenced?\n"
-                        "simulate --fence-host-down --down server1 | and the fence host is away\n"
-                        "simulate --fail VIP@server1 | the resource is found dead\n"
+            .examples = "simulate --down server1 | server1 becomes unreachable\n"
+                        "simulate --down-link all | all links fail: which node is fenced?\n"
+                        "simulate --fence-host-down --down server1 | the fence host is down as well\n"
+                        "simulate --fail VIP@server1 | VIP fails on server1\n"
                         "simulate -f cluster.json | the file is applied\n"
                         "simulate --at 12 --down server1 | with the configuration of commit 12",
-            .exits = "0 all that runs would run   1 something would not",
+            .exits = "0 all running resources would still run   1 some would not",
             .see = "duet why; --dry-run of a command",
             .json = true,
             .max_args = 0,
@@ -148,15 +148,15 @@ constexpr std::array status_table{
     Command{
         .words = "crash-test",
         .synopsis = "--list | NODE --method=METHOD [--resource=ID] [--probe=URL] [--repeat=N] [--sync] [--dry-run]",
-        .summary = "Crash a node of a healthy pair on purpose, and tell what came of it.",
+        .summary = "Deliberately crash a node of a healthy cluster and report the result.",
         .options = "list method resource probe repeat sync dry-run",
-        .examples = "crash-test --list | the methods, and earlier drills on this machine\n"
-                    "crash-test server1 --method=sysrq | on server4, or a machine that is paired with both: a kernel "
-                    "panic of server1\n"
-                    "crash-test server1 --method=poweroff --probe=http://192.168.122.100/ | and how long clients had "
-                    "no answer\n"
-                    "crash-test server1 --method=resource --resource=haproxy --yes | only one resource fails",
-        .exits = "0 PASS   1 FAIL   77 not as root   107 refused: not confirmed, pair not well, or the node forbids it",
+        .examples = "crash-test --list | list the methods and earlier crash tests on this machine\n"
+                    "crash-test server1 --method=sysrq | kernel panic on server1; run it on server4 or on a machine "
+                    "paired with both nodes\n"
+                    "crash-test server1 --method=poweroff --probe=http://192.168.122.100/ | also measure the outage "
+                    "that clients see\n"
+                    "crash-test server1 --method=resource --resource=haproxy --yes | make only one resource fail",
+        .exits = "0 PASS   1 FAIL   77 needs root   107 refused: unconfirmed, cluster unhealthy, or node forbids it",
         .see = "duet simulate --down, duet events, duet doctor",
         .json = true,
         .max_args = 1,
@@ -164,7 +164,7 @@ constexpr std::array status_table{
     Command{.words = "verify",
             .also = "cluster verify;config verify",
             .synopsis = "[FILE] [--full]",
-            .summary = "Check the configuration, of the cluster or in a file.",
+            .summary = "Validate the cluster's configuration or a configuration file.",
             .options = "full live-check show-errors",
             .examples = "verify | errors only\nverify -v | with warnings and hints\nverify plan.json | needs no daemon",
             .exits = "0 valid   78 not valid",
@@ -174,12 +174,13 @@ constexpr std::array status_table{
             .run = verify},
     Command{.words = "doctor",
             .synopsis = "[AREA...] [--node=NODE] [--fail-on=warning|error] [--fix]",
-            .summary = "Look for what breaks pairs: on both nodes, between them, and towards the fence host.",
+            .summary = "Check both nodes, their network and the fence host for common problems.",
             .options = "node fail-on fix",
-            .examples = "doctor | everything; only what is wrong is shown\n"
-                        "doctor -v | what is right, too\n"
-                        "doctor --fix | carry out what can be mended at once, after a question each\n"
-                        "doctor fence network | some areas: names network firewall corosync clock fence service agents "
+            .examples = "doctor | run all checks and show only the problems\n"
+                        "doctor -v | also show the checks that passed\n"
+                        "doctor --fix | apply the automatic fixes, asking before each\n"
+                        "doctor fence network | only these areas, out of: names network firewall corosync clock fence "
+                        "service agents "
                         "config system foreign",
             .exits = "0 nothing found   1 warnings   2 errors",
             .see = "duet verify, duet why health",

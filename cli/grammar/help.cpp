@@ -118,11 +118,11 @@ std::string command_help(CommandTable table, const Command& command) {
     }
   }
   if (command.kind == Kind::later) {
-    return text + "\nNot in this version yet.\n" +
+    return text + "\nNot available in this version.\n" +
            (command.see.empty() ? "" : fmt::format("Instead: {}\n", command.see));
   }
   text += fmt::format("\nExamples:\n{}", examples(command));
-  text += fmt::format("\nOptions:\n{}  {:<38} {}\n", options_text(command), "-h, --help", "this text");
+  text += fmt::format("\nOptions:\n{}  {:<38} {}\n", options_text(command), "-h, --help", "show this help");
   if (!command.exits.empty()) text += fmt::format("Exit:  {}\n", command.exits);
   const std::string page = fmt::format("duet(8)");
   text += command.see.empty() ? fmt::format("See:   {}\n", page) : fmt::format("See:   {}, {}\n", command.see, page);
@@ -139,7 +139,7 @@ std::string group_help(CommandTable table, std::string_view prefix) {
       text += fmt::format("  {:<34} {}\n", command.words, command.summary);
     }
   }
-  return text + fmt::format("Help of one: duet {} VERB --help\n", prefix);
+  return text + fmt::format("Help for a command: duet {} VERB --help\n", prefix);
 }
 
 std::string top_help(CommandTable table) {
