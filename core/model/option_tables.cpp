@@ -14,35 +14,43 @@ namespace {
 
 constexpr std::array meta_attributes{
     AttributeInfo{"critical", ValueKind::boolean, "true",
-                  "Where it cannot run, what it runs with does not stay; false: it stays stopped alone"},
+                  "If this resource cannot run on a node, the resources it is colocated with move too; false: they "
+                  "stay and only this resource is stopped"},
     AttributeInfo{"failure-timeout", ValueKind::duration, "0s",
-                  "Failures are forgotten after this time without another one; 0s: never"},
+                  "Failures expire after this time without a new failure; 0s: never"},
     AttributeInfo{"is-managed", ValueKind::boolean, "true",
-                  "false: it is neither started nor stopped, failures are only shown"},
-    AttributeInfo{"maintenance", ValueKind::boolean, "false", "true: neither started, stopped nor monitored"},
+                  "false: the cluster neither starts nor stops the resource, and only reports its failures"},
+    AttributeInfo{"maintenance", ValueKind::boolean, "false",
+                  "true: the cluster does not start, stop or monitor the resource"},
     AttributeInfo{"migration-threshold", ValueKind::number, "INFINITY",
-                  "So many failures on a node ban it from there; 0: never"},
+                  "Number of failures on a node after which the resource is banned from that node; 0: never"},
     AttributeInfo{"multiple-active", ValueKind::multiple, "stop_start",
-                  "What follows when it is found running on both nodes"},
+                  "What to do when the resource is found running on both nodes"},
     AttributeInfo{"priority", ValueKind::number, "0",
-                  "Who is placed first, and which node is favoured when the nodes fence each other"},
+                  "Decides which resource is placed first, and which node is the preferred survivor when the nodes "
+                  "fence each other"},
     AttributeInfo{"requires", ValueKind::needs, "fencing",
-                  "What must hold before it starts: a lost node is known to be off. Less than that is refused"},
-    AttributeInfo{"resource-stickiness", ValueKind::number, "0", "How much it prefers to stay where it runs"},
-    AttributeInfo{"target-role", ValueKind::role, "Started", "Stopped: it does not run anywhere"},
+                  "Condition for starting the resource: an unreachable node must be known to be off. Weaker conditions "
+                  "are refused"},
+    AttributeInfo{"resource-stickiness", ValueKind::number, "0",
+                  "How strongly the resource prefers to stay on its current node"},
+    AttributeInfo{"target-role", ValueKind::role, "Started", "Stopped: the resource does not run on any node"},
 };
 
 constexpr std::array operation_options{
-    AttributeInfo{"interval", ValueKind::duration, "1min",
-                  "How often a monitor runs. Other operations have none. 0s: the probe before the first start"},
-    AttributeInfo{"timeout", ValueKind::duration, "20s", "After this time the agent is killed: the operation failed"},
-    AttributeInfo{"on-fail", ValueKind::on_fail, "restart",
-                  "What follows from a failure; of a stop: fence, without fencing block"},
+    AttributeInfo{
+        "interval", ValueKind::duration, "1min",
+        "How often a monitor runs; other operations have no interval. 0s means the probe before the first start"},
+    AttributeInfo{"timeout", ValueKind::duration, "20s",
+                  "After this time the agent is killed and the operation counts as failed"},
+    AttributeInfo{
+        "on-fail", ValueKind::on_fail, "restart",
+        "What to do when the operation fails. For stop the default is fence, or block if fencing is disabled"},
     AttributeInfo{"enabled", ValueKind::boolean, "true", "false: this monitor does not run"},
     AttributeInfo{"start-delay", ValueKind::duration, "0s", "Time between the start and the first run of this monitor"},
     AttributeInfo{"OCF_CHECK_LEVEL", ValueKind::number, "0",
-                  "How deep a monitor looks; what that means says the agent"},
-    AttributeInfo{"record-pending", ValueKind::boolean, "true", "No effect: what is under way is always shown"},
+                  "How thorough the monitor's check is; the agent defines the levels"},
+    AttributeInfo{"record-pending", ValueKind::boolean, "true", "No effect: pending operations are always shown"},
 };
 
 constexpr std::array operation_defaults{std::string_view{"timeout"}, std::string_view{"on-fail"},
@@ -50,20 +58,22 @@ constexpr std::array operation_defaults{std::string_view{"timeout"}, std::string
 
 constexpr std::array device_parameters{
     AttributeInfo{"pcmk_host_map", ValueKind::text, "",
-                  "Which plug or virtual machine is which node: NODE:PLUG;NODE:PLUG"},
+                  "Maps node names to plugs or virtual machines: NODE:PLUG;NODE:PLUG"},
     AttributeInfo{"pcmk_host_list", ValueKind::text, "", "Nodes that the device can fence under their own names"},
     AttributeInfo{"pcmk_host_check", ValueKind::text, "",
-                  "static-list: only map and list count; dynamic-list: the device is asked; none: it can fence all"},
-    AttributeInfo{"pcmk_host_argument", ValueKind::text, "plug", "Parameter by which the agent gets the target"},
-    AttributeInfo{"pcmk_delay_base", ValueKind::duration, "0s", "Wait before fencing; also NODE:TIME;NODE:TIME"},
-    AttributeInfo{"pcmk_delay_max", ValueKind::duration, "0s", "Wait by chance between pcmk_delay_base and this"},
-    AttributeInfo{"pcmk_action_limit", ValueKind::number, "1", "No effect: one device does one thing at a time"},
-    AttributeInfo{"pcmk_ACTION_action", ValueKind::text, "ACTION",
-                  "What the agent is asked for in place of this action"},
-    AttributeInfo{"pcmk_ACTION_timeout", ValueKind::duration, "stonith-timeout", "Time-out of this action"},
-    AttributeInfo{"pcmk_ACTION_retries", ValueKind::number, "", "No effect: fencing is tried until it succeeds"},
+                  "How to find the nodes that the device can fence. static-list: use only the host map and host list; "
+                  "dynamic-list: query the device; none: assume that it can fence every node"},
+    AttributeInfo{"pcmk_host_argument", ValueKind::text, "plug", "Agent parameter that receives the fencing target"},
+    AttributeInfo{"pcmk_delay_base", ValueKind::duration, "0s", "Delay before fencing; per node: NODE:TIME;NODE:TIME"},
+    AttributeInfo{"pcmk_delay_max", ValueKind::duration, "0s",
+                  "Delay fencing by a random time between pcmk_delay_base and this value"},
+    AttributeInfo{"pcmk_action_limit", ValueKind::number, "1", "No effect: a device runs one action at a time"},
+    AttributeInfo{"pcmk_ACTION_action", ValueKind::text, "ACTION", "Agent action to run instead of ACTION"},
+    AttributeInfo{"pcmk_ACTION_timeout", ValueKind::duration, "stonith-timeout", "Timeout for ACTION"},
+    AttributeInfo{"pcmk_ACTION_retries", ValueKind::number, "", "No effect: fencing is retried until it succeeds"},
     AttributeInfo{"notice", ValueKind::boolean, "false",
-                  "true: the host's duet-virtd tells at once that a node's machine has ended (fence_xvm)"},
+                  "true: duet-virtd on the host notifies the cluster immediately when a node's virtual machine stops "
+                  "(fence_xvm only)"},
 };
 
 constexpr std::array<std::string_view, 6> agent_actions{"reboot", "off", "on", "status", "monitor", "list"};
@@ -85,7 +95,7 @@ std::string_view allowed_form(ValueKind kind) {
     case ValueKind::multiple:
       return "stop_start, stop_only, stop_unexpected or block";
     case ValueKind::needs:
-      return "fencing; with stonith-enabled=false quorum";
+      return "fencing, or quorum if stonith-enabled=false";
     case ValueKind::text:
       return "text";
   }

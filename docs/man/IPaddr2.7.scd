@@ -15,12 +15,12 @@ IPaddr2 - resource agent for a virtual IPv4 or IPv6 address
 
 # DESCRIPTION
 
-The agent brings one address up on one node and tells the neighbours where it is now. It takes the parameters of
-ocf:heartbeat:IPaddr2 that concern a single address. Where that agent is not installed, ocf:heartbeat:IPaddr2 means this
-one; ocf:duet:IPaddr2 always does.
+The agent adds one address to one node and announces its new location to the neighbours. It accepts the parameters of
+ocf:heartbeat:IPaddr2 that concern a single address. If that agent is not installed, the name ocf:heartbeat:IPaddr2
+refers to this agent; ocf:duet:IPaddr2 always does.
 
-It needs no other program: addresses are changed through netlink, announcements and the duplicate check are sent through
-a packet socket.
+It needs no other program: it changes addresses through netlink, and sends announcements and the duplicate address check
+through a packet socket.
 
 # PARAMETERS
 
@@ -30,47 +30,48 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 	The address without prefix length.
 
 *nic*
-	The interface. Default: the one that has an address in the same network; the longest prefix wins. Required for
-	link-local IPv6 addresses. An interface that carries no other address is set up if it is down.
+	The network interface. Default: the interface that has an address in the same network; the longest prefix wins.
+	Required for link-local IPv6 addresses. An interface that is down and has no other address is brought up.
 
 *cidr_netmask*
-	Prefix length, for IPv4 also a mask such as 255.255.255.0. Default: as the address in the same network.
+	Prefix length or, for IPv4, a mask such as 255.255.255.0. Default: that of the existing address in the same network.
 
 *broadcast*
 	IPv4: an address, + (all host bits set, the default) or - (all cleared).
 
 *iflabel*
-	IPv4: label behind the interface name, together at most 15 characters.
+	IPv4: label appended to the interface name; together at most 15 characters.
 
 *duplicate_check* (true)
-	Refuse a start while another host has the address. *run_arping=true* means the same.
+	Refuse to start while another host has the address. *run_arping=true* is equivalent.
 
 *nodad* (false)
-	IPv6: usable at once, without duplicate detection by the kernel. It is left out as well after duplicate_check.
+	IPv6: skip the kernel's duplicate address detection, so that the address is usable immediately. The detection is
+	also skipped after duplicate_check.
 
 *noprefixroute* (false)
-	Add no route for the network of the address.
+	Do not add a route for the network of the address.
 
 *preferred_lft* (forever)
 	IPv6: preferred lifetime in seconds. With 0 the address is never the source of a new connection.
 
 *arp_count* (5), *arp_interval* (200)
-	Number of first announcements and milliseconds between them.
+	Number of initial announcements, and the milliseconds between them.
 
 *arp_count_refresh* (0)
-	Announcements with each monitor.
+	Number of announcements sent with each monitor.
 
 *arp_bg* (true)
-	Send all but the first announcement from the background.
+	Send all announcements after the first in the background.
 
 *flush_routes* (false)
 	Flush the IPv4 routing cache after a stop.
 
 *network_namespace*
-	Name of a network namespace in which the address lives.
+	Name of the network namespace to add the address in.
 
 *arp_sender*, *send_arp_opts*, *lvs_ipv6_addrlabel_value*
-	Accepted, without effect.
+	Accepted and ignored.
 
 *lvs_support*, *lvs_ipv6_addrlabel*, *mac*, *clusterip_hash*, *unique_clone_address*, clones with globally unique instances
 	Not supported. Values other than the defaults are refused with exit code 6.
@@ -78,35 +79,37 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 # ACTIONS
 
 *start*
-	Finds the interface, asks the network for another host that has the address, adds it and announces it. Three
-	questions are sent within 100 ms; if nobody has answered 150 ms after the first, the address is free. While a host
-	answers, the question is repeated for 3 seconds, because a node that was just powered off may answer for a moment;
-	then the start fails and names the MAC address. A start fails as well if the interface is down or has no carrier.
+	Finds the interface, checks that no other host has the address, then adds and announces the address. The check sends
+	three probes within 100 ms; the address is free if no reply has arrived 150 ms after the first. While a host
+	replies, the check is repeated for up to 3 seconds, because a node that was just powered off may still reply
+	briefly; after that the start fails and reports the host's MAC address. The start also fails if the interface is
+	down or has no carrier.
 
 *stop*
-	Removes the address. What is not there is stopped. Other addresses of the same network stay, whatever
-	promote_secondaries says.
+	Removes the address; succeeds if the address is already absent. Other addresses in the same network are kept,
+	regardless of promote_secondaries.
 
 *monitor*, *status*
-	The address is there, and its interface is up and has a carrier. The prefix length is not compared.
+	Checks that the address is present and that its interface is up and has a carrier. The prefix length is not
+	compared.
 
 *validate-all*
-	Checks the parameters; with OCF_CHECK_LEVEL=10 also whether this node has an interface for the address.
+	Checks the parameters. With OCF_CHECK_LEVEL=10, also checks that this node has an interface for the address.
 
 # ANNOUNCEMENTS
 
-Each is one gratuitous ARP request and one reply, or one unsolicited neighbour advertisement. The first is sent before
-start returns. With arp_bg the others follow from a process of their own (_ipaddr2-arp_): arp_count at arp_interval, and
-at 1, 2, 3, 4.5, 8, 15 and 30 seconds in case that a switch did not forward the first ones. The process looks at the
-address before each packet, ends when the address is removed, and never lives longer than 65 seconds.
+An announcement is one gratuitous ARP request and one reply, or one unsolicited neighbour advertisement. The first is
+sent before start returns. With arp_bg, a separate process (_ipaddr2-arp_) sends the rest: arp_count announcements at
+arp_interval, and more after 1, 2, 3, 4.5, 8, 15 and 30 seconds in case a switch did not forward the first ones. The
+process checks the address before each packet, exits when the address is removed, and never runs longer than 65 seconds.
 
 # EXIT CODES
 
 *0*
-	Done; monitor: running.
+	Success; for monitor: running.
 
 *1*
-	Failed: another host has the address, the interface is down or has no carrier, the kernel refused.
+	Failure: another host has the address, the interface is down or has no carrier, or the kernel rejected the change.
 
 *2*
 	The label is too long for the interface that was found on this node.
@@ -118,15 +121,15 @@ address before each packet, ends when the address is removed, and never lives lo
 	start and stop need root.
 
 *5*
-	This node has no interface for the address, or no such network namespace.
+	This node has no interface for the address, or the network namespace does not exist.
 
 *6*
-	A parameter is wrong.
+	A parameter is invalid.
 
 *7*
-	monitor: the address is not here.
+	For monitor: the address is not on this node.
 
-Each failure but 7 comes with a reason on standard error behind _ocf-exit-reason:_.
+For every failure except 7, the agent prints a reason on standard error after _ocf-exit-reason:_.
 
 # EXAMPLE
 

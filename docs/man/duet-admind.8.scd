@@ -5,7 +5,7 @@ duet-admind(8) "Duet" "System administration"
 
 # NAME
 
-duet-admind - pairs machines, sets clusters up, starts and stops them
+duet-admind - daemon that pairs nodes and sets up, starts and stops clusters
 
 # SYNOPSIS
 
@@ -15,76 +15,78 @@ duet-admind - pairs machines, sets clusters up, starts and stops them
 
 # DESCRIPTION
 
-*duet-admind* carries out what *duet*(8) is asked for when a cluster is made or changed as a whole: *cluster auth*, *cluster setup*,
-*cluster start*, *stop*, *enable*, *destroy*, changes of _corosync.conf_ and of keys. It runs on every node from boot, also before
-there is a cluster. A command goes on to its end when its terminal is closed.
+*duet-admind* runs the *duet*(8) commands that create a cluster or change it as a whole: *cluster auth*, *cluster
+setup*, *cluster start*, *stop*, *enable*, *destroy*, and changes to _corosync.conf_ and to keys. It runs on every node
+from boot, even before a cluster exists. A command runs to completion even if its terminal is closed.
 
-It runs as user _duet_ without capabilities. What needs root is done by *duet-execd*(8), which installs three files and controls two
-units for it, and nothing else.
+It runs as user _duet_ without capabilities. For work that needs root it uses *duet-execd*(8), which only installs three
+files and controls two units on its behalf.
 
 # PAIRING
 
-Two machines know each other by their keys. They are paired once, in one of two ways:
+Nodes authenticate each other by their keys. They are paired once, in one of two ways:
 
-*By a code*
-	On the new machine *duet token* prints a code. It is good for one machine, for ten minutes and five tries. On the
-	other one: *duet cluster auth server4 --token CODE*.
+*With a code*
+	Run *duet token* on the new machine. The code that it prints is valid for one machine, ten minutes and five
+	attempts. Then run *duet cluster auth server4 --token CODE* on the other machine.
 
-*By a password*
-	Where the user _hacluster_ has been given a password on the new machine, *duet cluster auth server4* asks for it. The key of
-	that machine is shown first; compare it with what *duet token* prints there. Only then the password is sent.
+*With a password*
+	If the user _hacluster_ has a password on the new machine, *duet cluster auth server4* prompts for it. The command
+	first shows the key of that machine; compare it with the one that *duet token* prints there. The password is sent
+	only after you have confirmed the key.
 
-Everybody else who connects can do nothing but try this, within narrow bounds. *duet host deauth server4* ends it on both sides.
+A client that is not paired can only attempt to pair, within strict limits. *duet host deauth server4* removes the
+pairing on both sides.
 
-# WHERE IT LISTENS
+# LISTENING ADDRESSES
 
-On TCP port 2224. Before the machine is in a cluster: on each address by which others can reach it. In a cluster: only on
-those that _/etc/corosync/corosync.conf_ gives it.
+The daemon listens on TCP port 2224. Before the machine is in a cluster, it listens on every address that other machines
+can reach. In a cluster, it listens only on the node's addresses in _/etc/corosync/corosync.conf_.
 
 # OPTIONS
 
-Options for the service go into *DUET_ADMIND_OPTIONS* in _/etc/default/duet-admind_.
+Set options for the service in *DUET_ADMIND_OPTIONS* in _/etc/default/duet-admind_.
 
 *--port* _PORT_
-	Listen there instead of on port 2224. Other nodes learn it when they are paired.
+	Listen on this port instead of 2224. Other nodes learn the port during pairing.
 
 *--listen* _ADDRESS_
 	Listen on this address only. May be given more than once.
 
 *-f*, *--foreground*
-	Log to standard error instead of the system's log.
+	Log to standard error instead of the system log.
 
 *-d*, *--debug*
-	Log everything.
+	Enable debug logging.
 
 *--state-dir* _DIR_
-	Where its key and the keys of known nodes are, by default _/var/lib/duet-admind_.
+	Directory for the daemon's key and the keys of paired nodes. Default: _/var/lib/duet-admind_.
 
 *--socket* _PATH_
-	Listen for *duet* there instead of on the descriptor that systemd hands over.
+	Listen for *duet* on this socket instead of the one that systemd passes.
 
 *--exec-socket* _PATH_
-	Where duet-execd listens, by default _/run/duet/execd-admin.sock_.
+	Socket of duet-execd. Default: _/run/duet/execd-admin.sock_.
 
 *-h*, *--help*; *--version*
-	Help; version.
+	Show help; show the version.
 
 # SIGNALS
 
 *TERM*
-	End, after the commands that are under way, at most 20 seconds later.
+	Exit when the running commands have finished, after at most 20 seconds.
 
 *HUP*
-	Look again where to listen. It does so by itself when addresses change.
+	Re-evaluate which addresses to listen on. This also happens automatically when addresses change.
 
 # FILES
 
 _/var/lib/duet-admind_
-	Its private key, the keys of known nodes, changes that are not finished. Owner duet, mode 0700. Never copy it to another
-	machine: two machines with one key refuse each other.
+	The private key, the keys of paired nodes, and unfinished changes. Owner duet, mode 0700. Never copy this directory
+	to another machine: two machines with the same key refuse each other.
 
 _/run/duet/admind.sock_
-	Where *duet* asks. Owner root, group haclient, mode 0660.
+	Socket for *duet*. Owner root, group haclient, mode 0660.
 
 # SEE ALSO
 

@@ -5,7 +5,7 @@ duet-execd(8) "Duet" "System administration"
 
 # NAME
 
-duet-execd - runs agents and units for duetd, changes the machine for duet-admind
+duet-execd - daemon that runs agents, units and other privileged operations for Duet
 
 # SYNOPSIS
 
@@ -15,82 +15,85 @@ duet-execd - runs agents and units for duetd, changes the machine for duet-admin
 
 # DESCRIPTION
 
-*duet-execd* is the only part of Duet that runs as root on a node. It takes typed orders from *duetd*(8) over a local
-socket and decides nothing: it runs resource agents, init scripts and fence agents, starts and stops units through
-systemd, and tells at once when something that should run has gone. It opens no network socket, and runs nothing outside
-the directories named under *FILES*.
+*duet-execd* is the only part of Duet that runs as root on a node. It receives typed requests from *duetd*(8) over a
+local socket and makes no decisions. It runs resource agents, init scripts and fence agents, starts and stops units
+through systemd, and reports immediately when something that should be running has exited or disappeared. It opens no
+network socket and runs no program outside the directories listed under *FILES*.
 
-Each agent runs under a supervisor of its own, *duet-run*, in its own session, process group and cgroup, with a clean
-environment. At its time-out everything in it is killed. Of its output 64 KiB are kept, of meta-data and lists 1 MiB.
+Each agent runs under its own supervisor, *duet-run*, in its own session, process group and cgroup, with a clean
+environment. On timeout, all of its processes are killed. Up to 64 KiB of its output is kept, or 1 MiB for meta-data and
+list actions.
 
-A restart of duet-execd stops nothing: agents go on under their supervisors, and the next duet-execd takes their results.
+Restarting duet-execd stops nothing: agents keep running under their supervisors, and the new duet-execd collects their
+results.
 
-When a systemd unit is a resource, a drop-in at run time (_50-duet.conf_) keeps systemd from restarting it by itself.
+For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
+automatically.
 
-# THE MACHINE ITSELF
+# NODE ADMINISTRATION
 
-On a second socket *duet-execd* takes the orders of *duet-admind*(8), which speaks with other machines and has no rights
-itself. There are few, and none can name a path, a unit or a command:
+On a second socket, *duet-execd* serves *duet-admind*(8), which communicates with other machines and has no privileges
+itself. Only the following requests exist, and none can specify a path, a unit or a command:
 
-- Install _corosync.conf_, corosync's key and the fence key. Contents are checked, all files of a change take effect or
-  none, also over a power cut, and what they replace is kept once as _NAME.duet-previous_.
-- Tell what is installed. A key is handed over for the other node of the cluster, and the log says so.
-- Start and stop the cluster: corosync and *duetd*(8). *kill* ends both at once; resources go on running without anybody
-  who watches them, and the other node will fence this one.
-- Start it at boot, or not.
-- Destroy it: stop, do not start at boot, move configuration, key and the state of duetd aside. One copy stays until the
-  next time, for root only.
-- Check a password for pairing with another machine. The user must be in the group _haclient_; only then *duet-checkpw*
-  asks PAM, service _duet_, about the password and the account. Whatever PAM does not confirm within 10 seconds is
-  refused. The log has the reason; the other machine is not told.
+- Install _corosync.conf_, the corosync key and the fence key. The contents are validated, and a change is atomic
+  across all its files, even after a power cut. The previous version of each file is kept as _NAME.duet-previous_.
+- Report what is installed. A key can be read out for the other node of the cluster; this is logged.
+- Start and stop the cluster, that is, corosync and *duetd*(8). *kill* terminates both immediately; resources keep
+  running unmonitored, and the other node will fence this one.
+- Enable or disable starting the cluster at boot.
+- Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a
+  backup. One backup is kept, readable only by root, until a cluster is destroyed again.
+- Check a password for pairing with another machine. Only if the user is in the group _haclient_ does *duet-checkpw*
+  check the password and the account through the PAM service _duet_. The password is refused unless PAM accepts it
+  within 10 seconds. The reason is logged but not sent to the other machine.
 
 # LIMITS
 
-What only looks - monitor, probe, meta-data, status and list of a fence agent - may have 1 GiB of data in each process and
-512 processes at one time. Beyond that it fails, or is killed and counts as failed with the reason. Starts, stops and
-power actions have no such bounds: a service would inherit them, and a bound that is too small must not make a fencing or
-prevent one.
+Read-only operations (monitor, probe, meta-data, and a fence agent's status and list) are limited to 1 GiB of data per
+process and 512 simultaneous processes. An operation that exceeds a limit fails, or is killed and recorded as failed
+with the reason. Starts, stops and power actions have no such limits: a service would inherit them, and a limit that is
+too low must neither cause nor prevent fencing.
 
-32 monitors and probes of agents run at one time; more wait for their turn, and their time-outs count from when they
-begin. Starts, stops, fence agents and systemd units never wait.
+At most 32 agent monitors and probes run at the same time. Further ones are queued, and their timeouts begin when they
+start to run. Starts, stops, fence agents and systemd units are never queued.
 
-Agents write no core dumps.
+Core dumps are disabled for agents.
 
 # OPTIONS
 
-For tests. Options for the service go into *DUET_EXECD_OPTIONS* in _/etc/default/duet-execd_.
+The options are intended for tests. Set options for the service in *DUET_EXECD_OPTIONS* in _/etc/default/duet-execd_.
 
 *--foreground*
 	Log to standard error.
 
 *--socket* _PATH_
-	Listen there instead of on the descriptor that systemd hands over.
+	Listen for duetd on this socket instead of the one that systemd passes.
 
 *--admin-socket* _PATH_
-	The same for the orders of duet-admind.
+	Listen for duet-admind on this socket instead of the one that systemd passes.
 
 *--run-directory* _PATH_, *--supervisor* _PATH_, *--password-checker* _PATH_, *--etc-directory* _PATH_, *--lib-directory* _PATH_, *--ocf-directory* _PATH_, *--own-fence-directory* _PATH_, *--fence-directory* _PATH_, *--init-directory* _PATH_
-	Other places than those under *FILES*.
+	Override the paths listed under *FILES*.
 
 *--cgroup* _NAME_
-	Name of the directory of cgroups, by default duet-ops.
+	Name of the cgroup directory. Default: duet-ops.
 
 *--client-user* _NAME_
-	Who may give orders besides root, by default duet.
+	The user, besides root, that may send requests. Default: duet.
 
 *--trace* _FILE_
-	Append which agents ran, as JSON lines, for the checkers of Duet's tests.
+	Append a JSON line for each agent run to _FILE_, for the checkers in Duet's tests.
 
 # EXIT STATUS
 
 *0*
-	Ended by a signal TERM or INT.
+	Terminated by SIGTERM or SIGINT.
 
 *1*
-	It cannot work here; the log says why.
+	The daemon cannot run on this machine; see the log for the reason.
 
 *64*
-	Wrong options.
+	Invalid options.
 
 # FILES
 
@@ -98,7 +101,7 @@ _/usr/lib/ocf/resource.d/_
 	OCF resource agents, PROVIDER/TYPE.
 
 _/usr/libexec/duet/fence\_\*_, _/usr/sbin/fence\_\*_
-	Fence agents. One of Duet itself is taken before one of the same name from another package.
+	Fence agents. Duet's own agent takes precedence over one of the same name from another package.
 
 _/etc/init.d_
 	Init scripts.
@@ -107,22 +110,23 @@ _/usr/libexec/duet/duet-run_
 	The supervisor of an agent.
 
 _/run/duet/execd.sock_
-	Where duetd gives its orders. Owner root, group duet, mode 0660.
+	Socket for duetd. Owner root, group duet, mode 0660.
 
 _/run/duet/execd-admin.sock_
-	Where duet-admind gives its orders. Owner root, group duet, mode 0660.
+	Socket for duet-admind. Owner root, group duet, mode 0660.
 
 _/etc/corosync/corosync.conf_, _/etc/corosync/authkey_, _/etc/cluster/fence\_xvm.key_
-	What duet-admind may have installed. Beside them _\*.duet-staged_ (not in force yet) and _\*.duet-previous_.
+	The files that duet-admind can have installed. _\*.duet-staged_ (not yet in effect) and _\*.duet-previous_ are
+	stored next to them.
 
 _/var/lib/duet-execd_
-	Which change of these files is under way; the state of a destroyed cluster.
+	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.
 
 _/usr/libexec/duet/duet-checkpw_, _/usr/lib/pam.d/duet_
-	Checks passwords; which ones are accepted. A file _/etc/pam.d/duet_ takes the place of the latter.
+	The password checker and its PAM configuration. _/etc/pam.d/duet_, if it exists, overrides that configuration.
 
 _/run/duet/ops_, _/run/duet/services_
-	Orders and results that must survive a restart; cgroups of what agents started.
+	Requests and results that must survive a restart; cgroups of the processes that agents started.
 
 # SEE ALSO
 

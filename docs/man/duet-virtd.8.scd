@@ -17,28 +17,31 @@ duet-virtd - powers libvirt domains on and off for the fence agents of their clu
 
 # DESCRIPTION
 
-The daemon runs on the machine on which the nodes of a cluster run as virtual machines or containers. It receives the
-requests of *fence_xvm*(8), checks that they were made with the shared key, calls the agent back, and switches the domain
-by libvirt. It reads the configuration of fence_virtd, *fence_virt.conf*(5), and takes its place; the original agent and
-ours work with either. Only one of the two can run: both want UDP port 1229. So does *duetd*(8) for its notices, if the host
-is a node itself: then one of them needs another port.
+The daemon runs on the host on which the cluster nodes run as virtual machines or containers. It receives requests from
+*fence_xvm*(8), verifies that they were signed with the shared key, calls the agent back, and powers the domain on or
+off through libvirt. It replaces fence_virtd and reads the same configuration file, *fence_virt.conf*(5); both the
+original agent and Duet's work with either daemon. Only one of the two daemons can run, because both use UDP port 1229.
+If the host is itself a cluster node, *duetd*(8) also uses that port for host notices, so one of them needs a different
+port.
 
-Several processes share the work. The parser reads what comes from the network; it is an unprivileged user without any
-capability. The helper talks to libvirt; it hears nobody but the parser and has no network. A follower for each hypervisor
-has the rights of the helper and tells the parser which domain has ended; a watcher starts another one when it dies, and
-an heir takes the watcher's place. The daemon is started as root, also where there
-is no systemd, and arranges this itself.
+The daemon consists of several processes. The _parser_ handles network input; it runs as an unprivileged user without
+capabilities. The _helper_ talks to libvirt; it accepts input only from the parser and has no network access. For each
+hypervisor, an event listener with the helper's privileges reports stopped domains to the parser. A supervisor restarts
+the listener if it dies, and a standby process replaces the supervisor. Start the daemon as root; it sets up these
+processes and their privileges itself, with or without systemd.
 
 # SETUP
 
-*duet-virtd setup* writes the configuration and the key without a question, checks everything as *--check* does, and
-tells the next command. What is there stays, unless an option says otherwise.
+*duet-virtd setup* writes the configuration and the key without prompting, runs the same checks as *--check*, and prints
+the next command to run. Existing settings are kept unless an option overrides them.
 
 *--interface* _IF_
-	Where the nodes are. Default: the one bridge with interfaces of domains, else virbr0.
+	The interface that the nodes are attached to. Default: the bridge that has domain interfaces, if there is exactly
+	one; otherwise virbr0.
 
 *--domains* _NODE:DOMAIN,..._
-	These nodes, by name or address, may switch these domains and nobody anything else. Replaces all groups.
+	Allow these nodes, given by name or address, to power these domains on and off, and deny everything else. Replaces
+	all groups.
 
 *--uri* _URI_
 	The hypervisor. Default: qemu:///system.
@@ -47,130 +50,144 @@ tells the next command. What is there stays, unless an option says otherwise.
 	Default: /etc/cluster/fence_xvm.key.
 
 *--from* _NODE_ *--token* _CODE_
-	Fetch the key from this node (TCP port 2224), as *duet stonith key distribute* or *rotate* prints it there; with *-* the code is
-	read from standard input. Another
-	key that this host has is accepted, too, until the nodes have the new one (_FILE_.former). Without *--from* a key is
-	made if there is none. One setup at a time changes keys.
+	Fetch the key from this node (TCP port 2224). *duet stonith key distribute* and *rotate* print the full command on
+	the node. If _CODE_ is *-*, the code is read from standard input. If this host already has a different key, that key
+	(_FILE_.former) remains valid until the nodes have the new one. Without *--from*, a key is generated if none exists.
+	Only one setup at a time can change keys.
 
 *--no-restart*
-	Do not restart a daemon that runs. It reads keys and configuration when it starts.
+	Do not restart a running daemon. The daemon reads keys and configuration only when it starts.
 
 # OPTIONS
 
 *-f* _FILE_
-	Configuration. Default: /etc/fence_virt.conf.
+	Configuration file. Default: /etc/fence_virt.conf.
 
 *-F*
 	Stay in the foreground and log to standard error (to the journal if systemd has started it).
 
 *-w*
-	Start also if libvirt does not answer, and wait for it. Without it: exit status 1 after 5 s.
+	Start even if libvirt does not respond, and wait for it. Without this option the daemon exits with status 1 after 5
+	s.
 
 *-d* _LEVEL_
-	Above 0: also log questions (status, list, monitor).
+	With a level above 0, also log queries (status, list, monitor).
 
 *-p* _FILE_
-	Pid file. Default in the background: /run/duet-virtd.pid.
+	PID file. Default when running in the background: /run/duet-virtd.pid.
 
 *-c*
-	Ask for listener, addresses, interface, key file and hypervisor, show the result, and write it. What was there is kept
-	as _FILE_.bak; comments are lost.
+	Prompt for the listener, addresses, interface, key file and hypervisor, then show and write the resulting
+	configuration. The previous file is kept as _FILE_.bak; comments are not carried over.
 
 *--check*
-	Look at everything a fence request needs: configuration, key and its mode, user, interface, multicast, bridge settings,
-	libvirt, the domains that groups name. Exit status 1 if something is wrong.
+	Check everything that a fence request needs: the configuration, the key and its file mode, the user, the interface,
+	multicast, bridge settings, libvirt, and the domains listed in groups. Exits with status 1 if a check fails.
 
 *--status*
-	Counters of the running daemon: requests served, refused and why. For root.
+	Show the running daemon's counters: requests served, and requests refused by reason. Needs root.
 
 *-l*
-	List the listeners and back ends. *-V*, *-h*: version, help.
+	List the listeners and backends. *-V* shows the version, *-h* the help.
 
 *--user* _NAME_
-	User of the parser. Default: duet-virtd.
+	The user that the parser runs as. Default: duet-virtd.
 
 *--helper-user* _NAME_
-	User of the helper, who must be allowed to use libvirt. Default: root without capabilities.
+	The user that the helper runs as; it needs access to libvirt. Default: root without capabilities.
 
 *--state-directory* _PATH_, *--run-directory* _PATH_
-	Default: /var/lib/duet-virtd (requests that were received, so that no copy of one is ever served again) and
-	/run/duet-virtd, which must be on a tmpfs: a request is remembered there at once, so that it survives any end of the
-	daemon, and some milliseconds later on the disk, so that it survives a power cut. A disk that hangs or is full holds
-	up nothing; *--status* tells how many requests wait for it. Several daemons on one machine need one each.
+	Directories for the record of received requests, which ensures that a replayed request is never served. Defaults:
+	/var/lib/duet-virtd and /run/duet-virtd; the run directory must be on a tmpfs. A request is recorded in the run
+	directory immediately, so that the record survives any exit of the daemon, and on disk a few milliseconds later, so
+	that it survives a power cut. A hung or full disk does not delay requests; *--status* shows how many are waiting to
+	be written. Several daemons on one machine each need their own directories.
 
-# WHAT IS DONE
+# ACTIONS
 
 *off*
-	The domain is destroyed, then libvirt is asked again: success means that it says shut off, on every host that is
-	configured. A paused or crashed domain is switched off too. A migration to another host is ended first, one from
-	another host is waited for; if it cannot be ended, does not end in time, or the domain has left, it is a failure.
-	What was off before libvirt was started may be a definition that a migration left behind: it is called off half a
-	second later, so that another host on which the domain runs has got the request, too.
-	Memory that was saved (virsh managedsave) is removed, also before *on*: with it a start would bring the old boot
-	back.
+	Destroys the domain, then queries libvirt again. The action succeeds only if every configured hypervisor reports the
+	domain as shut off. A paused or crashed domain is powered off too.
+
+	An outgoing migration is aborted first, and an incoming migration is waited for. The action fails if the migration
+	cannot be aborted or does not finish in time, or if the domain has moved to another host.
+
+	A domain that was already off before libvirt started may be a _leftover definition_ from a migration. It is reported
+	as off after a delay of half a second, so that another host on which the domain is running also receives the
+	request.
+
+	A saved memory image (virsh managedsave) is removed, also before *on*, because starting from it would resume the old
+	boot.
 
 *reboot*
-	off, verified, and on; also if the domain was off, but not what may have been left behind (see *off*), which stays
-	off as with the original. If it cannot be switched on again the answer is still success,
-	since the fencing is done; the log says so. The same holds for a start that takes longer than 20 s.
+	Powers the domain off, verifies that, and powers it on, even if it was off before. A possible leftover definition
+	(see *off*) stays off, as with fence_virtd. If the domain cannot be powered on again, or its start takes longer than
+	20 s, the daemon logs that and still reports success, because the fencing itself succeeded.
 
 *on*
-	Starts what is off. What crashed is destroyed and started. What may have been left behind (see *off*) is started half a
-	second later, and only if the agent still waits: it has left if another host has done it.
+	Starts a domain that is off. A crashed domain is destroyed and then started. A possible leftover definition (see
+	*off*) is started after a delay of half a second, and only if the agent is still waiting; the agent has disconnected
+	by then if another host started the domain.
 
 *status*
-	Off for shut off and crashed; on for everything else. A domain that is not known is a failure, not off; but a
-	transient one that was switched off here is off for a minute more.
+	Reports off for a domain that is shut off or crashed, and on for every other state. An unknown domain is a failure,
+	not off. However, a transient domain that this daemon powered off is reported as off for one more minute.
 
 *monitor*
-	Success if every configured hypervisor is connected and, if a domain was named, it exists.
+	Succeeds if every configured hypervisor is connected and the domain, if one was given, exists.
 
 *notices*
-	When a domain crashes, panics or is switched off, its cluster is told at once by a signed datagram: the addresses that a
-	group names beside the domain, without groups the multicast group. A node listens if its fence device has *notice=yes*,
-	on the UDP port of the requests, which a firewall there must let in. It then asks for the status of the domain, and
-	fences it if that is off. A kernel panic is known only if the domain has a panic device.
+	When a domain crashes, panics or is powered off, the daemon immediately notifies its cluster with a signed datagram
+	(a host notice). The notice goes to the addresses in the groups that list the domain or, without groups, to the
+	multicast group. A node listens for notices if its fence device has *notice=yes*; it uses the same UDP port as the
+	requests, which the node's firewall must allow. On a notice, the node queries the status of the domain and fences it
+	if the status is off. A kernel panic is detected only if the domain has a panic device.
 
-Power actions of one cluster are done one after the other. Groups that share an address or a domain count as one; such a
-union has a queue of its own if it lists two domains or more and none of them in several groups. All other domains, and
-all without groups, share one queue: of a group with a single domain the other half of its cluster may be anywhere, and
-a name in one group may be the UUID in another. The log and *--check* tell which groups share a queue. A requester is
-answered after 20 s at the latest. If libvirt still works on its action then, the queue stays closed until that has
-ended, since it may still take effect; requests for it are refused, and the log names the action. When it is its turn
-the requester must prove, within 1 s, that it has the key and still waits, and its connection must be open when libvirt
-is called. So of two nodes that fence each other, exactly one succeeds. With the original host daemon this does not
-hold.
+Power actions for one cluster run one at a time, from a queue. Groups that share an address or a domain are treated as
+one. Such a combined group has its own queue if it lists two or more domains and none of them appears in several groups.
+All other domains share one queue, as do all domains if no groups are configured. This is because the peer of a group's
+single domain could be any other domain, and a name in one group could denote the same domain as a UUID in another. The
+log and *--check* show which groups share a queue.
 
-An orderly stop (SIGTERM) waits until what was begun has ended. If the parser is killed or dies by itself, systemd kills
-the helper too (KillMode=mixed): the domain of a reboot that was under way may then stay off.
+A requester gets a response within 20 s. If libvirt is still working on the action by then, the queue stays blocked
+until the action has finished, because it may still take effect. Meanwhile, requests for that queue are refused, and the
+log names the action.
+
+When a request reaches the head of the queue, the requester must prove within 1 s that it has the key and is still
+waiting, and its connection must still be open when libvirt is called. As a result, if two nodes fence each other,
+exactly one succeeds. fence_virtd does not guarantee this.
+
+On a clean shutdown (SIGTERM), the daemon waits for the actions in progress to finish. If the parser is killed or
+crashes, systemd also kills the helper (KillMode=mixed); a domain that was being rebooted may then stay off.
 
 # DIFFERENCES FROM FENCE_VIRTD
 
-- reboot of a domain that is off switches it on, unless it was off before libvirt was started.
-- status of an unknown domain is a failure, and of a crashed one off.
+- reboot powers on a domain that is off, unless it was already off before libvirt started.
+- status fails for an unknown domain, and reports off for a crashed one.
 - An empty group or an empty groups section allows nothing, instead of everything.
-- A request from an address that is in no group is not answered. An agent sends one for each of its addresses: the one
-  that is listed is used.
-- A group entry is compared with name and UUID of the domain, whichever the agent sent.
-- The key file must belong to root and be readable by nobody else; it is not changed to that silently. There is no fall
-  back to working without a key.
-- A copy of an earlier request is never served, also after a restart.
-- A request is served while others wait for dead addresses or a slow hypervisor.
-- Wrong options are errors. In the background the exit status tells whether the daemon serves.
-- Listeners tcp, serial and vsock and the back end cpg are not supported and refused.
+- A request from an address that is in no group gets no response. An agent sends one request for each of its
+  addresses, and the one from a listed address is used.
+- A group entry is compared with both the name and the UUID of the domain, whichever of them the agent sent.
+- The key file must be owned by root and unreadable for other users; the daemon does not correct this silently. It
+  never falls back to working without a key.
+- A replayed request is never served, even after a restart.
+- Requests that wait for an unreachable address or a slow hypervisor do not block other requests.
+- Invalid options are errors. When the daemon starts in the background, the exit status shows whether it is serving.
+- The tcp, serial and vsock listeners and the cpg backend are not supported and are refused.
 
 # EXIT STATUS
 
-*0* ended by a signal, or done. *1* libvirt, the port, the disk or another instance; trying again may help. *64* wrong
-use. *78* configuration, key or user must be put right.
+*0*: success, or terminated by a signal. *1*: a problem with libvirt, the port, the disk or another instance; retrying
+may help. *64*: invalid usage. *78*: the configuration, key or user must be corrected.
 
 # FILES
 
-/etc/fence_virt.conf, /etc/cluster/fence_xvm.key, /etc/cluster/fence_xvm.key.former, and an empty .lock beside them
+/etc/fence_virt.conf, /etc/cluster/fence_xvm.key, /etc/cluster/fence_xvm.key.former, and an empty .lock file next to
+them
 
 /var/lib/duet-virtd/replay-_KEY_
-	8 MiB for each key that was ever used, named by a digest of it. If a key is certainly destroyed, its file may be
-	removed.
+	The record of received requests: 8 MiB for each key that was ever used, named after a digest of the key. Remove a
+	file only if you are certain that its key has been destroyed.
 
 # SEE ALSO
 

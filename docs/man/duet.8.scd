@@ -5,7 +5,7 @@ duet(8) "Duet" "System administration"
 
 # NAME
 
-duet - look at and change a two-node cluster
+duet - inspect and configure a two-node cluster
 
 # SYNOPSIS
 
@@ -15,27 +15,28 @@ duet - look at and change a two-node cluster
 
 # DESCRIPTION
 
-*duet* asks the daemon duetd of this node over its local socket. Root and members of the group _haclient_ may use it. What
-administrators of pcs have in their fingers works with *duet* in place of *pcs*, in the spellings of pcs 0.9 to 0.12.
+*duet* talks to this node's duetd over a local socket. Root and members of the group _haclient_ may use it. It accepts
+the command syntax of pcs 0.9 to 0.12: type *duet* in place of *pcs*.
 
-Options may stand anywhere; *--* ends them. Each change is one commit: it is done when both nodes have stored it, or the
-one node that is left after the other is known to be down. The same command again changes nothing and says _unchanged_;
-but a node that has lost the other one may refuse it as it would a change, for it cannot know what that one has stored.
+Options may appear anywhere on the command line; *--* ends them. Each change is one commit. A commit is complete when
+both nodes have stored it, or when one node has stored it and the other is known to be down. Repeating a command changes
+nothing and prints _unchanged_. However, a node that has lost contact with its peer may refuse the repeated command like
+any other change, because it cannot know what the peer has stored.
 
 Data goes to standard output; progress, warnings and errors go to standard error. An error says what happened, why, and
 what to do about it.
 
 # COMMANDS
 
-Each command has examples in its help: *duet* _GROUP_ _VERB_ *--help*. Old spellings of pcs are accepted and named there.
-Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
+The help of each command has examples and lists the older pcs spellings that it accepts: *duet* _GROUP_ _VERB_ *--help*.
+Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-differences*.
 
-## LOOKING
+## STATUS AND DIAGNOSIS
 
 *duet status* [_ID_] [--full] [--hide-inactive] [--check] [-w]
-	Show the cluster: health, nodes, resources, failures, fencing. *duet status xml* is the same in the XML of Pacemaker's
-	crm\_mon, for monitoring systems that read that. With _ID_ one resource, group, node or
-	fence device: its state with the reason, and what happened to it last.
+	Show the cluster: health, nodes, resources, failures, fencing. *duet status xml* prints the same as Pacemaker's
+	crm\_mon XML, for monitoring systems that read that format. With _ID_, show one resource, group, node or fence
+	device: its state, the reason for that state, and its most recent events.
 
 *duet status resources* [_ID_] [node=_NODE_] [--hide-inactive]
 	Show resources only.
@@ -56,61 +57,67 @@ Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
 	Show groups and their members.
 
 *duet status wait* [_T_]
-	Wait until nothing is under way any more.
+	Wait until the cluster is idle, with no actions in progress.
 
 *duet status query resource* _ID_ exists|is-type _TYPE_|is-state _STATE_ [on-node _NODE_]|is-in-group [_GROUP_]
-	Answer one question by the exit code.
+	Test a condition on a resource and report the result in the exit code.
 
 *duet cluster status*
 	Show health, summary and nodes.
 
 *duet why* [_ID_ [_NODE_] | _NODE_ | health | --last-move _ID_]
-	Explain why something is where it is, or does not run, and what would change that. With *--last-move*: which change,
-	failure or fencing on record took the resource to its node; ends with 1 if none did.
+	Explain where a resource runs, why it does not run, or why a node or the cluster is in its current state, and what
+	would change that. With *--last-move*, show which recorded change, failure or fencing moved the resource to its
+	node; the exit code is 1 if none did.
 
 *duet why-not* _ID_ _NODE_
-	Explain why a resource is not on a node, and what would end each obstacle.
+	Explain why a resource is not running on a node and how to remove each blocker.
 
 *duet events* [-f] [-n _N_] [--since=_T_] [--until=_T_] [--resource=_ID_] [--node=_NODE_] [--kind=_K_]
-	Without options the last fail-over, step by step: when a node was lost and how it was fenced, what started, and after how
-	long the service was back. Times count from the moment when corosync heard nothing of the lost node any more. If there
-	was none, the last events. With options the events that they choose; *-f* goes on with what happens. Each line has
-	number, time, duration, node, resource or fence device, what happened, and in brackets the number of the event that it
-	follows from. Each node tells what it has learnt since its duetd started, at most 1000 events; older ones are in the
-	journal.
+	Without options, show the last failover step by step: when a node was lost, how it was fenced, which resources
+	started, and how long the service took to recover. Times are measured from the moment when corosync stopped
+	receiving from the lost node. If there has been no failover, show the most recent events.
+
+	With options, show the matching events; *-f* follows new events. Each line has the event number, time, duration,
+	node, resource or fence device, a description and, in brackets, the number of the event that caused it. Each node
+	reports the events that it has seen since its duetd started, at most 1000; older events are in the journal.
 
 *duet simulate* [--down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_]
-	Show what would happen if a node were lost, a link failed, no fence device answered, a resource were found dead, a node
-	put into standby, a file applied, or the configuration were that of commit _N_: each step and each place with its
-	reason. Several may be given together. Changes nothing. Exit code 1: something that runs now would not run any more, or
-	would run twice.
+	Predict what would happen if a node were lost, a link failed, no fence device responded, a resource failed, a node
+	were put in standby, a file were applied, or the configuration were that of commit _N_. Shows each action and each
+	placement with its reason. The options can be combined. Changes nothing. The exit code is 1 if a resource that is
+	running now would no longer run, or would run on both nodes.
 
 *duet crash-test* --list | _NODE_ --method=_METHOD_ [--resource=_ID_] [--probe=_URL_] [--repeat=_N_] [--sync] [--dry-run]
-	A drill: harms _NODE_ on purpose and tells what came of it, step by step, with a verdict. Give it on the other node, or
-	on a machine that is paired with both (*duet host auth*). Refused while *duet status* shows anything but OK or *duet
-	doctor* finds errors, and unless the node that stays has proven that it can fence _NODE_ and could run everything; asks
-	before anything is done, without a terminal it needs *--yes*. Methods: *sysrq*, a kernel panic, refused in a container;
-	*poweroff*, as if the plug was pulled; *network*, every packet is dropped (needs nftables there); *freeze*, corosync and
-	duetd stand still; *corosync* and *duetd*, killed; *resource*, the processes of one resource are killed, or its address
-	is removed. What leaves the machine up is undone after a minute by the machine itself.
+	Deliberately inject a fault on _NODE_, then report the recovery step by step, with a verdict. Run it on the other
+	node, or on a machine that is paired with both nodes (*duet host auth*). It asks for confirmation first; without a
+	terminal it needs *--yes*.
 
-	With *--probe* the address is asked 50 times a second, and the longest time without an answer is told. *--repeat* moves
-	what was taken over back before each further round. *--sync* writes the disks of _NODE_ before a panic or power-off. As
-	root the report is kept as JSON in _/var/lib/duet/drills_, the last 100; *--list* shows them. Exit code 0: PASS, 1: FAIL,
-	107: refused.
+	The test is refused unless *duet status* shows OK, *duet doctor* finds no errors, and the surviving node has
+	verified that it can fence _NODE_ and is able to run all resources.
+
+	The methods are: *sysrq* (a kernel panic; refused in a container), *poweroff* (a simulated power cut), *network*
+	(all packets are dropped; needs nftables on _NODE_), *freeze* (corosync and duetd are paused), *corosync* and
+	*duetd* (that daemon is killed), and *resource* (the processes of one resource are killed, or its address is
+	removed). If the fault leaves the machine running, the machine reverts it automatically after one minute.
+
+	With *--probe*, the URL is polled 50 times a second and the longest outage is reported. With *--repeat*, resources
+	that failed over are moved back before each further round. *--sync* flushes the disks of _NODE_ before a panic or
+	power-off. When run as root, the command saves its report as JSON in _/var/lib/duet/drills_, which keeps the last
+	100; *--list* shows them. Exit codes: 0 PASS, 1 FAIL, 107 refused.
 
 *duet verify* [_FILE_] [--full]
-	Check the configuration, of the cluster or in a file.
+	Validate the cluster's configuration or a configuration file.
 
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
-	Look for what breaks pairs of nodes: their names and addresses, links and MTU, corosync, clocks, the way to the fence
-	host and back, its key and map, units that systemd starts by itself, the configuration of haproxy, addresses that
-	somebody else has, space, other cluster managers. Each finding has the command that mends it. With -v also what is
-	right. Ends with 1 for warnings and 2 for errors.
+	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the
+	fence host, the fence key and host map, units that systemd starts on its own, the haproxy configuration, addresses
+	in use by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
+	With -v, checks that passed are shown too. The exit code is 1 for warnings and 2 for errors.
 
-	With *--fix* it shows and carries out, after a question each or with *--yes*, what can be mended on this node without
-	stopping anything: a service of the cluster that systemd starts at boot, *duet-admind* that does not run. All else
-	stays advice.
+	*--fix* shows and applies the fixes that can be made on this node without stopping anything. It asks before each one
+	unless *--yes* is given. It fixes a cluster-managed service that systemd starts at boot, and a *duet-admind* that is
+	not running. For all other findings it only gives advice.
 
 ## RESOURCES AND GROUPS
 
@@ -118,16 +125,16 @@ Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
 	Show all resources.
 
 *duet resource status* [_ID_] [node=_NODE_] [--hide-inactive]
-	Show resources; 'show ID' and 'show --full' their configuration, as pcs 0.9.
+	Show resource status ('show ID', 'show --full': configuration, as in pcs 0.9).
 
 *duet resource create* _ID_ _AGENT_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--group _G_ [--before|--after _ID_]] [--disabled]
-	Create a resource. It is started as soon as that is allowed.
+	Create a resource. The cluster starts it as soon as it is allowed to run.
 
 *duet resource update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...]
-	Change parameters, operations or meta attributes. An empty value removes one.
+	Change parameters, operations or meta attributes. An empty value unsets a setting.
 
 *duet resource meta* _ID_ name=value...
-	Set meta attributes of a resource or group. An empty value removes one.
+	Set meta attributes of a resource or group. An empty value removes the attribute.
 
 *duet resource delete* _ID_... [--no-stop] [--if-exists]
 	Stop resources or whole groups and delete them.
@@ -139,56 +146,57 @@ Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
 	Stop resources and keep them stopped.
 
 *duet resource safe-disable* _ID_...
-	Stop resources only if no other one is stopped by it.
+	Disable resources only if no other resource would stop as a result.
 
 *duet resource restart* _ID_ [_NODE_]
-	Stop a resource or group, wait, start it again, wait.
+	Restart a resource or group, waiting for both the stop and the start.
 
 *duet resource move* _ID_ [_NODE_] [--strict]
-	Move a resource or group to the other node, once. Makes no constraint.
+	Move a resource or group to the other node without creating a constraint.
 
 *duet resource move-with-constraint* _ID_ [_NODE_] [lifetime=_T_]
-	Move a resource by a constraint that stays until it is cleared, or for a time.
+	Move a resource with a constraint that lasts until it is cleared or expires.
 
 *duet resource ban* _ID_ [_NODE_] [lifetime=_T_]
-	Keep a resource off a node until the ban is cleared, or for a time. When a
-	lifetime is over the cluster removes the constraint by a commit of its own, as
-	soon as one is possible; it counts from the commit, or from the last start of
-	duetd on the coordinator.
+	Keep a resource off a node until the ban is cleared or expires. When the lifetime ends, the cluster removes the
+	constraint in a separate commit, as soon as a commit is possible. The lifetime is measured from the commit, or from
+	the last start of duetd on the coordinator.
 
 *duet resource clear* _ID_ [_NODE_] [--expired]
-	Remove what ban and move-with-constraint made. What has expired is gone
-	already, so *--expired* finds nothing.
+	Remove the constraints created by ban and move-with-constraint. Expired constraints are removed automatically, so
+	*--expired* finds nothing.
 
 *duet resource relocate dry-run* [_ID_...]
-	Show where resources would be if neither stickiness nor a move by hand kept them where they are, and the steps there.
+	Show where resources would run if stickiness and manual moves were ignored, and the actions needed to move them
+	there.
 
 *duet resource relocate run* [_ID_...]
-	Move resources there. Makes no constraint; stickiness keeps them in their new place.
+	Move resources to the nodes that *relocate dry-run* shows. Creates no constraint; stickiness keeps them on their new
+	nodes.
 
 *duet resource relocate clear*
-	Give up moves that could not be done yet: resources stay where they are.
+	Cancel pending moves. The resources stay where they are.
 
 *duet resource utilization* [_ID_ [name=value]...]
-	Show or note how much of a node resources need, in whole numbers. Has no effect on where they run.
+	Show or set the capacity that resources need, as integers. Does not affect placement.
 
 *duet resource manage* _ID_... [--monitor]
 	Let the cluster start and stop resources again.
 
 *duet resource unmanage* _ID_... [--monitor]
-	Leave resources alone: no start, no stop, failures are only shown.
+	Stop managing resources: they are not started or stopped; failures are only shown.
 
 *duet resource cleanup* [_ID_] [node=_NODE_] [--strict]
-	Forget failures and look again what runs.
+	Clear resource failures and probe the current state again.
 
 *duet resource refresh* [_ID_] [node=_NODE_] [--strict]
-	Forget the whole history and look again what runs.
+	Clear the operation history and probe the current state again.
 
 *duet resource failcount* [_ID_] [node=_NODE_] [--full]
-	Show how often resources failed.
+	Show the fail counts of resources.
 
 *duet resource failcount reset* [_ID_] [node=_NODE_]
-	As cleanup: failures are forgotten and the resource is looked at again.
+	Same as cleanup: clear the failures and probe the resource again.
 
 *duet resource config* [_ID_...]
 	Show the configuration of resources.
@@ -200,33 +208,34 @@ Topics: *duet help tutorial*, *exit-codes*, *status-words*, *pcs-differences*.
 	Remove an operation.
 
 *duet resource op defaults* [name=value...]
-	Show or set defaults of all operations.
+	Show or set the defaults for all operations.
 
 *duet resource defaults* [name=value...]
-	Show or set defaults of all resources.
+	Show or set the defaults for all resources.
 
 *duet resource debug-start* _ID_ [--full]
-	Start a resource on this node by hand, as root, and show what its agent says and how it ended; that is the exit code,
-	too. Refused while the cluster manages the resource (*duet resource unmanage*), and unless it is proven to run nowhere.
-	Afterwards the cluster looks what runs. *--full*: with the agent's environment. On one node at a time.
+	Start a resource manually on this node and show the agent's output and result. Needs root. The exit code is the
+	agent's. Refused while the cluster manages the resource (see *duet resource unmanage*), and unless the resource is
+	known not to be running on any node. Afterwards the cluster probes the resource. *--full* also shows the agent's
+	environment. Use it on one node at a time.
 
 *duet resource debug-stop* _ID_ [--full]
-	Stop it in the same way. Refused while the cluster manages the resource.
+	Stop a resource manually, like *debug-start*. Refused while the cluster manages the resource.
 
 *duet resource debug-monitor* _ID_ [--full]
-	Look in the same way whether it runs on this node; changes nothing.
+	Check manually whether a resource is running on this node, like *debug-start*. Changes nothing.
 
 *duet resource relations* _ID_ [--full]
-	Show the group and constraints that a resource is in.
+	Show a resource's group and the constraints that refer to it.
 
 *duet resource group*
 	Show groups and their members.
 
 *duet resource group add* _G_ _ID_... [--before|--after _ID_]
-	Put resources into a group, in this order. The group is made if it is not there.
+	Add resources to a group in the given order, creating the group if needed.
 
 *duet resource group delete* _G_ [_ID_...]
-	Take members out of a group; without members dissolve it. The resources stay.
+	Remove members (default: all) from a group. The resources are not deleted.
 
 ## AGENTS
 
@@ -236,25 +245,25 @@ An _AGENT_ is one of these:
 	An OCF agent, such as *ocf:heartbeat:Filesystem* of the package resource-agents, or Duet's own *ocf:duet:IPaddr2*.
 
 *systemd:*_UNIT_
-	A unit of systemd. Do not enable it: Duet starts it, and sees at once when it fails.
+	A systemd unit. Do not enable the unit: Duet starts it, and detects immediately when it fails.
 
 *lsb:*_NAME_
 	The script _/etc/init.d/NAME_, called with *start*, *stop* and *status*.
 
 *service:*_NAME_
-	That script if there is one, else the unit.
+	That init script if it exists, otherwise the systemd unit.
 
 *duet resource list* [_FILTER_] [--nodesc]
-	List the agents that are installed here.
+	List the resource agents installed on this node.
 
 *duet resource standards*
-	List the kinds of agents.
+	List the supported agent standards.
 
 *duet resource providers*
 	List the providers of OCF agents.
 
 *duet resource agents* [_STANDARD_[:_PROVIDER_]]
-	List the types of agents.
+	List the agent names, optionally of one standard or provider.
 
 *duet resource describe* _AGENT_ [--full]
 	Show the parameters of an agent: type, default, allowed values.
@@ -262,30 +271,32 @@ An _AGENT_ is one of these:
 ## FENCING
 
 *duet stonith*
-	Show fence devices and whether they are proven.
+	Show fence devices and whether they have been verified to work.
 
 *duet stonith status* [_ID_]
-	Show devices; 'show ID' and 'show --full' their configuration, as pcs 0.9.
+	Show device status ('show ID', 'show --full': configuration, as in pcs 0.9).
 
 *duet stonith config* [_ID_...]
 	Show the configuration of fence devices.
 
 *duet stonith list* [_FILTER_] [--nodesc]
-	List the fence agents that are installed here.
+	List the fence agents installed on this node.
 
 *duet stonith describe* _AGENT_ [--full]
 	Show the parameters of a fence agent.
 
 *duet stonith create* _ID_ _AGENT_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--disabled] [--no-proof]
-	Try a fence device and create it; wait for its first answer on both nodes. First each node that is in the cluster
-	lets the agent answer _monitor_, _list_ if it has that, and _status_ of every machine in pcmk_host_map or
-	pcmk_host_list (without both: of every node that it lists). Nothing is changed if one of them gets no answer, if
-	the device does not know a machine, or if the map is proven wrong: the machine of a node that is in the cluster is
-	off, or, by its UUID, another node's. *--no-proof* leaves the trial and the waiting out.
+	Test and create a fence device, then wait for its first result on both nodes. For the test, each node that is in the
+	cluster runs the agent's _monitor_ action, _list_ if the agent supports it, and _status_ for every machine in
+	pcmk_host_map or pcmk_host_list (if neither is set, for every node that the device lists).
+
+	Nothing is changed if one of these actions gets no response, if the device does not know a machine, or if the map is
+	demonstrably wrong: the machine mapped to a node that is in the cluster is off, or its UUID is that of another node.
+	*--no-proof* skips the test and the wait.
 
 *duet stonith update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--no-proof]
-	Change a fence device. Works also while a lost node waits to be fenced. Parameters that change are tried as by
-	*stonith create* first, on the nodes that are in the cluster, unless *--no-proof* is given.
+	Change a fence device, even while an unreachable node is waiting to be fenced. Unless *--no-proof* is given, changed
+	parameters are first tested as for *stonith create*, on the nodes that are in the cluster.
 
 *duet stonith meta* _ID_ name=value...
 	Set meta attributes of a fence device.
@@ -294,78 +305,81 @@ An _AGENT_ is one of these:
 	Delete fence devices.
 
 *duet stonith enable* _ID_...
-	Use fence devices again.
+	Enable fence devices.
 
 *duet stonith disable* _ID_...
-	Do not use fence devices.
+	Disable fence devices so that the cluster does not use them.
 
 *duet stonith cleanup* [_ID_] [node=_NODE_]
-	Forget failures of fence devices.
+	Clear the failures of fence devices.
 
 *duet stonith refresh* [_ID_] [node=_NODE_]
-	Forget the history of fence devices and ask them again.
+	Clear the operation history of fence devices and check them again.
 
 *duet stonith fence* _NODE_ [--off]
-	Power a node off, verify it, and power it on again.
+	Power a node off, verify that it is off, and power it on again.
 
 *duet stonith test* [_NODE_]
-	Try every fence device, or those of _NODE_, from both nodes: is the host found and has it the same key, does it know
-	the machines of the map, what is their power state. Each step with its time; no power is switched.
+	Test every fence device, or those that fence _NODE_, from both nodes. Checks that the fence host responds, has the
+	same key and knows the machines in the map, and queries their power state. Shows the duration of each step. No
+	machine is powered off or on.
 
 *duet stonith confirm* _NODE_ [--yes]
-	Give your word that a node is off, when fencing cannot prove it. Run by root, the devices of the node are asked
-	first: it is refused if one says that the node is on, unless *--skip-check=power-state* is given.
+	Confirm manually that a node is powered off when fencing cannot verify it. When run as root, the command first
+	queries the node's fence devices and is refused if one reports that the node is on, unless
+	*--skip-check=power-state* is given.
 
 *duet stonith cancel* _NODE_
-	Try no longer to fence a lost node. It stays in doubt: nothing is taken over from it. *stonith fence* goes on.
-	Refused for a node that is in the cluster.
+	Cancel the fencing of an unreachable node. Its state stays unknown, so its resources are not taken over. *stonith
+	fence* resumes fencing. Refused for a node that is in the cluster.
 
 *duet stonith history* [_NODE_]
-	Show what was fenced, when, by whom and why.
+	Show which node was fenced, when, by which node and why.
 
 *duet stonith history cleanup* [_NODE_]
-	Forget the fencing history.
+	Clear the fencing history.
 
 *duet stonith key generate* [_FILE_] [--force] [--dry-run]
-	Make the key that *fence_xvm*(8) and the fence host share: 4096 random bytes, mode 0600, by default in
-	_/etc/cluster/fence\_xvm.key_. A file that is there stays, unless *--force* is given. Shows the fingerprint and
-	tells where else the file is needed. Needs no daemon.
+	Generate the key that *fence_xvm*(8) and the fence host share: 4096 random bytes, mode 0600, by default in
+	_/etc/cluster/fence\_xvm.key_. An existing file is kept unless *--force* is given. Prints the fingerprint and where
+	else the key must be installed. Needs no daemon.
 
 *duet stonith key show-digest* [_FILE_]
-	Show the fingerprint of the fence key, as *duet-virtd --check* does on the host: equal keys have equal ones.
+	Show the fingerprint of the fence key, as *duet-virtd --check* does on the host. Identical keys have identical
+	fingerprints.
 
 *duet stonith key distribute* [_HOST_]
-	Copy the fence key of this node to the other one. With _HOST_, the machine that the nodes run on: print the command
-	that fetches the key there, *duet-virtd setup* with a one-time code; the other node gets it in the same step. If there
-	is no key yet, one is made.
+	Copy this node's fence key to the other node. With _HOST_, the machine that the nodes run on, print the command that
+	fetches the key on that host (*duet-virtd setup* with a one-time code); the other node receives the key in the same
+	step. If no key exists yet, one is generated.
 
 *duet stonith key rotate* _HOST_
-	Replace the fence key. Prints a command for _HOST_ as above. The host accepts the old key and the new one until both
-	nodes have the new one, so that there is no moment without fencing. Whatever interrupts it: *stonith key distribute*
-	_HOST_ ends it with the key that this node has.
+	Replace the fence key. Prints a command to run on _HOST_, as above. The host accepts both the old and the new key
+	until both nodes have the new one, so fencing is available throughout. If the rotation is interrupted, *stonith key
+	distribute* _HOST_ completes it with the key that this node has.
 
 *duet stonith level*
 	Show fencing levels.
 
 *duet stonith level add* _LEVEL_ _NODE_ _ID_...
-	Use these devices together at this level; levels are tried in ascending order.
+	Add a fencing level that uses these devices. Levels are tried in ascending order.
 
 *duet stonith level delete* _LEVEL_ [_NODE_] [_ID_...]
-	Remove levels.
+	Remove fencing levels.
 
 *duet stonith level clear* [_NODE_ | _ID_...]
-	Remove all levels, or those of a node or of devices.
+	Remove all fencing levels, or those of the given node or devices.
 
 *duet stonith level verify*
-	Check that the devices of all levels can fence their node.
+	Check that the devices in each level can fence that level's node.
 
 ## CONSTRAINTS
 
 *duet constraint* [--full] [--all]
-	Show all constraints; --full with their ids.
+	Show all constraints; --full adds their ids.
 
 *duet constraint ref* _ID_...
-	Show the constraints that name a resource.
+	Show the constraints that refer to a resource.
 
 *duet constraint delete* _ID_...
 	Delete constraints by id.
@@ -374,10 +388,10 @@ An _AGENT_ is one of these:
 	Show location constraints.
 
 *duet constraint location* _RESOURCE_ prefers|avoids _NODE_[=_SCORE_]...
-	Prefer or avoid nodes. Without a score it is INFINITY: only there, or never there.
+	Make a resource prefer or avoid nodes. The default score is INFINITY (mandatory).
 
 *duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_
-	Add a location constraint with an id of your own.
+	Add a location constraint with the given id.
 
 *duet constraint location delete* _ID_...
 	Delete location constraints.
@@ -386,18 +400,19 @@ An _AGENT_ is one of these:
 	Show order constraints.
 
 *duet constraint order* [_ACTION_] _A_ then [_ACTION_] _B_ [kind=Mandatory|Optional|Serialize] [symmetrical=_B_] [id=_ID_]
-	Start B after A, and stop B before A. _Mandatory_, the default: B does not run without A. _Optional_: only if both are
-	started or stopped at the same time; neither waits for one that an unmanaged or blocked resource holds up. _Serialize_:
-	never both at the same time, in any order.
+	Start B after A, and stop B before A. _Mandatory_ (the default): B does not run without A. _Optional_: the order
+	applies only when both are being started or stopped at the same time; neither waits for the other if that one is
+	held up by an unmanaged or blocked resource. _Serialize_: the two actions run in either order, but never at the same
+	time.
 
 *duet constraint order delete* _ID_|_RESOURCE_...
-	Delete order constraints by id, or all of a resource.
+	Delete order constraints by id, or all that refer to a resource.
 
 *duet constraint colocation* [--full]
 	Show colocation constraints.
 
 *duet constraint colocation add* _A_ with _B_ [_SCORE_] [id=_ID_]
-	Run A where B runs. A negative score keeps them apart.
+	Run A on the same node as B. A negative score keeps them apart.
 
 *duet constraint colocation delete* _A_ _B_ | _ID_
 	Delete the colocation of two resources.
@@ -405,22 +420,22 @@ An _AGENT_ is one of these:
 ## NODES, PROPERTIES, CONFIGURATION
 
 *duet node standby* [--all | _NODE_...]
-	Move everything off a node and run nothing there. Without a name: this node.
+	Move all resources off a node (default: this node) and keep them off.
 
 *duet node unstandby* [--all | _NODE_...]
-	Allow a node to run resources again. Moves nothing by itself if stickiness is set.
+	Allow a node to run resources again. With stickiness set, they do not move back.
 
 *duet node maintenance* [--all | _NODE_...]
-	Leave what runs on a node alone: no start, no stop, no monitor.
+	Put a node in maintenance: its resources are not started, stopped or monitored.
 
 *duet node unmaintenance* [--all | _NODE_...]
-	End the maintenance of a node.
+	Take a node out of maintenance.
 
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
-	Show or set attributes of nodes. An empty value removes one.
+	Show or set node attributes. An empty value removes the attribute.
 
 *duet node utilization* [_NODE_] [--name _N_] | _NODE_ name=value...
-	Show or note how much nodes have, in whole numbers. Has no effect on where resources run.
+	Show or set the capacity of nodes, as integers. Does not affect placement.
 
 *duet property* [--all] [--defaults]
 	Show cluster properties.
@@ -429,16 +444,16 @@ An _AGENT_ is one of these:
 	Show cluster properties.
 
 *duet property set* name=value...
-	Set cluster properties. An empty value puts one back to its default.
+	Set cluster properties. An empty value restores the default.
 
 *duet property unset* _NAME_...
-	Put properties back to their default.
+	Reset properties to their defaults.
 
 *duet property describe* [_NAME_...]
-	Explain the properties.
+	Describe the cluster properties.
 
 *duet property defaults* [_NAME_...]
-	Show the defaults of the properties.
+	Show the default values of the cluster properties.
 
 *duet config*
 	Show the whole configuration.
@@ -447,78 +462,78 @@ An _AGENT_ is one of these:
 	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>.
 
 *duet apply* -f _FILE_|- [--prune]
-	Make the configuration as the file says, in one commit. First shows what will be added (+), changed (~) and deleted
-	(-). The same file again changes nothing. An object of the file replaces the one with its id; what the file does not
-	have stays, unless *--prune* is given: that needs *--yes*. Secrets that are <hidden> in the file stay as they are. A
-	resource that runs and is to go is stopped first.
+	Apply a configuration file in one commit. First shows what will be added (+), changed (~) and deleted (-). Applying
+	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
+	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
+	keep their values. A running resource is stopped before it is deleted.
 
 *duet config backup* [_FILE_]
 	Save the configuration, without its secrets.
 
 *duet config restore* _FILE_
-	Make the configuration as it was saved: the same as *duet apply --prune*.
+	Restore a saved configuration. Same as *duet apply --prune*.
 
 *duet confirm*
-	Keep what was changed with *--confirm-within*. See *OPTIONS*.
+	Confirm changes made with *--confirm-within* so that they are not rolled back. See *OPTIONS*.
 
 *duet rollback* _N_
-	Go back to the configuration of commit _N_, in a new commit.
+	Restore the configuration of commit _N_ as a new commit.
 
 *duet config adopt* [--yes]
-	End a fork: give up the configuration of this node and take over the other node's. If that node is off for good,
-	*duet stonith confirm* ends the fork.
+	Resolve a fork, in which each node has commits that the other lacks: discard this node's configuration and adopt the
+	other node's. If the other node is permanently off, *duet stonith confirm* resolves the fork instead.
 
 *duet history* [-n _N_]
-	Show the commits: when, who, which command.
+	List the configuration commits with time, author and command.
 
 *duet show* _N_
 	Show one commit and what it changed.
 
 *duet diff* [_N_ [_M_]] | -f _FILE_
-	Show in commands what differs between two commits, or what *duet apply --prune* would make of a file. Ends with 0 if
-	nothing differs, else with 1. A line that stands there with - and with + alike differs in a secret.
+	Show, as commands, how two commits differ or what *duet apply --prune* would change for a file. The exit code is 0
+	if there is no difference, otherwise 1. If an identical line appears with both - and +, it differs in a secret.
 
-## MACHINES OF THE CLUSTER
+## CLUSTER SETUP AND COROSYNC
 
-These commands are carried out by duet-admind, on all nodes that they concern. A change of files takes place on both nodes
-or on none.
+duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
 *duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_] [--group=_G_] [--no-start]
-	Make a cluster of this node and another one, and a service in it if you like. Only runs other commands, and prints
-	each: authorizing, set-up and start; with *--fence-map* the fence key on both nodes and the device; the address and the
-	unit in one group. What was done stays if a step fails; the same command again goes on there.
+	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
+	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
+	on both nodes and creates the fence device. It puts the address and the unit in one group. If a step fails, the
+	completed steps are kept, and repeating the command resumes at the failed step.
 
 *duet token*
-	Print a one-time code, good for 10 minutes, with which another node pairs with this one.
+	Print a one-time code, valid for 10 minutes, that another node uses to pair with this node.
 
 *duet cluster auth* [_NODE_[:_PORT_] [addr=_ADDRESS_[:_PORT_]]]... [--token=_CODE_ | -u _USER_ -p -]
-	Make this node and others known to each other, in both directions. With the code of *duet token* there, nothing else is
-	needed. With user and password (_hacluster_; asked for unless given) the fingerprint of a node that is not known yet
-	has to be confirmed first, as with ssh: no password goes to a key that nobody has vouched for.
+	Pair this node with other nodes, in both directions. The code that *duet token* prints on the other node is
+	sufficient. With a user name (such as _hacluster_) and password, which are prompted for unless given, you must first
+	confirm the fingerprint of an unknown node, as with ssh: the password is never sent to an unverified key.
 
 *duet host deauth* [_NODE_]...
-	Forget the keys of other nodes, without names of all. They are refused from then on.
+	Remove the keys of paired nodes (default: all) and refuse their connections.
 
 *duet pcsd status* [_NODE_]... [--full]
-	Show whether duet-admind of each node answers; *--full* shows its fingerprint and version.
+	Show whether duet-admind responds on each node; *--full* adds its fingerprint and version.
 
 *duet pcsd certkey*, *duet pcsd sync-certificates*, *duet client local-auth*
-	Accepted as pcs has them, and not needed.
+	Accepted for pcs compatibility; not needed.
 
 *duet cluster setup* _NAME_ _NODE_ [addr=_ADDRESS_]... _NODE_ [addr=_ADDRESS_]... [_OPTIONS_] [--enable] [--start [--wait]] [--overwrite]
-	Make a cluster of two nodes that are authorized. Each *addr* is one link, up to 8; without one it is what the name
-	stands for. _OPTIONS_ are words with name=value behind them: *transport* knet, *link*, *compression*, *crypto*,
-	*totem*, *quorum*. *totem token=fast* notices a lost node after 1 s, *token=default* after 3 s. Everything is checked
-	on both nodes before the first change.
+	Create a cluster from two paired nodes. Each *addr* defines one link, at most 8; the default is the address that the
+	node name resolves to. _OPTIONS_ are keywords followed by name=value pairs: *transport* knet, *link*, *compression*,
+	*crypto*, *totem*, *quorum*. *totem token=fast* detects a node failure after 1 s, *token=default* after 3 s. Both
+	nodes are checked before anything is changed.
 
 *duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
-	Start corosync and duetd, without names on this node. With *--wait* until the nodes are in the cluster.
+	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.
 
 *duet cluster stop* [--all | _NODE_...] [--yes]
-	Move everything off the node, or stop it, then stop duetd and corosync. Shows first what that means.
+	Move the node's resources to the other node or stop them, then stop duetd and corosync. Shows the effects first.
 
 *duet cluster kill*
-	Kill corosync and duetd on this node. What runs goes on; the other node will fence this one.
+	Kill corosync and duetd on this node. Its resources keep running, and the other node will fence this node.
 
 *duet cluster enable* [--all | _NODE_...]
 	Start the cluster when the node boots.
@@ -527,337 +542,349 @@ or on none.
 	Do not start the cluster when the node boots.
 
 *duet cluster destroy* [--all] [--yes]
-	Stop the cluster on this node and remove its configuration. A copy is kept aside.
+	Stop the cluster on this node and remove its configuration. A backup is kept.
 
 *duet cluster node remove* _NODE_ [--yes]
-	Take a node out of service for good. Its place stays in the configuration, for the machine that replaces it.
+	Retire a node permanently. Its entry stays in the configuration for the replacement machine.
 
 *duet cluster node add* _NODE_ [--token=_CODE_] [--enable] [--start]
-	Put a new machine in the place of the one with this name that was removed.
+	Add a new machine to replace the removed node of the same name.
 
 *duet cluster node clear* _NODE_
-	Forget a removed machine that does not answer any more.
+	Clear the record of a removed machine that no longer responds.
 
 *duet cluster config*
-	Show name, nodes, links and options of the cluster as corosync.conf has them.
+	Show the cluster name, nodes, links and options from corosync.conf.
 
 *duet cluster config update* [transport|compression|crypto|totem name=value...]...
-	Change options of corosync on both nodes. An empty value removes one.
+	Change corosync options on both nodes. An empty value removes the option.
 
 *duet cluster config uuid generate*
-	Give the cluster a new UUID.
+	Generate a new cluster UUID.
 
 *duet cluster rename* _NAME_
-	Give the cluster another name.
+	Rename the cluster.
 
 *duet cluster link add* _NODE_=_ADDRESS_ _NODE_=_ADDRESS_ [options name=value...]
-	Add a network over which the nodes hear each other.
+	Add a corosync link (at most 8) without interrupting the cluster.
 
 *duet cluster link delete* _NUMBER_...
-	Remove links. One must be left.
+	Remove corosync links. At least one must remain.
 
 *duet cluster link update* _NUMBER_ [_NODE_=_ADDRESS_]... [options name=value...]
-	Change addresses or options of a link.
+	Change the addresses or options of a corosync link.
 
 *duet cluster corosync* [_NODE_]
 	Print corosync.conf.
 
 *duet cluster cib* [_FILE_] [scope=_PART_]
-	Print the configuration as the XML of Pacemaker, or write it into a file: for programs that read that. Nothing reads
-	it back. Parts: configuration, crm_config, nodes, resources, constraints, fencing-topology, rsc_defaults, op_defaults.
+	Print the configuration as Pacemaker CIB XML, or write it to a file, for programs that read that format. Duet cannot
+	import it. _PART_ is one of configuration, crm_config, nodes, resources, constraints, fencing-topology,
+	rsc_defaults, op_defaults.
 
 *duet cluster sync*
-	Copy corosync.conf of this node to the other one.
+	Copy corosync.conf from this node to the other node.
 
 *duet cluster reload corosync*
-	Let corosync read its configuration again on both nodes.
+	Reload the corosync configuration on both nodes.
 
 *duet cluster authkey corosync*
-	Give corosync a new key on both nodes.
+	Replace the corosync authentication key on both nodes.
 
 *duet cluster uidgid*
-	Show which users and groups corosync lets in on this node.
+	Show the users and groups that may connect to corosync on this node.
 
 *duet cluster uidgid add* [uid=_USER_] [gid=_GROUP_]
-	Let a user or a group talk to corosync, on this node. corosync takes it when it starts, or with *duet cluster reload
-	corosync*.
+	Allow a user or group to connect to corosync on this node. Takes effect when corosync starts, or after *duet cluster
+	reload corosync*.
 
 *duet cluster uidgid delete* [uid=_USER_] [gid=_GROUP_]
-	Take that back, on this node.
+	Revoke the access of a user or group to corosync on this node.
 
 *duet quorum*
 	Show the quorum options.
 
 *duet quorum update* wait\_for\_all=0|1
-	Change whether a node that starts alone waits for the other one.
+	Set whether a node that starts alone waits for the other node.
 
 *duet quorum unblock* [--yes]
-	Go on without the other node, until the next start. This says nothing about that node: it is fenced, or confirmed to be
-	off, before any resource starts.
+	Stop waiting for the other node, until the next start. This does not declare that node down: it must be fenced, or
+	confirmed to be off, before any resource starts.
 
 *duet quorum device*
-	Says why there is none: with two nodes fencing decides, not a third vote.
+	Explain why quorum devices are not supported: Duet resolves a split by fencing, not by a third vote.
 
 ## HELP
 
 *duet help* [_TOPIC_ | _COMMAND_...]
-	Help of a command or topic: tutorial exit-codes status-words scores fencing two-node formats pcs-differences. *--json*:
-	every command with its spellings and forms of output.
+	Show help for a command or for one of the topics tutorial, exit-codes, status-words, scores, fencing, two-node,
+	formats and pcs-differences. *--json* lists every command with its aliases and output formats.
 
 *duet version*
 	Show the version.
 
 *duet report* [_FILE_] [--from=_T_] [--to=_T_] [--overwrite]
-	Collect in one tar.gz what somebody needs who looks into a problem from elsewhere: status, events, configuration,
-	history, findings of *duet doctor*, corosync.conf, versions, and the journal of corosync and duet from _T_ to _T_, by
-	default of the last day. Passwords and keys are hidden, names and addresses are not. Also *duet cluster report*. Run it
-	on both nodes: the journal is that of this node.
+	Collect the data needed for remote troubleshooting in one tar.gz file: status, events, configuration, history, the
+	findings of *duet doctor*, corosync.conf, versions, and the journal of corosync and Duet between *--from* and *--to*
+	(default: the last day). Passwords and keys are hidden; names and addresses are not. *duet cluster report* is an
+	alias. The report contains only this node's journal, so run the command on both nodes.
 
 *duet completion* bash|zsh
-	Print the completion for a shell. The package has installed it already.
+	Print the shell completion script. The package already installs it.
 
 # OPTIONS
 
 *--wait*[=_N_]
-	Wait until the change has taken effect, at most _N_ (30, 30s, 2min; without _N_ 60 minutes). Each step is shown. Ends
-	at once when the goal cannot be reached, with the reason.
+	Wait until the change has taken effect, at most _N_ (30, 30s, 2min; default 60 minutes), and show each step. If the
+	requested state cannot be reached, exit immediately and print the reason.
 
 *--dry-run*
-	Show what would happen, change nothing. With *--brief* only the ids of the resources concerned.
+	Show what would happen without changing anything. With *--brief*, list only the ids of the affected resources.
 
 *--confirm-within*=_T_
-	Change the configuration on trial: after _T_ (5min, 30s) it is as before again, on both nodes, unless *duet confirm*
-	comes first. What is changed meanwhile goes back with it. For changes that could cut you off from the cluster.
+	Make the change provisional: after _T_ (5min, 30s) it is rolled back on both nodes unless you run *duet confirm*.
+	Changes made in the meantime are rolled back with it. Use it for changes that could cut off your access to the
+	cluster.
 
 *--safe* [*--no-strict*]
-	Refuse if resources that were not named would be stopped (with *--no-strict*: moving them is fine).
+	Refuse the change if it would stop or move resources that were not named. With *--no-strict*, moving them is
+	allowed.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
-	Form of the output. _json_: every command that shows something has it, changes tell their result in it; schemas are
-	in /usr/share/duet/schema. _cmd_: commands that make what is shown, of everything that commands can make. A form that
-	a command does not have is refused with 64. _classic_ of the status: the layout of CentOS 7,
-	_xml_ that of Pacemaker's crm\_mon.
+	Output format. _json_ is available for every command that shows something and for the result of every change; the
+	schemas are in /usr/share/duet/schema. _cmd_ prints commands that recreate what is shown, for everything that
+	commands can create. For the status, _classic_ is the layout of CentOS 7 and _xml_ is that of Pacemaker's crm\_mon.
+	A command that does not support the format exits with code 64.
 
 *-y*, *--yes*
-	Confirm what is dangerous. Needed where standard input is no terminal.
+	Confirm a dangerous action without a prompt. Required when standard input is not a terminal.
 
 *--force*
-	Leave out the check of parameters, as pcs; also taken as *--yes*.
+	Skip the validation of parameters, as in pcs. Implies *--yes*.
 
 *--skip-check*=_ID_
-	Leave out one check; messages that can be overruled name it: _parameters_, _address_ (it fits an interface of each node,
-	and no other machine has it), _service_ (haproxy's own test of its configuration), _power-state_.
+	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
+	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test) or _power-state_.
 
 *--color*=*auto*|*always*|*never*
-	Colours of state words. _auto_: on a terminal, unless *NO_COLOR* is set or *TERM* is _dumb_.
+	Whether to colour state words. _auto_: on a terminal, unless *NO_COLOR* is set or *TERM* is _dumb_.
 
 *-q*, *--quiet*; *-v*, *--verbose*
-	Only errors; more, with the ids of messages.
+	Print only errors; print more detail, including message ids.
 
 *-f*, *--file*=_FILE_
-	Work on a configuration in a file instead of the cluster's: what *duet config --output-format=json* prints, in which
-	secrets are hidden and have to be filled in. For commands that read or change the configuration. Needs no daemon.
+	Use a configuration file instead of the cluster's configuration, with any command that reads or changes the
+	configuration. The file has the format that *duet config --output-format=json* prints; secrets are hidden in that
+	output and must be filled in. Needs no daemon.
 
 *--corosync\_conf*=_FILE_
-	Read and change this file instead of the cluster's corosync.conf: *cluster config*, *link*, *rename*, *quorum*.
+	Read and change this file instead of the cluster's corosync.conf. Applies to *cluster config*, *link*, *rename* and
+	*quorum*.
 
 *--debug*
-	What is asked of duetd and how long the answer took.
+	Show the requests sent to duetd and how long they take.
 
 *--request-timeout*=_N_
-	Seconds to wait for the daemon's answer, by default 60.
+	Seconds to wait for the daemon's response (default 60).
 
 *-h*, *--help*; *--version*
-	Help of this level; version.
+	Show help for the command or group; show the version.
 
-## Options of single commands
+## Command-specific options
 
 *--strict*
-	Only this resource, not its whole group.
+	Act only on this resource, not on its whole group. For *resource move*: same as *--safe*.
 
 *--if-exists*
-	No error if it is not there.
+	Do not fail if the object does not exist.
 
 *--full*
-	Everything.
+	Show all details.
 
 *-L*, *--live-check*, *-V*, *--show-errors*
-	Of *verify*, as crm_verify has them: the running cluster is checked and errors are shown in any case.
+	Accepted by *verify* for compatibility with crm_verify. The running cluster is checked and errors are shown even
+	without them.
 
 *--hide-inactive*
-	Leave out what does not run.
+	Hide resources that are not running.
 
 *--all*
-	All of them.
+	Include all nodes or entries.
 
 *--defaults*
-	Defaults only.
+	Show only the default values.
 
 *--nodesc*
-	Names only.
+	Show names without descriptions.
 
 *--check*
-	One line and exit code 0, 1, 2, 3 for a monitoring system.
+	Print one line and exit with 0, 1, 2 or 3, for monitoring systems.
 
 *--group*=_G_
-	Add it to this group.
+	Add the resource to this group.
 
 *--before*=_ID_
-	In the group before this member.
+	Insert the resource before this group member.
 
 *--after*=_ID_
-	In the group after this member.
+	Insert the resource after this group member.
 
 *--disabled*
-	Do not start it yet.
+	Create the resource disabled, so that it does not start.
 
 *--agent-validation*
-	Let the agent check the values, too.
+	Also have the agent validate the parameters.
 
 *--no-default-ops*
-	Take only monitors from the agent's metadata.
+	Add only the monitor operations from the agent's metadata.
 
 *--no-proof*
-	Do not try the device first.
+	Do not test the fence device first.
 
 *--no-stop*
-	Do not stop it first.
+	Delete the resource without stopping it first.
 
 *--monitor*
-	Switch the monitor operations, too.
+	Also enable (*manage*) or disable (*unmanage*) the monitor operations.
 
 *--token*=_CODE_
-	What *duet token* printed on the other node; _-_ reads it from standard input and _@FILE_ from a file, so that no other
-	user of this machine sees it. Of *cluster setup*, as pcs 0.9: corosync's token time in ms.
+	The code that *duet token* printed on the other node. To hide it from other users of this machine, give _-_ to read
+	it from standard input or _@FILE_ to read it from a file. For *cluster setup*, as in pcs 0.9: the corosync token
+	timeout in milliseconds.
 
 *-u*, *--username*=_USER_; *-p*, *--password*=_-_|_@FILE_
-	Who may administrate the other node, as _hacluster_; the password comes from standard input or a file.
+	An administrator account on the other node, such as _hacluster_. The password is read from standard input or a file.
 
 *--fingerprint*=_SHA256_
-	The key that the other node must show; may be given more than once.
+	The expected fingerprint of the other node's key. May be given more than once.
 
 *--accept-new*
-	Trust whoever answers, and print the fingerprint.
+	Accept an unknown key without verification and print its fingerprint.
 
 *--enable*, *--start*
-	Start it at boot, start it at once.
+	Also start the cluster at boot; also start it now.
 
 *--no-start*
-	Only set it up.
+	Set the cluster up without starting it.
 
 *--follow*
-	Of *events*, where *-f* is the same: go on with what happens.
+	For *events*: keep printing new events. Same as *events -f*.
 
 *--since*=_T_, *--until*=_T_; *--from*=_T_, *--to*=_T_
-	A time of today (15:04, 15:04:46), a date (2026-11-22), both, how long ago (10min), or as *duet events* prints it.
+	_T_ is a time today (15:04, 15:04:46), a date (2026-11-22), a date and time, an age (10min), or a timestamp as *duet
+	events* prints it.
 
 *--kind*=_K_
-	Of *events*: node, quorum, fencing, resource or configuration.
+	For *events*: node, quorum, fencing, resource or configuration.
 
 *--overwrite*
-	Destroy the cluster that a node is in first.
+	If a node already belongs to a cluster, destroy that cluster first. For *report*: replace an existing file.
 
 *--transport*=_TYPE_, *--wait\_for\_all*=_0|1_, *--encryption*=_0|1_, *--local*, *--no-keys-sync*
-	Accepted as pcs has them; encryption is always on.
+	Accepted for pcs compatibility. Encryption is always on.
 
 *--fence-map*=_MAP_
 	Virtual machine of each node: _NODE:VM;NODE:VM_.
 
 *--vip*=_ADDRESS_/_LENGTH_, *--nic*=_INTERFACE_, *--service*=_UNIT_
-	Address that moves with the service, where it belongs, and the systemd unit that the cluster runs.
+	The virtual IP address that moves with the service, its network interface, and the systemd unit that the cluster
+	runs.
 
 *--off*
-	Leave it off.
+	Leave the fenced node powered off.
 
 *--node*=_NODE_
 	Only this node.
 
 *--name*=_N_
-	Only this attribute.
+	Only this attribute. For *cluster setup*, as in pcs 0.9: the cluster name.
 
 *--resource*=_ID_
 	Only this resource.
 
 *--lifetime*=_T_
-	For how long.
+	How long the constraint lasts.
 
 *--expired*
-	Only what has expired.
+	Only expired constraints.
 
 *--last-move*
-	Why it moved last.
+	Explain the resource's last move.
 
 *-n*, *--count*=_N_
-	How many.
+	Number of entries to show.
 
 *--fail-on*=_warning|error_
-	What makes the exit code other than 0.
+	The lowest severity that causes a non-zero exit code.
 
 *--prune*
-	Delete what the file does not have.
+	Delete objects that are not in the file.
 
 *--down*=_NODE_, *--standby*=_NODE_, *--fail*=_ID_@_NODE_
-	Of *duet simulate*: suppose that this node is lost, is in standby, that this resource is found dead there.
+	For *duet simulate*: simulate the loss of this node, this node in standby, or a failure of this resource on this
+	node.
 
 *--down-link*=_N|all_, *--fence-host-down*[=_DEVICE_]
-	Of *duet simulate*: suppose that this link of corosync fails, or all; that no fence device answers, or not this one.
+	For *duet simulate*: simulate the failure of this corosync link or of all links; simulate that all fence devices, or
+	only _DEVICE_, do not respond.
 
 *--at*=_N_
-	With the configuration of this commit.
+	Use the configuration of this commit.
 
 *-w*, *--watch*
-	Show it again at each change.
+	Redisplay the status on every change.
 
 # SECRETS
 
-Passwords, keys, tokens and SNMP communities are not taken from the command line, where other users see them: give
-*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. They are never shown.
+Passwords, keys, tokens and SNMP communities are not accepted on the command line, where other users can see them. Use
+*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed.
 
-Each node keeps them in _/etc/cluster/duet-secrets_; the configuration only says which one it is. A node that could not
-be reached when one was set gets it by *duet cluster sync*.
+Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
+unreachable when a secret was set, copy the secret to it with *duet cluster sync*.
 
 # EXIT STATUS
 
 [[ *0*
-:< done, unchanged, or "yes"
+:< done, unchanged, or "yes" to a query
 |  *1*
-:< failed or refused; "no" of queries; differences
+:< failed or refused; "no" to a query; differences found
 |  *64*
-:< wrong arguments, or not in this version
+:< invalid arguments, or not available in this version
 |  *65*
-:< bad input file
+:< invalid input file
 |  *69*
-:< duetd is not running here
+:< duetd is not running on this node
 |  *70*
 :< internal error
 |  *75*
 :< busy, try again
 |  *77*
-:< not permitted
+:< permission denied
 |  *78*
-:< configuration not valid (verify)
+:< invalid configuration (verify)
 |  *102*
-:< connection lost before an answer
+:< connection lost before a response
 |  *105*
 :< no such object
 |  *106*
-:< no quorum, or the other node is lost and not known to be down
+:< no quorum, or the other node is unreachable and not known to be down
 |  *107*
-:< dangerous: needs --yes, or --safe refused
+:< dangerous: needs --yes, or refused by --safe
 |  *108*
-:< exists with other settings
+:< exists with different settings
 |  *109*
 :< ambiguous name
 |  *112*
-:< result unknown: duet history tells
+:< result unknown: check duet history
 |  *124*
-:< time-out of --wait
+:< --wait timed out
 
-*status --check* ends with 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. *why* ends with 1 if there is nothing to explain.
+*status --check* exits with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN). *why* exits with 1 if there is nothing to
+explain.
 
 # EXAMPLES
 
-A cluster of two machines, in the words of pcs; *duet init* does the same in one:
+Create a cluster of two machines with pcs syntax (*duet init* does the same in one command):
 
 ```
 duet cluster auth server1 server4
@@ -886,16 +913,16 @@ duet node unstandby server1
 # FILES
 
 _/run/duet/duetd.sock_
-	Socket of duetd; there only while it runs.
+	Socket of duetd; exists only while duetd is running.
 
 _/run/duet/admind.sock_
-	Socket of duet-admind, for the commands about machines.
+	Socket of duet-admind, used by the cluster setup commands.
 
 _/etc/cluster/fence\_xvm.key_
 	Key of fence_xvm, the same on both nodes and the fence host.
 
 _/usr/share/duet/schema/_
-	Schema of the JSON output.
+	Schemas of the JSON output.
 
 # SEE ALSO
 

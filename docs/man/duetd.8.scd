@@ -5,7 +5,7 @@ duetd(8) "Duet" "System administration"
 
 # NAME
 
-duetd - decides for one node of a two-node cluster
+duetd - cluster manager daemon for one node of a two-node cluster
 
 # SYNOPSIS
 
@@ -15,51 +15,51 @@ duetd - decides for one node of a two-node cluster
 
 # DESCRIPTION
 
-*duetd* keeps resources running on one of two nodes. It agrees with the other node over corosync, keeps configuration and
-state, decides what starts and stops, has a lost node fenced, and answers *duet*(8). What is decided is carried out by
-*duet-execd*(8).
+*duetd* keeps resources running on one of two nodes. It coordinates with the other node over corosync, stores the
+configuration and state, decides which resources to start and stop, initiates the fencing of an unreachable node, and
+serves *duet*(8). *duet-execd*(8) executes its decisions.
 
-It runs as user _duet_ without capabilities. corosync lets it in by _/etc/corosync/uidgid.d/duet_. It opens no network
-socket, unless a fence device has *notice=yes*: then it listens on UDP port 1229 (the device's *ipport*) for what
-*duet-virtd*(8) tells of its machines, at the multicast group of the device and at each address of the node.
+It runs as user _duet_ without capabilities; _/etc/corosync/uidgid.d/duet_ grants it access to corosync. It opens no
+network socket unless a fence device has *notice=yes*. In that case it listens for host notices from *duet-virtd*(8) on
+UDP port 1229 (the device's *ipport*), on the device's multicast group and on every address of the node.
 
-A stop by *systemctl stop duetd* moves the resources to the other node first and then leaves the cluster. When duetd is
-killed or crashes, what runs goes on running; the next duetd takes it up, as a rule within a second. One that
-hangs is ended and started again by systemd's watchdog after 10 s.
+*systemctl stop duetd* first moves the resources to the other node and then leaves the cluster. If duetd is killed or
+crashes, resources keep running, and the restarted duetd resumes managing them, usually within a second. If duetd hangs,
+the systemd watchdog restarts it after 10 s.
 
 # OPTIONS
 
-Options for the service go into *DUETD_OPTIONS* in _/etc/default/duetd_.
+Set options for the service in *DUETD_OPTIONS* in _/etc/default/duetd_.
 
 *-f*, *--foreground*
-	Log to standard error instead of the system's log.
+	Log to standard error instead of the system log.
 
 *-d*, *--debug*
-	Log everything.
+	Enable debug logging.
 
 *--state-dir* _DIR_
-	Where the node keeps its state, by default _/var/lib/duet_.
+	Directory for the node's state. Default: _/var/lib/duet_.
 
 *--trace* _FILE_
-	Append what is decided and done to FILE, one JSON object in a line.
+	Append decisions and actions to _FILE_, one JSON object per line.
 
 *--socket* _PATH_
-	Listen there instead of on the descriptor that systemd hands over.
+	Listen on this socket instead of the one that systemd passes.
 
 *--exec-socket* _PATH_
-	Where duet-execd listens, by default _/run/duet/execd.sock_.
+	Socket of duet-execd. Default: _/run/duet/execd.sock_.
 
 *-h*, *--help*; *--version*
-	Help; version.
+	Show help; show the version.
 
 # SIGNALS
 
 *TERM*
-	Leave the cluster in an orderly way and end.
+	Leave the cluster cleanly and exit.
 
 *HUP*
-	End at once without leaving the cluster: *systemctl reload duetd*. systemd starts the next duetd, which takes up what
-	runs. An upgrade of the package does the same.
+	Exit immediately without leaving the cluster; sent by *systemctl reload duetd*. systemd starts a new duetd, which
+	resumes managing the running resources. A package upgrade does the same.
 
 *USR1*
 	Write the recent log (the flight recorder) to the state directory.
@@ -67,30 +67,31 @@ Options for the service go into *DUETD_OPTIONS* in _/etc/default/duetd_.
 # EXIT STATUS
 
 *0*
-	Ended as asked.
+	Exited on request.
 
 *64*
-	Wrong options.
+	Invalid options.
 
 *78*
-	The state directory belongs to another cluster, or cannot be used. systemd does not start it again.
+	The state directory belongs to another cluster or cannot be used. systemd does not restart the daemon.
 
 *97*
-	An administrator's command made this node leave (*duet cluster stop*). systemd does not start it again.
+	The node left the cluster on an administrator's command (*duet cluster stop*). systemd does not restart the daemon.
 
-Any other end is an error; systemd starts it again, at most 5 times in 5 minutes. A node whose duetd stays away is noticed
-by the other one.
+Any other exit is an error; systemd restarts the daemon, at most 5 times in 5 minutes. If duetd stays down, the other
+node detects that.
 
 # FILES
 
 _/var/lib/duet_
-	Configuration with its history, state, and the ledger of evidence. Owner duet, mode 0700.
+	The configuration and its history, the state, and the ledger (the durable record of evidence that a node was down).
+	Owner duet, mode 0700.
 
 _/run/duet/duetd.sock_
-	Where *duet* asks. Owner root, group haclient, mode 0660. There only while duetd runs.
+	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
 
 _/etc/corosync/corosync.conf_
-	Names and addresses of the two nodes, name of the cluster.
+	The names and addresses of the two nodes, and the cluster name.
 
 # SEE ALSO
 

@@ -41,23 +41,24 @@ groups {
 
 # LANGUAGE
 
-A section is a name and braces; a value is a name, =, a text in quotation marks, and a semicolon. A section may have a
-value: *group = "web" { ... }*. Comments begin with # and end with the line. Names are compared without case. A text may
-not be empty, has no escapes, and may go over several lines. Lines end with a newline only, not with a carriage return.
+A section is a name followed by braces. A setting is a name, =, a string in quotation marks, and a semicolon. A section
+may have a value: *group = "web" { ... }*. A comment runs from # to the end of the line. Names are case-insensitive. A
+string must not be empty, has no escape sequences, and may span several lines. Lines must end with a newline alone,
+without a carriage return.
 
-Of values or sections with the same name the last one counts, except *group*, *ip* and *uuid*. What is not known is
-ignored. *duet-virtd --check* tells what it makes of the file.
+If a setting or section is repeated, the last one applies, except for *group*, *ip* and *uuid*. Unknown names are
+ignored. *duet-virtd --check* shows how the file is interpreted.
 
 # SECTION fence_virtd
 
 *listener*
-	multicast. (fence_virtd also has tcp, serial and vsock; duet-virtd refuses them.)
+	Must be multicast. (fence_virtd also supports tcp, serial and vsock; duet-virtd refuses them.)
 
 *backend*
-	libvirt. (fence_virtd also has cpg.)
+	Must be libvirt. (fence_virtd also supports cpg.)
 
 *foreground*, *wait_for_init*, *debug*
-	Numbers, as the options -F, -w and -d. *module_path* is for fence_virtd only.
+	Numbers, equivalent to the options -F, -w and -d. *module_path* applies only to fence_virtd.
 
 # SECTION listeners/multicast
 
@@ -65,36 +66,40 @@ ignored. *duet-virtd --check* tells what it makes of the file.
 	Default: /etc/cluster/fence_xvm.key. 4096 random bytes, the same file on this host and on each node, mode 0600.
 
 *interface*
-	The bridge of the virtual machines. Nothing is received from other interfaces, nor at their addresses: an agent that
-	asks this host by its address (*multicast_address*) needs one of this interface. If it is not there yet, the daemon
-	listens as soon as it appears. Without this value: the interface of the route to the group.
+	The bridge that the virtual machines are attached to. Requests that arrive on other interfaces, or are sent to their
+	addresses, are not received: an agent that contacts this host by unicast (*multicast_address*) must use an address
+	of this interface. If the interface does not exist yet, the daemon starts listening as soon as it appears. Default:
+	the interface of the route to the multicast group.
 
 *address*, *family*, *port*
 	Default: 225.0.0.12, ipv4, 1229; with *family = "ipv6"* ff05::3:1.
 
 *hash*
-	Default: sha256. The weakest digest that a request may have: sha512, sha256, sha1, none.
+	Default: sha256. The weakest digest accepted for a request: sha512, sha256, sha1 or none.
 
 *auth*
-	Default: sha256. The digest of the call back, which must be the agent's. With none a node that lost its turn cannot be
-	told from one that has not.
+	Default: sha256. The digest for the callback; it must match the agent's. With none, the daemon cannot verify that a
+	node whose request was queued is still waiting, and has not been fenced in the meantime.
 
 # SECTION backends/libvirt
 
 *uri*, *uri1*, *uri2*, ...
-	Hypervisors: qemu:///system, lxc:///system. All are asked for a domain, and the one on which it is active is used: a
-	definition that stayed where it migrated from says nothing. That it is off, and an off itself, succeeds only if all
-	answer. A name that stands for several domains, or a domain that is active twice, is a failure.
+	The hypervisors, such as qemu:///system or lxc:///system. The daemon looks a domain up on all of them and uses the
+	one on which it is active; a definition left behind by a migration is ignored. Reporting a domain as off, and
+	powering it off, succeed only if all hypervisors respond. A request fails if the name matches several domains or the
+	domain is active on two hypervisors.
 
 # SECTION groups
 
-Each *group* says who (*ip*, an address) may act on what (*uuid*, name or UUID of a domain); both may be repeated. *name* is
-for the log.
+Each *group* specifies which addresses (*ip*) may act on which domains (*uuid*, a domain name or UUID); both settings
+may be repeated. *name* is used in the log.
 
-Without this section every holder of the key may switch every domain. With it, what is not listed is denied; a group
-without ip or without uuid allows nothing. Give each cluster one group, with all its addresses and all its domains: its nodes may then fence
-each other and nobody else. They also wait for nobody else, if no other group lists one of these addresses or domains,
-and if all groups give names or all give UUIDs (see *duet-virtd*(8)).
+Without this section, any machine that has the key may power any domain on or off. With it, everything that is not
+listed is denied; a group without ip or without uuid allows nothing.
+
+Give each cluster one group that lists all its addresses and all its domains, so that its nodes can fence each other and
+no other domain. Its requests then also have their own queue, provided that no other group lists any of these addresses
+or domains, and that all groups use names or all use UUIDs (see *duet-virtd*(8)).
 
 # SEE ALSO
 

@@ -5,7 +5,7 @@ fence_xvm(8) "Duet" "Fence agents"
 
 # NAME
 
-fence_xvm - fence agent for virtual machines and containers of libvirt
+fence_xvm - fence agent for libvirt virtual machines and containers
 
 # SYNOPSIS
 
@@ -16,140 +16,145 @@ fence_xvm - fence agent for virtual machines and containers of libvirt
 # DESCRIPTION
 
 The agent asks the daemon on the hypervisor host, *duet-virtd* or *fence_virtd*, to power a domain off or on. It sends a
-signed datagram to a multicast group; the host calls back by TCP, both prove that they hold the same key, the host acts
-and answers with one byte. Wire format, options, metadata and exit status are those of fence_xvm of fence-virt, so that
-either works in place of the other.
+signed datagram to a multicast group. The host calls back over TCP, both sides prove that they hold the same key, and
+the host performs the action and responds with one byte. The wire format, options, metadata and exit status match those
+of fence-virt's fence_xvm, so the two agents are interchangeable.
 
-Without options it reads standard input: one _key=value_ in a line, keys in any case; a line ends at the first space
-behind its beginning; lines that begin with # do not count; unknown keys are ignored with a word on standard error.
+Without options, the agent reads one _key=value_ pair per line from standard input. Keys are case-insensitive. Anything
+after the first space that is not at the start of the line is ignored, as are lines that begin with #. Unknown keys are
+ignored with a warning on standard error.
 
-Results go to standard output, everything else to standard error, failures also to the system log.
+Results go to standard output and all other messages to standard error. Failures are also written to the system log.
 
 # OPTIONS
 
-The key for standard input stands beside the option.
+Each option is followed by its key for standard input, and by its default in parentheses.
 
 *-o*, action (reboot)
-	*off*, *on*, *reboot*; *status*; *monitor*: is the host there and, if a domain is given, does it know that domain;
-	*list*, *list-status*: the domains that the host shows to this node; *metadata*; *validate-all*: options and key;
-	*null*: a round trip that always fails. *option* is another key for it.
+	*off*, *on*, *reboot* and *status* act on the domain. *monitor* checks that the host responds and knows the domain,
+	if one is given. *list* and *list-status* print the domains that are visible to this node. *metadata* prints the
+	agent's metadata. *validate-all* checks the options and the key. *null* makes a round trip that always fails. The
+	key *option* is an alias for *action*.
 
 *-H*, port; *-n*, plug; domain
-	Name or UUID of the domain, 1 to 63 characters. Given several times it must be the same.
+	Name or UUID of the domain, 1 to 63 characters. If it is given more than once, the values must be identical.
 
 *-k*, key_file (/etc/cluster/fence_xvm.key)
-	The key that host and nodes share. Its first 4096 bytes count, as they are.
+	The key that the host and the nodes share. The first 4096 bytes of the file are used unmodified.
 
 *-a*, multicast_address (225.0.0.12, or ff05::3:1 with IPv6)
-	The group of the host. A unicast address asks that one host.
+	The multicast group that the host listens on. With a unicast address, only that host is contacted.
 
 *-i*, ip_family (auto)
-	*auto*, *ipv4*, *ipv6*. auto takes that of the address, else IPv4.
+	*auto*, *ipv4* or *ipv6*. auto uses the family of the address if one is given, otherwise IPv4.
 
 *-p*, ipport (1229)
 	UDP port of the host.
 
 *-l*, callback_port (0)
-	TCP port on which the agent listens for the host; 0 is any free one. The original always listens on 1229. Set it if
-	a firewall lets only a certain port in. If it is busy, a free one is taken.
+	TCP port on which the agent listens for the callback; 0 means any free port. The original agent always listens on
+	1229. Set this if a firewall allows only a specific port. If the port is in use, a free one is chosen.
 
 *-c*, hash (sha256); *-C*, auth (sha256)
-	*sha512*, *sha256*, *sha1* or *none*, for the datagram and for the call-back. Both must suit the host: the datagram
-	may be stronger than it asks for, the call-back must be the same. sha1 and none bring a warning.
+	*sha512*, *sha256*, *sha1* or *none*: the digest for the datagram (hash) and for the callback (auth). hash must be
+	at least as strong as the host requires; auth must match the host's setting. sha1 and none cause a warning.
 
 *-t*, timeout (30)
-	Seconds to wait for a host, and again for each of its answers.
+	Seconds to wait for a host to call back, and again for each of its responses.
 
 *-r*, retrans (20)
-	Tenths of a second until the request is sent again. It is sent at least once.
+	Interval between retransmissions of the request, in tenths of a second. The request is sent at least once.
 
 *-w*, delay (0)
 	Seconds to wait before off, on, reboot and null.
 
 *-u*, use_uuid (0)
-	Says that the domain is a UUID. Hosts do not need it.
+	Declares that the domain is given as a UUID. Hosts do not need this.
 
 *-d*, debug
-	Tells on standard error what is done.
+	Print debug output on standard error.
 
 *-h*, *-V*
-	Help, version.
+	Show help; show the version.
 
 Numbers are written as in C: 30, 0x1e, 036.
 
 # EXIT STATUS
 
 *0*
-	Done; to status: the domain is on.
+	Success; for status: the domain is on.
 
 *1*
-	Failed, no answer, wrong use.
+	Failure, no response, or invalid usage.
 
 *2*
-	To status: the domain is off. fence_virtd says so of a domain that it does not know, too (duet-virtd fails): this is
-	no proof that a machine is down. Only 0 of an off is.
+	For status: the domain is off. fence_virtd also returns this for an unknown domain (duet-virtd returns a failure),
+	so it does not prove that a machine is down. Only exit status 0 from the off action does.
 
 *3*
-	The groups of the host do not permit it.
+	The groups configured on the host do not permit the action.
 
-Another status is an answer of the host that has no meaning.
+Any other status is an undefined response code from the host.
 
-# WHAT WENT WRONG
+# DIAGNOSTICS
 
-The host is silent to a request that it does not like, so that silence has several causes. These are told apart:
+The host does not respond to a request that it rejects, so a timeout can have several causes. The agent distinguishes
+these cases:
 
 *Timed out waiting for response*, No host called back
-	The daemon is not running, not in that group on this network, has another key or asks for a stronger hash, or its
-	firewall drops the datagram. Compare the fingerprints of the key on both sides.
+	The daemon is not running, has not joined that multicast group on this network, has a different key or requires a
+	stronger hash, or the host's firewall drops the datagram. Compare the key fingerprints on both sides.
 
 *Timed out waiting for response*, The host ... called back ... but something on this machine drops that connection
-	The firewall of the node. Seen by a packet socket, from the second datagram on.
+	The node's firewall blocks the callback. The agent detects this with a packet socket, from the second datagram on.
 
 *Invalid response to challenge*
-	Called back by somebody who does not have our key. If the key differs in a newline at its end only, or the algorithm
-	is another one, that is said.
+	The machine that called back does not have the same key. The message says so if the keys differ only in a trailing
+	newline, or if the host uses a different algorithm.
 
 *Operation failed*, The host ... knows no domain
-	The name is wrong, or a group hides it; the names that the host shows are listed.
+	The domain name is wrong, or a group hides the domain. The message lists the domains that are visible to this node.
 
 *Permission denied*
-	The groups in fence_virt.conf.
+	The groups in fence_virt.conf do not allow this node to act on the domain.
 
-# WHERE IT DIFFERS FROM THE ORIGINAL
+# DIFFERENCES FROM THE ORIGINAL AGENT
 
-Each of these was wrong there (version 4.12.1), and no correct use depends on it:
+Each difference corrects a defect in the original (version 4.12.1) that no correct use depends on:
 
-- An option that does not exist, and an argument that is no option, end with status 1 instead of help and status 0.
-- Without a usable key nothing is sent: no silent change to *none*, no belief in whoever calls back. An empty key and one
-  of zero bytes are no keys.
-- *validate-all* also looks at the key.
-- A key file that others than its owner can write is refused: the key may be theirs.
+- An unknown option, or an argument that is not an option, exits with status 1 instead of printing help with status 0.
+- Without a usable key, nothing is sent: the agent does not silently fall back to *none* or trust an unauthenticated
+  callback. An empty key and a key of all zero bytes are not usable.
+- *validate-all* also checks the key.
+- A key file that is writable by anyone but its owner is refused, because another user could have replaced the key.
 - *monitor* with a domain fails if the host does not know that domain or does not permit it.
-- A list that breaks off is a failure and prints nothing; the original goes on for ever, or prints half a list.
-- A timeout below retrans sends once; the original never gives up.
-- Messages and debug output are on standard error: on standard output, Pacemaker takes their words for names of machines.
-  After a wrong use a line points to *-h*; the help itself is printed only when asked for.
-- No answer within the timeout after the call-back, and no port to listen on, end with status 1 instead of 255.
+- A truncated list is a failure and prints nothing; the original loops forever or prints a partial list.
+- With a timeout shorter than retrans, the request is sent once; the original never times out.
+- Messages and debug output go to standard error, because Pacemaker would parse them as machine names on standard
+  output. A usage error prints one line that refers to *-h*; the help is printed only on request.
+- The agent exits with status 1 instead of 255 if no response arrives within the timeout after the callback, or if it
+  has no port to listen on.
 - plug and port (Pacemaker sends both) are accepted if they agree.
-- Family and address that contradict each other are refused; the original waits for its timeout.
-- Names with garbage behind them, as the original host sends, are cut where they end.
-- With IPv6 each datagram leaves through the interface of the address that it names.
-- Interfaces that are down are left out; any number of addresses is read.
-- Long lines on standard input are not cut into several.
-- A call-back of somebody without the key does not end the run: the right host has time to call.
-- Of several hosts with the same key the one that can do it counts, not the first that cannot. To *status*, on counts
-  more than off, and off more than a failure. *off* and *reboot* wait until each host that has the key has ended its part:
-  a domain may be off already on one and run on another. (A status of several fence_virtd may still be the "off" of one
-  that does not know the domain; duet-virtd does not answer so.) *list* waits 0.3 s for further hosts and prints one
-  list of all; of a domain that two of them have, the one that runs.
-- A question (*status*, *list*, *monitor*) is asked again when a host that is busy has hung up on it.
-- A host of a unicast address that refuses, as one whose daemon is being started again does, is asked again until the
-  timeout.
-- From the second round on the datagram also goes to all hosts of the network (224.0.0.1 or ff02::1), which a bridge
-  with IGMP snooping and without a querier still forwards; only if no address is set.
+- An address that does not match the address family is refused; the original waits until it times out.
+- Trailing garbage after a domain name, which fence_virtd sends, is removed.
+- With IPv6, each datagram is sent through the interface that has the address named in the datagram.
+- Interfaces that are down are skipped, and the number of addresses is not limited.
+- Long lines on standard input are not split.
+- A callback from a machine without the key does not end the run, so the real host can still call back.
+- If several hosts have the same key, the result comes from the host that can perform the action, not from the first
+  one that fails. For *status*, on takes precedence over off, and off over a failure. *off* and *reboot* wait until
+  every host that has the key has finished, because a domain may be off on one host and running on another. (With
+  several fence_virtd hosts, *status* may still return the "off" of a host that does not know the domain; duet-virtd
+  does not respond that way.) *list* waits 0.3 s for further hosts and prints one combined list; if two hosts have the
+  same domain, the running one is listed.
+- A query (*status*, *list*, *monitor*) is retried if a busy host closes the connection.
+- If a host with a unicast address refuses the request, for example while its daemon restarts, the request is retried
+  until the timeout.
+- If no address is set, retransmissions also go to the all-hosts group (224.0.0.1 or ff02::1), which a bridge with
+  IGMP snooping and no querier still forwards.
 
-What this wire cannot give: the answer byte itself is not signed. Keep the network between hosts and nodes closed to
-others.
+The protocol has one limitation: the response byte is not signed. Keep other machines off the network between the hosts
+and the nodes.
 
 # FILES
 

@@ -46,32 +46,35 @@ std::string agent_actions() {
 
 int main() {
   fmt::print(
-      "duet-options(7)\n\n# NAME\n\nduet-options - what can be set in a cluster of Duet\n\n# DESCRIPTION\n\n"
-      "Everything is written _name_=_value_; an empty value puts it back to its default. A time is a number with a "
-      "unit: 500ms, 30s, 2min, 1h; without one it is seconds. A score is a whole number, INFINITY or -INFINITY.\n\n"
+      "duet-options(7)\n\n# NAME\n\nduet-options - properties, attributes and options of a Duet cluster\n\n"
+      "# DESCRIPTION\n\n"
+      "Every setting is written _name_=_value_; an empty value restores the default. A time is a number with a "
+      "unit: 500ms, 30s, 2min, 1h; the default unit is seconds. A score is a whole number, INFINITY or -INFINITY.\n\n"
       "The parameters of an agent are shown by *duet resource describe* and *duet stonith describe*.\n\n");
   fmt::print(
-      "# CLUSTER PROPERTIES\n\n*duet property set* _name_=_value_. On the terminal: *duet property describe*\n\n");
+      "# CLUSTER PROPERTIES\n\nSet with *duet property set* _name_=_value_. *duet property describe* prints these "
+      "descriptions.\n\n");
   for (const auto& property : duet::known_properties()) {
     item(property.name, property.alias, property.type, property.default_value, property.help);
   }
   table(
       "META ATTRIBUTES OF RESOURCES",
-      "*duet resource meta* _ID_ _name_=_value_, or behind *meta* in *duet resource create*. A member of a group has "
-      "those of the group unless it has its own. Defaults of all resources: *duet resource defaults*\n\nA name that is "
-      "not here is kept and reaches the agent.",
+      "Set with *duet resource meta* _ID_ _name_=_value_, or after *meta* in *duet resource create*. A group member "
+      "inherits the group's values unless it has its own. *duet resource defaults* sets defaults for all resources.\n\n"
+      "An attribute that is not listed here is stored and passed to the agent.",
       duet::known_meta_attributes());
   table("OPTIONS OF OPERATIONS",
-        "Behind *op* _ACTION_ in *duet resource create* and *duet resource update*. Of all operations *timeout* and "
-        "*on-fail* have defaults of your own: *duet resource op defaults*",
+        "Set after *op* _ACTION_ in *duet resource create* and *duet resource update*. *duet resource op defaults* "
+        "sets defaults of *timeout* and *on-fail* for all operations.",
         duet::known_operation_options());
-  table("PARAMETERS OF FENCE DEVICES",
-        "Beside those of the agent, in *duet stonith create*. ACTION is each of " + agent_actions() + ".",
-        duet::known_device_parameters());
+  table(
+      "PARAMETERS OF FENCE DEVICES",
+      "Set in *duet stonith create*, in addition to the agent's parameters. ACTION is one of " + agent_actions() + ".",
+      duet::known_device_parameters());
   fmt::print(
-      "# ATTRIBUTES OF NODES\n\n*duet node attribute* _NODE_ _name_=_value_. *standby*=on and *maintenance*=on are set "
-      "by "
-      "*duet node standby* and *duet node maintenance*; all others are your own and have no effect.\n\n"
+      "# ATTRIBUTES OF NODES\n\nSet with *duet node attribute* _NODE_ _name_=_value_. *standby*=on and "
+      "*maintenance*=on are set by *duet node standby* and *duet node maintenance*; "
+      "all other attributes are user-defined and have no effect.\n\n"
       "# SEE ALSO\n\n*duet*(8), *fence_xvm*(8), *IPaddr2*(7)\n");
   return 0;
 }
