@@ -93,6 +93,7 @@ void put(Error& wire, const duet::Error& value) {
   wire.set_what(display_text(value.what, limits::preview_length));
   wire.set_why(display_text(value.why, limits::preview_length));
   wire.set_fix(display_text(value.fix, limits::preview_length));
+  wire.set_message_id(static_cast<std::uint32_t>(value.id));
 }
 
 void take(Check& check, const Error& wire, duet::Error& value) {
@@ -100,6 +101,10 @@ void take(Check& check, const Error& wire, duet::Error& value) {
   check.text("what", wire.what(), limits::preview_length, value.what);
   check.text("why", wire.why(), limits::preview_length, value.why);
   check.text("fix", wire.fix(), limits::preview_length, value.fix);
+  // An id from a newer version is dropped, not refused: the error is still worth showing.
+  const bool known = wire.message_id() >= static_cast<std::uint32_t>(MessageId::connection_refused) &&
+                     wire.message_id() <= static_cast<std::uint32_t>(MessageId::code_refused);
+  value.id = known ? static_cast<MessageId>(wire.message_id()) : MessageId::none;
 }
 
 void put(ClusterAction& wire, const duet::ClusterAction& value) {
@@ -190,6 +195,7 @@ void put(AdminReply& wire, const duet::AdminReply& value) {
   put_texts(*wire.mutable_notes(), value.notes, limits::text_length);
   wire.set_preview(display_text(value.preview, limits::preview_length));
   put_list(*wire.mutable_trial(), value.trial);
+  wire.set_emergency(value.emergency);
 }
 
 void take(Check& check, const AdminReply& wire, duet::AdminReply& value) {
@@ -201,6 +207,7 @@ void take(Check& check, const AdminReply& wire, duet::AdminReply& value) {
   take_texts(check, "notes", wire.notes(), notes_max, limits::text_length, value.notes);
   check.text("preview", wire.preview(), limits::preview_length, value.preview);
   take_list(check, "trial", wire.trial(), limits::nodes, value.trial);
+  value.emergency = wire.emergency();
 }
 
 }  // namespace duet::v1

@@ -81,6 +81,8 @@ void put(ClusterEvent& wire, const duet::ClusterEvent& value) {
   if (value.node) wire.set_node(value.node->get());
   wire.set_subject(value.subject);
   wire.set_text(display_text(value.text, limits::text_length));
+  if (value.step) wire.set_step(to_wire(*value.step));
+  wire.set_reason(display_text(value.reason, limits::text_length));
 }
 
 void take(Check& check, const ClusterEvent& wire, duet::ClusterEvent& value) {
@@ -92,6 +94,8 @@ void take(Check& check, const ClusterEvent& wire, duet::ClusterEvent& value) {
   if (wire.has_node()) check.node("node", wire.node(), value.node.emplace());
   if (!wire.subject().empty()) check.id("subject", wire.subject(), value.subject);
   check.text("text", wire.text(), limits::text_length, value.text);
+  if (wire.has_step()) take_enum(check, "step", wire.step(), value.step.emplace());
+  check.text("reason", wire.reason(), limits::text_length, value.reason);
 }
 
 void put(HistoryItem& wire, const duet::HistoryItem& value) {

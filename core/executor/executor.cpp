@@ -67,7 +67,7 @@ void Executor::accept(const Order& order, RunAgent job, Instant) {
   Lane& lane = lanes_[order.resource];
   if (order.id <= lane.highest && !mutant::active("M17")) return;  // seen before: executed at most once (S9)
   lane.highest = std::max(lane.highest, order.id);
-  if (lane.queued) void_order(lane, "superseded by a later order");
+  if (lane.queued) void_order(lane, "superseded by a later operation");
   job.op = order.id;
   lane.queued = std::move(job);
   lane.hinted = false;
@@ -111,7 +111,7 @@ std::vector<ExecRequest> Executor::advance(Instant now) {
     if (lane.queued) {
       const bool stale = lane.queued->not_after && now > *lane.queued->not_after && !mutant::active("M12");
       if (stale) {
-        void_order(lane, "the order was older than 1s when it could begin");
+        void_order(lane, "the operation could not begin within 1s of its request");
         continue;
       }
       RunAgent job = std::move(*lane.queued);

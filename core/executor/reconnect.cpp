@@ -86,9 +86,9 @@ void Executor::never_begun(Lane& lane) {
   const bool outdated = lane.running->outdated;
   lane.running.reset();
   if (!job.op.valid()) return;  // a monitor: it is still due
-  notes_.push_back({false, job, voided("the order did not reach duet-execd")});
+  notes_.push_back({false, job, voided("the request did not reach duet-execd")});
   if (job.action == Action::start || outdated || lane.queued) {
-    finish_order(lane, job, voided("the order did not reach duet-execd"));
+    finish_order(lane, job, voided("the request did not reach duet-execd"));
   } else {
     lane.queued = std::move(job);
   }

@@ -17,11 +17,11 @@ namespace duet {
 namespace {
 
 std::string describe(const OpOutcome& outcome) {
-  if (outcome.status == OpStatus::timed_out) return "the agent did not end within its time-out";
+  if (outcome.status == OpStatus::timed_out) return "the agent timed out";
   if (outcome.status == OpStatus::not_installed) return "the agent is not installed here";
   if (!outcome.reason.empty()) return outcome.reason;
   if (outcome.status != OpStatus::done) return fmt::format("the agent was {}", to_string(outcome.status));
-  return fmt::format("the agent ended with code {}", outcome.exit_code);
+  return fmt::format("the agent exited with code {}", outcome.exit_code);
 }
 
 Duration duration_of(const OpOutcome& outcome) {
@@ -68,7 +68,7 @@ void Fencer::note(FencerNote::Kind kind, const std::string& step_name, const std
 void Fencer::want(const std::optional<FenceRequest>& request, const Levels& levels, Instant now) {
   const bool same = request && request_ && request->target == request_->target && request->boot == request_->boot;
   if (request_ && !same && !(mutant::active("M06") && phase_ == Phase::waiting)) {
-    cancel(request ? "another boot is to be fenced" : "the cause is gone");
+    cancel(request ? "the target has rebooted and must be fenced again" : "the cause is gone");
   }
   if (!request) return;
   // Who has asked for "off" is answered by this attempt, too.
@@ -134,7 +134,7 @@ void Fencer::newer_boot_appeared() {
     switch_on_.reset();
   }
   success_.reset();
-  if (request_) cancel("the target has booted again");
+  if (request_) cancel("the target has rebooted");
 }
 
 void Fencer::target_is_down() {
@@ -243,7 +243,7 @@ void Fencer::step_is_off(Instant now) {
   if (heard_since_dispatch_) {
     step_ = 0;
     phase_ = Phase::ready;
-    note(FencerNote::Kind::device_result, "off", "a message of the target came after the dispatch: off is repeated",
+    note(FencerNote::Kind::device_result, "off", "the node was still sending after the power-off request; repeating it",
          false);
     return;
   }

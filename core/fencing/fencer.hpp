@@ -31,7 +31,7 @@ struct FenceRequest {
   FenceAction action = FenceAction::reboot;
   bool delayed = false;  ///< not the first: ask the power state, wait, then check the cause again
   Duration wait{0};      ///< if delayed and the target runs
-  std::string wait_why = "the other node is favoured";
+  std::string wait_why = "the other node is the preferred survivor";
 };
 
 struct FencerNote {

@@ -96,7 +96,7 @@ void Fencer::switch_on_ended(const OpOutcome& outcome, Instant now) {
   on.run = 0;
   const bool ok = outcome.status == OpStatus::done && outcome.exit_code == 0;
   notes_.push_back({FencerNote::Kind::switched_on, on.request, fmt::format("F{}", serial_), on.steps.front().device,
-                    "on", ok ? "switched on" : outcome.reason, ok, on.tries, Duration{0}, 0,
+                    "on", ok ? "powered on" : outcome.reason, ok, on.tries, Duration{0}, 0,
                     std::chrono::milliseconds{outcome.took_ms}});
   if (outcome.status != OpStatus::done) doubt_switch_on(now);
   if (!ok && on.tries < switch_on_tries) {
@@ -137,18 +137,18 @@ std::optional<FencingProgress> Fencer::progress(Instant now) const {
   switch (phase_) {
     case Phase::asking_state:
     case Phase::waiting:
-      progress.step = waiting ? "waiting: " + request_->wait_why : "asking power state through " + device;
+      progress.step = waiting ? "delayed because " + request_->wait_why : "querying the power state through " + device;
       break;
     case Phase::backing_off:
       progress.step = "retry";
       break;
     case Phase::verify:
-      progress.step = "verifying off through " + device;
+      progress.step = "verifying the power-off through " + device;
       break;
     case Phase::idle:
     case Phase::ready:
     case Phase::off:
-      progress.step = "off by " + device;
+      progress.step = "power-off requested through " + device + ", no answer yet";
       break;
   }
   return progress;

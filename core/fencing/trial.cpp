@@ -26,9 +26,9 @@ std::string words_of(const OpOutcome& outcome, const std::string& output) {
   const bool printed = output.find_first_not_of(" \t\r\n") != std::string::npos;
   if (outcome.status == OpStatus::done && printed) return output.substr(0, limits::text_length);
   if (!outcome.reason.empty()) return outcome.reason;
-  if (outcome.status == OpStatus::timed_out) return "its agent did not end in time";
+  if (outcome.status == OpStatus::timed_out) return "its agent timed out";
   if (outcome.status != OpStatus::done) return fmt::format("its agent was {}", to_string(outcome.status));
-  return fmt::format("its agent ended with {} and said nothing", outcome.exit_code);
+  return fmt::format("its agent exited with code {} and no message", outcome.exit_code);
 }
 
 std::string names_of(const std::vector<ListedTarget>& targets) {

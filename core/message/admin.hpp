@@ -188,6 +188,7 @@ struct AdminReply {
   std::vector<std::string> notes;        ///< warnings for people
   std::string preview;                   ///< with dry_run: what would happen, one line each
   std::vector<TrialFinding> trial = {};  ///< of TryDevice, one for each node
+  bool emergency = false;                ///< applied on the answering node only, not committed
 };
 
 }  // namespace duet

@@ -42,7 +42,7 @@ struct IpcRequest {
 struct FencingProgress {
   NodeId target;
   CauseKind cause{};
-  std::string step;  ///< "asking power state", "waiting 5s", "off by vmfence", "retry"
+  std::string step;  ///< for display: "verifying the power-off through vmfence", "retry"
   std::uint32_t attempts = 0;
   std::string last_error;
   std::int64_t next_try_ms = 0;  ///< from now; 0: running
@@ -103,6 +103,9 @@ struct HistoryReply {
 
 enum class EventKind : std::uint8_t { node, quorum, fencing, resource, configuration };
 
+/// The steps of a failover that programs look for among the events.
+enum class EventStep : std::uint8_t { other, started, stopped, joined, to_be_fenced, fenced };
+
 /// One thing that happened in the cluster, as the node that answers learnt of it.
 struct ClusterEvent {
   std::uint64_t number = 0;  ///< from 1 in each life of duetd
@@ -110,9 +113,11 @@ struct ClusterEvent {
   std::int64_t unix_ms = 0;  ///< when it ended
   std::int64_t took_ms = 0;  ///< 0: a moment
   EventKind kind{};
-  std::optional<NodeId> node = {};  ///< where, or about which
-  ObjectId subject = {};            ///< resource or fence device; empty: none
-  std::string text = {};            ///< for people, in the past tense: "stopped"
+  std::optional<NodeId> node = {};     ///< where, or about which
+  ObjectId subject = {};               ///< resource or fence device; empty: none
+  std::string text = {};               ///< for people, in the past tense: "stopped"
+  std::optional<EventStep> step = {};  ///< absent from an older duetd: read it with step_of()
+  std::string reason = {};             ///< of to_be_fenced: why, in a few words
 };
 struct EventsReply {
   std::vector<ClusterEvent> items;  ///< ascending

@@ -176,6 +176,14 @@ struct FenceEvent {
   friend bool operator==(const FenceEvent&, const FenceEvent&) = default;
 };
 
+/// FenceEvent::device of `stonith confirm`. It is sent to the other node, and cannot be the id of a device.
+inline constexpr const char* manual_confirmation_device = "a human";
+
+[[nodiscard]] inline bool is_manual_confirmation(const FenceEvent& event) {
+  return event.cause == CauseKind::administrator && event.outcome == FenceOutcome::succeeded &&
+         (event.device.empty() || event.device == manual_confirmation_device);
+}
+
 /// What a node's last health check of a fence device found.
 struct DeviceSeen {
   bool healthy = false;

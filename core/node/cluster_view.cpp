@@ -2,6 +2,7 @@
 // What the command line is shown: one consistent picture of configuration, shared state and what only this node knows.
 #include <fmt/core.h>
 
+#include "core/message/ipc_compat.hpp"
 #include "core/node/impl.hpp"
 #include "core/replica/membership.hpp"
 
@@ -27,15 +28,15 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
   view.unsafe = unsafe_;
   if (!transport_.encrypted && unsafe_.empty()) {
     view.warnings.emplace_back(
-        "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anybody on its "
-        "network can command this cluster");
+        "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anyone on its network "
+        "can control this cluster");
   }
   for (const auto& [node, block] : blocked_) view.warnings.push_back(block.text);
-  if (!damaged_.empty()) view.warnings.push_back("the configuration of this node does not count: " + damaged_);
+  if (!damaged_.empty()) view.warnings.push_back("the configuration of this node is not usable: " + damaged_);
   if (state_.prepared && tail_.retry()) {
     view.warnings.push_back(
-        fmt::format("the disk of {} refuses commit {} ({}): nothing can be changed until it takes it; "
-                    "free space there, it is tried again every second",
+        fmt::format("{} cannot store commit {} ({}): no change is possible until it can; free disk space there, the "
+                    "write is retried every second",
                     identity_.name, state_.prepared->entry.position.index, tail_.retry()->error));
   }
   for (const ObjectId& id : orphans_) {
@@ -44,15 +45,13 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
   if (state_.fork) view.warnings.push_back(*state_.fork);
   if (const auto other = peer(); other && fencing_is_stopped(*other)) {
     view.warnings.push_back(
-        fmt::format("{0} is not fenced, as somebody wished: what it may run is started nowhere else; go on: duet "
+        fmt::format("fencing of {0} was cancelled by an administrator; its resources stay blocked. To resume: duet "
                     "stonith fence {0}",
                     name_of(*other)));
   }
-  if (!overrides_.empty() && !gave_up_branch()) {
-    view.warnings.push_back(fmt::format("{} emergency change(s) are valid on {} only and not committed yet",
-                                        overrides_.size(), identity_.name));
-  }
-  if (me_.boot.get().empty()) view.warnings.emplace_back("duet-execd has not connected yet: nothing can be decided");
+  if (!overrides_.empty() && !gave_up_branch()) view.warnings.push_back(overrides_warning(view));
+  if (me_.boot.get().empty())
+    view.warnings.emplace_back("duet-execd has not connected yet: no resource can be managed");
   return view;
 }
 

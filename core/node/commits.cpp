@@ -23,7 +23,7 @@ constexpr const char* struck_off = "it is struck off";
 std::optional<Error> NodeCore::Impl::commit_obstacle() const {
   if (state_.fork) return Error{Errc::refused, "the configuration has forked", *state_.fork, "duet why health"};
   if (!damaged_.empty()) {
-    return Error{Errc::storage, "the configuration of this node does not count", damaged_, "start the other node"};
+    return Error{Errc::storage, "the configuration of this node is not usable", damaged_, "start the other node"};
   }
   const bool somebody = !state_.joined().empty();
   for (const auto& [id, node] : state_.nodes) {
@@ -33,8 +33,8 @@ std::optional<Error> NodeCore::Impl::commit_obstacle() const {
     if (node.membership == Membership::present) {
       return Error{Errc::busy, fmt::format("{} is still joining", name), node.why, "try again in a moment"};
     }
-    return Error{Errc::no_quorum, fmt::format("{} is lost, and nothing proves that it is down", name),
-                 "a change that only one node knows could be lost or contradict the other's",
+    return Error{Errc::no_quorum, fmt::format("{} is unreachable and not confirmed to be off", name),
+                 "a change saved on one node only could be lost or conflict with a change on the other",
                  fmt::format("restore fencing, or if {} is really off: duet stonith confirm {}", name, name)};
   }
   return std::nullopt;
@@ -79,7 +79,10 @@ void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
   if (auto obstacle = commit_obstacle(); obstacle) return refuse(std::move(*obstacle));
   const ConfigEntry& base = chain_.committed();
   if (body.body.based_on && *body.body.based_on != base.position) {
-    return refuse({Errc::refused, "the configuration was changed meanwhile", {}, "look at it again: duet config show"});
+    return refuse({Errc::refused,
+                   "the configuration was changed in the meantime",
+                   {},
+                   "review it and try again: duet config show"});
   }
   auto edited = changed_by(body.body, base.config, base.unconfirmed);
   if (!edited) return refuse(edited.error());
@@ -115,7 +118,7 @@ void NodeCore::Impl::persist_prepared() {
     const bool told = tail_.retry().has_value();
     tail_.write_failed(write, {now_ + write_retry, error});
     if (told || !tail_.retry()) return;
-    log(Level::error, "the disk refuses a change; it is tried again: " + error);
+    log(Level::error, "cannot write a change to disk, retrying: " + error);
     ++generation_;
   });
 }
@@ -191,7 +194,7 @@ std::function<void()> NodeCore::Impl::acknowledgement(const PreparedEntry& prepa
   AdminReply reply;
   reply.position = prepared.entry.position;
   if (state_.solo)
-    reply.notes.emplace_back("stored on this node only: the other one is down, it takes it over when it joins");
+    reply.notes.emplace_back("saved on this node only; the other node will receive the change when it rejoins");
   return [this, request = prepared.request, text, reply] {
     if (!clients_.contains(request)) return;
     trace(TraceKind::commit_ack, text);

@@ -147,7 +147,7 @@ void NodeCore::Impl::list_ended(const FenceDevice& config, Device& device, const
     if (has_all) {
       device.listed->insert(node.id);
     } else if (first) {
-      log(Level::warning, fmt::format("fence device {} has no {} in its list: it is not used for {}", config.id,
+      log(Level::warning, fmt::format("fence device {} does not list {}: it is not used for {}", config.id,
                                       steps.front().plug, node.name));
     }
   }

@@ -194,8 +194,7 @@ TraceEvent answer_event(std::uint64_t client, std::string what, const AdminReply
     event.text["epoch"] = fmt::format("{}", reply.position.epoch);
     event.text["index"] = fmt::format("{}", reply.position.index);
   }
-  const bool local = !reply.notes.empty() && reply.notes.front().starts_with("valid on this node only");
-  if (local) event.text["local"] = "yes";
+  if (reply.emergency) event.text["local"] = "yes";
   return event;
 }
 

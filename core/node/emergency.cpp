@@ -35,13 +35,15 @@ void NodeCore::Impl::confirm_fenced(std::uint64_t client, NodeId target) {
   const auto heard = heard_.find(target);
   const bool mute = awaiting_hellos_ && now_ - view_changed_ >= limits::peer_silence;
   if (in_view(target) && !solo_stream_ && !(mute && (heard == heard_.end() || heard->second < view_changed_))) {
-    return answer_error(client, {Errc::refused, fmt::format("{} is in the cluster and speaks", name), {}, {}});
+    return answer_error(
+        client, {Errc::refused, fmt::format("{} is in the cluster and responding, so it is not off", name), {}, {}});
   }
   // Evidence that opened no solo epoch (fencing switched off, our own restart since): the word opens one. What a node
   // left running when it left, the word ends, too, and a fork.
   if (node->second.evidence && state_.solo && node->second.evidence->left_running.empty() && !state_.fork)
     return answer_error(client, {Errc::unchanged, fmt::format("{} is known to be down", name), {}, {}});
-  if (evidence_pending_) return answer_error(client, {Errc::busy, "evidence is just being written", {}, "try again"});
+  if (evidence_pending_)
+    return answer_error(client, {Errc::busy, "the node is already being recorded as down", {}, "try again"});
   fencer_.target_is_down();  // now: while the disk writes no cause holds, and the request is cancelled
   record_evidence({EvidenceKind::administrator,
                    target,
@@ -57,7 +59,7 @@ void NodeCore::Impl::confirm_fenced(std::uint64_t client, NodeId target) {
                              CauseKind::administrator,
                              FenceAction::off,
                              FenceOutcome::succeeded,
-                             "a human",
+                             manual_confirmation_device,
                              "confirmed by an administrator",
                              1,
                              wall_.unix_ms};
@@ -67,24 +69,28 @@ void NodeCore::Impl::confirm_fenced(std::uint64_t client, NodeId target) {
 void NodeCore::Impl::stop_fencing(std::uint64_t client, AdminRequest request, NodeId target) {
   const auto progress = fencer_.progress(now_);
   if (fencing_is_stopped(target)) {
-    return answer_error(client, {Errc::unchanged, fmt::format("{} is left alone already", name_of(target)), {}, {}});
+    return answer_error(client,
+                        {Errc::unchanged, fmt::format("fencing of {} is already cancelled", name_of(target)), {}, {}});
   }
   if (!progress || progress->target != target) {
     return answer_error(client,
-                        {Errc::refused, fmt::format("nobody is fencing {}", name_of(target)), {}, "duet status"});
+                        {Errc::refused, fmt::format("{} is not being fenced", name_of(target)), {}, "duet status"});
   }
   if (!commit_obstacle()) {  // the word would be forgotten at once, as for one that is back: see maintain_overrides()
     const auto cause = current_cause();
-    return answer_error(
-        client, {Errc::refused, fmt::format("{} is not lost: it is fenced until the cause is gone", name_of(target)),
-                 cause ? cause->why : "", way_out(progress->cause, name_of(target))});
+    return answer_error(client,
+                        {Errc::refused,
+                         fmt::format("{} is still reachable: its fencing cannot be cancelled while the cause persists",
+                                     name_of(target)),
+                         cause ? cause->why : "", way_out(progress->cause, name_of(target))});
   }
   request.body = ClusterAction{StopFencing{target, state_.nodes[target].incarnation.boot}};
   persist({StoreOverride{request}}, [this, client, request, target](bool ok, const std::string& error) {
-    if (!ok) return answer_error(client, {Errc::storage, "it was not stored, nothing was changed", error, {}});
+    if (!ok)
+      return answer_error(client, {Errc::storage, "the request could not be stored, nothing was changed", error, {}});
     overrides_.push_back(request);
     if (!owed_.empty()) store_overrides();  // see try_override()
-    log(Level::warning, fmt::format("{} is not fenced any more: {} asked for it", name_of(target), request.author));
+    log(Level::warning, fmt::format("fencing of {} was cancelled by {}", name_of(target), request.author));
     tell_request(identity_.id, request);
     answer(client, AdminReply{std::nullopt, chain_.committed().position, {}, {}});
   });
@@ -115,7 +121,7 @@ bool NodeCore::Impl::gave_up_branch() const {
 
 void NodeCore::Impl::keep_branch() {
   if (!gave_up_branch()) return;
-  log(Level::notice, "the configuration of this node was given up, but there is no other: it is kept");
+  log(Level::notice, "keeping the configuration of this node: there is no other configuration to adopt");
   overrides_.clear();
   store_overrides();
   damaged_.clear();
@@ -130,15 +136,17 @@ void NodeCore::Impl::give_up_branch(std::uint64_t client, const AdminRequest& re
     return answer_error(client, {Errc::refused, "the configurations have not forked", {}, "duet status"});
   }
   if (!in_view(*other)) {
-    return answer_error(client, {Errc::refused,
-                                 fmt::format("{} is not here to take a configuration from", name_of(*other)),
-                                 {},
-                                 fmt::format("on {}: systemctl start duetd", name_of(*other))});
+    return answer_error(client,
+                        {Errc::refused,
+                         fmt::format("cannot adopt the configuration of {}: it is not in the cluster", name_of(*other)),
+                         {},
+                         fmt::format("on {}: systemctl start duetd", name_of(*other))});
   }
   // The fork was found in an earlier view: by now the other one may have given up its branch; one of both must stay.
   if (awaiting_hellos_ || syncing_) {
-    return answer_error(client, {Errc::busy, fmt::format("{} has not said yet what it has", name_of(*other)),
-                                 "if it has given up its configuration, this one is needed", "duet status"});
+    return answer_error(
+        client, {Errc::busy, fmt::format("{} has not reported its configuration yet", name_of(*other)),
+                 "if it has discarded its own configuration, the one on this node is the only copy", "duet status"});
   }
   const auto end = [this, client, other = name_of(*other)] {
     answer(client, AdminReply{});
@@ -146,7 +154,8 @@ void NodeCore::Impl::give_up_branch(std::uint64_t client, const AdminRequest& re
   };
   const std::vector<StoreRecord> mark{StoreClearOverrides{}, StoreOverride{request}};
   persist(mark, [this, client, mark, end](bool ok, const std::string& error) {
-    if (!ok) return answer_error(client, {Errc::storage, "it was not stored, nothing was changed", error, {}});
+    if (!ok)
+      return answer_error(client, {Errc::storage, "the request could not be stored, nothing was changed", error, {}});
     if (owed_.empty()) return end();
     owe(mark, end);  // what is on its way may say that earlier words are gone, and would take this one, too
   });

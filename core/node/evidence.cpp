@@ -109,7 +109,7 @@ void NodeCore::Impl::store_evidence(PendingEvidence pending) {
 void NodeCore::Impl::evidence_stored(const StoreSolo& solo, bool ok, const std::string& error) {
   const PendingEvidence pending = *std::exchange(evidence_pending_, std::nullopt);
   const Evidence& evidence = pending.evidence;
-  if (!ok && !evidence_retry_) log(Level::error, "evidence could not be stored: " + error);
+  if (!ok && !evidence_retry_) log(Level::error, "cannot record on disk that the other node is down: " + error);
   // Back for a moment only, it is down as before: then it is asked once more whether changes are possible alone.
   evidence_retry_ = ok && !pending.stale ? std::nullopt : std::optional{now_ + write_retry};
   // With fencing switched off nothing was done to it: if it is back by now, it is simply there.
@@ -131,8 +131,8 @@ void NodeCore::Impl::evidence_stored(const StoreSolo& solo, bool ok, const std::
     owe(std::move(records));
   }
   answer_error(pending.client, ok ? Error{Errc::refused, "that node is back in the cluster", {}, {}}
-                                  : Error{Errc::storage, "it could not be stored, nothing was changed", error,
-                                          "see to the disk of this node, then repeat the command"});
+                                  : Error{Errc::storage, "the confirmation could not be stored, nothing was changed",
+                                          error, "check the disk of this node, then repeat the command"});
 }
 
 /// The other node is back, and knows nothing of the epoch that is on our disk by now: after a restart we would be ahead
@@ -169,7 +169,8 @@ void NodeCore::Impl::maintain_evidence() {
   const Instant patience = evidence_pending_->asked + limits::disk_patience;
   if (now_ < patience) return wake_at(patience);
   log(Level::warning,
-      "the disk has not stored the evidence yet: resources are started, changes are refused until then");
+      "not yet recorded on disk that the other node is down: resources are started, but changes are refused until it "
+      "is");
   evidence_pending_->adopted = adopt_evidence(evidence_pending_->evidence);
 }
 
@@ -198,7 +199,8 @@ void NodeCore::Impl::resume_solo() {
   if (stored_solo_.boot != me_.boot || evidence->id != stored_solo_.evidence) return;
   state_.solo = true;
   joined_with_peer_ = true;  // or an administrator's word, which is as good
-  log(Level::info, fmt::format("changes are possible alone: {} is down ({})", name_of(*other), evidence->detail));
+  log(Level::info,
+      fmt::format("this node now accepts changes on its own: {} is down ({})", name_of(*other), evidence->detail));
 }
 
 /// What was durable here may have been acknowledged: it is committed when that is possible again, or given up when the
@@ -247,7 +249,7 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
   NodeState& self = state_.nodes[identity_.id];
   if (self.joined_at == 0) self.joined_at = ++state_.join_counter;
   next_epoch();
-  if (!was_solo && solo_stream_) executor_.void_unbegun(false, "decided anew: the peer is down");
+  if (!was_solo && solo_stream_) executor_.void_unbegun(false, "rescheduled because the other node is down");
   lost_seen_ = false;
   leave_evidence_.reset();  // it went down amid its leave: this is the newer word
   daemon_gone_.reset();

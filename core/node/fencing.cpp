@@ -47,7 +47,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
     const Instant since = std::max(view_changed_, stalled_until_);
     if (!awaiting_hellos_ || tick_is_overdue() || now_ - since < limits::peer_silence || unmanaged_there(target))
       return std::nullopt;
-    return request(CauseKind::silent, "its duetd is in the group and has said nothing for 30s");
+    return request(CauseKind::silent, "its duetd is a cluster member but has sent nothing for 30s");
   }
   // Its services are unmanaged on purpose, and duetd may be stopped there meanwhile; a lost machine is still lost.
   const bool unmanaged = unmanaged_there(target);
@@ -72,7 +72,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
   if (lost_seen_ && quorum_members_.contains(target) && !mutant::active("M05")) {
     // corosync sees the machine again: its hello is on the way, or its duetd does not come back.
     if (unmanaged || !daemon_gone_ || !silent_since(*daemon_gone_) || must_prove_fresh_) return std::nullopt;
-    return request(CauseKind::silent, "its machine is back, its duetd is not");
+    return request(CauseKind::silent, "its machine is back, but its duetd is not running");
   }
   if (!lost_seen_) {
     const Duration wait = options_.startup_fence_wait;
@@ -280,7 +280,7 @@ void NodeCore::Impl::fencer_notes() {
         trace(TraceKind::fence_cancel, text);
         break;
       case FencerNote::Kind::switched_on:
-        log(note.ok ? Level::info : Level::error, fmt::format("switching {} on again: {}", target, note.text));
+        log(note.ok ? Level::info : Level::error, fmt::format("powering {} on again: {}", target, note.text));
         break;
     }
   }
@@ -309,7 +309,7 @@ void NodeCore::Impl::fence_event(const FenceEvent& event) {
     AdminReply reply;
     if (event.outcome == FenceOutcome::failed) {
       reply.error = Error{Errc::refused, fmt::format("fencing {} failed", name_of(event.target)), event.detail,
-                          "a node that is lost is tried again until it succeeds; see: duet stonith history"};
+                          "fencing of an unreachable node is retried until it succeeds; see: duet stonith history"};
     }
     answer(client.client, std::move(reply));
   }
@@ -321,7 +321,7 @@ void NodeCore::Impl::apply(NodeId, const FenceReport& body, const StreamMessage&
 
 void NodeCore::Impl::self_fence(const std::string& why) {
   log(Level::error, "rebooting this machine: " + why);
-  tell({.kind = EventKind::fencing, .node = identity_.id, .text = "is rebooted: " + why});
+  tell({.kind = EventKind::fencing, .node = identity_.id, .text = "is rebooting itself: " + why});
   trace(TraceKind::self_fence, {{"why", why}});
   stopped_ = true;  // no operation is begun any more; the machine goes down
   self_fencing_ = why;

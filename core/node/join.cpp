@@ -87,7 +87,8 @@ void NodeCore::Impl::apply(NodeId sender, const Hello& body, const StreamMessage
     const auto& against_me = body.evidence_against_you;
     if (against_me && against_me->kind == EvidenceKind::fenced && against_me->boot == me_.boot &&
         !mutant::active("M28")) {
-      self_fence(fmt::format("{} had this boot fenced ({}), and it is alive", name_of(sender), against_me->id));
+      self_fence(fmt::format("{} recorded this node as fenced ({}), but it is still running", name_of(sender),
+                             against_me->id));
       return;
     }
   }
@@ -118,7 +119,7 @@ void NodeCore::Impl::hellos_complete() {
   if (donor_ != identity_.id) {
     keep_own_failures();
     favoured_.reset();  // what this node knew of a common state, its donor may have outlived
-    log(Level::info, fmt::format("joining: {} has the state", name_of(donor_)));
+    log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor_)));
     syncing_ = true;
     // Until the snapshot is here we know nothing about the donor's boot: it may have run things while we were away, so
     // E7 does not hold for it.
@@ -168,7 +169,8 @@ void NodeCore::Impl::welcome(NodeId node, const Incarnation& incarnation) {
   const auto& evidence = state_.nodes[node].evidence;
   if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == incarnation.boot) {
     log(Level::error,
-        fmt::format("{} is alive although {} says it was fenced: the device lies", name_of(node), evidence->id));
+        fmt::format("{} is alive although {} records it as fenced: the fence device reported a false success",
+                    name_of(node), evidence->id));
     withdraw_evidence(state_, node);
   }
   if (const auto ended = begin_incarnation(state_, node, incarnation); ended) record_ended_boot(node, *ended);
@@ -182,7 +184,7 @@ void NodeCore::Impl::record_ended_boot(NodeId node, const BootId& boot) {
                  "it said hello with a new boot", {}};
   trace_evidence(ended);
   has_stored_evidence_ = true;
-  tell_turn({.kind = EventKind::node, .node = node, .text = "has booted anew: nothing of its last boot runs"});
+  tell_turn({.kind = EventKind::node, .node = node, .text = "has rebooted: its earlier resources no longer run"});
   owe({StoreEvidence{std::move(ended)}});
 }
 
@@ -247,8 +249,8 @@ void NodeCore::Impl::apply(NodeId, const SnapshotChunk& body, const StreamMessag
   if (snapshot_bytes_.size() < body.total) return;
   const Bytes bytes = std::exchange(snapshot_bytes_, {});
   if (to_hex(sha256(bytes)) != body.sha256) {
-    log(Level::error, "the snapshot is damaged: joining again");
-    return end_process("damaged snapshot");
+    log(Level::error, "the snapshot is corrupt: joining again");
+    return end_process("corrupt snapshot");
   }
   install_snapshot(bytes);
 }
@@ -306,7 +308,7 @@ void NodeCore::Impl::note_orphans(const ClusterState& adopted) {
 
 /// What follows its name.
 std::string NodeCore::Impl::orphan_text() const {
-  return fmt::format("was deleted while {} was away, and still runs there: stop it by hand", identity_.name);
+  return fmt::format("was deleted while {} was offline and still runs there: stop it manually", identity_.name);
 }
 
 /// The shared state was replaced or begun: everything derived from it is made anew.
@@ -315,7 +317,7 @@ void NodeCore::Impl::after_new_state() {
   refresh_effective();
   sync_with_config(state_, effective_);
   configuration_changed();
-  executor_.void_unbegun(false, "given before this node joined");
+  executor_.void_unbegun(false, "requested before this node joined");
   plan_dirty_ = true;
   ++generation_;
 }

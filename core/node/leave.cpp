@@ -46,13 +46,14 @@ void NodeCore::Impl::maintain_leave() {
   if (!stop_wanted_ || stopped_) return;
   const NodeState& self = state_.nodes[identity_.id];
   if (!can_send() || self.membership == Membership::absent) {
-    return end_process("no connection to the cluster: what runs here is left running");
+    return end_process("no connection to the cluster: resources on this node are left running");
   }
   if (now_ >= stop_deadline_) return end_process("the resources could not be stopped in time");
   const bool undecided = state_.fork || !damaged_.empty() || awaiting_hellos_ || syncing_;
   if (undecided) {  // no stop is ordered in this state: waiting longer only holds up the shutdown of the machine
     const Instant patience = stop_since_ + undecided_limit;
-    if (now_ >= patience) return end_process("this node has no state to leave by: what runs here is left running");
+    if (now_ >= patience)
+      return end_process("this node has not received the cluster state: its resources are left running");
     wake_at(patience);
   }
   wake_at(stop_deadline_);

@@ -33,7 +33,7 @@ void NodeCore::Impl::maintain_lifetimes() {
 }
 
 void NodeCore::Impl::end_lifetime(const LocationConstraint& item) {
-  propose_alone(fmt::format("resource clear {} {} (given for {}, which is over)", item.resource,
+  propose_alone(fmt::format("resource clear {} {} (its lifetime of {} has expired)", item.resource,
                             effective_.node_name(item.node), format_duration(item.lifetime)),
                 {DeleteConstraints{{item.id}}}, Verdict::none);
 }

@@ -136,7 +136,8 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   if (event.quorate && !quorate_) quorate_since_ = now_;
   if (!event.quorate) quorate_since_.reset();
   if (event.quorate != quorate_) {
-    const std::string text = event.quorate ? "quorum acquired" : "quorum lost: what runs is kept, nothing is started";
+    const std::string text =
+        event.quorate ? "quorum acquired" : "quorum lost: running resources stay, nothing is started";
     log(Level::notice, text);
     tell({.kind = EventKind::quorum, .node = identity_.id, .text = text});
   }
@@ -154,7 +155,7 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   if (was_there && !is_there) note_loss(true);
   if (reappeared && loss_) loss_->peer_seen_since = true;
   if (reappeared) count_absence_anew();
-  if (reappeared) tell({.kind = EventKind::node, .node = other, .text = "corosync sees it"});
+  if (reappeared) tell({.kind = EventKind::node, .node = other, .text = "is back in the corosync membership"});
   quorum_members_ = {event.members.begin(), event.members.end()};
   quorum_ring_ = event.ring;
   quorum_is_behind_ = false;
@@ -195,7 +196,7 @@ void NodeCore::Impl::handle(const DetectionChanged& event) {
 void NodeCore::Impl::handle(const StreamClosed&) {
   if (!stream_open_) return;
   stream_open_ = false;
-  const std::string text = "the connection to corosync is lost: what runs is kept, nothing is started";
+  const std::string text = "the connection to corosync is lost: running resources stay, nothing is started";
   log(Level::warning, text);
   tell({.kind = EventKind::quorum, .node = identity_.id, .text = text});
   ++generation_;

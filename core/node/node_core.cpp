@@ -68,9 +68,9 @@ const ConfigEntry& NodeCore::committed() const {
 NodeCore::Impl::Impl(NodeIdentity identity, StoreImage stored)
     : identity_{std::move(identity)},
       chain_{stored, genesis(identity_)},
-      damaged_{stored.damaged.empty() ? "" : "its store is damaged: " + stored.damaged} {
+      damaged_{stored.damaged.empty() ? "" : "its store is corrupt: " + stored.damaged} {
   overrides_ = stored.overrides;
-  if (damaged_.empty() && gave_up_branch()) damaged_ = "it was given up for that of the other node";
+  if (damaged_.empty() && gave_up_branch()) damaged_ = "it was discarded in favour of the other node's";
   state_.fencing = stored.fencing;
   state_.fork = fork_mark_ = stored.fork;
   refresh_effective();
@@ -101,7 +101,7 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
     proving_tick_ = 0;
     tick_due_ = now_;
     executor_.void_unbegun(true, "duetd was not scheduled for more than 1s");
-    if (notice_) drop_notice("this node has stood still, and what its fence device says may be of any age");
+    if (notice_) drop_notice("this node was paused, so the answer of the fence device may be stale");
   }
   std::visit([this](const auto& e) { handle(e); }, event);
   if (!stopped_) settle();
@@ -238,7 +238,7 @@ void NodeCore::Impl::handle(const ExecReplied& event) {
       device_monitor_ended(ended->run, *ended);
     }
   } else if (const auto* hinted = std::get_if<ResourceHint>(&event.reply)) {
-    log(Level::notice, hinted->resource + ": " + hinted->what + "; looking now");
+    log(Level::notice, hinted->resource + ": " + hinted->what + "; checking");
     tell_hint(*hinted);
     executor_.hint(hinted->resource, now_);
   }

@@ -102,8 +102,8 @@ bool NodeCore::Impl::notice_answered(std::uint64_t run, const RunEnded& ended) {
   if (!notice_ || notice_->run != run) return false;
   notice_->run = 0;
   if (!exited_with(ended.outcome, status_off) && !mutant::active("PM4")) {
-    drop_notice(exited_with(ended.outcome, status_on) ? "its fence device says that it is on"
-                                                      : "its fence device does not say that it is off");
+    drop_notice(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
+                                                      : "its fence device does not report it as off");
     return true;
   }
   notice_->steps.erase(notice_->steps.begin());
@@ -124,15 +124,14 @@ void NodeCore::Impl::notice_outlived(std::uint64_t tick) {
   // Its duetd may be away while its machine, and what runs there, goes on.
   const bool in_ring = quorum_members_.contains(notice_->target) && !quorum_is_behind_;
   if (!in_view(notice_->target) && !in_ring) return;
-  if (notice_->tick_came) return drop_notice("its corosync goes on");
+  if (notice_->tick_came) return drop_notice("its corosync is still responding");
   notice_->tick_came = true;
   notice_->tick = tick_number_ + 1;
   tick_due_ = now_;
 }
 
 void NodeCore::Impl::drop_notice(const std::string& why) {
-  log(Level::notice,
-      fmt::format("a notice that {} {} is not believed: {}", name_of(notice_->target), notice_->text, why));
+  log(Level::notice, fmt::format("ignoring a notice that {} {}: {}", name_of(notice_->target), notice_->text, why));
   if (notice_->run != 0) execute(CancelRun{notice_->run});
   notice_.reset();
 }

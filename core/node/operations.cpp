@@ -112,7 +112,7 @@ void NodeCore::Impl::apply(NodeId sender, const Order& body, const StreamMessage
   executor_.accept(body, std::move(*job), now_);
   if (is_overridden(*primitive, body.action)) executor_.refuse(body.resource, now_ + limits::order_fresh);
   if (body.action == Action::start && !fresh_for_start()) {
-    executor_.void_unbegun(true, "this node was paused and has not heard of itself since");
+    executor_.void_unbegun(true, "this node was paused and has not confirmed its membership since");
   }
 }
 
@@ -363,7 +363,7 @@ void NodeCore::Impl::apply(NodeId, const FailureExpired& body, const StreamMessa
   tell_turn({.kind = EventKind::resource,
              .node = body.node,
              .subject = body.resource,
-             .text = "its failures are forgotten, as failure-timeout says"});
+             .text = "failures expired (failure-timeout)"});
 }
 
 }  // namespace duet

@@ -70,8 +70,8 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
   // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
   AdminReply reply;
   reply.position = chain_.committed().position;
-  reply.notes.emplace_back(
-      "valid on this node only, because the other one is lost; it becomes a commit when that is possible again");
+  reply.emergency = true;
+  reply.notes.emplace_back("applied on this node only; it will be committed once the other node is fenced or back");
   // What changes nothing here is kept, too, but once: the other node may bring a configuration in which it does.
   if (edited == effective_ && std::ranges::count(overrides_, request.command, &AdminRequest::command) > 0) {
     reply.error = Error{Errc::unchanged, "unchanged"};
@@ -81,7 +81,7 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
   std::vector<AdminRequest> then = overrides_;
   then.push_back(request);
   if (!fits_one_commit(as_one(then, identity_.name))) {
-    answer_error(client, {Errc::limit, "too many emergency changes wait on this node, nothing was changed",
+    answer_error(client, {Errc::limit, "too many emergency changes are pending on this node, nothing was changed",
                           "all of them must fit into one commit", "bring the other node back, or restore fencing"});
     return true;
   }

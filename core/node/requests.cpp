@@ -140,7 +140,7 @@ void NodeCore::Impl::give_up_proposals() {
     }
     item = clients_.erase(item);
     answer_error(client.client, {Errc::unknown_result, "result unknown: the change was sent, but not confirmed",
-                                 "the other node was lost meanwhile", "duet history"});
+                                 "the other node became unreachable in the meantime", "duet history"});
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/message/ipc_compat.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/node/impl.hpp"
 
@@ -17,43 +18,48 @@ constexpr Duration hint_counts = 1min;
 
 std::string failure_text(const OpOutcome& outcome) {
   const std::string reason = outcome.reason.empty() ? "" : fmt::format(" ({})", outcome.reason);
-  if (outcome.status == OpStatus::timed_out) return "it did not end in time" + reason;
+  if (outcome.status == OpStatus::timed_out) return "timed out" + reason;
   if (outcome.status != OpStatus::done) return fmt::format("{}{}", to_string(outcome.status), reason);
   const auto words = exit_code_text(outcome.exit_code);
   return (words ? std::string{*words} : fmt::format("exit code {}", outcome.exit_code)) + reason;
 }
 
 std::string_view success_text(Action action) {
-  if (action == Action::start) return "started";
-  return action == Action::stop ? "stopped" : "found running";
+  if (action == Action::start) return started_event_text;
+  return action == Action::stop ? stopped_event_text : "found running";
+}
+
+EventStep success_step(Action action) {
+  if (action == Action::start) return EventStep::started;
+  return action == Action::stop ? EventStep::stopped : EventStep::other;
 }
 
 std::string down_text(const Evidence& evidence) {
-  const std::string consequence = ": what ran there may start here";
+  const std::string consequence = ": its resources may start here";
   if (evidence.kind == EvidenceKind::administrator) return "down, " + evidence.detail + consequence;
-  if (evidence.kind == EvidenceKind::fencing_disabled) return "taken for down, fencing is switched off" + consequence;
+  if (evidence.kind == EvidenceKind::fencing_disabled) return "assumed down because fencing is disabled" + consequence;
   return "known to be down" + consequence;
 }
 
 std::string fencing_text(const FencerNote& note) {
   switch (note.kind) {
     case FencerNote::Kind::cause:
-      return "is to be fenced: " + note.text;
+      return to_be_fenced_event_prefix + note.text;
     case FencerNote::Kind::delay:
       return note.text;
     case FencerNote::Kind::dispatch:
-      return "is being switched off";
+      return "is being powered off";
     case FencerNote::Kind::device_result:
       if (note.step == "status") return "power state: " + note.text;
-      return note.ok ? "switched off" : "not switched off: " + note.text;
+      return note.ok ? "powered off" : "not powered off: " + note.text;
     case FencerNote::Kind::done:
-      return "fenced: verified off";
+      return fenced_event_text;
     case FencerNote::Kind::failed:
-      return fmt::format("fencing failed: {}; it is tried again", note.text);
+      return fmt::format("fencing failed: {}; retrying", note.text);
     case FencerNote::Kind::cancelled:
       return "fencing cancelled: " + note.text;
     case FencerNote::Kind::switched_on:
-      return note.ok ? "switched on again" : "not switched on again: " + note.text;
+      return note.ok ? "powered on again" : "not powered on again: " + note.text;
   }
   return note.text;
 }
@@ -62,6 +68,7 @@ std::string fencing_text(const FencerNote& note) {
 
 std::uint64_t NodeCore::Impl::tell(ClusterEvent event) {
   event.unix_ms = wall_.unix_ms;
+  if (!event.step) event.step = EventStep::other;
   ++generation_;  // who follows the events waits for it
   return timeline_.add(std::move(event));
 }
@@ -80,7 +87,7 @@ Duration NodeCore::Impl::silence_of(NodeId lost) const {
 }
 
 void NodeCore::Impl::tell_lost(NodeId node, bool machine, const std::string& why) {
-  const std::string text = machine ? "lost: corosync hears nothing of it any more" : why;
+  const std::string text = machine ? "lost: it no longer responds to corosync" : why;
   const std::int64_t took = machine ? silence_of(node) / 1ms : 0;
   NodeStory& story = story_.nodes[node];
   // A node that is switched off because somebody asked for it is lost for that reason; a machine after its duetd.
@@ -90,11 +97,11 @@ void NodeCore::Impl::tell_lost(NodeId node, bool machine, const std::string& why
 
 void NodeCore::Impl::tell_joined(NodeId node) {
   story_.nodes[node] = {};
-  tell_turn({.kind = EventKind::node, .node = node, .text = "joined"});
+  tell_turn({.kind = EventKind::node, .node = node, .text = joined_event_text, .step = EventStep::joined});
 }
 
 void NodeCore::Impl::tell_left(NodeId node) {
-  tell({.cause = story_.nodes[node].lost, .kind = EventKind::node, .node = node, .text = "left in order"});
+  tell({.cause = story_.nodes[node].lost, .kind = EventKind::node, .node = node, .text = "left cleanly"});
 }
 
 void NodeCore::Impl::tell_evidence(const Evidence& evidence) {
@@ -123,6 +130,11 @@ void NodeCore::Impl::tell_fencing(const FencerNote& note) {
                      .node = note.request.target,
                      .subject = of_device ? note.device : ObjectId{},
                      .text = fencing_text(note)};
+  if (note.kind == FencerNote::Kind::done) event.step = EventStep::fenced;
+  if (first) {
+    event.step = EventStep::to_be_fenced;
+    event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
+  }
   if (note.attempt > 1 && timeline_.has(event)) return;  // it is tried for ever, each failure is told once
   const std::uint64_t number = tell(std::move(event));
   if (first) story.fencing = number;
@@ -145,6 +157,7 @@ void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const Fai
   }
   const bool looked = result.action == Action::monitor || result.action == Action::probe;
   if (!effect.failure) {
+    event.step = success_step(result.action);
     if (result.action != Action::monitor && !(looked && effect.activity != Activity::running)) tell(std::move(event));
     return;
   }
@@ -156,10 +169,8 @@ void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const Fai
 
 void NodeCore::Impl::tell_hint(const ResourceHint& hint) {
   std::erase_if(story_.hints, [this](const auto& item) { return now_ - item.second.second > hint_counts; });
-  const std::uint64_t number = tell({.kind = EventKind::resource,
-                                     .node = identity_.id,
-                                     .subject = hint.resource,
-                                     .text = hint.what + ": looking now"});
+  const std::uint64_t number = tell(
+      {.kind = EventKind::resource, .node = identity_.id, .subject = hint.resource, .text = hint.what + ": checking"});
   story_.hints[hint.resource] = {number, now_};
 }
 
@@ -169,7 +180,7 @@ void NodeCore::Impl::tell_request(NodeId origin, const AdminRequest& request) {
   const bool fences = action != nullptr && std::holds_alternative<FenceNode>(*action);
   tell_turn({.kind = fences ? EventKind::fencing : EventKind::configuration,
              .node = origin,
-             .text = fmt::format("{} asked for: {}", request.author, request.command)});
+             .text = fmt::format("{} requested: {}", request.author, request.command)});
 }
 
 }  // namespace duet

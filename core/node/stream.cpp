@@ -76,7 +76,7 @@ void NodeCore::Impl::notice_gap(const StreamMessage& message) {
   if (message.incarnation != me_ || message.sequence <= settled_sequence_) return;
   const bool gap = message.sequence > std::exchange(settled_sequence_, message.sequence) + 1;
   if (!gap || view_members_.size() != 1 || solo_stream_) return;
-  log(Level::warning, "corosync has lost a message of this node: what was on its way is decided anew");
+  log(Level::warning, "corosync lost a message from this node: pending operations are rescheduled");
   next_epoch();
 }
 
@@ -130,7 +130,7 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
     if (state_.nodes[message.sender].incarnation.boot == message.incarnation.boot) fencer_.heard_from_target();
     if (hello) notice_new_life(message);
     if (lifts_its_block(message)) {
-      return end_process(fmt::format("{} blocks this node no longer: joining again", name_of(message.sender)));
+      return end_process(fmt::format("{} no longer blocks this node: joining again", name_of(message.sender)));
     }
     if (outlived_evidence(message)) {
       return end_process(
@@ -144,12 +144,12 @@ void NodeCore::Impl::deliver(const StreamMessage& message) {
     const bool unannounced = solo_stream_ && evidence && evidence->boot != message.incarnation.boot;
     const bool behind = awaiting_hellos_ || syncing_ || unannounced || message.epoch > state_.stream_epoch;
     if (torn && behind && std::holds_alternative<Tick>(message.body)) {
-      return end_process("a message of the join was damaged: joining again");
+      return end_process("a join message was corrupt: joining again");
     }
   }
   if (syncing_ && !chunk && !hello && !refused) {
     // None may be missing when the snapshot has come.
-    if (held_back_.size() == held_back_max) return end_process("the snapshot is too long in coming: joining again");
+    if (held_back_.size() == held_back_max) return end_process("the snapshot did not arrive in time: joining again");
     held_back_.push_back(message);
     return;
   }
@@ -190,7 +190,7 @@ void NodeCore::Impl::maintain_solo() {
   if (!stays_since_) stays_since_ = now_;
   const Duration usual = transport_.gives_up_after;
   if (usual == Duration{0} || now_ - *stays_since_ < 2 * usual + ring_forming) return;
-  end_process(fmt::format("corosync still has {}, although it was fenced: joining again", name_of(*other)));
+  end_process(fmt::format("{} is still a corosync member although it was fenced: joining again", name_of(*other)));
 }
 
 void NodeCore::Impl::apply_message(const StreamMessage& message) {

@@ -30,7 +30,8 @@ std::set<NodeId> NodeCore::Impl::alive_nodes() const {
 std::string NodeCore::Impl::trial_obstacle(NodeId node) const {
   if (!alive_nodes().contains(node) || !can_send() || syncing_ || awaiting_hellos_) return "it is not in the cluster";
   const auto minor = stream_minors_.find(node);
-  if (minor == stream_minors_.end() || minor->second < knows_trials) return "its version of duet cannot do that";
+  if (minor == stream_minors_.end() || minor->second < knows_trials)
+    return "its version of duet cannot test fence devices";
   return {};
 }
 
@@ -56,7 +57,8 @@ void NodeCore::Impl::ask_trial(std::uint64_t client, const TryDevice& request) {
 
 void NodeCore::Impl::begin_trial(NodeId origin, std::uint64_t request, const FenceDevice& device) {
   DeviceTrial machine{effective_, device, {identity_.id, machine_uuid_}};
-  if (trials_.size() >= limits::trials) machine.give_up(TrialFault::not_tried, "too many trials are going on there");
+  if (trials_.size() >= limits::trials)
+    machine.give_up(TrialFault::not_tried, "too many device tests are running there");
   if (!executor_.is_connected()) machine.give_up(TrialFault::not_tried, "its duet-execd is not connected");
   trials_.push_back({std::move(machine), origin, request, 0, now_ + limits::trial_total});
 }
@@ -90,10 +92,10 @@ void NodeCore::Impl::maintain_trials() {
   fencing_seen_ = fencing;
   for (auto item = trials_.begin(); item != trials_.end();) {
     Trial& trial = *item;
-    if (begins) trial.machine.give_up(TrialFault::not_tried, "a fencing has begun there");
+    if (begins) trial.machine.give_up(TrialFault::not_tried, "it has started fencing a node");
     if (now_ >= trial.until) {
       trial.machine.give_up(TrialFault::no_answer,
-                            fmt::format("its agents did not end within {} s", limits::trial_total / 1s));
+                            fmt::format("its agents did not finish within {} s", limits::trial_total / 1s));
     }
     if (const auto& finding = trial.machine.finding(); finding) {
       if (trial.run != 0) execute(CancelRun{trial.run});

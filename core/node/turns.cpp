@@ -75,7 +75,7 @@ void NodeCore::Impl::set_turn(FenceRequest& request) const {
   const int turn = favoured_ ? (*favoured_ ? 0 : 1) : unknown;
   request.delayed = turn > 0;
   request.wait = turn * turn_length();
-  if (!favoured_) request.wait_why = "the other node may be favoured";
+  if (!favoured_) request.wait_why = "the other node may be the preferred survivor";
 }
 
 /// `witnessed`: corosync tells of it as it happens, as far as this duetd can know. Its two connections both do.
@@ -100,7 +100,7 @@ void NodeCore::Impl::keep_to_turn(FenceRequest& request) const {
     const Instant earliest = now_ + fence_delay();  // who has slept gives the other one time to show that it is back
     if (due < earliest && round > Duration{0}) due = due + ((earliest - due) / round + 1) * round;
     request.delayed = true;
-    request.wait_why = "this node is late, and the other one goes first";
+    request.wait_why = "this node missed its fencing slot, so the other node goes first";
   }
   request.wait = std::chrono::ceil<Tenths>(std::max(due - now_, Duration{0}));
 }

@@ -35,7 +35,7 @@ void NodeCore::Impl::take_back(const Unconfirmed& waits) {
   const std::string reason =
       fmt::format("commit {} was not confirmed within {}", waits.since.index, format_duration(waits.within));
   const std::vector<ObjectId> running = running_without(waits.before);
-  if (running.empty()) return propose_alone("taken back: " + reason, {}, Verdict::take_back);
+  if (running.empty()) return propose_alone("rolled back: " + reason, {}, Verdict::take_back);
   std::vector<ConfigEdit> stops;
   std::string names;
   for (const ObjectId& id : running) {

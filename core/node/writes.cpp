@@ -12,7 +12,7 @@ constexpr std::size_t owed_max = 4 * limits::resources;
 
 void NodeCore::Impl::owe(std::vector<StoreRecord> records, std::function<void()> then) {
   // Nothing relies on what is owed: the next duetd gets it again from duet-execd and from the other node.
-  if (owed_.size() == owed_max) return end_process("the disk has refused too much of what must be stored");
+  if (owed_.size() == owed_max) return end_process("too many writes to the disk have failed");
   owed_.push_back({std::move(records), std::move(then)});
   write_owed();
 }
@@ -31,7 +31,7 @@ void NodeCore::Impl::write_owed() {
   persist(owed_.front().records, [this](bool ok, const std::string& error) {
     owed_in_flight_ = false;
     if (!ok) {
-      if (!owed_retry_) log(Level::error, "the disk refuses what must be stored; it is tried again: " + error);
+      if (!owed_retry_) log(Level::error, "cannot write the cluster state to disk, retrying: " + error);
       owed_retry_ = now_ + write_retry;
       return;
     }

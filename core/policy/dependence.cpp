@@ -47,7 +47,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     const bool left = left_failed(picture, first) || (left_behind(picture, first) && !left_behind(picture, resource));
     if (!left && !down(edge.first)) continue;
     if (runs(picture, resource) && (left || !edge.symmetrical || first.people_decide())) continue;
-    return Why{edge.group ? "group" : "order", fmt::format("it comes after {}, which does not run", first.id())};
+    return Why{edge.group ? "group" : "order", fmt::format("it starts after {}, which is not running", first.id())};
   }
   for (const auto* edges : {&resource.colocations, &resource.group_colocations}) {
     for (const std::size_t index : *edges) {
@@ -59,7 +59,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
       });
       if (!down(edge.with) && front == edge.front.end()) continue;
       const Resource& missing = picture.resources[down(edge.with) ? edge.with : *front];
-      return Why{"colocation", fmt::format("it must be with {}, which does not run", missing.id())};
+      return Why{"colocation", fmt::format("it is colocated with {}, which is not running", missing.id())};
     }
   }
   return std::nullopt;

@@ -31,7 +31,7 @@ Favoured favoured(const ClusterConfig& config, const ClusterState& state, NodeId
     return {node, {"lowest_id", fmt::format("the nodes are equal; {} has the lower id", config.node_name(node))}};
   }
   const NodeId node = first > second ? one : other;
-  return {node, {"priority", fmt::format("what runs on {} has the higher priority", config.node_name(node))}};
+  return {node, {"priority", fmt::format("the resources on {} have the higher priority", config.node_name(node))}};
 }
 
 }  // namespace duet

@@ -214,11 +214,11 @@ class Placer {
       if (edge.score.is_infinity() && leader != n) {
         forbid(verdict,
                {"colocation",
-                leader ? fmt::format("it must be with {}, which is on {}", with, picture_.nodes[*leader].name)
-                       : fmt::format("it must be with {}, which does not run", with)},
+                leader ? fmt::format("it is colocated with {}, which is on {}", with, picture_.nodes[*leader].name)
+                       : fmt::format("it is colocated with {}, which is not running", with)},
                fix);
       } else if (edge.score.is_minus_infinity() && leader == n) {
-        forbid(verdict, {"colocation", fmt::format("it must not be with {}, which is here", with)}, fix);
+        forbid(verdict, {"colocation", fmt::format("it is anti-colocated with {}, which is on this node", with)}, fix);
       } else if (!edge.score.is_infinity() && !edge.score.is_minus_infinity() && leader == n) {
         company_[i][n] = company_[i][n] + edge.score;
       }
@@ -295,7 +295,7 @@ class Placer {
       return;
     }
     const std::string& before = resource(cut).id();
-    placed_[i].why = Why{"group", fmt::format("it comes after {}, which does not run", before)};
+    placed_[i].why = Why{"group", fmt::format("it starts after {}, which is not running", before)};
     if (!people_decide) return;
     // What people have taken out of our hands takes nothing down with it: what runs behind it stays, together.
     for (std::size_t n = 0; n < nodes(); ++n) {
@@ -305,11 +305,11 @@ class Placer {
         continue;
       }
       if (others_on && n != *others_on) {
-        placed_[i].why = Why{"group", fmt::format("its group is on {}, and nothing starts behind {}",
+        placed_[i].why = Why{"group", fmt::format("its group is on {}, and no member can start after {}",
                                                   picture_.nodes[*others_on].name, before)};
         continue;
       }
-      fix_at(i, n, {"group", fmt::format("it stays while nobody manages {}", before)});
+      fix_at(i, n, {"group", fmt::format("it stays in place while {} is unmanaged", before)});
       return;
     }
   }
@@ -586,7 +586,8 @@ class Placer {
       return {*current, {"active", fmt::format("it is on {}, and no node is better", name(*current))}};
     }
     if (const auto spared = spares_followers(chain, top)) {
-      return {*spared, {"company", fmt::format("on {} it moves away nobody that follows it", name(*spared))}};
+      return {*spared,
+              {"company", fmt::format("{} was chosen so that no colocated resource has to move", name(*spared))}};
     }
     std::size_t chosen = top.front();
     bool balanced = false;
@@ -602,7 +603,7 @@ class Placer {
     std::optional<std::size_t> missing;
     for (const std::size_t i : chain) {
       if (missing) {
-        placed_[i].why = Why{"group", fmt::format("it comes after {}, which cannot run on {}", resource(*missing).id(),
+        placed_[i].why = Why{"group", fmt::format("it starts after {}, which cannot run on {}", resource(*missing).id(),
                                                   picture_.nodes[node].name)};
       } else if (placed_[i].verdicts[node].allowed) {
         fix_at(i, node, why);
@@ -617,7 +618,7 @@ class Placer {
   void nobody(const std::vector<std::size_t>& chain, std::optional<std::size_t> pin) {
     for (std::size_t k = 0; k < chain.size(); ++k) {
       placed_[chain[k]].why =
-          k > 0 ? Why{"group", fmt::format("it comes after {}, which does not run", resource(chain[0]).id())}
+          k > 0 ? Why{"group", fmt::format("it starts after {}, which is not running", resource(chain[0]).id())}
           : pin ? Why{"no_node", held_text(chain[k], *pin)}
                 : Why{"no_node", obstacles_of(chain[k])};
     }
@@ -625,7 +626,7 @@ class Placer {
 
   [[nodiscard]] std::string held_text(std::size_t i, std::size_t pin) const {
     const NodeVerdict& verdict = placed_[i].verdicts[pin];
-    return fmt::format("its group is held on {}{}{}", picture_.nodes[pin].name, verdict.why.empty() ? "" : ": ",
+    return fmt::format("its group is pinned to {}{}{}", picture_.nodes[pin].name, verdict.why.empty() ? "" : ": ",
                        verdict.why.empty() ? "" : verdict.why.front().text);
   }
 

@@ -79,7 +79,7 @@ class Finder {
     // A failure makes it failed or stopped: what runs and is to be stopped all the same was changed.
     if (place.activity == Activity::running) return {"changed", "its parameters were changed"};
     if (place.failures.empty()) return {"recover", fmt::format("it must be restarted on {}", name)};
-    return {"recover", fmt::format("{} on {}", describe(place.failures.back()), name)};
+    return {"recover", describe(place.failures.back(), name)};
   }
 
   /// Why a copy is in the wrong place: the reason against this node if there is one, else the one for the other.
@@ -127,7 +127,7 @@ class Finder {
         const bool restarts = placed_[edge.first].node.has_value();
         need.stop[n] =
             Why{edge.group ? "group" : "order", fmt::format("{}, which starts before it, {}", resource(edge.first).id(),
-                                                            restarts ? "is started again" : "is stopped")};
+                                                            restarts ? "is restarted" : "is stopped")};
       }
     }
   }

@@ -21,10 +21,10 @@ void whole_cluster(const Picture& picture, const Resource& resource, std::size_t
   if (!picture.input.unsafe.empty()) out.push_back({"unsafe", picture.input.unsafe});
   if (picture.input.state.fork) out.push_back({"fork", *picture.input.state.fork});
   if (is_being_deleted(picture.input.state, *resource.primitive)) {
-    out.push_back({"deletion", "a change that deletes it is prepared"});
+    out.push_back({"deletion", "a pending change deletes it"});
   }
   if (picture.held_by_quorum() && !in_place(resource, picture.nodes[node], *resource.on[node])) {
-    out.push_back({"no_quorum", "no quorum: nothing is started that did not run here"});
+    out.push_back({"no_quorum", "no quorum: only resources that already ran on this node are started"});
   }
 }
 
@@ -50,7 +50,8 @@ std::optional<Why> other_node(const Picture& picture, const Resource& resource, 
     return Why{"stop", fmt::format("it must be stopped on {} first", info.name)};
   }
   if (place.may_run) {
-    if (info.live) return Why{"may_run", fmt::format("{} may run it: not proven to be stopped there", info.name)};
+    if (info.live)
+      return Why{"may_run", fmt::format("it may be active on {}: it is not confirmed stopped there", info.name)};
     return may_run_why(info);
   }
   if ((info.joined || present) && picture.unknown(resource, other)) {  // it may have run alone, in a solo of its own
@@ -58,7 +59,7 @@ std::optional<Why> other_node(const Picture& picture, const Resource& resource, 
   }
   const bool proven = info.state->evidence && info.state->evidence->boot == info.state->incarnation.boot;
   if (present && !proven && !info.state->reported) {
-    return Why{"node_joining", fmt::format("{} is joining and has not told yet what it runs", info.name)};
+    return Why{"node_joining", fmt::format("{} is joining and has not reported its resources yet", info.name)};
   }
   return std::nullopt;
 }
@@ -79,8 +80,8 @@ Why may_run_why(const NodeInfo& node) {
   return {"may_run", fmt::format("{} may still run it: {}", node.name,
                                  present                ? "it is joining"
                                  : node.state->evidence ? "it was left running there, not managed, when the node left"
-                                 : node.state->unclean  ? "lost, and not proven to be off"
-                                                        : "its duetd is gone, the node is not")};
+                                 : node.state->unclean  ? "unreachable and not confirmed to be off"
+                                                        : "its duetd is gone, but the node is still up")};
 }
 
 std::vector<Why> start_obstacles(const Picture& picture, const Resource& resource, std::size_t node,

@@ -51,7 +51,7 @@ class Stepper {
       // Who is to be fenced may end its join: if the fencing fails, only a commit takes its cause away.
       if (!picture_.unknown(resource(i), n) || resource(i).on[n]->pending || (node.fenced_soon && node.joined))
         continue;
-      add(i, n, Action::probe, {"probe", fmt::format("it is not known what runs on {}", node.name)}, {});
+      add(i, n, Action::probe, {"probe", fmt::format("its state on {} is unknown", node.name)}, {});
     }
   }
 
@@ -228,7 +228,7 @@ class Stepper {
       if (held && (coming || edge.kind == OrderKind::optional)) continue;
       waits.push_back({edge.group ? "group" : "order",
                        fmt::format("{} must be stopped on {} first{}", resource(spot.resource).id(),
-                                   picture_.nodes[spot.node].name, held ? ", and it is not managed or blocked" : "")});
+                                   picture_.nodes[spot.node].name, held ? ", but it is unmanaged or blocked" : "")});
     }
   }
 
@@ -246,7 +246,8 @@ class Stepper {
     const ClusterConfig& next = prepared->entry.config;
     if (!is_left_alone(next, cluster_options(next), resource(i).id(), picture_.nodes[n].id)) return;
     waits.push_back(
-        {"maintenance", fmt::format("a maintenance of it is prepared, and may hold when {} has joined", node->name)});
+        {"maintenance",
+         fmt::format("a pending change puts it in maintenance and may take effect when {} has joined", node->name)});
   }
 
   /// With multiple-active=block a copy on another node than `n` would block it, and what comes after it. That holds
@@ -323,10 +324,10 @@ class Stepper {
     const bool together = edge.score.is_infinity() && !picture_.carries(other, n);
     const bool apart = edge.score.is_minus_infinity() && placed_[edge.with].node == n;
     if (doubtful_[edge.with] && (together || apart)) {
-      waits.push_back({"colocation", fmt::format("it must {}be with {}, and it is not known yet if that can run",
-                                                 apart ? "not " : "", other.id())});
+      waits.push_back({"colocation", fmt::format("it is {}colocated with {}, which may not be able to run",
+                                                 apart ? "anti-" : "", other.id())});
     } else if (const NodeInfo* node = joining(); node != nullptr && together && !up(edge.with, n)) {
-      waits.push_back({"colocation", fmt::format("it must be with {}, whose place is open until {} has joined",
+      waits.push_back({"colocation", fmt::format("it is colocated with {}, which is not placed until {} has joined",
                                                  other.id(), node->name)});
     }
   }
@@ -354,8 +355,9 @@ class Stepper {
       return;
     }
     const bool runs = place && picture_.carries(resource(edge.first), *place) && !needs_[edge.first].stop[*place];
-    waits.push_back({rule, runs && !(edge.group && place != n) ? fmt::format("what comes before {} must run first", id)
-                                                               : fmt::format("{} must run first", id)});
+    waits.push_back({rule, runs && !(edge.group && place != n)
+                               ? fmt::format("the resources ordered before {} must run first", id)
+                               : fmt::format("{} must run first", id)});
   }
 
   /// "Never at the same time": of two ready steps the later one waits, and both wait for what is under way.
@@ -384,7 +386,7 @@ class Stepper {
   }
   static void wait(PlannedOp& step, const std::string& other) {
     step.ready = false;
-    step.waits_for.push_back({"serialize", fmt::format("{} is busy: never at the same time", other)});
+    step.waits_for.push_back({"serialize", fmt::format("{} has an operation in progress (kind=Serialize)", other)});
   }
 
   const Picture& picture_;

@@ -29,7 +29,7 @@ void judge_node(NodeInfo& node) {
     if (state.evidence) {
       set("node_down", fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
     } else if (state.unclean) {
-      set("node_unclean", fmt::format("{} is lost and not proven to be off", node.name),
+      set("node_unclean", fmt::format("{} is unreachable and not confirmed to be off", node.name),
           fmt::format("duet stonith confirm {}", node.name));
     } else {
       set("node_absent", fmt::format("{} is not in the cluster", node.name));
@@ -65,14 +65,14 @@ class Assessor {
   /// Empty: the node can be fenced from here. Else the reason why not.
   [[nodiscard]] std::string fencing_obstacle(std::size_t n) const {
     const NodeInfo& node = picture_.nodes[n];
-    if (!picture_.options.stonith_enabled) return "fencing is off";
+    if (!picture_.options.stonith_enabled) return "fencing is disabled";
     const Node* configured = picture_.input.config.node(node.id);
     if (configured == nullptr || !node_covered(picture_.input.config, *configured, picture_.input.state)) {
       return fmt::format("no fence device covers {}", node.name);
     }
     const bool helper = std::any_of(picture_.nodes.begin(), picture_.nodes.end(),
                                     [&](const NodeInfo& other) { return other.id != node.id && other.joined; });
-    if (!helper) return fmt::format("no other node is here to fence {}", node.name);
+    if (!helper) return fmt::format("no other node is online to fence {}", node.name);
     const bool may = picture_.input.quorate || picture_.options.no_quorum_policy == NoQuorumPolicy::ignore;
     return may ? "" : "without quorum no node is fenced";
   }
@@ -107,7 +107,7 @@ class Assessor {
     }
     // Cleaned up, or the node joins anew: a probe tells first if it still runs. One that is being fenced has none.
     if (!resource.on[n]->probed) {
-      block(resource, "stop_failed", fmt::format("its stop failed on {}, and it is looked at again", node.name));
+      block(resource, "stop_failed", fmt::format("its stop failed on {}, and it is being probed again", node.name));
       return;
     }
     const FailureRecord* record = nullptr;
@@ -121,7 +121,7 @@ class Assessor {
       fence(n, CauseKind::stop_failed, resource, record);
     } else {
       block(resource, "stop_failed",
-            fmt::format("its stop failed on {}, where it may still run, and {}: mend the cause, then 'duet resource "
+            fmt::format("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
                         "cleanup {}'",
                         node.name, obstacle, resource.id()));
     }
@@ -139,7 +139,7 @@ class Assessor {
       const FailureEffect effect =
           classify(picture_.input.config, *resource.primitive, failure.action, failure.interval, failure.last);
       if (!effect.failure) continue;
-      const std::string what = fmt::format("{} on {}", describe(failure), node.name);
+      const std::string what = describe(failure, node.name);
       OnFail rule = effect.on_fail;
       std::string unable;
       if (rule == OnFail::fence) {
@@ -164,7 +164,7 @@ class Assessor {
                   cleanup);
           break;
         case OnFail::block:
-          block(resource, "on_fail_block", fmt::format("{} (on-fail=block); end it: {}", what, cleanup));
+          block(resource, "on_fail_block", fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
           break;
         case OnFail::ignore:
         case OnFail::restart:
@@ -179,7 +179,7 @@ class Assessor {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
       for (const FailureRecord& failure : resource.on[n]->failures) {
         if (failure.last.exit_code != not_configured) continue;
-        return fmt::format("{} on {}", describe(failure), picture_.nodes[n].name);
+        return describe(failure, picture_.nodes[n].name);
       }
     }
     return resource.options.multiple_active == MultipleActive::stop_only
@@ -226,8 +226,9 @@ class Assessor {
     }
     if (!away) return;
     block(resource, "second_copy",
-          fmt::format("multiple-active is block, and it may be active on {}, too, until that has joined or is fenced",
-                      picture_.nodes[*away].name));
+          fmt::format(
+              "multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
+              picture_.nodes[*away].name));
   }
 
   Picture& picture_;
@@ -236,7 +237,7 @@ class Assessor {
 
 }  // namespace
 
-std::string describe(const FailureRecord& failure) {
+std::string describe(const FailureRecord& failure, std::string_view node) {
   std::string name{to_string(failure.action)};
   if (failure.action == Action::monitor) name = fmt::format("{}-interval monitor", format_duration(failure.interval));
   std::string text;
@@ -257,10 +258,11 @@ std::string describe(const FailureRecord& failure) {
     case OpStatus::error:
     case OpStatus::cancelled:
     case OpStatus::voided:
-      text = fmt::format("{} did not end by itself", name);
+      text = fmt::format("{} was aborted", name);
       break;
   }
-  if (!failure.last.reason.empty()) text += fmt::format(": {}", escape_line(failure.last.reason, 200));
+  if (!node.empty()) text += fmt::format(" on {}", node);
+  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", escape_line(failure.last.reason, 200));
   return text;
 }
 

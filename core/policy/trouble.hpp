@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/policy/picture.hpp"
@@ -13,7 +14,7 @@ namespace duet::policy {
 /// Fills NodeInfo::obstacle and fenced_soon, Resource::nowhere and blocked; returns the fencings to ask for.
 [[nodiscard]] std::vector<FenceDemand> assess(Picture& picture);
 
-/// "monitor failed: exit 7 (not running): reason", for people.
-[[nodiscard]] std::string describe(const FailureRecord& failure);
+/// For display: `start failed with 1 (error) on NODE: "the agent's reason"`; without a node if none is given.
+[[nodiscard]] std::string describe(const FailureRecord& failure, std::string_view node = {});
 
 }  // namespace duet::policy

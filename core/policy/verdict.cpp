@@ -19,8 +19,8 @@ const FailureRecord* failure_with(const ResourceOnNode& place, Action action) {
   return it == place.failures.end() ? nullptr : &*it;
 }
 
-std::string last_failure(const ResourceOnNode& place) {
-  return place.failures.empty() ? std::string{"a failure"} : describe(place.failures.back());
+std::string last_failure(const ResourceOnNode& place, const std::string& node) {
+  return place.failures.empty() ? "a failure on " + node : describe(place.failures.back(), node);
 }
 
 void failures(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
@@ -28,13 +28,14 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   if (!place.hard_ban && place.failures.empty()) return;
   const std::string& name = picture.nodes[node].name;
   const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
-  if (place.hard_ban) forbid(verdict, {"hard_failure", fmt::format("{} on {}", last_failure(place), name)}, cleanup);
+  if (place.hard_ban) forbid(verdict, {"hard_failure", last_failure(place, name)}, cleanup);
   const std::int32_t threshold = resource.options.migration_threshold;
   const std::int32_t count = place.fail_count();
   if (threshold > 0 && count >= threshold) {
     const FailureRecord* start = failure_with(place, Action::start);
     if (start != nullptr && start->count >= Score::infinite) {
-      forbid(verdict, {"start_failed", fmt::format("{} on {}, and start-failure-is-fatal", describe(*start), name)},
+      forbid(verdict,
+             {"start_failed", describe(*start, name) + " (start-failure-is-fatal: no retry there until cleanup)"},
              cleanup);
     } else {
       forbid(verdict,
@@ -46,7 +47,7 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   const bool banned = !place.failures.empty() && !picture.hands_off(resource, node) &&
                       worst_on_fail(picture.input.config, *resource.primitive, place) == OnFail::ban;
   if (banned) {
-    forbid(verdict, {"on_fail_ban", fmt::format("{} on {} (on-fail=ban)", last_failure(place), name)}, cleanup);
+    forbid(verdict, {"on_fail_ban", last_failure(place, name) + " (on-fail=ban)"}, cleanup);
   }
 }
 

@@ -19,7 +19,7 @@ void DiskTail::proposed(const std::string& hash) {
 void DiskTail::withdrawn(const std::string& hash) {
   forget_write();
   settled_ = hash;
-  if (error_.empty()) error_ = "it was given up";
+  if (error_.empty()) error_ = "the write was aborted";
 }
 
 void DiskTail::begin_anew() {

@@ -132,21 +132,22 @@ TEST_CASE("fencer: its progress tells the step, the tries that have ended and th
   bench.request.wait = 5s;
   bench.want();
   const auto asked = bench.call();
-  CHECK(progress().step == "asking power state through vmfence");
+  CHECK(progress().step == "querying the power state through vmfence");
   bench.end(asked, 0);
-  CHECK(progress().step == "waiting: the other node is favoured");
+  CHECK(progress().step == "delayed because the other node is the preferred survivor");
   CHECK(progress().next_try_ms == 5000);
   const auto again = bench.call(500ms);
-  CHECK(progress().step == "waiting: the other node is favoured");  // that it is asked once more changes nothing
+  CHECK(progress().step ==
+        "delayed because the other node is the preferred survivor");  // that it is asked once more changes nothing
   CHECK(progress().next_try_ms == 4500);
   bench.end(again, 2);
   const auto off = bench.call();
-  CHECK(progress().step == "off by vmfence");
+  CHECK(progress().step == "power-off requested through vmfence, no answer yet");
   CHECK(progress().attempts == 0);
   CHECK(progress().next_try_ms == 0);
   bench.end(off, 0);
   const auto verify = bench.call();
-  CHECK(progress().step == "verifying off through vmfence");
+  CHECK(progress().step == "verifying the power-off through vmfence");
   bench.end(verify, 0);
   CHECK(progress().step == "retry");
   CHECK(progress().attempts == 1);

@@ -100,14 +100,14 @@ TEST_CASE("trial: the first bad answer ends it, with the agent's words", "[fenci
   const auto row = GENERATE(values<Row>({
       {"no agent", "metadata", {-2, ""}, TrialFault::no_agent, "", ""},
       {"dead", "monitor", {1, "Timed out\nmore\n"}, TrialFault::no_answer, "", "Timed out\nmore\n"},
-      {"hangs", "monitor", {-1, ""}, TrialFault::no_answer, "", "its agent did not end in time"},
+      {"hangs", "monitor", {-1, ""}, TrialFault::no_answer, "", "its agent timed out"},
       {"unknown", "status Node4", {1, "knows no domain"}, TrialFault::no_power_state, "server4", "knows no domain"},
       {"silent",
        "status Node1",
        {9, ""},
        TrialFault::no_power_state,
        "server1",
-       "its agent ended with 9 and said nothing"},
+       "its agent exited with code 9 and no message"},
       {"off", "status Node4", {2, "Status: OFF"}, TrialFault::alive_but_off, "server4", ""},
   }));
   CAPTURE(row.name);

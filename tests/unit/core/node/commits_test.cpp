@@ -326,7 +326,7 @@ TEST_CASE("commits: what may have been acknowledged waits for a disk that refuse
   const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
   REQUIRE(pair.state(n1).prepared);
   REQUIRE(warnings().size() == 1);
-  CHECK_THAT(warnings()[0], Catch::StartsWith("the disk of server4 refuses commit 2 (disk full)"));
+  CHECK_THAT(warnings()[0], Catch::StartsWith("server4 cannot store commit 2 (disk full)"));
   pair.node(n4).disk_fails = false;
   pair.advance(3s);
   CHECK(warnings().empty());

@@ -396,7 +396,7 @@ void make_orphan(Pair& pair) {
 TEST_CASE("join: what runs here and was deleted meanwhile is shown until somebody has seen to it", "[node]") {
   Serving pair;
   make_orphan(pair);
-  const std::string text = "haproxy was deleted while server4 was away, and still runs there: stop it by hand";
+  const std::string text = "haproxy was deleted while server4 was offline and still runs there: stop it manually";
   const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
   CHECK(std::ranges::count(pair.node(n4).log, text) == 1);
   CHECK(warnings() == std::vector{text + ", then: duet resource refresh"});

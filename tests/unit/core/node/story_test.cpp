@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/message/ipc_compat.hpp"
 #include "pair.hpp"
 #include "tests/catch.hpp"
 
@@ -42,13 +43,13 @@ TEST_CASE("story: the survivor tells a fail-over in order, each step with its ca
   pair.lose(pair.active);
   pair.advance(1s);
   CHECK(story(pair, pair.other, before) ==
-        Story{"there lost: corosync hears nothing of it any more",
+        Story{"there lost: it no longer responds to corosync",
               "there is to be fenced: peer is no longer part of the cluster <- lost",
-              "there vmfence power state: off <- is to be fenced", "there vmfence switched off <- is to be fenced",
+              "there vmfence power state: off <- is to be fenced", "there vmfence powered off <- is to be fenced",
               "there vmfence power state: off <- is to be fenced",
               "there vmfence fenced: verified off <- is to be fenced",
-              "there known to be down: what ran there may start here <- is to be fenced",
-              "there vmfence switched on again <- is to be fenced", "here VIP started <- known to be down",
+              "there known to be down: its resources may start here <- is to be fenced",
+              "there vmfence powered on again <- is to be fenced", "here VIP started <- known to be down",
               "here haproxy started <- known to be down"});
 }
 
@@ -84,11 +85,30 @@ TEST_CASE("story: a failure and its recovery stand in it on both nodes", "[node]
   pair.run();
   pair.advance(2s);
   CHECK(story(pair, active, before.at(active)) ==
-        Story{"here haproxy unit failed: looking now", "here haproxy monitor failed: not running <- unit failed",
+        Story{"here haproxy unit failed: checking", "here haproxy monitor failed: not running <- unit failed",
               "here haproxy stopped <- monitor failed", "here haproxy started <- monitor failed"});
   CHECK(story(pair, other, before.at(other)) == Story{"there haproxy monitor failed: not running",
                                                       "there haproxy stopped <- monitor failed",
                                                       "there haproxy started <- monitor failed"});
+}
+
+TEST_CASE("story: the steps of a failover are typed, and equal those derived from the texts", "[node]") {
+  Serving pair;
+  pair.powered_off.insert(pair.active);
+  pair.lose(pair.active);
+  pair.advance(1s);
+  std::vector<EventStep> steps;
+  for (ClusterEvent event : pair.node(pair.other).core->events(0)) {
+    REQUIRE(event.step.has_value());
+    const EventStep step = *event.step;
+    event.step.reset();
+    CHECK(step_of(event) == step);
+    CHECK(event.reason == (step == EventStep::to_be_fenced ? "unreachable" : ""));
+    if (step != EventStep::other) steps.push_back(step);
+  }
+  REQUIRE(steps.size() >= 4);
+  CHECK(std::vector<EventStep>(steps.end() - 4, steps.end()) ==
+        std::vector{EventStep::to_be_fenced, EventStep::fenced, EventStep::started, EventStep::started});
 }
 
 TEST_CASE("story: commits, and what follows from them", "[node]") {
@@ -111,7 +131,7 @@ TEST_CASE("story: a node that leaves in order", "[node]") {
   pair.advance(2s);
   CHECK(story(pair, pair.other, before) ==
         Story{"there is leaving: its resources are moved or stopped first", "there haproxy stopped <- is leaving",
-              "there VIP stopped <- is leaving", "here VIP started <- is leaving", "there left in order <- is leaving",
+              "there VIP stopped <- is leaving", "here VIP started <- is leaving", "there left cleanly <- is leaving",
               "here haproxy started <- is leaving"});
 }
 
@@ -123,5 +143,5 @@ TEST_CASE("story: fencing that fails for ever does not push out what it follows 
   pair.advance(3600s, 500ms);
   const auto lines = story(pair, pair.other, before);
   CHECK(lines.size() < 10);
-  CHECK(lines.front() == "there lost: corosync hears nothing of it any more");
+  CHECK(lines.front() == "there lost: it no longer responds to corosync");
 }

@@ -82,5 +82,5 @@ TEST_CASE("stream: who cannot hold back more for its snapshot joins again, and l
   for (int i = 0; i < 5000 && !pair.node(pair.other).stopped; ++i, ++tick.sequence) {
     pair.step(pair.other, Delivered{tick});
   }
-  CHECK(pair.node(pair.other).stopped == "the snapshot is too long in coming: joining again");
+  CHECK(pair.node(pair.other).stopped == "the snapshot did not arrive in time: joining again");
 }

@@ -83,5 +83,5 @@ TEST_CASE("writes: what is owed to a disk that refuses has a maximum, at which d
     request.body = ClusterAction{CleanupResource{ObjectId{"haproxy"}, std::nullopt, false, false}};
     pair.ask(pair.other, request);
   }
-  CHECK(node.stopped == "the disk has refused too much of what must be stored");
+  CHECK(node.stopped == "too many writes to the disk have failed");
 }

@@ -74,5 +74,5 @@ TEST_CASE("steps: a stop waits for a prepared maintenance while a node joins, an
   CHECK(waits("").empty());
   const std::vector<Why> joining = waits("state server4 present\n");
   REQUIRE(joining.size() == 1);
-  CHECK(joining[0].text == "a maintenance of it is prepared, and may hold when server4 has joined");
+  CHECK(joining[0].text == "a pending change puts it in maintenance and may take effect when server4 has joined");
 }

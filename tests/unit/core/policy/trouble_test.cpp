@@ -48,13 +48,15 @@ TEST_CASE("trouble: what a node that is away has left behind demands nothing", "
 
 TEST_CASE("trouble: failures are described for people, one line", "[policy]") {
   FailureRecord failure{Action::monitor, 30s, 1, {OpStatus::done, 7, "gone\nfor good", 0, 0}};
-  CHECK(policy::describe(failure) == "30s-interval monitor failed with 7 (not running): gone\\nfor good");
+  CHECK(policy::describe(failure) == "30s-interval monitor failed with 7 (not running): \"gone\\nfor good\"");
+  CHECK(policy::describe(failure, "n1") ==
+        "30s-interval monitor failed with 7 (not running) on n1: \"gone\\nfor good\"");
   failure.action = Action::start;
   failure.last.status = OpStatus::timed_out;
   failure.last.reason.clear();
   CHECK(policy::describe(failure) == "start timed out");
   failure.last.status = OpStatus::error;
-  CHECK(policy::describe(failure) == "start did not end by itself");
+  CHECK(policy::describe(failure) == "start was aborted");
   failure.last.status = OpStatus::not_installed;
   CHECK(policy::describe(failure) == "start failed: not installed");
   failure.last.status = OpStatus::not_supported;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The texts in duetd's replies that the command line of the first release matches literally. A crash test reads the
+// events of another machine, which may run either version, so these texts must not be reworded.
+#pragma once
+
+#include <string>
+
+#include "core/message/ipc.hpp"
+
+namespace duet {
+
+inline constexpr const char* started_event_text = "started";
+inline constexpr const char* stopped_event_text = "stopped";
+inline constexpr const char* joined_event_text = "joined";
+inline constexpr const char* fenced_event_text = "fenced: verified off";
+inline constexpr const char* to_be_fenced_event_prefix = "is to be fenced: ";
+
+/// The step of an event. An older duetd sends none, so there it is derived from the text.
+[[nodiscard]] inline EventStep step_of(const ClusterEvent& event) {
+  if (event.step) return *event.step;
+  if (event.kind == EventKind::resource && event.text == started_event_text) return EventStep::started;
+  if (event.kind == EventKind::resource && event.text == stopped_event_text) return EventStep::stopped;
+  if (event.kind == EventKind::node && event.text == joined_event_text) return EventStep::joined;
+  if (event.kind != EventKind::fencing) return EventStep::other;
+  if (event.text == fenced_event_text) return EventStep::fenced;
+  return event.text.starts_with(to_be_fenced_event_prefix) ? EventStep::to_be_fenced : EventStep::other;
+}
+
+/// The warning that counts the view's emergency overrides. `duet status` lists them one by one and omits it.
+[[nodiscard]] inline std::string overrides_warning(const ClusterView& view) {
+  return std::to_string(view.overrides.size()) + " emergency change(s) are valid on " + view.node_name +
+         " only and not committed yet";
+}
+
+}  // namespace duet
