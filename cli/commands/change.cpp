@@ -130,7 +130,7 @@ void report(Shell& shell, const Invocation& call, const Change& change, const Ad
   const bool commit = std::holds_alternative<std::vector<ConfigEdit>>(change.body) && view &&
                       (*view)->committed.position < reply.position;
   if (commit && shell.err_terminal()) {
-    const std::string undo = shell.confirm_within ? fmt::format("taken back after {}, unless: duet confirm",
+    const std::string undo = shell.confirm_within ? fmt::format("rolled back after {} unless you run: duet confirm",
                                                                 format_duration(*shell.confirm_within))
                                                   : fmt::format("undo: duet rollback {}", reply.position.index - 1);
     shell.note(fmt::format("commit {}: {}   ({})\n", reply.position.index, call.typed, undo));
@@ -148,17 +148,17 @@ std::string action_preview(const ClusterView& view, const ClusterAction& action)
     return fmt::format("Fence {} ({})\n", name(fence->target), to_string(fence->action));
   }
   if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
-    return fmt::format("{} would count as off: what may run there would be started elsewhere\n", name(confirm->target));
+    return fmt::format("{} would be considered off: its resources would be started elsewhere\n", name(confirm->target));
   }
   if (const auto* clean = std::get_if<CleanupResource>(&action)) {
     return fmt::format("Probe {}\n", clean->id.value_or("all resources"));
   }
-  if (std::holds_alternative<ClearFenceHistory>(action)) return "The fencing history would be forgotten\n";
+  if (std::holds_alternative<ClearFenceHistory>(action)) return "The fencing history would be cleared\n";
   if (const auto* stop = std::get_if<StopFencing>(&action)) {
-    return fmt::format("{} would stay in doubt: what it may run is started nowhere else\n", name(stop->target));
+    return fmt::format("Fencing of {} would be cancelled: its resources would stay blocked\n", name(stop->target));
   }
   if (std::holds_alternative<GiveUpBranch>(action)) {
-    return fmt::format("{} would take over the configuration of the other node\n", view.node_name);
+    return fmt::format("{} would adopt the configuration of the other node\n", view.node_name);
   }
   return leaving_preview(view, {view.self});
 }
@@ -192,7 +192,7 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
 }
 
 tl::unexpected<Failure> no_commands_of_change() {
-  return usage_failure("a change has no output as commands", "text or json");
+  return usage_failure("a change cannot be printed as commands", "text or json");
 }
 
 Outcome<Exit> would(Shell& shell, const std::string& what) {
@@ -265,7 +265,7 @@ Outcome<void> confirm(Shell& shell, std::string_view what, std::string_view name
   if (!shell.machine().input_is_terminal) {
     return failure({.code = Exit::dangerous, .what = std::string{what}, .fix = "add --yes if that is meant"});
   }
-  shell.note(fmt::format("{}\nType {} to go on: ", what, name));
+  shell.note(fmt::format("{}\nType {} to continue: ", what, name));
   const auto typed = shell.machine().read_line(false);
   if (typed && *typed == name) return {};
   return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});
@@ -276,7 +276,7 @@ Outcome<Exit> not_yet(Shell& /*shell*/, const Invocation& call) {
   return failure({.code = Exit::usage,
                   .id = "E25",
                   .what = fmt::format("'{}' is not available in this version yet", call.words),
-                  .fix = instead.empty() ? "duet --help lists what is there" : std::string{instead}});
+                  .fix = instead.empty() ? "duet --help lists the available commands" : std::string{instead}});
 }
 
 }  // namespace duet::cli

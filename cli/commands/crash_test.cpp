@@ -44,26 +44,26 @@ std::string method_names() {
 
 Outcome<DrillWish> drill_wish(const Invocation& call) {
   DrillWish wish;
-  if (call.args.empty()) return usage_failure("no node is named", "duet crash-test NODE --method=METHOD");
+  if (call.args.empty()) return usage_failure("no node was given", "duet crash-test NODE --method=METHOD");
   wish.target = call.args[0];
   const auto method = call.value("method");
   if (!method) return usage_failure("--method is missing", "one of: " + method_names());
   wish.method = find_drill_method(*method);
   if (wish.method == nullptr) {
-    return usage_failure(fmt::format("no method {}", cited(*method)), "one of: " + method_names());
+    return usage_failure(fmt::format("unknown method {}", cited(*method)), "one of: " + method_names());
   }
   wish.resource = call.value("resource").value_or("");
   if ((wish.method->fault == DrillFault::resource) == wish.resource.empty()) {
-    return usage_failure("--resource=ID belongs to --method=resource");
+    return usage_failure("--resource=ID and --method=resource must be used together");
   }
   wish.url = call.value("probe").value_or("");
   wish.sync = call.has("sync");
   const bool ends = wish.method->fault == DrillFault::panic || wish.method->fault == DrillFault::power_off;
-  if (wish.sync && !ends) return usage_failure("--sync belongs to --method=sysrq and --method=poweroff");
+  if (wish.sync && !ends) return usage_failure("--sync applies only to --method=sysrq and --method=poweroff");
   if (const auto text = call.value("repeat")) {
     const auto rounds = whole_number(*text);
     if (!rounds || *rounds == 0 || *rounds > rounds_max) {
-      return usage_failure(fmt::format("--repeat={} is no number from 1 to {}", *text, rounds_max));
+      return usage_failure(fmt::format("--repeat={} is not a number from 1 to {}", *text, rounds_max));
     }
     wish.rounds = *rounds;
   }
@@ -99,7 +99,9 @@ Outcome<void> ask_doctor(Shell& shell) {
   int code = 0;
   const std::string said = shell.record([&] { code = run(shell, {"doctor", "--fail-on=error"}); });
   if (code == 0) return {};
-  Failure unwell{.code = Exit::dangerous, .what = "no drill while 'duet doctor' finds errors", .fix = "duet doctor"};
+  Failure unwell{.code = Exit::dangerous,
+                 .what = "cannot run a crash test while 'duet doctor' reports errors",
+                 .fix = "duet doctor"};
   for (const auto line : split(said, '\n')) {
     if (!line.empty()) unwell.detail.push_back("  " + std::string{line});
   }
@@ -118,7 +120,7 @@ Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const Clu
   auto refused = result ? failure_of(*result) : std::optional{result.error()};
   if (!refused) return shell.machine().unix_ms();
   if (!only_check && refused->code == Exit::unknown_result) {
-    shell.warn(fmt::format("{} has not answered: whether it is harmed is still to be seen", wish.target));
+    shell.warn(fmt::format("{} did not answer: it is not yet known whether the fault was injected", wish.target));
     return ordered_ms;
   }
   if (result) refused->code = Exit::dangerous;
@@ -149,7 +151,7 @@ Outcome<std::unique_ptr<Probe>> begin_probe(Shell& shell, const std::string& url
   const Instant begin = shell.machine().now();
   while ((*probe)->seen().answers == 0) {
     if (shell.machine().now() - begin > probe_limit) {
-      return failure({.code = Exit::dangerous, .what = url + " does not answer even now"});
+      return failure({.code = Exit::dangerous, .what = url + " does not answer even before the test"});
     }
     shell.machine().sleep(20ms);
   }
@@ -204,7 +206,7 @@ Outcome<void> move_back(Shell& shell, const DrillReport& last) {
     const std::string said = shell.record([&] {
       code = run(shell, {"resource", "move", id, last.target, "--wait=5min"});
     });
-    if (code != 0) return failure({.what = fmt::format("{} did not go back to {}", id, last.target), .why = said});
+    if (code != 0) return failure({.what = fmt::format("{} did not move back to {}", id, last.target), .why = said});
   }
   return {};
 }
@@ -215,7 +217,7 @@ void keep(Shell& shell, const DrillReport& first, const std::string& json) {
   const std::string name = fmt::format("{}-{}-{}.json", time, first.target, first.method);
   const auto path = keep_drill(shell.machine().state_directory, name, json);
   if (path) return shell.note(fmt::format("Report: {}\n", *path));
-  shell.warn(fmt::format("the report is not kept: {}", path.error().what), "root may keep it");
+  shell.warn(fmt::format("the report could not be saved: {}", path.error().what), "run the command as root to save it");
 }
 
 Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
@@ -262,7 +264,7 @@ Outcome<Exit> list(Shell& shell, const Invocation& call) {
   if (shell.format == Format::text) shell.out(drills_text(drills ? *drills : std::vector<std::string>{}));
   if (!drills && !shell.machine().root) {
     return failure({.code = Exit::not_permitted,
-                    .what = "only root reads the reports of earlier drills",
+                    .what = "only root can read the reports of earlier crash tests",
                     .why = drills.error().what + ": " + drills.error().why,
                     .fix = "sudo duet " + call.typed});
   }

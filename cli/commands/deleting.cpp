@@ -76,15 +76,17 @@ Outcome<Exit> stop_first(Shell& shell, const Invocation& call, const std::vector
   }
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  say(fmt::format("Attempting to stop: {}...", join(goal.ids, " ")));
+  // Printed whole at the end: the progress of the wait would otherwise land in the middle of the line.
+  const std::string attempt = fmt::format("Attempting to stop: {}...", join(goal.ids, " "));
   auto reply = send_change(shell, call, std::move(edits), false, {}, based_on);
   if (!reply) {
-    say("\n");
+    say(attempt + "\n");
     return tl::unexpected(reply.error());
   }
   if (based_on && !reply->error) based_on = reply->position;
   auto stopped = wait_for(shell, goal, *limit);
-  say(stopped ? " Stopped\n" : " Failed\n");
+  shell.end_live();
+  say(attempt + (stopped ? " Stopped\n" : " Failed\n"));
   return stopped;
 }
 

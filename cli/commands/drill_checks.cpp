@@ -27,7 +27,7 @@ bool can_fence(const ClusterView& view, const Node& target) {
 Outcome<void> check_health(const ClusterView& view) {
   const StatusModel status = status_model(view, plan_of(view));
   if (status.health == Health::ok) return {};
-  Failure unwell{.code = Exit::dangerous, .what = "no drill while something is wrong already"};
+  Failure unwell{.code = Exit::dangerous, .what = "cannot run a crash test while the cluster is unhealthy"};
   for (const HealthReason& reason : status.reasons) unwell.detail.push_back("  " + reason.text);
   unwell.fix = status.reasons.empty() ? "duet status" : status.reasons.front().next;
   return failure(std::move(unwell));
@@ -54,14 +54,15 @@ Outcome<void> check_take_over(const ClusterView& view, const Node& target) {
 Outcome<void> check_pair(const ClusterView& view, NodeId target) {
   const Node& node = *view.effective.node(target);
   if (view.self == target) {
-    return failure({.code = Exit::dangerous,
-                    .what = fmt::format("{} is this node: nobody would be left to watch", node.name),
-                    .fix = "give the command on the other node"});
+    return failure(
+        {.code = Exit::dangerous,
+         .what = fmt::format("{} is this node: a crash test must be observed from the surviving node", node.name),
+         .fix = "run the command on the other node"});
   }
   if (auto well = check_health(view); !well) return well;
   if (!can_fence(view, node)) {
     return failure({.code = Exit::dangerous,
-                    .what = fmt::format("{} has not proven yet that it can fence {}", view.node_name, node.name),
+                    .what = fmt::format("{} has not yet verified that it can fence {}", view.node_name, node.name),
                     .fix = "duet stonith status"});
   }
   return check_take_over(view, node);

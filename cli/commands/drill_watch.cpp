@@ -8,6 +8,7 @@
 #include <array>
 
 #include "cli/render/status_model.hpp"
+#include "core/message/ipc_compat.hpp"
 
 namespace duet::cli {
 
@@ -15,11 +16,11 @@ namespace {
 
 constexpr std::array known_methods{
     DrillMethod{"sysrq", DrillFault::panic, true, "its kernel panics"},
-    DrillMethod{"poweroff", DrillFault::power_off, true, "it is off at once, as if its plug was pulled"},
-    DrillMethod{"network", DrillFault::network, true, "every packet from and to it is dropped, for a minute"},
-    DrillMethod{"freeze", DrillFault::freeze, true, "its corosync and duetd stand still, for a minute"},
+    DrillMethod{"poweroff", DrillFault::power_off, true, "it is powered off to simulate a power cut"},
+    DrillMethod{"network", DrillFault::network, true, "all its network traffic is dropped for a minute"},
+    DrillMethod{"freeze", DrillFault::freeze, true, "its corosync and duetd are frozen for a minute"},
     DrillMethod{"corosync", DrillFault::corosync, true, "its corosync is killed"},
-    DrillMethod{"duetd", DrillFault::duetd, false, "its duetd is killed, and started again by systemd"},
+    DrillMethod{"duetd", DrillFault::duetd, false, "its duetd is killed and then restarted by systemd"},
     DrillMethod{"resource", DrillFault::resource, false, "one of its resources is killed, or loses its address"}};
 
 /// Where nothing is to be interrupted, clients may wait for a lost packet (1 s), and not for more.
@@ -60,12 +61,12 @@ DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, Nod
 
 void DrillWatch::take(const ClusterEvent& event) {
   report_.events.push_back(event);
-  if (event.kind == EventKind::node && event.node == target_ && event.text == "joined") back_ = true;
-  if (event.kind != EventKind::resource) return;
-  if (event.text == "stopped") {
+  const EventStep step = step_of(event);
+  if (step == EventStep::joined && event.node == target_) back_ = true;
+  if (step == EventStep::stopped) {
     if (down_.empty()) ++more_interruptions_;
     down_.insert(event.subject);
-  } else if (event.text == "started" && down_.erase(event.subject) > 0) {
+  } else if (step == EventStep::started && down_.erase(event.subject) > 0) {
     if (event.subject == report_.resource) back_ = true;
     if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
   }
@@ -101,7 +102,8 @@ void DrillWatch::judge_fencing() {
   if (others > 0) report_.complaints.push_back(fmt::format("{} was fenced", report_.observer));
   if (method_.fenced && times == 0) report_.complaints.push_back(fmt::format("{} was not fenced", report_.target));
   if (!method_.fenced && times > 0) {
-    report_.complaints.push_back(fmt::format("{} was fenced, although it was there", report_.target));
+    report_.complaints.push_back(
+        fmt::format("{} was fenced, although this fault should not cause fencing", report_.target));
   }
   if (method_.fenced && times > 1) {
     report_.complaints.push_back(fmt::format("{} was fenced {} times", report_.target, times));
@@ -112,14 +114,14 @@ void DrillWatch::judge_service() {
   for (const ObjectId& id : report_.twice) report_.complaints.push_back(fmt::format("{} ran on both nodes", id));
   for (const ObjectId& id : down_) report_.complaints.push_back(fmt::format("{} has not started again", id));
   if (more_interruptions_ > 0) {
-    report_.complaints.emplace_back(report_.stopped.empty() ? "what should have gone on was interrupted"
-                                                            : "what ran again was interrupted once more");
+    report_.complaints.emplace_back(report_.stopped.empty() ? "a resource that should have kept running was interrupted"
+                                                            : "a resource was interrupted again after its recovery");
   }
   if (report_.probed.empty()) return;
   if (report_.probe.silent_ms > pause_max_ms) {
-    report_.complaints.push_back(report_.probed + " does not answer any more");
+    report_.complaints.push_back(report_.probed + " no longer answers");
   } else if (report_.stopped.empty() && report_.probe.longest_ms > pause_max_ms) {
-    report_.complaints.push_back(report_.probed + " did not answer for a time");
+    report_.complaints.push_back(report_.probed + " was temporarily unavailable");
   }
 }
 
@@ -129,8 +131,8 @@ DrillReport DrillWatch::end(const std::string& probed, const ProbeFinding& probe
   judge_fencing();
   judge_service();
   if (!whole_) {
-    report_.complaints.push_back("the pair is not whole again: " +
-                                 (trouble_.empty() ? "the fault had no effect that could be seen" : trouble_));
+    report_.complaints.push_back("the cluster has not recovered: " +
+                                 (trouble_.empty() ? "the fault had no visible effect" : trouble_));
   }
   return std::move(report_);
 }

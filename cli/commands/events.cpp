@@ -52,7 +52,7 @@ Outcome<EventKind> to_kind(const std::string& text) {
     if (kind_word(kind) == text) return kind;
     words.emplace_back(kind_word(kind));
   }
-  return usage_failure(fmt::format("no kind of event {}", cited(text)), "one of: " + join(words, ", "));
+  return usage_failure(fmt::format("unknown event kind {}", cited(text)), "one of: " + join(words, ", "));
 }
 
 Outcome<void> choose_time(const Invocation& call, std::int64_t now_ms, Choice& choice) {

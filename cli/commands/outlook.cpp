@@ -28,7 +28,7 @@ void add_steps(const ClusterConfig& config, const Forecast& result, const std::s
   for (const auto& demand : result.fences) {
     const std::string name = config.node_name(demand.target);
     if (not_fenced.contains(demand.target)) {
-      simulation.waits.push_back(fmt::format("{} would be fenced and cannot be: {}", name, demand.why));
+      simulation.waits.push_back(fmt::format("{} would have to be fenced, but cannot be: {}", name, demand.why));
     } else {
       simulation.steps.push_back({"fence", "", name, demand.why});
     }

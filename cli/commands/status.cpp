@@ -123,7 +123,7 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
   }
   const std::string kind = call.args.empty() ? "" : call.args[0];
   if (!kind.empty() && kind != "corosync" && kind != "both" && kind != "config") {
-    return usage_failure(fmt::format("no list of nodes {}", cited(kind)), "corosync, both or config");
+    return usage_failure(fmt::format("unknown node list {}", cited(kind)), "corosync, both or config");
   }
   std::string online;
   std::string offline;
@@ -218,7 +218,7 @@ Outcome<bool> has_state(const ItemStatus& item, const std::string& state) {
     return std::find(item.flags.begin(), item.flags.end(), "maintenance") != item.flags.end();
   }
   const std::string guess = did_you_mean(state, states);
-  return usage_failure(fmt::format("no state {}", cited(state)),
+  return usage_failure(fmt::format("unknown state {}", cited(state)),
                        guess.empty() ? "one of: " + join(states, ", ") : guess);
 }
 
@@ -258,7 +258,7 @@ Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
     const Group* owner = config.group_of(id);
     return answer(shell, owner != nullptr && (words.size() < 3 || owner->id == words[2]));
   }
-  return usage_failure(fmt::format("no query {}", cited(query)),
+  return usage_failure(fmt::format("unknown query {}", cited(query)),
                        "exists, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP]");
 }
 

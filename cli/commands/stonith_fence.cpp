@@ -85,7 +85,7 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
   }
   return failure({.code = Exit::timeout,
                   .what = fmt::format("{} is not fenced yet", name),
-                  .fix = fmt::format("it is tried again until it succeeds; duet why {}", name)});
+                  .fix = fmt::format("fencing is retried until it succeeds; duet why {}", name)});
 }
 
 }  // namespace
@@ -158,7 +158,7 @@ Outcome<Exit> stonith_cancel(Shell& shell, const Invocation& call) {
   auto target = find_node((*view)->effective, name);
   if (!target) return tl::unexpected(target.error());
   const ClusterAction request = StopFencing{*target, {}};
-  return submit(shell, call, {.body = request, .stdout_text = fmt::format("Node: {} is fenced no more\n", name)});
+  return submit(shell, call, {.body = request, .stdout_text = fmt::format("Node: {} fencing cancelled\n", name)});
 }
 
 Outcome<Exit> stonith_history(Shell& shell, const Invocation& call) {

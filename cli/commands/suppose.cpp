@@ -76,7 +76,7 @@ class Supposition {
       not_fenced_.insert(node.id);
       if (silent_.empty()) continue;
       simulation_.notes.push_back(
-          fmt::format("{} could not be fenced: if it were lost then, nothing would be taken over from it", node.name));
+          fmt::format("{} could not be fenced: if it then failed, its resources would not fail over", node.name));
     }
     return {};
   }
@@ -91,7 +91,7 @@ class Supposition {
     if (!node) return tl::unexpected(node.error());
     const ResourceOnNode* place = view_.state.find(id, *node);
     if (place == nullptr || place->activity != Activity::running) {
-      return failure({.what = fmt::format("{} does not run on {}", id, config_.node_name(*node)),
+      return failure({.what = fmt::format("{} is not running on {}", id, config_.node_name(*node)),
                       .fix = fmt::format("duet status {}", id)});
     }
     kill_resource(config_, state_, id, *node);
@@ -106,10 +106,11 @@ class Supposition {
         if (item.id == *node) item.attributes["standby"] = "on";
       }
     } else if (lose(state_, *node)) {
-      if (cluster_options(config_).stonith_enabled) simulation_.steps.push_back({"fence", "", name, "it is lost"});
+      if (cluster_options(config_).stonith_enabled)
+        simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
     } else {
       simulation_.waits.push_back(
-          fmt::format("{} is lost and cannot be fenced: what it ran is taken over by nobody", name));
+          fmt::format("{} is unreachable and cannot be fenced: its resources do not fail over", name));
     }
     return {};
   }
@@ -134,21 +135,23 @@ class Supposition {
     for (const auto& [option, value] : call_.options) {
       if (option != "down-link") continue;
       const auto number = whole_number(value);
-      if (value != "all" && !number) return usage_failure(fmt::format("{} is no link", cited(value)), "0 to 7, or all");
+      if (value != "all" && !number)
+        return usage_failure(fmt::format("{} is not a link number", cited(value)), "0 to 7, or all");
       if (value == "all") {
         left.clear();
       } else if (!links->contains(static_cast<unsigned>(*number))) {
-        return failure({.code = Exit::not_found, .what = "there is no link " + value, .fix = "duet cluster config"});
+        return failure(
+            {.code = Exit::not_found, .what = "there is not a link number " + value, .fix = "duet cluster config"});
       } else {
         left.erase(static_cast<unsigned>(*number));
       }
     }
     const auto together = state_.joined();
     if (together.size() < 2) {
-      simulation_.notes.emplace_back("the nodes are not together in the cluster: no link is missed");
+      simulation_.notes.emplace_back("only one node is in the cluster: losing a link has no effect");
     } else if (!left.empty()) {
       simulation_.notes.push_back(
-          fmt::format("the nodes still reach each other over link {}: they stay together", *left.begin()));
+          fmt::format("the nodes still reach each other over link {}: the cluster does not split", *left.begin()));
     } else {
       part(together[0], together[1]);
     }
@@ -159,7 +162,7 @@ class Supposition {
   void part(NodeId one, NodeId other) {
     if (!cluster_options(config_).stonith_enabled) {
       simulation_.split = true;
-      simulation_.notes.emplace_back("fencing is off: the nodes lose each other and both run everything");
+      simulation_.notes.emplace_back("fencing is disabled: the nodes lose contact and both run all resources");
       return;
     }
     const Favoured first = favoured(config_, state_, one, other);
@@ -168,13 +171,14 @@ class Supposition {
       ClusterState after = state_;
       if (!lose(after, loser)) continue;
       state_ = std::move(after);
-      const std::string why =
-          loser == second ? first.why.text : fmt::format("{} cannot be fenced and goes on", config_.node_name(second));
-      simulation_.steps.push_back({"fence", "", config_.node_name(loser), "the nodes lose each other; " + why});
+      const std::string why = loser == second
+                                  ? first.why.text
+                                  : fmt::format("{} cannot be fenced and keeps running", config_.node_name(second));
+      simulation_.steps.push_back({"fence", "", config_.node_name(loser), "the nodes lose contact; " + why});
       return;
     }
     simulation_.waits.emplace_back(
-        "the nodes lose each other and none can be fenced: each keeps what it runs, nothing is taken over");
+        "the nodes lose contact and neither can be fenced: each keeps its resources, nothing fails over");
   }
 
   Shell& shell_;

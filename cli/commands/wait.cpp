@@ -157,7 +157,7 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
   if (goal.stopped) {
     what.what = fmt::format("resource '{}' did not stop", goal.named);
   } else if (goal.target) {
-    what.what = fmt::format("resource '{}' does not run on {}", goal.named, view.effective.node_name(*goal.target));
+    what.what = fmt::format("resource '{}' is not running on {}", goal.named, view.effective.node_name(*goal.target));
   } else {
     what.what = fmt::format("resource '{}' is not running on any node", goal.named);
   }
@@ -177,6 +177,15 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   if (busy(view, plan, goal)) return {Progress::working, ""};
   if (not_yet.empty()) return {Progress::reached, ""};
   std::string why = stopped_reason(view, plan, not_yet);
+  // That it is disabled is why it should stop, not why it did not.
+  if (const std::string lost = lost_node_clause(view);
+      !lost.empty() && (goal.stopped || resource_options(view.effective, *view.effective.primitive(not_yet)).stopped)) {
+    why = lost;
+  }
+  for (const FenceDemand& demand : plan.fences) {
+    if (demand.resource != not_yet) continue;
+    why = fmt::format("{}; {} is being fenced", demand.why, view.effective.node_name(demand.target));
+  }
   if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
   if (goal.target) {
     const auto placed = plan.placement.find(not_yet);
@@ -251,7 +260,7 @@ Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
       Failure late{.code = Exit::timeout, .what = fmt::format("not done after {}", format_duration(limit))};
       const auto steps = steps_under_way(**view, goal);
       if (!steps.empty()) late.why = "still " + join(steps, "; ");
-      late.fix = "it goes on; duet status shows it";
+      late.fix = "the cluster is still working on it; see duet status";
       return failure(std::move(late));
     }
     const Duration pause = hopeless > 0 ? settle : shell.err_terminal() ? redraw : poll_longest;

@@ -92,11 +92,11 @@ std::string verdict_text(const DrillReport& report) {
   if (report.stopped.empty()) facts.emplace_back("nothing had to be started");
   if (report.served_ms) facts.push_back(fmt::format("service back after {}", seconds(*report.served_ms)));
   if (!report.probed.empty()) {
-    facts.push_back(fmt::format("clients without an answer for {} at most", seconds(report.probe.longest_ms)));
+    facts.push_back(fmt::format("longest outage seen by clients {}", seconds(report.probe.longest_ms)));
   }
   if (!report.fenced.empty()) facts.push_back("fenced: " + join(report.fenced, ", "));
-  if (report.twice.empty()) facts.push_back(fmt::format("never on both nodes ({} looks)", report.looks));
-  if (report.whole_ms) facts.push_back(fmt::format("pair whole again after {}", seconds(*report.whole_ms)));
+  if (report.twice.empty()) facts.push_back(fmt::format("never active on both nodes ({} samples)", report.looks));
+  if (report.whole_ms) facts.push_back(fmt::format("both nodes online after {}", seconds(*report.whole_ms)));
   return text + fmt::format("{}  {}\n", text.empty() ? "PASS" : "    ", join(facts, "; "));
 }
 
@@ -114,7 +114,7 @@ std::string drills_text(const std::vector<std::string>& drills) {
   std::string text = "Methods:\n";
   for (const DrillMethod& method : drill_methods()) text += fmt::format("  {:<9} {}\n", method.name, method.effect);
   const Json all = drills_in(drills);
-  if (!all.empty()) text += "Drills on this machine:\n";
+  if (!all.empty()) text += "Crash tests run from this machine:\n";
   for (const Json& drill : all) {
     const auto word = [&](const char* key) {
       const Json& found = part(drill, key);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/render/drill.hpp"
+#include "core/message/ipc_compat.hpp"
 
 namespace duet::cli {
 
@@ -29,9 +30,9 @@ std::vector<Row> rows(const DrillReport& report, std::int64_t end) {
   for (const ObjectId& id : report.stopped) all.push_back({id, {{0, end}}});
   for (const ClusterEvent& event : report.events) {
     // Only the node that was harmed can join: the other one has watched.
-    const bool joined = event.kind == EventKind::node && event.text == "joined";
-    const bool started = event.kind == EventKind::resource && event.text == "started";
-    const bool stopped = event.kind == EventKind::resource && event.text == "stopped";
+    const bool joined = step_of(event) == EventStep::joined;
+    const bool started = step_of(event) == EventStep::started;
+    const bool stopped = step_of(event) == EventStep::stopped;
     if (!joined && !started && !stopped) continue;
     const std::string& what = joined ? report.target : event.subject;
     auto row = std::find_if(all.begin(), all.end(), [&](const Row& known) { return known.what == what; });
@@ -68,7 +69,7 @@ std::string drill_picture(const DrillReport& report) {
   for (const Row& row : all) {
     std::int64_t sum = 0;
     for (const Absence& absence : row.away) sum += absence.until - absence.from;
-    text += fmt::format("  {:<{}}  {}  away {:.3f} s\n", row.what, width, bar(row.away, end),
+    text += fmt::format("  {:<{}}  {}  down {:.3f} s\n", row.what, width, bar(row.away, end),
                         static_cast<double>(sum) / 1000);
   }
   return text;

@@ -11,6 +11,7 @@
 #include "cli/render/json_text.hpp"
 #include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/ipc_compat.hpp"
 
 namespace duet::cli {
 
@@ -35,10 +36,8 @@ std::size_t subject_width(const ClusterConfig& config) {
   return width;
 }
 
-/// The words of core/node/story.cpp for a fencing that is over, and for a start that succeeded.
-constexpr std::string_view fenced_words = "fenced: verified off";
 bool is_start(const ClusterEvent& event) {
-  return event.kind == EventKind::resource && event.text == "started";
+  return step_of(event) == EventStep::started;
 }
 
 }  // namespace
@@ -83,16 +82,26 @@ std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events) 
 
 std::string fail_over_sentence(const FailOver& story, const ClusterConfig& config) {
   const auto after = [&](const ClusterEvent& event) { return seconds_text(event.unix_ms - story.began_ms); };
-  const ClusterEvent& fault = story.events.front();
-  std::string text = node_name(fault, config) + " " + escape_line(fault.text.substr(0, fault.text.find(':')));
+  const ClusterEvent* requested = nullptr;
+  const ClusterEvent* fenced = nullptr;
   const ClusterEvent* served = nullptr;
   for (const ClusterEvent& event : story.events) {
-    if (event.kind == EventKind::fencing && event.text == fenced_words) text += ", fenced after " + after(event);
-    if (is_start(event)) served = &event;
+    const EventStep step = step_of(event);
+    if (step == EventStep::to_be_fenced && fenced == nullptr) requested = &event;
+    if (step == EventStep::fenced) fenced = &event;
+    if (step == EventStep::started) served = &event;
   }
+  const ClusterEvent& fault = story.events.front();
+  std::string text = node_name(fault, config) + " " + escape_line(fault.text);
+  if (fenced != nullptr) {
+    text = fmt::format("{} was fenced after {}", node_name(*fenced, config), after(*fenced));
+  } else if (requested != nullptr) {
+    text = fmt::format("fencing of {} was requested", node_name(*requested, config));
+  }
+  if (requested != nullptr && !requested->reason.empty()) text += " (" + escape_line(requested->reason) + ")";
   if (served == nullptr || !story.served_ms) return text;
   const Group* group = config.group_of(served->subject);
-  return text + fmt::format(", {} on {} after {}", group != nullptr ? group->id : served->subject,
+  return text + fmt::format("; {} started on {} after {}", group != nullptr ? group->id : served->subject,
                             node_name(*served, config), after(*served));
 }
 
@@ -107,11 +116,12 @@ std::string event_line(const ClusterEvent& event, const ClusterConfig& config, s
 
 std::string fail_over_text(const FailOver& story, const ClusterView& view) {
   std::string text =
-      fmt::format("Last fail-over, as {} saw it. It began at {}\n", view.node_name, iso_time_ms(story.began_ms));
+      fmt::format("Last failover, as seen by {}. It began at {}\n", view.node_name, iso_time_ms(story.began_ms));
   text += fail_over_sentence(story, view.effective) + ".\n";
   for (const ClusterEvent& event : story.events) text += event_line(event, view.effective, story.began_ms);
-  if (story.served_ms) return text + fmt::format("Served after {}\n", seconds_text(*story.served_ms));
-  return text + (story.idle ? "No resource had to be started.\n" : "Not everything has started: duet status\n");
+  if (story.served_ms) return text + fmt::format("Service restored after {}\n", seconds_text(*story.served_ms));
+  return text +
+         (story.idle ? "No resource had to be started.\n" : "Some resources have not started; see duet status\n");
 }
 
 Json event_json(const ClusterEvent& event, const ClusterConfig& config) {

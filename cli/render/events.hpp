@@ -27,7 +27,7 @@ struct FailOver {
 };
 [[nodiscard]] std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events);
 
-/// "server1 crashed (kernel panic), reported by its host, fenced after 0.210s, hagroup on server4 after 0.390s"
+/// "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s"
 [[nodiscard]] std::string fail_over_sentence(const FailOver& story, const ClusterConfig& config);
 
 /// Columns are as wide as the names of the cluster need. `began_ms`: times count from there; 0: the time of day.

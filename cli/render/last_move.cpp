@@ -133,8 +133,8 @@ void add_fencing(const ClusterView& view, const Move& move, std::vector<Cause>& 
   if (last == events.rend()) return;
   const std::string by = view.effective.node_name(last->by);
   causes.push_back({last->unix_ms,
-                    last->device.empty()
-                        ? fmt::format("{} was confirmed to be down, on {}", move.from->name, by)
+                    last->device.empty() || is_manual_confirmation(*last)
+                        ? fmt::format("{} was confirmed to be off by an administrator on {}", move.from->name, by)
                         : fmt::format("{} was fenced by {} ({})", move.from->name, by, escape_line(last->device, 80))});
 }
 
@@ -155,18 +155,18 @@ LastMove last_move(const ClusterView& view, const Plan& plan, const HistoryReply
   told.known = !causes.empty();
   told.text = fmt::format("{} {} {}.", id, move->runs ? "runs on" : "was last on", move->to->name);
   if (told.known) {
-    told.text += fmt::format(" What takes it there from {}, newest first:\n", move->from->name);
+    told.text += fmt::format(" It last moved there from {} because of (newest first):\n", move->from->name);
     for (const Cause& cause : causes) told.text += fmt::format("  {}  {}\n", iso_time(cause.unix_ms), cause.text);
   } else {
-    told.text += fmt::format(" Why is not known: no commit, failure or fencing on record takes it there from {}.\n",
-                             move->from->name);
+    told.text += fmt::format(
+        " The reason is unknown: no recorded commit, failure or fencing explains a move from {}.\n", move->from->name);
   }
   const NodeStatus from = node_status(view, *move->from);
   if (!from.online) {
     told.text += fmt::format("  {} is {} now{}\n", from.name, from.state,
                              from.why.empty() ? "" : ": " + escape_line(from.why, 200));
   }
-  told.text += "Not on record: 'duet resource move', and a node that left in order and came back.\n";
+  told.text += "Not recorded: moves caused by 'duet resource move' or by a node that left cleanly and rejoined.\n";
   return told;
 }
 

@@ -8,6 +8,8 @@
 #include <optional>
 #include <set>
 
+#include "core/message/ipc_compat.hpp"
+
 namespace duet::cli {
 
 namespace {
@@ -18,8 +20,8 @@ constexpr std::size_t times_used = 5;
 std::optional<std::int64_t> usual_time(const OutageStep& step, const std::vector<ClusterEvent>& events) {
   std::vector<std::int64_t> times;
   for (auto event = events.rbegin(); event != events.rend() && times.size() < times_used; ++event) {
-    const bool same = event->kind == EventKind::resource && event->subject == step.resource &&
-                      event->text == (step.start ? "started" : "stopped");
+    const bool same =
+        event->subject == step.resource && step_of(*event) == (step.start ? EventStep::started : EventStep::stopped);
     if (same) times.push_back(event->took_ms);
   }
   if (times.empty()) return std::nullopt;
@@ -55,7 +57,7 @@ std::string expected_outage(const std::vector<OutageStep>& steps, const std::vec
       any = true;
       total_ms += *time;
     } else if (unknown.empty()) {
-      unknown = fmt::format("; the {} of {} was not timed yet", step.start ? "start" : "stop", step.resource);
+      unknown = fmt::format("; the {} of {} has not been timed yet", step.start ? "start" : "stop", step.resource);
     }
   }
   if (!any) return {};

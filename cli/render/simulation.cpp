@@ -46,7 +46,7 @@ std::string simulation_text(const Simulation& simulation) {
   }
   for (const auto& wait : simulation.waits) text += fmt::format("Waits: {}\n", escape_line(wait, 400));
   for (const auto& note : simulation.notes) text += fmt::format("Note: {}\n", escape_line(note, 400));
-  if (!simulation.settled) text += "It would not come to rest.\n";
+  if (!simulation.settled) text += "The cluster would not reach a stable state.\n";
   return text + "Nothing was changed.\n";
 }
 

@@ -9,6 +9,7 @@
 #include "cli/render/time_text.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 
@@ -17,6 +18,26 @@ namespace duet::cli {
 namespace {
 
 constexpr std::size_t clause_length = 160;
+
+Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) {
+  const auto step = std::find_if(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
+    return op.resource == id && !op.ready && !op.waits_for.empty();
+  });
+  const Why lost{"node_unclean", lost_node_clause(view)};
+  if (step != plan.operations.end()) return lost.text.empty() ? step->waits_for.front() : lost;
+  const auto placed = plan.placement.find(ObjectId{id});
+  if (placed == plan.placement.end()) return lost;
+  const PlacementDecision& decision = placed->second;
+  if (!decision.node) return decision.why;
+  if (!lost.text.empty()) return lost;
+  // Why it stays on its node does not explain why it is not running there.
+  const ResourceOnNode* on = view.state.find(id, *decision.node);
+  if (decision.why.rule == "active" && on != nullptr && on->fail_count() > 0) {
+    return {"recover",
+            fmt::format("it is being restarted on {} after a failure", view.effective.node_name(*decision.node))};
+  }
+  return decision.why;
+}
 
 class Judge {
  public:
@@ -37,7 +58,7 @@ class Judge {
     }
     for (const auto& warning : view_.warnings) {
       // The overrides are told one by one above; their number adds nothing.
-      const bool counted = !view_.overrides.empty() && warning.find("emergency change") != std::string::npos;
+      const bool counted = !view_.overrides.empty() && warning == overrides_warning(view_);
       if (!counted) add(Health::warning, warning, "");
     }
     if (view_.committed.unconfirmed) unconfirmed(*view_.committed.unconfirmed);
@@ -55,7 +76,7 @@ class Judge {
 
   void unconfirmed(const Unconfirmed& waits) {
     add(Health::warning,
-        fmt::format("commit {} is taken back {} after it was made, unless it is confirmed", waits.since.index,
+        fmt::format("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
                     format_duration(waits.within)),
         "duet confirm");
   }
@@ -102,6 +123,8 @@ class Judge {
       const bool unsure = item->role == "UNKNOWN" && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
       add(Health::down, sentence(name, *item), fmt::format("duet why {}", name));
+      const bool with_reason = !item->blocked && item->role != "Starting";
+      if (with_reason && stopped_why(view_, plan_, item->id).rule == "no_fencing") no_fencing_reported_ = true;
     }
   }
 
@@ -109,7 +132,7 @@ class Judge {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
     if (item.role == "Starting") return fmt::format("{} is starting{}", name, where);
     const std::string what =
-        item.role == "FAILED" ? fmt::format("{} failed{}", name, where) : fmt::format("{} does not run", name);
+        item.role == "FAILED" ? fmt::format("{} failed{}", name, where) : fmt::format("{} is not running", name);
     return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, clause_length));
   }
 
@@ -119,7 +142,7 @@ class Judge {
       const bool gone = id != view_.self && node.membership == Membership::absent;
       if (gone) return fmt::format("duet stonith confirm {}", view_.effective.node_name(id));
     }
-    return "on the node that gives way: duet config adopt";
+    return "on the node whose changes are to be discarded: duet config adopt";
   }
 
   void nodes() {
@@ -173,7 +196,7 @@ class Judge {
         unit = group.id.empty() ? group.items.front().id : group.id;
         break;
       }
-      add(Health::warning, fmt::format("fencing is off: if the nodes lose each other both may run {}", unit),
+      add(Health::warning, fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit),
           "duet property set stonith-enabled=true");
       return;
     }
@@ -190,10 +213,7 @@ class Judge {
     }
     for (const auto node : uncovered_nodes(view_.effective)) {
       if (view_.effective.devices.empty()) {
-        const bool said = std::any_of(model_.reasons.begin(), model_.reasons.end(), [](const HealthReason& reason) {
-          return reason.text.find("no STONITH resources") != std::string::npos;
-        });
-        if (said) return;
+        if (no_fencing_reported_) return;
         add(Health::warning, "no fence device: nothing can be started", "duet stonith create --help");
         return;
       }
@@ -261,6 +281,7 @@ class Judge {
   const ClusterView& view_;
   const Plan& plan_;
   StatusModel& model_;
+  bool no_fencing_reported_ = false;  ///< a resource has given the lack of fencing as its reason
 };
 
 }  // namespace
@@ -270,17 +291,20 @@ std::string fencing_clause(const ClusterView& view, NodeId target) {
                                      [&](const FencingProgress& p) { return p.target == target; });
   const ClusterOptions options = cluster_options(view.effective);
   if (progress == view.fencing.end()) {
-    return options.stonith_enabled ? "is lost and not known to be off" : "is lost";
+    return options.stonith_enabled ? "is unreachable and not confirmed to be off" : "is unreachable";
   }
   if (progress->attempts == 0 || progress->last_error.empty()) {
-    return progress->step.empty() ? "is lost and is being fenced" : "is lost, fencing: " + progress->step;
+    const std::string state = progress->next_try_ms > 0
+                                  ? "is unreachable; fencing starts in " + age_text(progress->next_try_ms + 999)
+                                  : "is unreachable and is being fenced";
+    return progress->step.empty() ? state : fmt::format("{} ({})", state, progress->step);
   }
   std::int64_t last = 0;
   for (const auto& event : view.state.fencing) {
     if (event.target == target) last = std::max(last, event.unix_ms);
   }
   const std::string when = last == 0 ? "last" : fmt::format("last {} ago", age_text(view.now_unix_ms - last));
-  return fmt::format("is lost and could not be fenced ({} {}, {}: {})", progress->attempts,
+  return fmt::format("is unreachable and could not be fenced ({} {}, {}: {})", progress->attempts,
                      progress->attempts == 1 ? "try" : "tries", when, escape_line(progress->last_error, clause_length));
 }
 
@@ -294,17 +318,7 @@ std::string lost_node_clause(const ClusterView& view) {
 }
 
 std::string stopped_reason(const ClusterView& view, const Plan& plan, std::string_view id) {
-  const auto step = std::find_if(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
-    return op.resource == id && !op.ready && !op.waits_for.empty();
-  });
-  const std::string lost = lost_node_clause(view);
-  const auto placed = plan.placement.find(ObjectId{id});
-  const bool nowhere = placed == plan.placement.end() || !placed->second.node;
-  if (step != plan.operations.end()) {
-    return lost.empty() ? step->waits_for.front().text : lost;
-  }
-  if (!lost.empty() && !nowhere) return lost;
-  return placed == plan.placement.end() ? lost : placed->second.why.text;
+  return stopped_why(view, plan, id).text;
 }
 
 void judge_health(const ClusterView& view, const Plan& plan, StatusModel& model) {

@@ -157,6 +157,7 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
       const auto on = entry.second.on.find(node.id);
       return on != entry.second.on.end() && on->second.activity == Activity::running;
     });
+    status.standby_active = runs;
     status.state = runs ? "standby (with active resources)" : "standby";
   } else if (options.maintenance) {
     status.state = "maintenance";
@@ -215,20 +216,20 @@ ItemStatus device_status(const ClusterView& view, const FenceDevice& device) {
     item.role = "FAILED";
     item.failed = true;
     item.nodes = proof.failing;
-    item.note = fmt::format("no proof since {}", age_text(proof.failing_ms));
+    item.note = fmt::format("failing, last checked {} ago", age_text(proof.failing_ms));
     item.reason = proof.detail;
   } else if (!proof.proven.empty() && proof.waiting.empty()) {
     item.role = "Started";
     item.proven_ms = proof.age_ms;
-    item.note = fmt::format("proven {} ago: {}", age_text(proof.age_ms), join(proof.proven, ", "));
+    item.note = fmt::format("checked {} ago: {}", age_text(proof.age_ms), join(proof.proven, ", "));
   } else if (!proof.proven.empty()) {
     item.role = "Started";
     item.proven_ms = proof.age_ms;
-    item.note = fmt::format("proven {} ago: {}; not yet: {}", age_text(proof.age_ms), join(proof.proven, ", "),
+    item.note = fmt::format("checked {} ago: {}; not yet: {}", age_text(proof.age_ms), join(proof.proven, ", "),
                             join(proof.waiting, ", "));
   } else {
     item.role = "Starting";
-    item.note = "not proven yet";
+    item.note = "not checked yet";
   }
   return item;
 }

@@ -52,6 +52,26 @@ std::string_view outcome_text(FenceOutcome outcome) {
   invariant_failed("FenceOutcome out of range", __FILE__, __LINE__);
 }
 
+std::string_view fence_cause_text(CauseKind cause) {
+  switch (cause) {
+    case CauseKind::lost:
+      return "it was unreachable";
+    case CauseKind::stop_failed:
+      return "a resource failed to stop (stop_failed)";
+    case CauseKind::silent:
+      return "its duetd did not respond";
+    case CauseKind::resource_rule:
+      return "a resource with on-fail=fence failed";
+    case CauseKind::startup:
+      return "it was not seen after startup";
+    case CauseKind::administrator:
+      return "an administrator requested it";
+    case CauseKind::notice:
+      return "its host reported it down";
+  }
+  invariant_failed("CauseKind out of range", __FILE__, __LINE__);
+}
+
 }  // namespace
 
 bool is_device(const ItemStatus& item) {
@@ -98,17 +118,17 @@ std::string daemons_text(const StatusOptions& options) {
 
 std::string fence_event_text(const FenceLine& line, bool last) {
   const auto& event = line.event;
-  std::string text = fmt::format("{} of {} by {}", to_string(event.action), line.target, line.by);
-  if (event.cause == CauseKind::administrator && event.device.empty() && event.outcome == FenceOutcome::succeeded) {
-    text = fmt::format("turning off of {} confirmed by a human on {}", line.target, line.by);
+  if (is_manual_confirmation(event)) {
+    return fmt::format("an administrator on {} confirmed at {} that {} is off", line.by, iso_time(event.unix_ms),
+                       line.target);
   }
+  std::string text = fmt::format("{} of {} by {}", to_string(event.action), line.target, line.by);
   if (!event.device.empty()) text += fmt::format(" ({})", escape_line(event.device, 80));
-  text += fmt::format(" for {}{} {} at {}", to_string(event.cause), last ? " last" : "", outcome_text(event.outcome),
-                      iso_time(event.unix_ms));
+  text += fmt::format("{} {} at {}", last ? " last" : "", outcome_text(event.outcome), iso_time(event.unix_ms));
   if (event.attempts > 1) text += fmt::format(" after {} tries", event.attempts);
   if (!event.detail.empty()) text += fmt::format(": {}", escape_line(event.detail, 200));
   if (event.outcome == FenceOutcome::failed && line.later_success) text += " (a later attempt succeeded)";
-  return text;
+  return fmt::format("{}. Reason: {}", text, fence_cause_text(event.cause));
 }
 
 std::string count_text(std::int32_t count) {

@@ -31,6 +31,7 @@ struct NodeStatus {
   bool online = false;
   bool dc = false;
   bool standby = false;
+  bool standby_active = false;  ///< in standby, and resources still run there
   bool maintenance = false;
   bool pending = false;
   bool unclean = false;
@@ -46,7 +47,7 @@ struct ItemStatus {
   std::string role;                       ///< Started, Stopped, Starting, Stopping, FAILED, UNKNOWN
   std::vector<std::string> nodes;         ///< where; several if it is active twice
   std::vector<std::string> flags;         ///< in the order of the originals: UNCLEAN, disabled, blocked, unmanaged, ...
-  std::string note;                       ///< of a fence device: "proven 12s ago: server1"
+  std::string note;                       ///< of a fence device: "checked 12s ago: server1"
   std::optional<std::int64_t> proven_ms;  ///< of a fence device that works: age of its last proof
   std::string reason;                     ///< why it is there, or why it does not run
   bool managed = true;

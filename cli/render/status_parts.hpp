@@ -29,7 +29,7 @@ void judge_health(const ClusterView& view, const Plan& plan, StatusModel& model)
 [[nodiscard]] std::string stopped_reason(const ClusterView& view, const Plan& plan, std::string_view id);
 /// How the fencing of a lost node goes: "could not be fenced (3 tries, last 8s ago: ...)".
 [[nodiscard]] std::string fencing_clause(const ClusterView& view, NodeId target);
-/// "server4 is lost and ..." for the first node that is lost without proof; empty if there is none.
+/// "server4 is unreachable and ..." for the first node that is lost without proof; empty if there is none.
 [[nodiscard]] std::string lost_node_clause(const ClusterView& view);
 
 }  // namespace duet::cli

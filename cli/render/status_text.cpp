@@ -103,7 +103,7 @@ std::string summary_text(const StatusModel& model, const StatusOptions& options)
     if (!model.changed_on.empty()) text += fmt::format(" on {}", escape_line(model.changed_on, 80));
     text += fmt::format(" (commit {})\n", model.commit.index);
   }
-  if (model.solo) text += "  * Changes are stored on this node only until the other one returns\n";
+  if (model.solo) text += "  * Changes are stored on this node only until the other node returns\n";
   text += fmt::format("  * {} {} configured\n", model.nodes.size(), model.nodes.size() == 1 ? "node" : "nodes");
   return text + fmt::format("  * {}\n", instances_text(model));
 }
@@ -167,7 +167,7 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
     for (const auto& action : model.failed_actions) text += fmt::format("  * {}\n", failed_action_text(action));
   }
   text += fencing_sections(model, options);
-  if (!options.last_fail_over.empty()) text += "\nLast Fail-over:\n  * " + options.last_fail_over + "\n";
+  if (!options.last_fail_over.empty()) text += "\nLast Failover:\n  * " + options.last_fail_over + "\n";
   if (!options.daemons.empty()) text += "\n" + daemons_text(options);
   return text;
 }
@@ -190,7 +190,7 @@ std::string check_line(const StatusModel& model) {
   }
   if (model.reasons.empty()) {
     what += fmt::format("{}{} nodes online", what.empty() ? "" : ", ", online);
-    if (proof) what += fmt::format(", fencing proven {} ago", age_text(*proof));
+    if (proof) what += fmt::format(", fencing checked {} ago", age_text(*proof));
   } else {
     what = model.reasons.front().text;
   }
@@ -208,11 +208,11 @@ std::string nodes_by_state_text(const StatusModel& model) {
   std::string maintenance;
   std::string offline;
   for (const auto& node : model.nodes) {
-    std::string& line = !node.online                                      ? offline
-                        : node.state == "standby (with active resources)" ? standby_active
-                        : node.standby                                    ? standby
-                        : node.maintenance                                ? maintenance
-                                                                          : online;
+    std::string& line = !node.online          ? offline
+                        : node.standby_active ? standby_active
+                        : node.standby        ? standby
+                        : node.maintenance    ? maintenance
+                                              : online;
     line += " " + node.name;
   }
   return fmt::format(

@@ -24,13 +24,13 @@ std::string_view evidence_text(EvidenceKind kind) {
     case EvidenceKind::fenced:
       return "it was fenced";
     case EvidenceKind::new_boot:
-      return "it has started anew since";
+      return "it has rebooted since";
     case EvidenceKind::clean_leave:
-      return "it left the cluster in order";
+      return "it left the cluster cleanly";
     case EvidenceKind::administrator:
-      return "an administrator gave his word";
+      return "an administrator confirmed that it is off";
     case EvidenceKind::fencing_disabled:
-      return "fencing is off, so a lost node counts as down";
+      return "fencing is disabled, so an unreachable node is assumed to be down";
   }
   return "";
 }
@@ -53,6 +53,38 @@ std::string lower_role(const ItemStatus& item) {
 
 std::string places(const ItemStatus& item) {
   return item.nodes.empty() ? "" : " on " + join(item.nodes, " and ");
+}
+
+/// The node is unusable only until it is fenced, and that only waits for the fencing delay to pass.
+bool only_awaits_fencing(const ClusterView& view, NodeId node, const NodeVerdict& verdict) {
+  if (verdict.why.size() != 1 || verdict.why.front().rule != "node_unclean") return false;
+  return std::any_of(view.fencing.begin(), view.fencing.end(), [&](const FencingProgress& progress) {
+    return progress.target == node && progress.attempts == 0 && progress.next_try_ms > 0;
+  });
+}
+
+/// The last line for a resource that should run and has no operation planned.
+std::string idle_text(const ClusterView& view, const Plan& plan, const std::string& id) {
+  if (view.fencing.empty()) return "Nothing will change until one of these causes is resolved.\n";
+  const FencingProgress& progress = view.fencing.front();
+  const std::string target = view.effective.node_name(progress.target);
+  if (progress.attempts > 0) return fmt::format("Fencing of {} is being retried.\n", target);
+  const std::string when =
+      progress.next_try_ms > 0 ? "starts in " + age_text(progress.next_try_ms + 999) : "is in progress";
+  const auto placed = plan.placement.find(id);
+  const bool automatic =
+      !plan.blocked.contains(id) && placed != plan.placement.end() &&
+      std::all_of(placed->second.verdicts.begin(), placed->second.verdicts.end(), [&](const auto& entry) {
+        return entry.second.allowed || only_awaits_fencing(view, entry.first, entry.second);
+      });
+  return fmt::format("Fencing of {} {}.{}\n", target, when, automatic ? " No action is needed." : "");
+}
+
+/// How a running resource is doing: one that was restarted after failures is not simply healthy.
+std::string running_text(const ItemStatus& item) {
+  const auto count = item.fail_counts.find(item.nodes.front());
+  if (count == item.fail_counts.end()) return "as it should";
+  return fmt::format("but has failed there (fail count {})", count_text(count->second));
 }
 
 std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId node, const NodeVerdict& verdict) {
@@ -78,8 +110,9 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
       text += fmt::format("  {:>{}}    {}\n", "", name.size(), failed_action_text(action));
     }
   }
+  if (only_awaits_fencing(view, node, verdict)) return text;  // `stonith confirm` would be unsafe advice
   for (const auto& fix : verdict.fix)
-    text += fmt::format("  {:>{}}    end it: {}\n", "", name.size(), escape_line(fix, 300));
+    text += fmt::format("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
   return text;
 }
 
@@ -105,7 +138,7 @@ std::string pending_text(const ClusterView& view, const std::string& id) {
   for (const auto& node : view.effective.nodes) {
     const ResourceOnNode* on = view.state.find(id, node.id);
     if (on == nullptr || !on->pending || on->pending->action == Action::monitor) continue;
-    text += fmt::format("  under way: {} on {}{}\n", to_string(on->pending->action), node.name,
+    text += fmt::format("  in progress: {} on {}{}\n", to_string(on->pending->action), node.name,
                         on->pending->why.empty() ? "" : ": " + escape_line(on->pending->why, 300));
   }
   return text;
@@ -122,13 +155,13 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     out.as_wanted = stopped && item.disabled;
     const std::string why = item.disabled   ? "it is disabled"
                             : !item.managed ? "it is not managed"
-                                            : "everything is stopped";
+                                            : "stop-all-resources is set";
     out.text = fmt::format("{}{}: {}.\n", name, member, why);
     if (!stopped) out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (item.disabled) {
       const Group* group = view.effective.group_of(item.id);
       const bool by_group = group != nullptr && is_disabled(*group);
-      out.text += fmt::format("  end it: duet resource enable {}\n", by_group ? group->id : item.id);
+      out.text += fmt::format("  to resolve: duet resource enable {}\n", by_group ? group->id : item.id);
     } else if (!item.managed) {
       out.text +=
           placed == plan.placement.end() ? "" : fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
@@ -139,7 +172,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     const bool right = placed != plan.placement.end() && placed->second.node &&
                        view.effective.node_name(*placed->second.node) == item.nodes.front();
     out.as_wanted = right;
-    out.text = fmt::format("{}{}, {}.\n", name, member, right ? "as it should" : "but should not stay there");
+    out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
     if (placed != plan.placement.end()) out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
     out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (placed != plan.placement.end()) {
@@ -164,7 +197,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     for (const auto& [node, verdict] : placed->second.verdicts) out.text += verdict_lines(view, item.id, node, verdict);
   }
   const std::string steps = pending_text(view, item.id) + steps_text(view, plan, item.id);
-  out.text += steps.empty() ? "Nothing will change until one of these is done.\n" : steps;
+  out.text += steps.empty() ? idle_text(view, plan, item.id) : steps;
   return out;
 }
 
@@ -217,7 +250,7 @@ Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::str
   const auto verdict = placed->second.verdicts.find(node);
   if (verdict != placed->second.verdicts.end()) out.text = verdict_lines(view, first, node, verdict->second);
   if (verdict != placed->second.verdicts.end() && verdict->second.allowed && placed->second.node) {
-    out.text += fmt::format("  {} is better: {}\n  to go there once: duet resource move {} {}\n",
+    out.text += fmt::format("  {} is better: {}\n  to move it once: duet resource move {} {}\n",
                             view.effective.node_name(*placed->second.node), escape_line(placed->second.why.text, 400),
                             id, name);
   }
@@ -235,12 +268,12 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {
     const Evidence& evidence = *state->second.evidence;
-    out.text += fmt::format("  counts as down: {} ({}){}\n", evidence_text(evidence.kind), evidence.id,
+    out.text += fmt::format("  considered down: {} ({}){}\n", evidence_text(evidence.kind), evidence.id,
                             evidence.detail.empty() ? "" : ": " + escape_line(evidence.detail, 200));
   }
   if (status.unclean) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
-    out.text += "  Nothing that may run there is started elsewhere before it is known to be off.\n";
+    out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
     out.text += fmt::format("  if it is certainly off: duet stonith confirm {}\n", status.name);
   }
   for (const auto& event : view.state.fencing) {
@@ -270,7 +303,7 @@ Explanation why_device(const ClusterView& view, const std::string& id) {
   for (const auto& node : view.effective.nodes) {
     out.text += fmt::format("  {}: {}\n", node.name, device_covers(*device, node) ? "covered" : "not covered");
   }
-  if (item.disabled) out.text += fmt::format("  end it: duet stonith enable {}\n", id);
+  if (item.disabled) out.text += fmt::format("  to resolve: duet stonith enable {}\n", id);
   return out;
 }
 
