@@ -115,8 +115,8 @@ Machine make_machine(const AgentPaths& paths) {
     const std::string path = "/etc/corosync/corosync.conf";
     if (::access(path.c_str(), F_OK) == 0) return read_small_file(path);
     return failure({.code = Exit::not_found,
-                    .what = "this node is in no cluster",
-                    .why = path + " is not there",
+                    .what = "this node is not in a cluster",
+                    .why = path + " does not exist",
                     .fix = "duet cluster setup --help"});
   };
   machine.agent_secrets = [secrets = paths.secrets] { return read_file(secrets).value_or(""); };
@@ -183,7 +183,7 @@ int main(int count, char** values) {
   }
   out.flush();
   if (!out.lost().empty()) {  // of a backup, say, on a full disk
-    write_err("Error: the output is not complete: " + out.lost() + "\n");
+    write_err("Error: the output is incomplete: " + out.lost() + "\n");
     if (code == 0) code = static_cast<int>(Exit::failed);
   }
   return code;

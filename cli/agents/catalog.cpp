@@ -86,7 +86,7 @@ AgentMetadata script_metadata(std::string_view type) {
 
 /// The last line that says something, for people.
 std::string said(std::string_view output) {
-  std::string_view last = "nothing said";
+  std::string_view last = "no output";
   for (const auto line : split(output, '\n')) {
     if (line.find_first_not_of(" \t\r") != std::string_view::npos) last = line;
   }
@@ -147,7 +147,7 @@ class DirectoryCatalog final : public AgentCatalog {
     auto parsed = parse_agent_metadata(output->text);
     if (!parsed) {
       return failure({.what = fmt::format("{}: {}", agent.text(), parsed.error().what),
-                      .fix = "its own test: " + join(call.command, " ")});
+                      .fix = "to check the agent, run: " + join(call.command, " ")});
     }
     return std::move(*parsed);
   }
@@ -161,9 +161,11 @@ class DirectoryCatalog final : public AgentCatalog {
     if (!output) return tl::unexpected(output.error());
     if (output->exit_code == 0) return {};
     std::string why = exit_reason(output->text);
-    if (why.empty()) why = fmt::format("its validate-all ended with {}: {}", output->exit_code, said(output->text));
+    if (why.empty()) {
+      why = fmt::format("its validate-all action exited with {}: {}", output->exit_code, said(output->text));
+    }
     return failure({.code = Exit::failed,
-                    .what = fmt::format("{}: {} refuses these values", id, agent.text()),
+                    .what = fmt::format("{}: {} rejects these values", id, agent.text()),
                     .why = std::move(why),
                     .fix = fmt::format("duet {} describe {}", agent.standard == "ocf" ? "resource" : "stonith",
                                        agent.standard == "ocf" ? agent.text() : agent.type),
@@ -285,6 +287,12 @@ std::string guess_agent(const AgentRef& agent, const std::string& shown, const s
 
 /// E02
 tl::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& agent, std::string_view node) {
+  if (agent.standard == "systemd" && agent.type.ends_with(".target")) {
+    return failure({.code = Exit::failed,
+                    .id = "E02",
+                    .what = fmt::format("{} is a target unit; target units are not supported", cited(agent.text())),
+                    .fix = "use a service, socket, mount, timer or path unit"});
+  }
   const bool fence = agent.standard == "stonith";
   const std::string shown = fence ? agent.type : agent.text();
   const std::string guess = guess_agent(agent, shown, catalog.list());
@@ -323,6 +331,12 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
                            fmt::format("duet stonith create ID {}", agent->type));
     }
     if (!catalog.installed(*agent)) return not_installed(catalog, *agent, node);
+    if (const auto at = unit_file_name(agent->type).find("@.");
+        agent->standard == "systemd" && at != std::string::npos) {
+      return usage_failure(
+          fmt::format("{} is a template unit", cited(agent->type)),
+          fmt::format("name an instance, such as systemd:{}", std::string{agent->type}.insert(at + 1, "main")));
+    }
     return ResolvedAgent{*agent, false};
   }
   std::vector<AgentRef> found;
@@ -349,7 +363,7 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
   std::vector<std::string> names;
   for (const auto& agent : found) names.push_back(agent.text());
   return failure({.code = Exit::ambiguous,
-                  .what = fmt::format("{} can be several agents: {}", cited(typed), join(names, ", ")),
+                  .what = fmt::format("{} matches several agents: {}", cited(typed), join(names, ", ")),
                   .fix = "give the full name"});
 }
 

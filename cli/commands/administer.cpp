@@ -38,32 +38,35 @@ void add_reasons(Failure& whole, const Failure& one) {
   if (!one.fix.empty()) whole.detail.push_back(fmt::format("  Fix:  {}", one.fix));
 }
 
-/// duet-admind's errors have no ids: each of these is known by words that no other has.
-std::string id_of(const Error& error) {
-  constexpr auto ids = std::to_array<std::pair<std::string_view, std::string_view>>({
-      {"(connection refused)", "E08"},
-      {"(time-out)", "E09"},
-      {"the cluster link would talk to itself", "E10"},
-      {" refused the code", "E11"},
+/// The only code here that reads the text of an error. An older duet-admind, on either node, sends no message id. It
+/// also splits sentences into `what` and `why` ("server4", "is not paired with this node"), as do some errors that
+/// duet-admind relays from duetd and duet-execd.
+Error with_text_fallbacks(Error error) {
+  constexpr auto ids = std::to_array<std::pair<std::string_view, MessageId>>({
+      {"(connection refused)", MessageId::connection_refused},
+      {"(time-out)", MessageId::connection_timed_out},
+      {"the cluster link would talk to itself", MessageId::loopback_address},
+      {" refused the code", MessageId::code_refused},
   });
   for (const auto& [words, id] : ids) {
-    if (error.what.find(words) != std::string::npos || error.why == words) return std::string{id};
+    if (error.id != MessageId::none) break;
+    if (error.what.find(words) != std::string::npos || error.why == words) error.id = id;
   }
-  return {};
+  constexpr auto verbs =
+      std::to_array<std::string_view>({"is ", "has ", "does ", "did ", "names ", "cannot ", "no longer "});
+  if (std::any_of(verbs.begin(), verbs.end(), [&](std::string_view verb) { return error.why.starts_with(verb); })) {
+    error.what += " " + error.why;
+    error.why.clear();
+  }
+  return error;
 }
 
 }  // namespace
 
-/// An error may name a thing alone and go on with a verb: "server4" "is not paired with this node".
 Failure failure_of(const Error& error) {
-  constexpr auto verbs =
-      std::to_array<std::string_view>({"is ", "has ", "does ", "did ", "names ", "cannot ", "no longer "});
-  Failure what = to_failure(error);
-  what.id = id_of(error);
-  const auto goes_on = [&](std::string_view verb) { return what.why.starts_with(verb); };
-  if (std::none_of(verbs.begin(), verbs.end(), goes_on)) return what;
-  what.what += " " + what.why;
-  what.why.clear();
+  const Error complete = with_text_fallbacks(error);
+  Failure what = to_failure(complete);
+  if (complete.id != MessageId::none) what.id = fmt::format("E{:02}", static_cast<unsigned>(complete.id));
   return what;
 }
 

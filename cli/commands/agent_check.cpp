@@ -93,9 +93,9 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
     }
     // Accepted, so that a set-up of the field works unchanged; said, so that nobody relies on it.
     if (name.ends_with("_retries")) {
-      warnings.push_back(fmt::format("{} has no effect: fencing is tried until it succeeds", name));
+      warnings.push_back(fmt::format("{} has no effect: fencing is retried until it succeeds", name));
     } else if (name == "pcmk_action_limit") {
-      warnings.push_back(fmt::format("{} has no effect: a device gets one order at a time", name));
+      warnings.push_back(fmt::format("{} has no effect: a device runs one action at a time", name));
     }
     return {};
   }
@@ -110,8 +110,9 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
   const std::string allowed = is_secret(name) ? "" : wrong_value(*parameter, value);
   if (allowed.empty()) return {};
   return failure({.code = Exit::usage,
-                  .what = fmt::format("{} {} of {} has a wrong form", name, cited(value), check.id),
-                  .fix = allowed,
+                  .what = fmt::format("{} is not a valid value for parameter {} of {}", cited(value), name, check.id),
+                  .why = fmt::format("the agent declares {} as {}", name, escape_line(parameter->type, 40)),
+                  .fix = allowed + "; to use the value anyway, add --force",
                   .subject = check.id});
 }
 
@@ -225,7 +226,8 @@ Outcome<void> check_host_map(const ClusterConfig& config, const Attributes& para
   for (const auto& name : names) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     const std::string guess = did_you_mean(name, known);
-    warnings.push_back(fmt::format("{} is no node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
+    warnings.push_back(
+        fmt::format("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
   }
   return {};
 }
@@ -251,7 +253,7 @@ Outcome<void> validate_by_agent(Shell& shell, const AgentMetadata& metadata, con
                                 const std::string& id, const Attributes& parameters) {
   if (agent.standard != "ocf" && agent.standard != "stonith") return {};
   if (metadata.action("validate-all") == nullptr) {
-    shell.warn(fmt::format("{} has no validate-all: it has not looked at the values", agent.text()));
+    shell.warn(fmt::format("{} has no validate-all action: the values were not validated", agent.text()));
     return {};
   }
   return shell.agents().validate(agent, id, parameters);
@@ -264,7 +266,7 @@ Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::str
   if (!operations) return tl::unexpected(operations.error());
   if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
   if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
-    return usage_failure("nothing to change is given", fmt::format("duet {} --help", command));
+    return usage_failure("no changes were specified", fmt::format("duet {} --help", command));
   }
   return UpdateWords{std::move(*words), std::move(*operations)};
 }

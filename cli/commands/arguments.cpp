@@ -48,10 +48,10 @@ bool is_keyword(std::string_view word) {
 tl::unexpected<Failure> no_clones(std::string_view word) {
   return failure({.code = Exit::failed,
                   .id = "E24",
-                  .what = fmt::format("duet does not have {}", word == "bundle"  ? "bundles"
-                                                               : word == "clone" ? "clones"
-                                                                                 : "promotable clones"),
-                  .why = "it keeps one copy on two nodes",
+                  .what = fmt::format("duet does not support {}", word == "bundle"  ? "bundles"
+                                                                  : word == "clone" ? "clones"
+                                                                                    : "promotable clones"),
+                  .why = "each resource runs on one node at a time",
                   .fix = "run such services on both nodes with systemd; see duet help pcs-differences"});
 }
 
@@ -260,7 +260,7 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
   return failure({.code = Exit::failed,
                   .id = "E28",
                   .what = "secrets are not taken from the command line",
-                  .why = "other users see the arguments of a program, and the shell keeps them",
+                  .why = "other users can see a program's arguments, and the shell saves them in its history",
                   .fix = std::move(forms)});
 }
 

@@ -19,7 +19,7 @@ namespace duet::cli {
 namespace {
 
 Outcome<ControlNodes> which_nodes(const Invocation& call, ClusterVerb verb) {
-  if (call.has("all") && !call.args.empty()) return usage_failure("--all and node names exclude each other");
+  if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
   return ControlNodes{verb, call.args, call.has("all")};
 }
 
@@ -101,7 +101,7 @@ Outcome<void> check_last_node(Shell& shell, const ClusterView& view, const std::
   return failure({.code = Exit::dangerous,
                   .id = "E20",
                   .what = fmt::format("this would stop {} on the only online node", join(running, ", ")),
-                  .fix = "add --yes if that is meant"});
+                  .fix = "add --yes to proceed"});
 }
 
 /// Steps of the resources, one line each, while the daemons are stopped.

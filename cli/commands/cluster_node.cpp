@@ -27,8 +27,9 @@ Outcome<void> need_place(Shell& shell, const Invocation& call) {
   if (std::find(names.begin(), names.end(), name) != names.end()) return {};
   return failure(
       {.code = Exit::not_found,
-       .what = fmt::format("{} is no node of this cluster", cited(name)),
-       .why = fmt::format("it has {}; a new machine takes the name of the one that it replaces", join(names, " and ")),
+       .what = fmt::format("{} is not a node of this cluster", cited(name)),
+       .why = fmt::format("its nodes are {}; a replacement machine must take the name of the node it replaces",
+                          join(names, " and ")),
        .fix = did_you_mean(name, names)});
 }
 
@@ -38,7 +39,8 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
   if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
   const std::string& name = call.args[0];
   if (name == shell.machine().host_name) {
-    return failure({.what = "a node does not remove itself", .fix = "on the other node, or: duet cluster destroy"});
+    return failure(
+        {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
   }
   if (call.has("dry-run")) {
     return only_shown(shell,
@@ -49,7 +51,7 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
   auto gone = order(shell, ControlNodes{ClusterVerb::destroy, {name}, false});
   if (!gone) {
     Failure why = gone.error();
-    why.detail.push_back(fmt::format("If that machine is lost for good: duet cluster node clear {}", name));
+    why.detail.push_back(fmt::format("If that machine is permanently lost: duet cluster node clear {}", name));
     return failure(std::move(why));
   }
   return carry_out(shell, ForgetHosts{{name}});

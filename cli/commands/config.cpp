@@ -79,7 +79,9 @@ Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
 
 Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   const std::string form = call.args.empty() ? "json" : call.args[0];
-  if (form != "json" && form != "cmd") return usage_failure(fmt::format("no form {}", cited(form)), "json or cmd");
+  if (form != "json" && form != "cmd") {
+    return usage_failure(fmt::format("no output format {}", cited(form)), "json or cmd");
+  }
   if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
   return config_show(shell, call);
 }
@@ -122,26 +124,24 @@ Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
   const ClusterAction request = GiveUpBranch{};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   if ((*view)->state.fork) {
-    auto sure =
-        confirm(shell,
-                fmt::format("What was changed on {0} alone is given up. What only its configuration has goes on "
-                            "running on {0}, and nobody manages it",
-                            (*view)->node_name),
-                (*view)->node_name);
+    auto sure = confirm(shell,
+                        fmt::format("The changes made only on {0} will be discarded. Resources that exist only in its "
+                                    "configuration keep running on {0}, unmanaged",
+                                    (*view)->node_name),
+                        (*view)->node_name);
     if (!sure) return tl::unexpected(sure.error());
   }
   shell.yes = true;
-  return submit(
-      shell, call,
-      {.body = request,
-       .stdout_text = fmt::format("{} joins again with the other node's configuration\n", (*view)->node_name)});
+  return submit(shell, call,
+                {.body = request,
+                 .stdout_text = fmt::format("{} rejoins with the other node's configuration\n", (*view)->node_name)});
 }
 
 Outcome<Exit> history(Shell& shell, const Invocation& call) {
   std::uint32_t count = 20;
   if (const auto text = call.value("count")) {
     const auto number = whole_number(*text);
-    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a number above 0", cited(*text)));
+    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a positive number", cited(*text)));
     count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
   }
   auto reply = shell.history(count);

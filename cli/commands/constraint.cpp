@@ -21,9 +21,15 @@ namespace {
 tl::unexpected<Failure> no_rules() {
   return failure({.code = Exit::failed,
                   .id = "E24",
-                  .what = "duet does not have rules and resource sets in constraints",
-                  .why = "two nodes need only plain scores",
-                  .fix = "duet constraint location RESOURCE prefers NODE=SCORE"});
+                  .what = "duet does not support rules in constraints",
+                  .fix = "use a score: duet constraint location RESOURCE prefers NODE=SCORE"});
+}
+
+tl::unexpected<Failure> no_resource_sets() {
+  return failure({.code = Exit::failed,
+                  .id = "E24",
+                  .what = "duet does not support resource sets in constraints",
+                  .fix = "use 'duet constraint order A then B', or a group"});
 }
 
 /// An id may be there twice: `order delete VIP haproxy` finds the order between the two by each of them.
@@ -139,11 +145,11 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
   } else if (words[position] == "promote" || words[position] == "demote") {
     return failure({.code = Exit::failed,
                     .id = "E24",
-                    .what = "duet does not have promotable clones",
-                    .why = "it keeps one copy on two nodes",
-                    .fix = "start or stop as action"});
+                    .what = "duet does not support promotable clones",
+                    .why = "each resource runs on one node at a time",
+                    .fix = "use start or stop as the action"});
   } else if (words[position] == "set") {
-    return no_rules();
+    return no_resource_sets();
   }
   if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
   side.id = words[position++];
@@ -168,7 +174,8 @@ Outcome<void> order_options(OrderConstraint& order, const std::vector<std::strin
       if (auto good = check_id(value, "constraint"); !good) return good;
       order.id = value;
     } else {
-      return usage_failure(fmt::format("no option {} of an order", cited(name)), "kind, symmetrical, id");
+      return usage_failure(fmt::format("{} is not an option of an order constraint", cited(name)),
+                           "kind, symmetrical, id");
     }
   }
   return {};
@@ -232,7 +239,7 @@ Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
   }
   if (ids.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no order of {}", cited(call.args[0])),
+                    .what = fmt::format("no order constraint for {}", cited(call.args[0])),
                     .fix = "duet constraint order --full"});
   }
   return delete_constraints(shell, call, std::move(ids));
@@ -288,7 +295,7 @@ Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
   }
   if (ids.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no colocation of {}", cited(call.args[0])),
+                    .what = fmt::format("no colocation constraint for {}", cited(call.args[0])),
                     .fix = "duet constraint colocation --full"});
   }
   return delete_constraints(shell, call, std::move(ids));

@@ -53,7 +53,7 @@ Outcome<unsigned> link_number(const std::string& word) {
   unsigned number = 0;
   const auto parsed = std::from_chars(word.data(), word.data() + word.size(), number);
   if (parsed.ec == std::errc{} && parsed.ptr == word.data() + word.size() && number < setup::links_max) return number;
-  return usage_failure(fmt::format("{} is no number of a link", cited(word)), "0 to 7; duet cluster config shows them");
+  return usage_failure(fmt::format("{} is not a link number", cited(word)), "0 to 7; duet cluster config shows them");
 }
 
 /// 32 hexadecimal digits, as pcs makes them.
@@ -112,15 +112,15 @@ Outcome<Exit> cluster_rename(Shell& shell, const Invocation& call) {
     return renamed;
   });
   // corosync does not take another name while it runs.
-  if (done && changed && shell.view()) shell.note("The name shows when the cluster was started again\n");
+  if (done && changed && shell.view()) shell.note("The new name takes effect when the cluster is restarted\n");
   return done;
 }
 
 Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     if (setup::find_option(conf, "totem.cluster_uuid") != nullptr && !shell.force && !shell.yes) {
-      return fail(Errc::dangerous, "the cluster has a UUID", "monitoring may know it by that",
-                  "add --yes if it shall get another one");
+      return fail(Errc::dangerous, "the cluster already has a UUID",
+                  "monitoring systems may identify the cluster by it", "add --yes to replace it");
     }
     setup::set_option(conf, "totem.cluster_uuid", new_uuid());
     return {};
@@ -168,8 +168,8 @@ Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
       return node.facts && node.facts->corosync_conf_sha256 == conf->digest;
     };
     if (result->nodes.empty() || !same(result->nodes.front())) {
-      return failure({.what = fmt::format("{} has another corosync.conf than this node", call.args[0]),
-                      .fix = "duet cluster sync copies that of this node"});
+      return failure({.what = fmt::format("corosync.conf on {} differs from the one on this node", call.args[0]),
+                      .fix = "'duet cluster sync' copies this node's file to the other node"});
     }
   }
   shell.out(conf->text);
@@ -179,7 +179,7 @@ Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
 Outcome<Exit> corosync_sync(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
   if (!conf) return tl::unexpected(conf.error());
-  if (call.has("dry-run")) return only_shown(shell, "Copy corosync.conf of this node to the other one\n");
+  if (call.has("dry-run")) return only_shown(shell, "Copy this node's corosync.conf to the other node\n");
   return carry_out(shell, ChangeCorosync{.conf = {}, .based_on = conf->digest});
 }
 
@@ -188,7 +188,7 @@ Outcome<Exit> corosync_key(Shell& shell, const Invocation& call) {
     return failure({.code = Exit::usage,
                     .id = "E25",
                     .what = "a key from a file is not available in this version yet",
-                    .why = "duet-admind makes it where it is used, and it travels nowhere else",
+                    .why = "duet-admind generates the key and sends it only to the cluster's nodes",
                     .fix = "duet cluster authkey corosync"});
   }
   if (call.has("dry-run")) return only_shown(shell, "Give corosync a new key on both nodes\n");
@@ -196,7 +196,7 @@ Outcome<Exit> corosync_key(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> corosync_reload(Shell& shell, const Invocation& call) {
-  if (call.has("dry-run")) return only_shown(shell, "Let corosync read its configuration again\n");
+  if (call.has("dry-run")) return only_shown(shell, "Reload the corosync configuration\n");
   auto result = order(shell, ReloadCorosync{});
   if (!result) return tl::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Corosync reloaded\n");

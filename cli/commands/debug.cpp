@@ -34,7 +34,8 @@ Outcome<void> needs_free_hand(const ClusterView& view, const Primitive& primitiv
                     (!start && self != nullptr && node_options(*self).maintenance);
   if (free) return {};
   return failure({.what = fmt::format("the cluster manages {}", primitive.id),
-                  .why = start ? "it may start it elsewhere at the same time" : "it would start it again",
+                  .why = start ? "the cluster may start it on the other node at the same time"
+                               : "the cluster would start it again",
                   .fix = fmt::format("duet resource unmanage {0}; when done: duet resource manage {0}", primitive.id),
                   .subject = primitive.id});
 }
@@ -69,7 +70,7 @@ Plan plan_for_here(const ClusterView& view, const Primitive& primitive) {
 
 Outcome<void> may_start_here(const ClusterView& view, const Primitive& primitive) {
   const std::string here = view.effective.node_name(view.self);
-  std::string why = fmt::format("it runs on {} already, or is on its way", here);
+  std::string why = fmt::format("it is already running or starting on {}", here);
   const Plan plan = plan_for_here(view, primitive);
   for (const PlannedOp& step : plan.operations) {
     if (step.action != Action::start || step.node != view.self) continue;
@@ -123,13 +124,15 @@ std::string operation_text(const OperationResult& result) {
 void let_cluster_look(Shell& shell, const Invocation& call, const ObjectId& id, NodeId self) {
   const ClusterAction look = CleanupResource{id, self, true, true};
   if (auto told = send_change(shell, call, look, false); !told) {
-    shell.warn(fmt::format("duetd does not know what was done with {}: {}", id, told.error().what),
+    shell.warn(fmt::format("duetd was not notified of the manual operation on {}: {}", id, told.error().what),
                fmt::format("before it is managed again: duet resource refresh {}", id));
   }
 }
 
 Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& action) {
-  if (call.has("confirm-within")) return usage_failure("what is done by hand cannot be taken back");
+  if (call.has("confirm-within")) {
+    return usage_failure("a manual operation cannot be rolled back, so --confirm-within does not apply");
+  }
   auto found = shell.view();
   if (!found) return tl::unexpected(found.error());
   const ClusterView view = **found;

@@ -108,9 +108,10 @@ Outcome<ClusterConfig> declared_config(const ClusterConfig& now, ClusterConfig f
   for (const Node& node : file.nodes) {
     const Node* known = now.node(node.name);
     if (known != nullptr && known->id == node.id) continue;
-    return failure({.code = Exit::data,
-                    .what = fmt::format("the file is of another cluster: this one has no node '{}' with id {}",
-                                        escape_line(node.name, 80), node.id.get())});
+    return failure(
+        {.code = Exit::data,
+         .what = fmt::format("the file belongs to a different cluster: this cluster has no node '{}' with id {}",
+                             escape_line(node.name, 80), node.id.get())});
   }
   file.name = now.name;
   for (const Node& node : now.nodes) {
@@ -126,9 +127,10 @@ Outcome<ClusterConfig> declared_config(const ClusterConfig& now, ClusterConfig f
   fill_objects(secretary, file.groups, now.groups);
   fill_objects(secretary, file.devices, now.devices);
   if (!secretary.missing.empty()) {
-    return failure({.code = Exit::data,
-                    .what = fmt::format("{} is hidden in the file, and not known here", secretary.missing),
-                    .fix = "write the secret into the file (mode 0600)"});
+    return failure(
+        {.code = Exit::data,
+         .what = fmt::format("{} is masked in the file, and the cluster has no stored value for it", secretary.missing),
+         .fix = "write the secret into the file (mode 0600)"});
   }
   if (!prune) keep_rest(file, now);
   return file;

@@ -50,7 +50,7 @@ Outcome<Wish> read_wish(const Invocation& call) {
   wish.node = call.value("node").value_or("");
   const std::string fail_on = call.value("fail-on").value_or("warning");
   if (fail_on != "warning" && fail_on != "error") {
-    return usage_failure(fmt::format("--fail-on={} is not known", escape_line(fail_on, 64)), "warning or error");
+    return usage_failure(fmt::format("--fail-on={} is not valid", escape_line(fail_on, 64)), "warning or error");
   }
   wish.warnings_fail = fail_on == "warning";
   return wish;
@@ -58,7 +58,7 @@ Outcome<Wish> read_wish(const Invocation& call) {
 
 /// Facts of the machines through the duet-admind of this one. Without it there are none, and that is the first finding.
 std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
-  shell.live("asking the machines");
+  shell.live("querying the nodes");
   auto result = shell.setup(DescribeNodes{{}, doctor::examination_for(facts.view)});
   shell.end_live();
   std::vector<doctor::Machine> machines;
@@ -75,7 +75,7 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
   for (NodeOutcome& node : result->nodes) {
     if (node.facts) machines.push_back({node.node, std::move(*node.facts)});
     if (!node.facts) {
-      const Error unknown{Errc::disconnected, node.node + " told nothing of itself"};
+      const Error unknown{Errc::disconnected, node.node + " returned no information"};
       machines.push_back({node.node, tl::unexpected{node.error.value_or(unknown)}});
     }
   }
@@ -85,15 +85,13 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
 /// Both nodes ask each device for the power state of each machine: multicast there and back, key, map, hypervisor.
 void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, doctor::Report& report) {
   for (const FenceDevice& device : view.effective.devices) {
-    const auto tried = try_device(shell, call, view.effective, device);
+    const auto tried = try_device(shell, call, view.effective, device, /*for_commit=*/false);
     if (tried) {
-      report.passed(Area::fence, "", fmt::format("{} answers and tells the power state of each node", device.id));
+      report.passed(Area::fence, "", fmt::format("{} answers and reports the power state of each node", device.id));
       continue;
     }
     const Failure& failure = tried.error();
-    // Behind the semicolon stands how a device is created all the same.
-    const std::string fix = failure.fix.substr(0, failure.fix.find("; "));
-    report.error(Area::fence, "", failure.why.empty() ? failure.what : failure.what + ": " + failure.why, fix);
+    report.error(Area::fence, "", failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
   }
 }
 
@@ -137,9 +135,11 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
 Outcome<bool> may_mend(Shell& shell, const std::string& command) {
   if (shell.yes) return true;
   if (!shell.machine().input_is_terminal) {
-    return failure({.code = Exit::dangerous, .what = "nothing was mended", .fix = "add --yes if all of it is meant"});
+    return failure({.code = Exit::dangerous,
+                    .what = "nothing was fixed",
+                    .fix = "add --yes to apply all fixes without confirmation"});
   }
-  shell.note(fmt::format("{}\nCarry it out (yes/no)? ", command));
+  shell.note(fmt::format("{}\nRun this command (yes/no)? ", command));
   return shell.machine().read_line(false) == "yes";
 }
 
@@ -168,7 +168,7 @@ Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
     if (!wanted) return tl::unexpected(wanted.error());
     if (!*wanted) continue;
     if (!carried_out(shell, check.fix)) {
-      shell.warn(fmt::format("'{}' had no effect", check.fix), "give it as root: it says why");
+      shell.warn(fmt::format("'{}' had no effect", check.fix), "run it as root to see the error");
       continue;
     }
     shell.out(fmt::format("done: {}\n", check.fix));

@@ -70,7 +70,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
          .subject = id});
   }
   GroupAdd edit{{id, call.value("before"), call.value("after")}, {call.args.begin() + 1, call.args.end()}};
-  if (edit.place.before && edit.place.after) return usage_failure("--before and --after exclude each other");
+  if (edit.place.before && edit.place.after) return usage_failure("--before and --after cannot be used together");
   if (auto good = check_members(config, id, edit.members); !good) return tl::unexpected(good.error());
   const Group* group = config.group(id);
   const bool placed = edit.place.before || edit.place.after;

@@ -43,7 +43,7 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
   if (const auto address = call.value("vip")) {
     const auto slash = address->find('/');
     if (slash == std::string::npos || slash == 0 || slash + 1 == address->size()) {
-      return usage_failure(fmt::format("{} has no length of its network", cited(*address)), "--vip=192.168.122.100/24");
+      return usage_failure(fmt::format("{} has no prefix length", cited(*address)), "--vip=192.168.122.100/24");
     }
     Words vip{"resource",
               "create",
@@ -91,7 +91,7 @@ Outcome<Exit> run_step(Shell& shell, const Words& words) {
 
 Outcome<Exit> init(Shell& shell, const Invocation& call) {
   if (shell.format == Format::json) {
-    return usage_failure("'init' has no JSON output", "the commands that it prints with --dry-run have");
+    return usage_failure("'init' has no JSON output", "the commands that 'duet init --dry-run' prints support it");
   }
   auto steps = steps_of(shell, call);
   if (!steps) return tl::unexpected(steps.error());
@@ -106,7 +106,9 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
     if (done && *done == Exit::ok) continue;
     if (done) return done;
     Failure why = done.error();
-    if (&step != &steps->front()) why.detail.emplace_back("What was done before stays; the same command goes on here.");
+    if (&step != &steps->front()) {
+      why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
+    }
     return failure(std::move(why));
   }
   if (!call.has("fence-map")) {

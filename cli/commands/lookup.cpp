@@ -74,6 +74,12 @@ Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted want
   if (std::find(ids.begin(), ids.end(), id) != ids.end()) return {};
   Failure what{.code = Exit::not_found, .what = fmt::format("no {} {}", word(wanted), cited(id))};
   what.subject = std::string{id.substr(0, 64)};
+  if (config.nodes.empty()) {  // every configuration has nodes, so duetd has not loaded one
+    what.what = fmt::format("cannot look up {} {}: the configuration is not available", word(wanted), cited(id));
+    what.why = "duetd is waiting for corosync or duet-execd, or has not joined the cluster yet";
+    what.fix = "duet status";
+    return failure(std::move(what));
+  }
   what.fix = did_you_mean(id, ids);
   const bool resource = wanted == Wanted::resource || wanted == Wanted::primitive;
   if (resource && config.device(id) != nullptr) what.fix = fmt::format("{} is a fence device: duet stonith --help", id);
@@ -110,7 +116,7 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
 
 Outcome<const HistoryItem*> find_commit(const HistoryReply& history, const std::string& text) {
   const auto number = whole_number(text);
-  if (!number) return usage_failure(fmt::format("{} is not the number of a commit", cited(text)), "duet history");
+  if (!number) return usage_failure(fmt::format("{} is not a commit number", cited(text)), "duet history");
   // After a fork two epochs may hold one number: the later one is what is in force.
   const auto found = std::find_if(history.items.rbegin(), history.items.rend(),
                                   [&](const HistoryItem& item) { return item.position.index == *number; });
@@ -120,7 +126,7 @@ Outcome<const HistoryItem*> find_commit(const HistoryReply& history, const std::
 
 Outcome<void> check_id(std::string_view id, std::string_view what) {
   if (is_id(id)) return {};
-  return usage_failure(fmt::format("{} is no id of a {}", cited(id), what),
+  return usage_failure(fmt::format("{} is not a valid {} id", cited(id), what),
                        "a letter or '_', then letters, digits, '_', '.', '-'; at most 64");
 }
 

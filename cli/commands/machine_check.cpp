@@ -63,7 +63,7 @@ Outcome<void> check_fit(const std::vector<doctor::Machine>& machines, const Prim
     if (fit.misfit.empty()) continue;
     return failure({.id = "E21",
                     .what = escape_line(fit.misfit, 400),
-                    .fix = "another address, or nic=; to leave this check out: --skip-check=address",
+                    .fix = "use another address, or set nic=; to skip this check: --skip-check=address",
                     .subject = wanted.id});
   }
   return {};
@@ -90,7 +90,7 @@ Outcome<void> check_free(const std::vector<doctor::Machine>& machines, const Pri
       return failure({.id = "E22",
                       .what = fmt::format("{} is in use by {} (answered ARP on {})", address,
                                           escape_line(taken.hardware, 40), machine.name),
-                      .fix = "choose another, or stop that host; to leave this check out: --skip-check=address",
+                      .fix = "choose another address, or stop that host; to skip this check: --skip-check=address",
                       .subject = wanted.id});
     }
   }
@@ -106,8 +106,7 @@ Outcome<void> check_service(const std::vector<doctor::Machine>& machines, const 
       return failure(
           {.id = "E23",
            .what = fmt::format("haproxy would not start on {}: {}", machine.name, escape_line(unit.complaint, 300)),
-           .fix = fmt::format("on {}: haproxy -c -f /etc/haproxy/haproxy.cfg; to leave this check out: "
-                              "--skip-check=service",
+           .fix = fmt::format("on {}: haproxy -c -f /etc/haproxy/haproxy.cfg; to skip this check: --skip-check=service",
                               machine.name),
            .subject = wanted.id});
     }

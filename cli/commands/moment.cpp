@@ -57,7 +57,7 @@ Outcome<std::int64_t> to_moment(std::string_view option, const std::string& text
        {"%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d", "%H:%M:%S", "%H:%M"}) {
     if (const auto seconds = read(rest, form, false, today)) return *seconds * 1000 + fraction;
   }
-  return usage_failure(fmt::format("--{}={} is no time", option, cited(text)),
+  return usage_failure(fmt::format("--{}={} is not a valid time", option, cited(text)),
                        "10min (ago), 15:04, 2026-11-22, \"2026-11-22 15:04:46\", or as duet events prints it");
 }
 

@@ -29,7 +29,9 @@ Outcome<void> take_address(HostAddress& host, const std::string& typed) {
     if (end == std::string::npos) return usage_failure(fmt::format("{} has no ']'", cited(typed)), "[ADDRESS]:PORT");
     host.address = typed.substr(1, end - 1);
     port = typed.substr(end + 1);
-    if (!port.empty() && !port.starts_with(':')) return usage_failure(fmt::format("{} is no address", cited(typed)));
+    if (!port.empty() && !port.starts_with(':')) {
+      return usage_failure(fmt::format("{} is not an address", cited(typed)));
+    }
   } else if (std::count(typed.begin(), typed.end(), ':') == 1) {
     host.address = typed.substr(0, typed.find(':'));
     port = typed.substr(typed.find(':'));
@@ -41,7 +43,7 @@ Outcome<void> take_address(HostAddress& host, const std::string& typed) {
   const char* end = port.data() + port.size();
   const auto parsed = std::from_chars(port.data() + 1, end, number);
   if (parsed.ec != std::errc{} || parsed.ptr != end || number == 0 || number > 65'535) {
-    return usage_failure(fmt::format("{} is no port", cited(port.substr(1))), "1 to 65535; without one: 2224");
+    return usage_failure(fmt::format("{} is not a port", cited(port.substr(1))), "1 to 65535; the default is 2224");
   }
   host.port = static_cast<std::uint16_t>(number);
   return {};
@@ -53,7 +55,8 @@ Outcome<std::vector<HostAddress>> parse_hosts(const std::vector<std::string>& wo
   for (const auto& word : words) {
     const auto option = name_value(word);
     if (option && (option->first != "addr" || hosts.empty())) {
-      return usage_failure(fmt::format("{} is no host", cited(word)), "duet host auth server4 addr=192.168.122.14");
+      return usage_failure(fmt::format("{} is not a host name", cited(word)),
+                           "duet host auth server4 addr=192.168.122.14");
     }
     if (option) {
       if (auto good = take_address(hosts.back(), option->second); !good) return tl::unexpected(good.error());
@@ -92,7 +95,7 @@ Failure unconfirmed(const NodeOutcome& node) {
   return {
       .code = Exit::dangerous,
       .what = fmt::format("the key of {} is not confirmed, nothing was sent", node.node),
-      .why = fmt::format("it shows {}", readable_fingerprint(node.fingerprint)),
+      .why = fmt::format("it presents the key {}", readable_fingerprint(node.fingerprint)),
       .fix = fmt::format("'duet token' on {} shows its key and a code: --token=CODE, or --fingerprint=KEY", node.node),
       .subject = node.node};
 }
@@ -110,8 +113,9 @@ Outcome<void> confirm_keys(Shell& shell, const std::vector<NodeOutcome>& unpaire
     if (std::find(known.begin(), known.end(), node.fingerprint) != known.end()) continue;
     if (!shell.machine().input_is_terminal) return failure(unconfirmed(node));
     shell.note(
-        fmt::format("{0} shows the key {1}\n  It must be the one that 'duet token' shows on {0}\nTrust it "
-                    "and send the password (yes/no)? ",
+        fmt::format("{0} presents the key {1}\n"
+                    "  It must match the key that 'duet token' shows on {0}\n"
+                    "Trust it and send the password (yes/no)? ",
                     node.node, readable_fingerprint(node.fingerprint)));
     const auto answer = shell.machine().read_line(false);
     if (!answer || *answer != "yes") return failure(unconfirmed(node));
@@ -174,8 +178,9 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
   auto hosts = parse_hosts(call.args);
   if (!hosts) return tl::unexpected(hosts.error());
   const auto typed = call.value("token");
-  if (typed && typed->empty())
-    return usage_failure("'--token' has no code", "'duet token' on the other node prints one");
+  if (typed && typed->empty()) {
+    return usage_failure("'--token' needs a code", "'duet token' on the other node prints one");
+  }
   PairHosts request;
   request.hosts = *hosts;
   auto asked = order_anyway(shell, request);
@@ -226,7 +231,7 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   shell.out(result->text + "\n");
-  shell.note(fmt::format("Good for 10 minutes and one use. On the other node:\n  duet cluster auth {} --token={}\n",
+  shell.note(fmt::format("Valid for 10 minutes and one use. On the other node:\n  duet cluster auth {} --token={}\n",
                          shell.machine().host_name, result->text));
   if (!fingerprint.empty()) shell.note(fmt::format("This node's key: {}\n", readable_fingerprint(fingerprint)));
   return Exit::ok;
@@ -264,8 +269,9 @@ Outcome<Exit> pcsd_status(Shell& shell, const Invocation& call) {
 Outcome<Exit> not_needed(Shell& shell, const Invocation& call) {
   if (shell.format == Format::json) return unchanged(shell);
   const bool local = call.words == "client local-auth";
-  shell.note(fmt::format("'{}' is not needed: {}\n", call.words,
-                         local ? "who you are is known from the system" : "keys are pinned when nodes are authorized"));
+  shell.note(fmt::format(
+      "'{}' is not needed: {}\n", call.words,
+      local ? "local users are identified by their system account" : "keys are pinned when nodes are authorized"));
   return Exit::ok;
 }
 

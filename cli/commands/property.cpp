@@ -69,7 +69,7 @@ void warn_about_fencing(Shell& shell, const ClusterConfig& config, const Attribu
   } else if (!config.primitives.empty()) {
     unit = config.primitives.front().id;
   }
-  shell.warn(fmt::format("fencing is off: if the nodes lose each other both may run {}", unit), {}, "W01");
+  shell.warn(fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit), {}, "W01");
 }
 
 Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes values) {
@@ -166,7 +166,7 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
 Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
   auto wanted = named_properties(call.args);
   if (!wanted) return tl::unexpected(wanted.error());
-  if (shell.format == Format::cmd) return usage_failure("a default needs no command", "text or json");
+  if (shell.format == Format::cmd) return usage_failure("defaults cannot be shown as commands", "text or json");
   Attributes values;
   std::string text;
   for (const auto* property : *wanted) {

@@ -76,7 +76,7 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   if (!(*view)->waiting_for_all) {
-    return failure({.what = "this node does not wait for the other one",
+    return failure({.what = "this node is not waiting for the other node",
                     .why = (*view)->quorate ? "it has quorum" : "it has no quorum for another reason",
                     .fix = "duet quorum status; duet why health"});
   }
@@ -84,15 +84,15 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   for (const auto& node : (*view)->effective.nodes) {
     if (node.id != (*view)->self) other = node.name;
   }
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Go on without {}, until the next start\n", other));
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Continue without {} until the next start\n", other));
   const std::string risk = fmt::format(
-      "{0} goes on without {1}. Before any resource starts here {1} is fenced, or you confirm that it is off",
+      "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
       (*view)->node_name, other);
   if (auto sure = confirm(shell, risk, other); !sure) return tl::unexpected(sure.error());
   auto result = order(shell, UnblockQuorum{});
   if (!result) return tl::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");
-  shell.note(fmt::format("{0} is fenced in {1} unless it joins; at once: duet stonith fence {0}\n", other,
+  shell.note(fmt::format("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n", other,
                          format_duration(cluster_options((*view)->effective).startup_fence_wait)));
   return ordered(shell, *result);
 }
@@ -101,7 +101,7 @@ Outcome<Exit> quorum_device(Shell& /*shell*/, const Invocation& call) {
   return failure({.code = Exit::usage,
                   .id = "E25",
                   .what = fmt::format("'{}' is not available in this version", call.words),
-                  .why = "a third vote decides nothing here: with two nodes fencing does",
+                  .why = "duet resolves a split between the two nodes by fencing, not by a third vote",
                   .fix = "duet help two-node"});
 }
 

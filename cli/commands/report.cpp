@@ -115,13 +115,13 @@ std::set<std::string> known_secrets(Shell& shell) {
 
 std::string read_me(const Span& span, const std::string& host, const std::vector<std::string>& others) {
   std::string text = fmt::format(
-      "Report of duet, made on {}.\nJournal from {} to {}. Times are those of this node.\nSecrets are hidden; names, "
-      "addresses and what services have logged about themselves are not.\n",
+      "Duet report, created on {}.\n"
+      "Journal from {} to {}. Times are those of this node.\n"
+      "Secrets are hidden; names, addresses and what services have logged about themselves are not.\n",
       host, iso_time(span.from_ms), iso_time(span.to_ms));
   for (const std::string& name : others) {
     text += fmt::format(
-        "Of {0} there is what doctor.txt and status.txt say. Its journal is not in here: run 'duet report' "
-        "on {0}, too.\n",
+        "Only doctor.txt and status.txt cover {0}. Its journal is not included: run 'duet report' on {0}, too.\n",
         name);
   }
   return text;
@@ -155,7 +155,7 @@ Outcome<void> write_packed(Shell& shell, const std::string& path, std::string ar
   pack.output_limit = 2 * journal_limit;
   const auto packed = shell.machine().run(pack);
   if (!packed) return tl::unexpected(packed.error());
-  if (packed->exit_code != 0) return failure({.what = "gzip could not pack the report"});
+  if (packed->exit_code != 0) return failure({.what = "gzip could not compress the report"});
   if (auto written = write_named_file(path, packed->text); !written) {
     return failure({.what = fmt::format("the report cannot be written: {}", written.error().what)});
   }
@@ -172,8 +172,8 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   const std::string path = file_name(call, host, now_ms);
   if (::access(path.c_str(), F_OK) == 0 && !call.has("overwrite")) {
     return failure({.code = Exit::exists,
-                    .what = fmt::format("{} is there already", cited(path)),
-                    .fix = "another name, or --overwrite"});
+                    .what = fmt::format("{} already exists", cited(path)),
+                    .fix = "choose another name, or add --overwrite"});
   }
   const std::vector<std::string> others = other_nodes(shell);
   std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host, others)}};
@@ -196,7 +196,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
     return tl::unexpected(written.error());
   shell.out(shell.format == Format::json ? list_json("duet.report/1", "files", {path}) : path + "\n");
   for (const std::string& name : others) {
-    shell.note(fmt::format("The journal of {0} is not in it: run 'duet report' on {0}, too.\n", name));
+    shell.note(fmt::format("The journal of {0} is not included: run 'duet report' on {0}, too.\n", name));
   }
   return Exit::ok;
 }

@@ -56,7 +56,7 @@ Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id) {
   const auto nodes = active_nodes(view, primitives_of(view.effective, id));
   if (nodes.size() == 1) return nodes.front();
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} {}", id, nodes.empty() ? "does not run" : "runs on more than one node"),
+                  .what = fmt::format("{} {}", id, nodes.empty() ? "is not running" : "runs on more than one node"),
                   .fix = "name the node",
                   .subject = id});
 }
@@ -69,7 +69,7 @@ Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::s
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
   if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} does not run on {}", args[0], args[1]),
+                  .what = fmt::format("{} is not running on {}", args[0], args[1]),
                   .fix = fmt::format("duet resource restart {}", args[0]),
                   .subject = args[0]});
 }
@@ -88,7 +88,7 @@ Outcome<Duration> lifetime_of(const Invocation& call, const Filters& filters) {
   auto parsed = parse_duration(text);
   if (!parsed) return usage_failure(parsed.error().what, parsed.error().fix);
   if (*parsed == Duration{0}) {
-    return usage_failure("a lifetime of 0 is none", "leave lifetime= away for a constraint that stays");
+    return usage_failure("the lifetime must be greater than 0", "omit lifetime= for a permanent constraint");
   }
   return *parsed;
 }
@@ -363,7 +363,8 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
     action.id = filters->rest[0];
     if (auto found = need(config, *action.id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
     if (config.device(*action.id) != nullptr) {  // the daemon keeps no failures of devices, and knows them not here
-      shell.note(fmt::format("Note: nothing is kept of {} to clean up: its last monitor alone counts\n", *action.id));
+      shell.note(fmt::format("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
+                             *action.id));
       return unchanged(shell);
     }
   }

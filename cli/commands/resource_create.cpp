@@ -34,7 +34,7 @@ Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const Res
     if (before || after) return usage_failure("--before and --after need --group");
     return std::optional<GroupPlace>{};
   }
-  if (before && after) return usage_failure("--before and --after exclude each other");
+  if (before && after) return usage_failure("--before and --after cannot be used together");
   if (auto good = check_id(*group, "group"); !good) return tl::unexpected(good.error());
   return std::optional{GroupPlace{*group, before, after}};
 }
@@ -207,7 +207,7 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
     return usage_failure("'resource update' does not change the group", "duet resource group add G " + id);
   const Primitive* primitive = config.primitive(id);
   if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
-    return usage_failure(fmt::format("group {} has no parameters and operations", id), "only meta name=value");
+    return usage_failure(fmt::format("group {} has no parameters or operations", id), "only meta name=value");
   }
   if (primitive != nullptr && !words.parameters.empty() && checks_parameters(shell, call)) {
     auto metadata = shell.agents().metadata(primitive->agent);

@@ -97,7 +97,9 @@ bool asks_for_file(const Invocation& call) {
 
 Outcome<void> use_file(Shell& shell, const Invocation& call) {
   if (call.has("wait")) return usage_failure("Cannot use '-f' together with '--wait'");
-  if (call.has("safe")) return usage_failure("Cannot use '-f' together with '--safe'", "nothing runs in a file");
+  if (call.has("safe")) {
+    return usage_failure("Cannot use '-f' together with '--safe'", "a file has no running resources");
+  }
   if (call.has("confirm-within")) return usage_failure("Cannot use '-f' together with '--confirm-within'");
   if (!works_on_file(call)) {
     return usage_failure(fmt::format("'{}' does not work on a file", call.words),
@@ -120,10 +122,10 @@ Outcome<void> check_format(Shell& shell, const Invocation& call) {
     return shell.format == Format::cmd ? no_commands_of_change() : Outcome<void>{};
   }
   if (shell.format == Format::json && !call.command->json) {
-    return usage_failure(fmt::format("'{}' has no output as JSON", call.words), "leave out --output-format");
+    return usage_failure(fmt::format("'{}' has no JSON output", call.words), "leave out --output-format");
   }
   if (shell.format == Format::cmd && !call.command->cmd) {
-    return usage_failure(fmt::format("'{}' shows nothing that commands could make", call.words),
+    return usage_failure(fmt::format("'{}' cannot show its output as commands", call.words),
                          "text or json; as commands: duet config --output-format=cmd");
   }
   return {};
@@ -144,7 +146,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   if (const auto text = call.value("request-timeout")) {
     const auto seconds = whole_number(*text);
     if (!seconds || *seconds == 0 || *seconds > longest_request) {
-      return usage_failure(fmt::format("--request-timeout {} is no number of seconds", cited(*text)),
+      return usage_failure(fmt::format("--request-timeout {} is not a number of seconds", cited(*text)),
                            "--request-timeout=60");
     }
   }

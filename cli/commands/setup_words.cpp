@@ -87,8 +87,9 @@ Outcome<void> take_node(const std::string& word, std::vector<SetUpNode>& nodes) 
     return {};
   }
   const auto parts = split(word, ',');
-  if (parts.empty() || parts.size() > 2)
-    return usage_failure(fmt::format("{} is no node", cited(word)), "NODE,ADDRESS");
+  if (parts.empty() || parts.size() > 2) {
+    return usage_failure(fmt::format("{} is not a valid node", cited(word)), "NODE,ADDRESS");
+  }
   SetUpNode node{std::string{parts[0]}, {}};
   if (parts.size() == 2) node.addresses = {std::string{parts[0]}, std::string{parts[1]}};
   nodes.push_back(std::move(node));

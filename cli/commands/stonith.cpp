@@ -77,7 +77,7 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   auto words = parse_resource_words(call.args_from(2));
   if (!words) return tl::unexpected(words.error());
   if (words->group || call.has("group")) {
-    return usage_failure("a fence device belongs to no group", "leave out the group");
+    return usage_failure("a fence device cannot be in a group", "leave out the group");
   }
   auto operations = device_operations(words->operations);
   if (!operations) return tl::unexpected(operations.error());
@@ -132,15 +132,16 @@ void await_proof(Shell& shell, const std::string& id) {
     if (waiting.empty() && !(proof.proven.empty() && proof.failing.empty())) {
       shell.end_live();
       if (proof.failing.empty()) return;
-      shell.warn(fmt::format("{}: no proof from {}: {}", id, join(proof.failing, ", "), escape_line(proof.detail, 300)),
-                 "duet stonith status; it is tried again at each monitor");
+      shell.warn(fmt::format("{}: the device check failed on {}: {}", id, join(proof.failing, ", "),
+                             escape_line(proof.detail, 300)),
+                 "duet stonith status; the check is repeated at each monitor interval");
       return;
     }
     shell.live(fmt::format("{}: waiting for the first answer", id));
   }
   shell.end_live();
   const std::string where = waiting.empty() ? "" : " from " + join(waiting, ", ");
-  shell.warn(fmt::format("{}: not proven yet{}", id, where), "duet stonith status");
+  shell.warn(fmt::format("{}: no answer yet{}", id, where), "duet stonith status");
 }
 
 }  // namespace

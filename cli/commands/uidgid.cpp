@@ -31,7 +31,8 @@ Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
                                 c == '_' || c == '-' || c == '.';
                        });
     if ((name != "uid" && name != "gid") || !plain) {
-      return usage_failure(fmt::format("{}={} is no user or group", name, cited(value)), "uid=USER gid=GROUP");
+      return usage_failure(fmt::format("{}={} is not a valid user or group name", name, cited(value)),
+                           "uid=USER gid=GROUP");
     }
     (name == "uid" ? access.uid : access.gid) = value;
   }
@@ -40,17 +41,17 @@ Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
 
 /// What is done here and now, not by a commit.
 Outcome<void> check_call(Shell& shell, const Invocation& call) {
-  if (call.has("confirm-within")) return usage_failure("only changes of the configuration can be taken back");
+  if (call.has("confirm-within")) return usage_failure("only configuration changes can be rolled back");
   if (shell.machine().root) return {};
   return failure({.code = Exit::not_permitted,
-                  .what = fmt::format("only root writes to {}", access_directory),
+                  .what = fmt::format("only root can write to {}", access_directory),
                   .fix = "sudo duet " + call.typed});
 }
 
 void tell_rest(Shell& shell) {
   shell.note(
-      "Done on this node only; the same command is needed on the other one.\n"
-      "corosync takes it when it starts, or with: duet cluster reload corosync\n");
+      "Done on this node only; run the same command on the other node.\n"
+      "corosync applies it at its next start, or with: duet cluster reload corosync\n");
 }
 
 }  // namespace
@@ -99,7 +100,7 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
                     .fix = "duet cluster uidgid"});
   }
   if (access->uid == "duet") {
-    return failure({.code = Exit::dangerous, .what = "duetd needs this entry: without it this node has no cluster"});
+    return failure({.code = Exit::dangerous, .what = "duetd needs this entry to connect to corosync"});
   }
   if (call.has("dry-run")) {
     return would(shell, fmt::format("{} would be deleted.", found->path));

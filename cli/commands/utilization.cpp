@@ -63,7 +63,7 @@ Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
     }
     // Meta attributes reach the agents as variables of their environment.
     if (!is_attribute_name(std::string{utilization_prefix} + name)) {
-      return usage_failure(fmt::format("{} cannot be the name of something that is used", cited(name)),
+      return usage_failure(fmt::format("{} is not a valid utilization attribute name", cited(name)),
                            "letters, digits, '_', '-' and '.'");
     }
     amounts[std::string{utilization_prefix} + name] = value;
@@ -74,7 +74,7 @@ Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
 Outcome<Exit> store(Shell& shell, const Invocation& call, const Attributes& amounts, ConfigEdit edit) {
   const bool only_removes = std::all_of(amounts.begin(), amounts.end(), [](const auto& a) { return a.second.empty(); });
   if (!only_removes) {
-    shell.warn("utilization is stored and has no effect: nothing is placed by it",
+    shell.warn("utilization is stored but has no effect on placement",
                "duet constraint location, duet constraint colocation");
   }
   std::vector<ConfigEdit> edits{std::move(edit)};

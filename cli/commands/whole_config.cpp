@@ -45,9 +45,10 @@ std::vector<ConfigEdit> edits_with_stops(const ClusterConfig& now, ClusterConfig
 Outcome<void> confirm_deletion(Shell& shell, const std::vector<std::string>& plan, const ClusterConfig& now) {
   const auto gone = std::count_if(plan.begin(), plan.end(), [](const auto& line) { return line.starts_with('-'); });
   if (gone == 0) return {};
-  return confirm(shell,
-                 fmt::format("this deletes what the file does not have ({} {})", gone, gone == 1 ? "line" : "lines"),
-                 now.name);
+  return confirm(
+      shell,
+      fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines"),
+      now.name);
 }
 
 /// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
@@ -81,7 +82,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
     if (call.has("safe")) {
       return failure({.code = Exit::dangerous,
                       .what = fmt::format("this would stop {}", join(stops, ", ")),
-                      .fix = "leave out --safe if that is meant"});
+                      .fix = "leave out --safe to proceed"});
     }
     // What will be refused is refused before anything was stopped.
     const auto possible = apply_edits(now, *edits, shell.yes || shell.force);
@@ -121,7 +122,7 @@ Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
   if (!reply) return tl::unexpected(reply.error());
   if (reply->error) return failure(to_failure(*reply->error));
   if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = *reply}));
-  shell.note(fmt::format("commit {}: the configuration stays as it is\n", reply->position.index));
+  shell.note(fmt::format("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
   return Exit::ok;
 }
 

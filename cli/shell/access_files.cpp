@@ -56,7 +56,7 @@ Outcome<std::string> add_access(const std::string& directory, const CorosyncAcce
     if (!is_known(name, group)) {
       return failure({.code = Exit::not_found,
                       .what = fmt::format("no {} '{}' on this node", group ? "group" : "user", escape_line(name, 80)),
-                      .why = "corosync does not start with an account that it does not know"});
+                      .why = "corosync does not start if its configuration names an unknown account"});
     }
     setup::set_option(conf, group ? "uidgid.gid" : "uidgid.uid", name);
   }

@@ -29,7 +29,7 @@ class Reader {
   std::string text(const Json& object, const char* key) {
     const Json* value = find(object, key);
     if (value != nullptr && value->is_string()) return value->get<std::string>();
-    complain(fmt::format("'{}' must be a text", key));
+    complain(fmt::format("'{}' must be a string", key));
     return {};
   }
   std::uint32_t number(const Json& object, const char* key) {
@@ -38,7 +38,7 @@ class Reader {
       const auto found = value->get<std::uint64_t>();
       if (found <= std::numeric_limits<std::uint32_t>::max()) return static_cast<std::uint32_t>(found);
     }
-    complain(fmt::format("'{}' must be a whole number from 0", key));
+    complain(fmt::format("'{}' must be a non-negative integer", key));
     return 0;
   }
   bool boolean(const Json& object, const char* key) {
@@ -55,7 +55,7 @@ class Reader {
       return found;
     }
     for (const auto& [name, item] : value->items()) {
-      if (!item.is_string()) complain(fmt::format("'{}' of '{}' must be a text", escape_line(name, 80), key));
+      if (!item.is_string()) complain(fmt::format("'{}' of '{}' must be a string", escape_line(name, 80), key));
       if (item.is_string()) found[name] = item.get<std::string>();
     }
     return found;
@@ -70,7 +70,7 @@ class Reader {
   std::vector<std::string> texts(const Json& object, const char* key) {
     std::vector<std::string> found;
     for (const Json& item : list(object, key)) {
-      if (!item.is_string()) complain(fmt::format("'{}' must be a list of texts", key));
+      if (!item.is_string()) complain(fmt::format("'{}' must be a list of strings", key));
       if (item.is_string()) found.push_back(item.get<std::string>());
     }
     return found;
@@ -79,7 +79,7 @@ class Reader {
   Enum word(const Json& object, const char* key) {
     const std::string found = text(object, key);
     const auto value = enum_from_text<Enum>(found);
-    if (!value) complain(fmt::format("'{}' of '{}' is not known", escape_line(found, 80), key));
+    if (!value) complain(fmt::format("'{}' is not a valid value of '{}'", escape_line(found, 80), key));
     return value.value_or(Enum{});
   }
   Score score(const Json& object) {
@@ -99,7 +99,7 @@ class Reader {
   NodeId node(const ClusterConfig& config, const Json& object, const char* key) {
     const std::string found = text(object, key);
     const Node* node = config.node(found);
-    if (node == nullptr) complain(fmt::format("'{}' is no node of this configuration", escape_line(found, 80)));
+    if (node == nullptr) complain(fmt::format("'{}' is not a node of this configuration", escape_line(found, 80)));
     return node == nullptr ? NodeId{0} : node->id;
   }
   std::vector<Operation> operations(const Json& object) {
@@ -127,7 +127,7 @@ void read_objects(Reader& reader, const Json& json, ClusterConfig& config) {
     primitive.id = reader.text(item, "id");
     const std::string agent = reader.text(item, "agent");
     auto parsed = AgentRef::parse(agent);
-    if (!parsed) reader.complain(fmt::format("'{}' is no name of an agent", escape_line(agent, 80)));
+    if (!parsed) reader.complain(fmt::format("'{}' is not a valid agent name", escape_line(agent, 80)));
     if (parsed) primitive.agent = std::move(*parsed);
     primitive.parameters = reader.attributes(item, "parameters");
     primitive.meta = reader.attributes(item, "meta");
@@ -175,12 +175,13 @@ void read_constraints(Reader& reader, const Json& json, ClusterConfig& config) {
 
 Outcome<ClusterConfig> parse_config_json(std::string_view text) {
   const auto bad = [](const std::string& what) {
-    return failure({.code = Exit::data, .what = what, .fix = "a file of: duet config --output-format=json"});
+    return failure(
+        {.code = Exit::data, .what = what, .fix = "use a file written by: duet config --output-format=json"});
   };
   const Json json = Json::parse(text, nullptr, false);
-  if (!json.is_object()) return bad("it is no JSON object");
+  if (!json.is_object()) return bad("it is not a JSON object");
   Reader reader;
-  if (reader.text(json, "schema") != "duet.config/1") return bad("it is no configuration of schema duet.config/1");
+  if (reader.text(json, "schema") != "duet.config/1") return bad("it is not a configuration with schema duet.config/1");
   ClusterConfig config;
   config.name = reader.text(json, "name");
   for (const Json& item : reader.list(json, "nodes")) {

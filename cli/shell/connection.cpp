@@ -34,7 +34,7 @@ std::string user_name() {
 Failure not_permitted(bool change) {
   return {.code = Exit::not_permitted,
           .id = "E19",
-          .what = fmt::format("{} may not {} the cluster", user_name(), change ? "change" : "look at"),
+          .what = fmt::format("{} may not {} the cluster", user_name(), change ? "change" : "view"),
           .fix = "add the user to group haclient, or use sudo"};
 }
 
@@ -88,7 +88,7 @@ class SocketConnection final : public Connection {
   }
 
   Result<void> send(const IpcRequest& request, Instant deadline) {
-    if (!client_) return fail(Errc::disconnected, "there is no connection");
+    if (!client_) return fail(Errc::disconnected, "not connected to duetd");
     const Bytes bytes = encode(request);
     if (bytes.size() > limits::ipc_frame_admin) {  // duetd would hang up, and nobody knew what came of it
       return fail(Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it");

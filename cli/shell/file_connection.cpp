@@ -52,8 +52,9 @@ class FileConnection final : public Connection {
 
  private:
   static tl::unexpected<Failure> needs_cluster() {
-    return failure(
-        {.code = Exit::usage, .what = "a file has a configuration only: this needs a cluster", .fix = "leave out -f"});
+    return failure({.code = Exit::usage,
+                    .what = "this command needs a running cluster; a file holds only the configuration",
+                    .fix = "leave out -f"});
   }
   void show(ClusterConfig config) {
     ++view_.generation;
@@ -70,7 +71,7 @@ Outcome<ClusterConfig> read_config_file(const std::string& path) {
   const auto text = read_file(path, largest_file);
   if (!text) {
     return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
-                    .fix = "make the file: duet config --output-format=json > FILE"});
+                    .fix = "create the file: duet config --output-format=json > FILE"});
   }
   auto config = parse_config_json(*text);
   if (!config) {

@@ -45,7 +45,7 @@ Outcome<std::string> read_small_file(const std::string& path) {
   struct stat info {};
   std::string text;
   std::string error;
-  if (::fstat(fd, &info) != 0 || !S_ISREG(info.st_mode)) error = "it is no regular file";
+  if (::fstat(fd, &info) != 0 || !S_ISREG(info.st_mode)) error = "it is not a regular file";
   std::array<char, 4096> part{};
   while (error.empty()) {
     const auto size = ::read(fd, part.data(), part.size());

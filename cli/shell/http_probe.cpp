@@ -132,8 +132,7 @@ class HttpProbe final : public Probe {
 };
 
 tl::unexpected<Failure> not_such(const std::string& url) {
-  return usage_failure(fmt::format("--probe={} is no address that can be asked", url),
-                       "--probe=http://HOST[:PORT][/PATH]");
+  return usage_failure(fmt::format("--probe={} is not a valid HTTP URL", url), "--probe=http://HOST[:PORT][/PATH]");
 }
 
 }  // namespace

@@ -37,12 +37,12 @@ tl::unexpected<Failure> trouble(std::string_view what, const std::string& path, 
   const Exit code = refused ? Exit::not_permitted : (missing ? Exit::not_found : Exit::failed);
   return failure({.code = code,
                   .what = fmt::format("{} {}: {}", what, escape_line(path, 200), std::strerror(error)),
-                  .fix = refused ? "as root" : ""});
+                  .fix = refused ? "run the command as root" : ""});
 }
 
 tl::unexpected<Failure> no_key(const std::string& path, std::string_view why) {
   return failure({.code = Exit::invalid_config,
-                  .what = fmt::format("{} holds no key", escape_line(path, 200)),
+                  .what = fmt::format("{} does not contain a usable key", escape_line(path, 200)),
                   .why = std::string{why},
                   .fix = "duet stonith key generate --force"});
 }
@@ -71,7 +71,7 @@ bool install(const std::string& temporary, const std::string& path, bool replace
 
 Outcome<void> make_directory(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) == 0 || errno == EEXIST) return {};
-  return trouble("cannot make the directory", path, errno);
+  return trouble("cannot create the directory", path, errno);
 }
 
 tl::unexpected<Failure> is_there(const std::string& path) {
@@ -80,7 +80,7 @@ tl::unexpected<Failure> is_there(const std::string& path) {
                   .what = fmt::format("{} exists", escape_line(path, 200)),
                   .detail = {facts ? fmt::format("{} bytes, fingerprint {}", facts->bytes, facts->fingerprint)
                                    : facts.error().what},
-                  .why = "with a new key nothing can be fenced until the host and both nodes have it",
+                  .why = "after the key is replaced, fencing fails until the host and both nodes have the new one",
                   .fix = "to replace it: --force",
                   .subject = path});
 }
@@ -102,7 +102,7 @@ Outcome<KeyFacts> read_key_facts(const std::string& path) {
   return failure(
       {.code = refused ? Exit::not_permitted : (error.code == Errc::not_found ? Exit::not_found : Exit::failed),
        .what = fmt::format("cannot read the key {}: {}", escape_line(path, 200), error.why),
-       .fix = refused ? "as root" : ""});
+       .fix = refused ? "run the command as root" : ""});
 }
 
 Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
@@ -110,13 +110,13 @@ Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
   const bool there = ::lstat(path.c_str(), &info) == 0;
   if (there && !replace) return is_there(path);
   if (there && !S_ISREG(info.st_mode)) {
-    return failure({.what = fmt::format("{} is no regular file", escape_line(path, 200)), .fix = "move it away"});
+    return failure({.what = fmt::format("{} is not a regular file", escape_line(path, 200)), .fix = "move it away"});
   }
   const std::string directory = directory_of(path);
   if (auto made = make_directory(directory); !made) return tl::unexpected(made.error());
   const std::string temporary = fmt::format("{}.new-{}", path, ::getpid());
   const UniqueFd file{::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!file) return trouble("cannot make", temporary, errno);
+  if (!file) return trouble("cannot create", temporary, errno);
   KeyBytes key;
   fill_random(key.bytes);
   const bool good = ::fchmod(file.get(), 0600) == 0 && write_all(file.get(), key) && install(temporary, path, replace);

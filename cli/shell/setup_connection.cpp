@@ -27,7 +27,7 @@ Failure admind_not_running() {
 Failure not_permitted(const Error& error) {
   return {.code = Exit::not_permitted,
           .id = "E19",
-          .what = "you may not administrate this node",
+          .what = "you are not permitted to administer this node",
           .why = error.what,
           .fix = "add the user to group haclient, or use sudo"};
 }
@@ -36,7 +36,7 @@ Failure not_permitted(const Error& error) {
 Failure unheard(const Error& error) {
   return {.code = Exit::unknown_result,
           .id = "E27",
-          .what = "result unknown: the connection to duet-admind ended before its answer",
+          .what = "result unknown: the connection to duet-admind closed before it answered",
           .why = error.what,
           .fix = "duet pcsd status; journalctl -u duet-admind"};
 }

@@ -90,7 +90,8 @@ Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& option
 namespace {
 
 tl::unexpected<Failure> cannot_be_taken_back() {
-  return usage_failure("--confirm-within is for changes of the configuration", "nothing can take this back by itself");
+  return usage_failure("--confirm-within applies only to configuration changes",
+                       "this command cannot be rolled back automatically");
 }
 
 }  // namespace
@@ -120,7 +121,7 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
   auto reply = call(request);
   if (!reply) return tl::unexpected(reply.error());
   auto* view = std::get_if<ClusterView>(&*reply);
-  if (view == nullptr) return failure({.code = Exit::internal, .what = "duetd sent another answer than asked for"});
+  if (view == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
   view_ = std::move(*view);
   return &*view_;
 }
@@ -129,14 +130,14 @@ Outcome<HistoryReply> Shell::history(std::uint32_t count) {
   auto reply = call(GetHistory{count});
   if (!reply) return tl::unexpected(reply.error());
   if (auto* items = std::get_if<HistoryReply>(&*reply)) return std::move(*items);
-  return failure({.code = Exit::internal, .what = "duetd sent another answer than asked for"});
+  return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
 
 Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {
   auto reply = call(GetEvents{newer_than});
   if (!reply) return tl::unexpected(reply.error());
   if (auto* events = std::get_if<EventsReply>(&*reply)) return std::move(events->items);
-  return failure({.code = Exit::internal, .what = "duetd sent another answer than asked for"});
+  return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
 
 Outcome<std::string> Shell::keep_secret(const std::string& value) {
@@ -158,7 +159,7 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
   auto reply = call(std::move(request), options);
   if (!reply) return tl::unexpected(reply.error());
   if (auto* answer = std::get_if<AdminReply>(&*reply)) return std::move(*answer);
-  return failure({.code = Exit::internal, .what = "duetd sent another answer than asked for"});
+  return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
 
 std::string Shell::record(const std::function<void()>& work) {

@@ -69,7 +69,9 @@ std::optional<int> wait_end(const Child& child, Instant deadline) {
 Outcome<ProgramOutput> run_program(const ProgramCall& call) {
   const std::string shown = escape_line(call.command.front(), 200);
   std::array<int, 2> ends{-1, -1};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return failure({.what = fmt::format("cannot run {}: no pipe", shown)});
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
+    return failure({.what = fmt::format("cannot run {}: cannot create a pipe", shown)});
+  }
   const UniqueFd reading{ends[0]};
   UniqueFd writing{ends[1]};
   auto input = memory_file(call.input);
@@ -93,10 +95,11 @@ Outcome<ProgramOutput> run_program(const ProgramCall& call) {
   }
   static_cast<void>(send_signal(child->pidfd, SIGKILL));
   static_cast<void>(wait_end(*child, boot_now() + 1s));
-  if (end == End::too_much)
-    return failure({.what = fmt::format("{} prints more than {} bytes", shown, call.output_limit)});
+  if (end == End::too_much) {
+    return failure({.what = fmt::format("{} printed more than {} bytes", shown, call.output_limit)});
+  }
   return failure(
-      {.code = Exit::failed, .what = fmt::format("{} did not end within {}", shown, format_duration(call.timeout))});
+      {.code = Exit::failed, .what = fmt::format("{} did not finish within {}", shown, format_duration(call.timeout))});
 }
 
 }  // namespace duet::cli

@@ -59,7 +59,8 @@ class Way {
   Result<std::vector<ConfigEdit>> go() {
     if (now_.name != to_.name ||
         !std::equal(now_.nodes.begin(), now_.nodes.end(), to_.nodes.begin(), to_.nodes.end(), same_node)) {
-      return fail(Errc::invalid_argument, "it is the configuration of another cluster", "its name or its nodes differ");
+      return fail(Errc::invalid_argument, "the configuration belongs to a different cluster",
+                  "its name or its nodes differ");
     }
     attributes();
     drop_constraints();
@@ -72,8 +73,9 @@ class Way {
     for (const OrderConstraint& item : to_.orders) add(AddOrder{item});
     if (error_) return tl::unexpected{*error_};
     if (!same_objects(now_, to_)) {
-      return fail(Errc::invalid_argument, "the configuration contradicts itself",
-                  "an id is in it twice, an option has no value, or two locations are about one resource and node");
+      return fail(
+          Errc::invalid_argument, "the configuration contradicts itself",
+          "an id is used twice, an option has no value, or two location constraints name the same resource and node");
     }
     return std::move(edits_);
   }

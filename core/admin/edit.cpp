@@ -21,9 +21,9 @@ bool has_usable_device(const ClusterConfig& config) {
 admin::Outcome check_danger(const ClusterConfig& before, const ClusterConfig& after, bool confirmed) {
   if (confirmed || !has_usable_device(before) || has_usable_device(after)) return std::nullopt;
   if (!cluster_options(after).stonith_enabled || after.primitives.empty()) return std::nullopt;
-  return Error{Errc::dangerous, "this takes away the last fence device",
-               "stonith-enabled is true: nothing would be started any more, and no lost node taken over",
-               "add --yes if that is meant"};
+  return Error{Errc::dangerous, "this removes the last fence device",
+               "stonith-enabled is true: no resource could be started, and a lost node's resources would not fail over",
+               "add --yes to proceed"};
 }
 
 admin::Outcome check_validity(const ClusterConfig& before, const ClusterConfig& after) {
@@ -70,8 +70,9 @@ Result<ClusterConfig> changed_by(const AdminRequest& request, const ClusterConfi
   const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
   if (request.verdict == Verdict::none) return apply_edits(config, edits, request.confirmed);
   if (!unconfirmed) {
-    return fail(Errc::not_found, "no change waits to be confirmed",
-                "only those made with --confirm-within do, until their time is over", "duet history");
+    return fail(Errc::not_found, "no change is waiting for confirmation",
+                "only a change made with --confirm-within can be confirmed, and only before its deadline",
+                "duet history");
   }
   if (request.verdict == Verdict::take_back) return unconfirmed->before;
   auto edited = apply_edits(config, edits, request.confirmed);

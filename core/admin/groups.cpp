@@ -57,7 +57,7 @@ Result<std::vector<ObjectId>> arranged(const std::vector<ObjectId>& now, const G
     if (at == rest.end()) {
       return fail(Errc::not_found,
                   fmt::format("'{}' is not another member of group {}", escape_line(*mark, 80), request.place.group),
-                  {}, "name a member that is not moved itself");
+                  {}, "name a member that is not being moved");
     }
     if (!request.place.before) ++at;
   }

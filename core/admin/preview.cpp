@@ -82,7 +82,7 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
     }
   }
   add_waiting(after, result, quorate, out);
-  if (!result.settled) out += "It would not come to rest.\n";
+  if (!result.settled) out += "The cluster would not reach a stable state.\n";
   if (out.empty()) out = "Nothing would start, stop or move.\n";
   return out;
 }

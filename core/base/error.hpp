@@ -33,12 +33,23 @@ enum class Errc : std::uint8_t {
 
 std::string_view to_string(Errc code);
 
+/// The message id of an error that a daemon reports and the command line shows. The value is the number in the id
+/// (8 is E08) and is sent on the wire.
+enum class MessageId : std::uint8_t {
+  none = 0,
+  connection_refused = 8,
+  connection_timed_out = 9,
+  loopback_address = 10,
+  code_refused = 11,
+};
+
 /// What failed, on what, with which value and limit. `fix` says what to do about it and may be empty.
 struct Error {
   Errc code{};
   std::string what;
   std::string why = {};
   std::string fix = {};
+  MessageId id = MessageId::none;
 };
 
 }  // namespace duet

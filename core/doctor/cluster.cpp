@@ -43,19 +43,20 @@ void check_membership(const Facts& facts, Report& report) {
   for (const Node& node : view.effective.nodes) {
     const auto state = view.state.nodes.find(node.id);
     if (node.id == view.self || (state != view.state.nodes.end() && state->second.in_corosync)) {
-      report.passed(Area::corosync, "", fmt::format("{} is heard", node.name));
+      report.passed(Area::corosync, "", fmt::format("{} is reachable through corosync", node.name));
       continue;
     }
     const auto machine = std::find_if(facts.machines.begin(), facts.machines.end(),
                                       [&](const Machine& other) { return other.name == node.name; });
     const bool runs = machine != facts.machines.end() && machine->facts && machine->facts->cluster_runs;
     if (runs) {
-      report.error(Area::corosync, "",
-                   fmt::format("{} runs corosync, and it is not heard: udp 5405 to 5412 is dropped, or the key differs",
-                               node.name),
-                   "on both: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload");
+      report.error(
+          Area::corosync, "",
+          fmt::format("{} runs corosync but is unreachable: udp 5405 to 5412 is blocked, or the corosync keys differ",
+                      node.name),
+          "on both: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload");
     } else {
-      report.warning(Area::corosync, "", fmt::format("the cluster does not run on {}", node.name),
+      report.warning(Area::corosync, "", fmt::format("the cluster is not running on {}", node.name),
                      fmt::format("duet cluster start {}", node.name));
     }
   }
@@ -67,10 +68,9 @@ void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
     const std::string_view section = path.substr(0, path.size() - std::min(path.size(), entry.name.size() + 1));
     if (entry.kind != setup::ConfEntry::Kind::option || setup::is_known_option(section, entry.name)) return;
     good = false;
-    report.warning(
-        Area::corosync, "",
-        fmt::format("corosync.conf line {}: corosync has no option '{}' and passes over it", entry.line, path),
-        setup::similar_option(section, entry.name));
+    report.warning(Area::corosync, "",
+                   fmt::format("corosync.conf line {}: corosync has no option '{}' and ignores it", entry.line, path),
+                   setup::similar_option(section, entry.name));
   });
   if (good) report.passed(Area::corosync, "", "corosync knows every option in corosync.conf");
 }
@@ -84,15 +84,15 @@ void check_corosync_conf(const Facts& facts, Report& report) {
   const auto conf = setup::read_conf(facts.corosync_conf);
   if (!conf) return report.error(Area::corosync, "", conf.error().what + ": " + conf.error().why);
   if (setup::cluster_of(*conf).empty()) {
-    return report.warning(Area::corosync, "", "this machine is in no cluster", "duet cluster setup NAME NODE NODE");
+    return report.warning(Area::corosync, "", "this machine is not in a cluster", "duet cluster setup NAME NODE NODE");
   }
   check_names_in_conf(*conf, report);
   const std::string* two_node = setup::find_option(*conf, "quorum.two_node");
   if (two_node == nullptr || *two_node != "1") {
-    report.error(Area::corosync, "", "two_node is not set: a node that is left alone has no quorum and serves nothing",
-                 "two_node: 1 in the section quorum of corosync.conf, then: duet cluster sync");
+    report.error(Area::corosync, "", "two_node is not set: a single remaining node has no quorum and runs no resources",
+                 "set two_node: 1 in the quorum section of corosync.conf, then: duet cluster sync");
   } else {
-    report.passed(Area::corosync, "", "one node alone keeps its quorum");
+    report.passed(Area::corosync, "", "a single remaining node keeps quorum");
   }
 }
 
@@ -114,7 +114,7 @@ void check_fence_key(const Facts& facts, Report& report) {
   }
   if (differs(facts, [](const NodeFacts& node) { return node.examined ? node.examined->fence_key_sha256 : ""; })) {
     report.error(Area::fence, "", fmt::format("key differs: {} (SHA-256 of /etc/cluster/fence_xvm.key)", digests),
-                 "on the node with the right one: duet stonith key distribute");
+                 "on the node with the correct key: duet stonith key distribute");
   } else if (!digests.empty()) {
     report.passed(Area::fence, "", "the nodes have the same fence key");
   }
@@ -127,13 +127,13 @@ void check_cluster(const Facts& facts, Report& report) {
   if (!facts.view) {
     const auto conf = setup::read_conf(facts.corosync_conf);
     if (conf && setup::cluster_of(*conf).empty()) return;  // said already, and nothing here could be started
-    report.warning(Area::corosync, "", "duetd does not run here: resources, fencing and quorum are not checked",
+    report.warning(Area::corosync, "", "duetd is not running here: resources, fencing and quorum are not checked",
                    "duet cluster start");
     return;
   }
   const ClusterView& view = *facts.view;
   check_membership(facts, report);
-  add(view.unsafe, Area::corosync, "messages of corosync are encrypted", report);
+  add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
   for (const std::string& warning : view.warnings) report.warning(Area::system, view.node_name, warning);
   add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);
   check_fence_key(facts, report);

@@ -37,8 +37,8 @@ struct ForeignManager {
 inline constexpr std::array foreign_managers{
     ForeignManager{"pacemaker.service", "it starts and stops the same resources", true},
     ForeignManager{"heartbeat.service", "it starts and stops the same resources", true},
-    ForeignManager{"pcsd.service", "it takes port 2224 of duet-admind"},
-    ForeignManager{"sbd.service", "it resets this node on its own"},
+    ForeignManager{"pcsd.service", "it uses port 2224, which duet-admind needs"},
+    ForeignManager{"sbd.service", "it can reset this node independently of duet"},
     ForeignManager{"keepalived.service", "it may bring up the same addresses"},
 };
 

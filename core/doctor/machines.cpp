@@ -27,7 +27,8 @@ std::string source_of(const NameFact& name) {
 /// What `name`, the name of the machine `meant`, stands for on the machine `at`.
 void check_name(const Machine& at, const Machine& meant, const NameFact& name, Report& report) {
   if (name.addresses.empty()) {
-    report.warning(Area::names, at.name, fmt::format("'{}' is not known", name.name), "add it to /etc/hosts or DNS");
+    report.warning(Area::names, at.name, fmt::format("'{}' cannot be resolved", name.name),
+                   "add it to /etc/hosts or DNS");
     return;
   }
   const std::string& first = name.addresses.front();
@@ -81,7 +82,8 @@ void compare(const Machine& one, const Machine& two, Report& report) {
   const std::int64_t apart = (difference < 0 ? -difference : difference) / 1000;
   if (apart >= clock_noticed_s) {
     const bool bad = std::chrono::seconds{apart} > setup::clock_difference_max;
-    const std::string text = fmt::format("the clocks are {} s apart: logs of the nodes do not fit together", apart);
+    const std::string text =
+        fmt::format("the clocks are {} s apart: the nodes' log timestamps are not comparable", apart);
     const std::string fix = "on both: timedatectl set-ntp true";
     if (bad) report.error(Area::clock, "", text, fix);
     if (!bad) report.warning(Area::clock, "", text, fix);
@@ -93,7 +95,7 @@ void compare(const Machine& one, const Machine& two, Report& report) {
   } else {
     report.warning(Area::system, "",
                    fmt::format("{} has duet {}, {} has {}", one.name, one.facts->version, two.name, two.facts->version),
-                   "install the newer one on both, one after the other");
+                   "install the newer version on both, one node at a time");
   }
 }
 

@@ -42,14 +42,15 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
       report.error(Area::network, "",
                    fmt::format("MTU {} on {} of {}, {} on {} of {}: large packets between them are lost", near.mtu,
                                near.interface, one.name, far.mtu, far.interface, two.name),
-                   "the same MTU on both: ip link set dev INTERFACE mtu N, and in the network's configuration");
+                   "set the same MTU on both: ip link set dev INTERFACE mtu N, and in the network configuration");
       return;
     }
   }
-  if (together) report.passed(Area::network, "", "the nodes share a network, with one MTU");
+  if (together) report.passed(Area::network, "", "the nodes share a network with the same MTU");
   if (!together) {
-    report.warning(Area::network, "", "the nodes share no network: a resource's address may be reachable on one only",
-                   "an interface of each node in one network");
+    report.warning(Area::network, "",
+                   "the nodes share no network: a resource's address may be reachable on only one of them",
+                   "connect both nodes to the same network");
   }
 }
 
@@ -104,7 +105,7 @@ void check_network(const Facts& facts, Report& report) {
       for (const OccupiedAddress& taken : machine.facts->examined->occupied) {
         report.error(Area::network, "",
                      fmt::format("{} is in use by {} (answered on {})", taken.address, taken.hardware, machine.name),
-                     "choose another, or stop that host");
+                     "choose another address, or stop that host");
       }
     }
     if (!facts.view) continue;

@@ -21,7 +21,7 @@ void check_managed(const Machine& machine, const UnitFact& unit, Report& report)
                     fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
                     fmt::format("systemctl disable {}", unit.name));
   } else {
-    report.passed(Area::services, machine.name, fmt::format("{} is started by the cluster alone", unit.name));
+    report.passed(Area::services, machine.name, fmt::format("{} is started only by the cluster", unit.name));
   }
   if (!unit.complaint.empty()) {
     report.error(Area::config, machine.name, fmt::format("{} would not start: {}", unit.name, unit.complaint),
@@ -31,7 +31,7 @@ void check_managed(const Machine& machine, const UnitFact& unit, Report& report)
 
 void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignManager& known, Report& report) {
   if (!unit.active && !unit.enabled) {
-    report.passed(Area::foreign, machine.name, fmt::format("{} does not run", unit.name));
+    report.passed(Area::foreign, machine.name, fmt::format("{} is not running", unit.name));
     return;
   }
   const std::string text = fmt::format("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);

@@ -181,7 +181,7 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
   std::vector<Finding> findings;
   if (!cluster_options(config).stonith_enabled) {
     findings.push_back({false, "stonith-enabled",
-                        "fencing is off: if the nodes lose each other both may run everything",
+                        "fencing is disabled: if the nodes lose contact, both may run every resource",
                         "duet property set stonith-enabled=true"});
     return findings;
   }
@@ -203,7 +203,7 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
     const std::string name = config.node_name(id);
     findings.push_back({true, name,
                         fmt::format("Resource start-up disabled since no fence device has {} in its list", name),
-                        fmt::format("say by which name its device knows it: duet stonith update ID "
+                        fmt::format("map the node to the name that the device uses for it: duet stonith update ID "
                                     "pcmk_host_map=\"{}:PLUG;...\"",
                                     name)});
   }

@@ -114,7 +114,9 @@ void check_orders(const ClusterConfig& config, Findings& out) {
   }
   const auto cycle = graph.cycle();
   if (cycle.empty()) return;
-  error(out, cycle.front(), fmt::format("these wait for each other and would never start: {}", chain(cycle, " then ")),
+  error(out, cycle.front(),
+        fmt::format("these order constraints form a cycle, so the resources would never start: {}",
+                    chain(cycle, " then ")),
         "remove one of the order constraints: duet constraint order");
 }
 
@@ -136,8 +138,8 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
                                   (known->second->score.is_minus_infinity() && item.score.is_infinity()));
     if (clash) {
       error(out, item.id,
-            fmt::format("{} and {} contradict each other: {} must be with {} and must not", known->second->id, item.id,
-                        item.resource, item.with));
+            fmt::format("{} and {} contradict each other: {} is both colocated and anti-colocated with {}",
+                        known->second->id, item.id, item.resource, item.with));
     }
     const Group* group = config.group_of(item.resource);
     if (group != nullptr && group == config.group_of(item.with) && item.score.is_minus_infinity()) {
@@ -148,7 +150,7 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
   if (cycle.empty()) cycle = units.cycle();
   if (cycle.empty()) return;
   error(out, cycle.front(),
-        fmt::format("each of these is placed after the next one: {}", chain({cycle.rbegin(), cycle.rend()}, " with ")),
+        fmt::format("these colocation constraints form a cycle: {}", chain({cycle.rbegin(), cycle.rend()}, " with ")),
         "remove one of the colocation constraints: duet constraint colocation");
 }
 

@@ -88,8 +88,8 @@ class ObjectCheck {
 
   void id(std::string_view kind, const ObjectId& id, bool constraint = false) {
     if (constraint ? !is_constraint_id(id) : !good_id(id)) {
-      error(out_, escape_line(id, 80), fmt::format("{} is not an id of a {}", quoted(id), kind),
-            "a letter or '_', then letters, digits, '.', '_' or '-', together at most 64");
+      error(out_, escape_line(id, 80), fmt::format("{} is not a valid {} id", quoted(id), kind),
+            "a letter or '_', then letters, digits, '.', '_' or '-'; at most 64 characters");
     }
     const auto [known, fresh] = kinds_.emplace(id, kind);
     if (!fresh) {
@@ -113,7 +113,7 @@ class ObjectCheck {
 
   /// Beyond these limits the decoder refuses a configuration: it must not be committed.
   void at_most(std::string_view what, std::size_t count, std::size_t limit) {
-    if (count > limit) error(out_, {}, fmt::format("{} {} are more than the limit of {}", count, what, limit));
+    if (count > limit) error(out_, {}, fmt::format("{} {} exceed the limit of {}", count, what, limit));
   }
 
   void groups() {
@@ -122,7 +122,7 @@ class ObjectCheck {
       if (group.members.empty()) error(out_, group.id, fmt::format("group {} has no member", group.id));
       for (const ObjectId& member : group.members) {
         if (!primitives_.contains(member)) {
-          error(out_, group.id, fmt::format("group {}: member {} is no resource", group.id, quoted(member)),
+          error(out_, group.id, fmt::format("group {}: member {} is not a resource", group.id, quoted(member)),
                 hint(member));
           continue;
         }
@@ -157,12 +157,14 @@ class ObjectCheck {
     for (const ColocationConstraint& item : config_.colocations) {
       resource(item.id, item.resource);
       resource(item.id, item.with);
-      if (item.resource == item.with) error(out_, item.id, fmt::format("{} cannot be placed with itself", item.with));
+      if (item.resource == item.with) {
+        error(out_, item.id, fmt::format("{} cannot be colocated with itself", item.with));
+      }
     }
     for (const OrderConstraint& item : config_.orders) {
       resource(item.id, item.first);
       resource(item.id, item.then);
-      if (item.first == item.then) error(out_, item.id, fmt::format("{} cannot come before itself", item.first));
+      if (item.first == item.then) error(out_, item.id, fmt::format("{} cannot be ordered before itself", item.first));
     }
   }
 
@@ -173,7 +175,7 @@ class ObjectCheck {
       if (config_.node(level.target) == nullptr) error(out_, {}, fmt::format("{}: no such node", name));
       if (level.level < 1 || level.level > 9) error(out_, {}, fmt::format("{}: levels are 1 to 9", name));
       if (level.devices.empty()) error(out_, {}, fmt::format("{} has no device", name));
-      if (!seen.emplace(level.target, level.level).second) error(out_, {}, fmt::format("{} is there twice", name));
+      if (!seen.emplace(level.target, level.level).second) error(out_, {}, fmt::format("{} is defined twice", name));
       std::set<std::string_view> once;
       for (const ObjectId& device : level.devices) {
         if (!devices_.contains(device)) {

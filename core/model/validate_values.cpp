@@ -74,12 +74,12 @@ std::string shown(std::string_view value) {
 void check_texts(std::string_view subject, std::string_view what, const Attributes& attributes, Findings& out) {
   if (attributes.size() > limits::parameters_per_resource) {
     error(out, subject,
-          fmt::format("{}: {} {}s are more than the limit of {}", subject, attributes.size(), what,
+          fmt::format("{}: {} {}s exceed the limit of {}", subject, attributes.size(), what,
                       limits::parameters_per_resource));
   }
   for (const auto& [name, value] : attributes) {
     if (!good_name(name)) {
-      error(out, subject, fmt::format("{}: {} is not the name of a {}", subject, shown(name), what));
+      error(out, subject, fmt::format("{}: {} is not a valid {} name", subject, shown(name), what));
     }
     if (value.size() > limits::parameter_value_length) {
       error(out, subject,
@@ -150,7 +150,7 @@ void check_requires(const ClusterConfig& config, Findings& out) {
     const auto found = meta.find("requires");
     if (found == meta.end()) return;
     const auto wanted = enum_from_text<Requires>(found->second);
-    const std::string fix = fmt::format("leave requires out: then it is {}", to_string(usual));
+    const std::string fix = fmt::format("omit requires to use the default, {}", to_string(usual));
     if (ascii_lower(found->second) == "unfencing") {
       error(out, subject, fmt::format("{}: requires=unfencing: duet cannot unfence a node", subject), fix);
     } else if (wanted && *wanted < usual) {
@@ -192,7 +192,7 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
                                                    "migrate_from", "migrate_to",   "notify",  "validate-all"};
   if (operations.size() > limits::operations_per_resource) {
     error(out, subject,
-          fmt::format("{}: {} operations are more than the limit of {}", subject, operations.size(),
+          fmt::format("{}: {} operations exceed the limit of {}", subject, operations.size(),
                       limits::operations_per_resource));
   }
   std::set<std::pair<std::string_view, Duration>> seen;
@@ -210,9 +210,9 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
     }
     const bool negative = operation.interval < Duration{0} || operation.start_delay < Duration{0} ||
                           (operation.timeout && *operation.timeout < Duration{0});
-    if (negative) error(out, subject, fmt::format("{}: {} has a negative time", subject, operation.action));
+    if (negative) error(out, subject, fmt::format("{}: {} has a negative duration", subject, operation.action));
     if (operation.timeout && *operation.timeout == Duration{0}) {
-      warning(out, subject, fmt::format("{}: {} has time-out 0; the default applies", subject, operation.action));
+      warning(out, subject, fmt::format("{}: {} has timeout 0; the default applies", subject, operation.action));
     }
     if (operation.action != "monitor" && operation.interval > Duration{0}) {
       warning(out, subject, fmt::format("{}: only monitor can recur, not {}", subject, operation.action));
@@ -226,7 +226,7 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
                           *operation.on_fail != OnFail::block && *operation.on_fail != OnFail::ignore;
     if (no_sense) {
       warning(out, subject,
-              fmt::format("{}: on-fail={} makes no sense for stop; the default applies", subject,
+              fmt::format("{}: on-fail={} is not valid for stop; the default applies", subject,
                           to_string(*operation.on_fail)),
               "fence, block or ignore");
     }
@@ -265,7 +265,8 @@ void check_device(const ClusterConfig& config, const FenceDevice& device, Findin
   const bool delayed = std::any_of(device.operations.begin(), device.operations.end(),
                                    [](const Operation& operation) { return operation.start_delay > Duration{0}; });
   if (delayed) {
-    warning(out, device.id, fmt::format("{}: start-delay has no effect: a fence device is checked at once", device.id));
+    warning(out, device.id,
+            fmt::format("{}: start-delay has no effect: a fence device is checked immediately", device.id));
   }
 }
 

@@ -80,7 +80,7 @@ Result<void> check_cluster_name(std::string_view name) {
   });
   if (good && !name.empty() && name.size() <= cluster_name_max) return {};
   return fail(Errc::invalid_argument, fmt::format("'{}' cannot be the name of a cluster", escape_line(name, 80)),
-              fmt::format("allowed: letters, digits, _ . and -, at most {} together", cluster_name_max));
+              fmt::format("allowed: letters, digits, _ . and -, at most {} characters", cluster_name_max));
 }
 
 Result<void> rename_cluster(ConfEntry& conf, std::string_view name) {

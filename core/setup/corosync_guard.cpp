@@ -36,9 +36,9 @@ bool begins_with(std::string_view text, std::string_view begin) {
 
 tl::unexpected<Error> refuse(const ConfEntry& entry, std::string why) {
   return fail(Errc::invalid_config,
-              fmt::format("corosync.conf line {}: '{}: {}' is not taken over from another machine", entry.line,
+              fmt::format("corosync.conf line {}: '{}: {}' is not accepted from another machine", entry.line,
                           entry.name, escape_line(entry.value, 128)),
-              std::move(why), "write it into /etc/corosync/corosync.conf of each node by hand if it is meant");
+              std::move(why), "if you need it, add it manually to /etc/corosync/corosync.conf on each node");
 }
 
 Result<void> check_option_of_peer(std::string_view path, const ConfEntry& entry) {
@@ -46,10 +46,10 @@ Result<void> check_option_of_peer(std::string_view path, const ConfEntry& entry)
     if (entry.name != rule.name || !begins_with(path, rule.section)) continue;
     const bool off = entry.value.empty() || entry.value == "off";
     if (off || (begins_with(entry.value, rule.below) && entry.value.find("..") == std::string::npos)) continue;
-    return refuse(entry, fmt::format("allowed are paths that begin with {}", rule.below));
+    return refuse(entry, fmt::format("only paths that begin with {} are allowed", rule.below));
   }
   if (begins_with(path, "quorum.device.heuristics") && begins_with(entry.name, "exec_")) {
-    return refuse(entry, "it is a command that would run here");
+    return refuse(entry, "it names a command that would run on this node");
   }
   return {};
 }
@@ -60,7 +60,7 @@ Result<void> check_nodes(const ConfEntry& conf) {
     return fail(Errc::invalid_config, "corosync.conf does not describe a cluster of two nodes", std::move(why));
   };
   if (nodes.empty() || nodes.size() > 2) return wrong(fmt::format("it has {} nodes", nodes.size()));
-  if (find_sections(conf, "nodelist").size() != 1) return wrong("it has more than one section nodelist");
+  if (find_sections(conf, "nodelist").size() != 1) return wrong("it has more than one nodelist section");
   std::set<std::uint32_t> ids;
   std::set<std::string> names;
   for (const CorosyncNode& node : nodes) {

@@ -106,12 +106,12 @@ Result<void> check_links(const ConfEntry& conf) {
     for (const CorosyncNode& node : nodes) {
       const auto found = node.addresses.find(link);
       if (found == node.addresses.end()) {
-        return fail(Errc::invalid_argument, fmt::format("link {} has no address of {}", link, node.name),
-                    "a link needs one address of each node", fmt::format("{}=ADDRESS", node.name));
+        return fail(Errc::invalid_argument, fmt::format("link {} has no address for {}", link, node.name),
+                    "a link needs one address for each node", fmt::format("{}=ADDRESS", node.name));
       }
       const std::string& text = found->second;
       if (!seen.insert(text).second) {
-        return fail(Errc::invalid_argument, fmt::format("{} is there twice", escape_line(text, 64)),
+        return fail(Errc::invalid_argument, fmt::format("{} is used twice", escape_line(text, 64)),
                     "each link needs an address of its own on each node");
       }
       const auto address = xvm::parse_address(text);
@@ -122,7 +122,7 @@ Result<void> check_links(const ConfEntry& conf) {
       }
       if (families.emplace(link, address->family).first->second != address->family) {
         return fail(Errc::invalid_argument, fmt::format("link {} has an IPv4 and an IPv6 address", link),
-                    "corosync wants one family on a link");
+                    "corosync requires one address family per link");
       }
     }
   }
@@ -135,7 +135,7 @@ Result<void> change_link(ConfEntry& conf, unsigned number, const LinkAddresses& 
   if (auto set = set_addresses(changed, number, addresses); !set) return set;
   if (auto set = set_link_options(changed, number, options); !set) return set;
   if (auto good = check_links(changed); !good) return good;
-  if (changed == conf) return fail(Errc::unchanged, fmt::format("link {} is like that already", number));
+  if (changed == conf) return fail(Errc::unchanged, fmt::format("link {} already has these settings", number));
   conf = std::move(changed);
   return {};
 }
@@ -145,7 +145,8 @@ Result<void> change_link(ConfEntry& conf, unsigned number, const LinkAddresses& 
 Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const OptionPairs& options) {
   const std::string* transport = find_option(conf, "totem.transport");
   if (transport != nullptr && *transport != "knet") {
-    return fail(Errc::refused, fmt::format("transport {} has one link only", *transport), "only knet has several");
+    return fail(Errc::refused, fmt::format("transport {} supports only one link", *transport),
+                "only knet supports several links");
   }
   const auto links = links_of(conf);
   unsigned number = 0;
@@ -159,8 +160,8 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
     return fail(Errc::exists, fmt::format("link {} exists", number), "",
                 fmt::format("duet cluster link update {}", number));
   }
-  if (number >= links_max) return fail(Errc::limit, "there are 8 links", "knet has no more");
-  if (addresses.empty()) return fail(Errc::invalid_argument, "a link needs an address of each node");
+  if (number >= links_max) return fail(Errc::limit, "there are already 8 links", "knet supports at most 8");
+  if (addresses.empty()) return fail(Errc::invalid_argument, "a link needs an address for each node");
   if (auto changed = change_link(conf, number, addresses, options); !changed) return tl::unexpected{changed.error()};
   return number;
 }
@@ -171,8 +172,9 @@ Result<void> remove_links(ConfEntry& conf, const std::vector<unsigned>& numbers)
     if (auto exists = check_link_exists(conf, number); !exists) return exists;
     left.erase(number);
   }
-  if (left.empty())
-    return fail(Errc::refused, "the last link cannot be removed", "the nodes would not hear each other");
+  if (left.empty()) {
+    return fail(Errc::refused, "the last link cannot be removed", "the nodes could no longer communicate");
+  }
   for (const unsigned number : numbers) {
     for (ConfEntry* node : find_sections(conf, "nodelist.node")) remove_option(*node, ring_key(number));
     for (ConfEntry* totem : find_sections(conf, "totem")) {

@@ -179,7 +179,7 @@ Result<const ConfOption*> check_option(OptionGroup group, std::string_view name,
     if (option.name != name && option.key != name) continue;
     if (value.empty()) return &option;
     if (!option.refused.empty()) {
-      return fail(Errc::refused, fmt::format("the {} option '{}' is not for this cluster", to_string(group), name),
+      return fail(Errc::refused, fmt::format("the {} option '{}' is not supported", to_string(group), name),
                   std::string{option.refused});
     }
     const std::string allowed = allowed_instead_of(option, value);

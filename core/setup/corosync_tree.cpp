@@ -49,7 +49,7 @@ class Reader {
       if (!line) return tl::unexpected{line.error()};
       if (line->empty()) continue;
       if (*line == "}") {
-        if (path.empty()) return error("there is no section that this brace could close");
+        if (path.empty()) return error("this closing brace has no matching section");
         return {};
       }
       if (auto read = entry(*line, into, path); !read) return read;
@@ -69,7 +69,7 @@ class Reader {
       return error(fmt::format("the line has {} bytes, at most {}", line.size(), conf_line_max));
     }
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
-    if (!is_text(line)) return error("there is a control character in it");
+    if (!is_text(line)) return error("it contains a control character");
     return trimmed(line);
   }
 
@@ -88,11 +88,12 @@ class Reader {
     if (opens && !name.empty() && name.back() == ':') name = trimmed(name.substr(0, name.size() - 1));  // "totem: {"
     const std::string_view value = trimmed(line.substr((opens ? brace : colon) + 1));
     if (!is_name(name)) {
-      return error(fmt::format("'{}' is no name: letters, digits, _ and - are allowed", escape_line(name, 48)));
+      return error(
+          fmt::format("'{}' is not a valid name: letters, digits, _ and - are allowed", escape_line(name, 48)));
     }
-    if (opens && !value.empty()) return error("behind { a new line must begin");
+    if (opens && !value.empty()) return error("{ must be the last character on its line");
     const std::string full = path.empty() ? std::string{name} : fmt::format("{}.{}", path, name);
-    if (full.size() > conf_path_max) return error("the names of the sections and of this line are too long together");
+    if (full.size() > conf_path_max) return error("the full key name, including its sections, is too long");
     if (std::count(full.begin(), full.end(), '.') >= conf_depth_max) return error("sections are nested too deeply");
     into.entries.push_back(ConfEntry{.kind = opens ? Kind::section : Kind::option,
                                      .name = std::string{name},
@@ -125,7 +126,7 @@ Result<void> write_entries(const ConfEntry& section, std::size_t depth, std::str
       return fail(Errc::malformed,
                   fmt::format("'{}: {}' cannot be written into corosync.conf", escape_line(entry.name, 64),
                               escape_line(entry.value, 64)),
-                  "the file has no form for an opening brace, a line break or blanks at the ends of a value");
+                  "a value cannot contain an opening brace or a line break, or begin or end with a blank");
     }
     if (comment) {
       put_line(out, depth, entry.name, entry.name);

@@ -73,7 +73,7 @@ Result<void> switch_change(ChangeHost& host, const std::string& change) {
   ChangeRecord record = host.record();
   if (record.switched == change) return {};
   if (!record.staged || record.staged->change != change) {
-    return fail(Errc::not_found, "this change is not staged here", "another one has taken its place");
+    return fail(Errc::not_found, "this change is not staged here", "another change has replaced it");
   }
   if (record.staged->overwrite && !record.destroyed) {
     if (auto destroyed = host.order(ControlCluster{ClusterVerb::destroy}); !destroyed) return destroyed;
@@ -104,7 +104,7 @@ Result<void> settle_staged(ChangeHost& host) {
   const auto reply = ask(host, decides, AskChange{change});
   if (!reply) return tl::unexpected{reply.error()};
   const ChangeFate* fate = std::get_if<ChangeFate>(&reply->body);
-  if (fate == nullptr) return fail(Errc::malformed, fmt::format("{} gave another answer than was asked for", decides));
+  if (fate == nullptr) return fail(Errc::malformed, fmt::format("{} sent an unexpected reply", decides));
   switch (*fate) {
     case ChangeFate::unknown:
       return drop_change(host, change);
@@ -113,7 +113,7 @@ Result<void> settle_staged(ChangeHost& host) {
     case ChangeFate::staged:
       break;
   }
-  return fail(Errc::busy, fmt::format("{} has not decided yet", decides));
+  return fail(Errc::busy, fmt::format("{} has not committed or aborted the change yet", decides));
 }
 
 Result<std::vector<std::string>> change_hosts(ChangeHost& host, const StageChange& change) {
@@ -121,10 +121,10 @@ Result<std::vector<std::string>> change_hosts(ChangeHost& host, const StageChang
   // lost for good and no longer a member must not keep the others from changing anything.
   for (const std::string& node : finish_decided(host)) {
     if (!contains(change.members, node)) continue;
-    return fail(Errc::busy, fmt::format("{} has not confirmed the change before this one", node), "",
+    return fail(Errc::busy, fmt::format("{} has not confirmed the previous change", node), "",
                 "try again when it can be reached");
   }
-  if (!host.running().empty()) return fail(Errc::storage, "this machine cannot store its decisions");
+  if (!host.running().empty()) return fail(Errc::storage, "this machine cannot save the outcome of the change");
   host.set_running(change.change);
   for (const std::string& node : change.members) {
     const auto staged = ask(host, node, change);

@@ -52,8 +52,8 @@ Result<std::vector<std::uint8_t>> digits_of(std::string_view code) {
     if (typed == '-' || typed == ' ') continue;
     const auto digit = digit_of(typed);
     if (!digit || digits.size() == code_digits) {
-      return fail(Errc::invalid_argument, "this is no pairing code", "it has seven groups of four letters and digits",
-                  "copy the line that 'duet token' printed");
+      return fail(Errc::invalid_argument, "this is not a pairing code",
+                  "a code has seven groups of four letters and digits", "copy the line that 'duet token' printed");
     }
     digits.push_back(*digit);
   }
@@ -89,7 +89,7 @@ Result<PairingKey> pairing_key(std::string_view code) {
   PairingRandom random{};
   std::copy_n(bytes.begin(), random.size(), random.begin());
   if (with_check(random) != bytes) {
-    return fail(Errc::invalid_argument, "the pairing code has a typing error", "its last digits do not fit the others",
+    return fail(Errc::invalid_argument, "the pairing code has a typing error", "its check digits do not match",
                 "compare it with what 'duet token' printed");
   }
   return labelled("duet pairing key", random);
@@ -118,20 +118,23 @@ void PairingOffer::open(const PairingKey& key, Instant now) {
 
 Result<std::string> PairingOffer::accept(Instant now, const PairingSession& session, std::string_view proof) {
   const auto refuse = [&](std::string why) {
-    return fail(Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
-                fmt::format("on {}: {}", machine_, command_));
+    // Keep " refused the code": an older command line on the other node recognizes E11 by these words.
+    return tl::unexpected{Error{Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
+                                fmt::format("on {}: {}", machine_, command_), MessageId::code_refused}};
   };
-  if (!offer_) return refuse("it has given none since duet-admind was started there");
+  if (!offer_) return refuse("no code has been generated there since duet-admind started");
   if (!same_proof(proof, pairing_proof(offer_->key, PairingSide::caller, session))) {
     ++offer_->wrong;
-    return refuse("it is not the last one that was made there");
+    return refuse("it is not the most recent code generated there");
   }
-  if (offer_->wrong >= pairing_tries) return refuse(fmt::format("{} wrong codes came in before it", offer_->wrong));
+  if (offer_->wrong >= pairing_tries) {
+    return refuse(fmt::format("it was invalidated by {} wrong attempts", offer_->wrong));
+  }
   if (now - offer_->since > pairing_lifetime) {
     const auto minutes = std::chrono::floor<std::chrono::minutes>(now - offer_->since).count();
-    return refuse(fmt::format("it was made {} minutes ago and expired after 10", minutes));
+    return refuse(fmt::format("it was generated {} minutes ago and expired after 10", minutes));
   }
-  if (offer_->withdrawn) return refuse("the machine that used it was forgotten there");
+  if (offer_->withdrawn) return refuse("the machine that used it has since been deauthorized there");
   if (!offer_->used_by.empty() && offer_->used_by != session.caller) return refuse("another machine has used it");
   offer_->used_by = session.caller;
   return pairing_proof(offer_->key, PairingSide::answerer, session);

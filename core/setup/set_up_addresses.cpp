@@ -39,7 +39,7 @@ std::string listed_addresses(const AskedNode& node) {
     if (!own || !is_reachable_kind(own->address)) continue;
     text += fmt::format("{}{} on {}", text.empty() ? "" : ", ", fact.address, fact.interface);
   }
-  return text.empty() ? "no address that others can reach" : text;
+  return text.empty() ? "no address that other machines can reach" : text;
 }
 
 /// A real address of the node for the texts that say what to type.
@@ -77,14 +77,15 @@ Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
   }());
   const NameFact* fact = look_up(node, node.name);
   if (fact == nullptr) {
-    return {Errc::invalid_argument, fmt::format("neither node knows an address of '{}'", node.name), "", fix};
+    return {Errc::invalid_argument, fmt::format("neither node can resolve '{}'", node.name), "", fix};
   }
   const std::string source = fact->source.empty() ? "" : fmt::format(" ({})", fact->source);
   const auto address = xvm::parse_address(fact->addresses.front());
   if (address && xvm::is_loopback(*address)) {
     return {Errc::invalid_argument,
             fmt::format("'{}' is {} on {} itself{}", node.name, fact->addresses.front(), node.name, source),
-            "the cluster link would talk to itself", "remove that line, or: " + fix};
+            "the other node cannot reach a loopback address", "remove that line, or: " + fix,
+            MessageId::loopback_address};
   }
   return {Errc::invalid_argument,
           fmt::format("'{}' is {}{}, which {} does not have", node.name, fact->addresses.front(), source, node.name),
@@ -128,8 +129,9 @@ Result<std::string> given_address(const AskedNode& node, const std::vector<Asked
       const NameFact* fact = look_up(at, text);
       if (fact != nullptr) meant.insert(meant.end(), fact->addresses.begin(), fact->addresses.end());
     }
-    if (meant.empty())
-      return fail(Errc::invalid_argument, fmt::format("neither node knows '{}'", escape_line(text, 64)));
+    if (meant.empty()) {
+      return fail(Errc::invalid_argument, fmt::format("neither node can resolve '{}'", escape_line(text, 64)));
+    }
   }
   for (const std::string& address : meant) {
     if (const auto own = own_network(node, address)) return xvm::to_text(own->address);
@@ -156,7 +158,7 @@ LinkPlan plan_links(const SetUpCluster& wanted, const std::vector<AskedNode>& no
     plan.errors.push_back({Errc::invalid_argument,
                            fmt::format("{} has {} addresses and {} has {}", nodes[0].name, plan.addresses[0].size(),
                                        nodes[1].name, plan.addresses[1].size()),
-                           "each link needs one address of each node"});
+                           "each link needs one address for each node"});
   }
   return plan;
 }

@@ -78,7 +78,7 @@ class Checks {
     }
     if (!facts.cluster.empty() && !wanted_.overwrite) {
       plan.errors.push_back({Errc::dangerous, fmt::format("{} is in cluster '{}' already", node.name, facts.cluster),
-                             "the set-up would destroy it", "add --overwrite if that is meant"});
+                             "the setup would destroy that cluster", "add --overwrite to proceed"});
     }
     plan.overwrite = plan.overwrite || !facts.cluster.empty() || facts.cluster_runs;
     if (!facts.cluster.empty()) plan.destroyed.push_back(node.name);
@@ -93,13 +93,13 @@ class Checks {
       plan.errors.push_back(
           {Errc::refused,
            fmt::format("{} has duet {}, {} has {}", nodes_[0].name, version_of(one), nodes_[1].name, version_of(two)),
-           "a new cluster begins with one version", "install the newer one on both"});
+           "both nodes of a new cluster must run the same version", "install the newer version on both"});
     }
     const std::int64_t apart = (std::max(one.unix_ms, two.unix_ms) - std::min(one.unix_ms, two.unix_ms)) / 1000;
     if (std::chrono::seconds{apart} > clock_difference_max) {
       plan.errors.push_back(
           {Errc::refused, fmt::format("the clocks of {} and {} are {} s apart", nodes_[0].name, nodes_[1].name, apart),
-           "logs and history of the two could not be read together", "on both: timedatectl set-ntp true"});
+           "the timestamps in their logs and history would not be comparable", "on both: timedatectl set-ntp true"});
     }
   }
 
@@ -133,7 +133,7 @@ OptionPairs with_token_profile(OptionPairs totem, std::vector<std::string>& warn
     if (value == "fast") value = std::to_string(fast_token);
     if (value == "default") value.clear();
     if (!value.empty() && value.size() <= 3) {
-      warnings.push_back(fmt::format("token={}: a node that is busy for so long will be fenced", value));
+      warnings.push_back(fmt::format("token={}: a node that is unresponsive for that long will be fenced", value));
     }
   }
   return totem;
@@ -269,17 +269,18 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
   switch (reason) {
     case NoAnswer::refused:
       return {Errc::disconnected, place + " (connection refused)", "duet-admind is not running there",
-              fmt::format("on {}: systemctl enable --now duet-admind", node)};
+              fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
     case NoAnswer::timed_out:
-      return {Errc::timeout, place + " (time-out)",
-              fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
-              fmt::format("on {}: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload",
-                          node)};
+      return {
+          Errc::timeout, place + " (timed out)",
+          fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
+          fmt::format("on {}: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload", node),
+          MessageId::connection_timed_out};
     case NoAnswer::unreachable:
-      return {Errc::disconnected, place + " (no route)", "it is off, or in a network that this machine does not reach",
+      return {Errc::disconnected, place + " (no route)", "it is off, or on a network that this machine cannot reach",
               fmt::format("ping {}", address)};
     case NoAnswer::unknown_name:
-      return {Errc::not_found, fmt::format("'{}' is not known here", node), "neither /etc/hosts nor DNS has it",
+      return {Errc::not_found, fmt::format("cannot resolve '{}'", node), "it is in neither /etc/hosts nor DNS",
               fmt::format("duet host auth {} addr=ADDRESS", node)};
   }
   invariant_failed("NoAnswer out of range", __FILE__, __LINE__);

@@ -22,7 +22,8 @@ void share_secrets(const Tools& tools, const std::vector<std::string>& names) {
             if (answer) return;
             const Error& error = answer.error();
             tools.progress.say({name,
-                                "has not got the secrets of the agents (" + error.what + " " + error.why +
+                                "did not receive the agent secrets (" + error.what +
+                                    (error.why.empty() ? "" : ": " + error.why) +
                                     "); once it can be reached: duet cluster sync",
                                 true});
           });

@@ -11,8 +11,8 @@ Result<void> AttemptLimit::begin(const std::string& source, Instant now) {
   const auto same = std::count_if(attempts_.begin(), attempts_.end(),
                                   [&](const Attempt& attempt) { return attempt.source == source; });
   if (attempts_.size() >= in_total || static_cast<std::size_t>(same) >= per_source) {
-    return fail(Errc::busy, "the password was not looked at", "there were too many wrong ones in the last minute",
-                "wait a minute, or pair by a code: duet token");
+    return fail(Errc::busy, "the password was not checked", "there were too many wrong passwords in the last minute",
+                "wait a minute, or pair with a code: duet token");
   }
   attempts_.push_back({source, now});
   return {};

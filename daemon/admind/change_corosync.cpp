@@ -15,7 +15,7 @@ Result<NodeFile> own_key(const Tools& tools, FileKind kind) {
   if (!file) return tl::unexpected{file.error()};
   if (!file->exists) {
     const bool fence = kind == FileKind::fence_key;
-    return fail(Errc::not_found, tools.nodes.self(), fence ? "has no fence key" : "has no corosync key",
+    return fail(Errc::not_found, tools.nodes.self() + (fence ? " has no fence key" : " has no corosync key"), "",
                 fence ? "duet stonith key generate" : "duet cluster authkey corosync");
   }
   return NodeFile{kind, std::move(file->content)};
@@ -27,8 +27,10 @@ void put_into_use(const Tools& tools) {
   const auto done = call_within(question_limit, corosync::reload_configuration);
   if (done && !*done && done->error().code == Errc::not_running) return;
   const bool used = done && *done;
-  tools.progress.say(
-      {"", used ? "Corosync configuration reloaded" : "corosync has not read it: duet cluster reload corosync", !used});
+  tools.progress.say({"",
+                      used ? "Corosync configuration reloaded"
+                           : "corosync has not reloaded the configuration: duet cluster reload corosync",
+                      !used});
 }
 
 }  // namespace
@@ -37,7 +39,8 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   const auto file = own_corosync_conf(tools.nodes);
   if (!file) return failed(file.error());
   if (!wanted.based_on.empty() && wanted.based_on != file->sha256) {
-    return failed({Errc::refused, "corosync.conf", "has been changed meanwhile", "give the command again"});
+    return failed(
+        {Errc::refused, "corosync.conf was modified while this command was running", "", "run the command again"});
   }
   const std::string_view conf = wanted.conf.empty() ? file->content.view() : wanted.conf;
   const auto names = names_in(conf);
@@ -54,7 +57,9 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   if (!result.error) {
     put_into_use(tools);
   } else if (result.error->code == Errc::unknown_result) {  // the files follow by themselves, corosync does not
-    tools.progress.say({"", "corosync has not read it: when all nodes have it, duet cluster reload corosync", true});
+    tools.progress.say(
+        {"", "corosync has not reloaded the configuration; once all nodes have it: duet cluster reload corosync",
+         true});
   }
   share_secrets(tools, *names);
   return result;
@@ -80,7 +85,7 @@ SetupResult distribute_fence_key(const Tools& tools, const DistributeFenceKey& w
   if (!names) return failed(names.error());
   for (const std::string& name : *names) {
     if (tools.nodes.is_self(name) || tools.memory.find(name)) continue;
-    return failed({Errc::not_found, name, "is not paired with this node", "duet cluster auth " + name});
+    return failed({Errc::not_found, name + " is not paired with this node", "", "duet cluster auth " + name});
   }
   const std::string code =
       tools.keys.make_code(missing || wanted.renew ? new_key(FileKind::fence_key).content : std::move(key->content));

@@ -12,7 +12,7 @@ namespace {
 constexpr Duration patience{10s};  // for another change on this machine; most take milliseconds
 
 tl::unexpected<Error> under_way() {
-  return fail(Errc::busy, "another change of the cluster's files is under way", "", "try again in a minute");
+  return fail(Errc::busy, "another change to the cluster's files is in progress", "", "try again in a minute");
 }
 
 }  // namespace

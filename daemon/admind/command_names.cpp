@@ -48,15 +48,17 @@ std::string name_of(const SetupRequestBody& request) {
                               ? std::string{"distribute the fence key"}
                               : fmt::format("offer {} fence key to {}", key.renew ? "a new" : "the", key.host);
                  },
-                 [](const KeepSecret&) { return std::string{"keep a secret of an agent"}; },
+                 [](const KeepSecret&) { return std::string{"store an agent secret"}; },
                  [](const DescribeNodes&) { return std::string{"describe the nodes"}; },
                  [](const CauseFaultOn& cause) {
-                   return fmt::format("{} {}", cause.fault.only_check ? "ask about a drill on" : "drill: a fault on",
-                                      cause.node);
+                   return fmt::format(
+                       "{} {}",
+                       cause.fault.only_check ? "check crash test preconditions on" : "crash test: inject a fault on",
+                       cause.node);
                  },
-                 [](const AskDuetdOn& ask) { return "ask duetd on " + ask.node; },
-                 [](const ReloadCorosync&) { return std::string{"have corosync read its file again"}; },
-                 [](const UnblockQuorum&) { return std::string{"no longer wait for all nodes"}; }},
+                 [](const AskDuetdOn& ask) { return "query duetd on " + ask.node; },
+                 [](const ReloadCorosync&) { return std::string{"reload the corosync configuration"}; },
+                 [](const UnblockQuorum&) { return std::string{"stop waiting for all nodes"}; }},
       request);
 }
 

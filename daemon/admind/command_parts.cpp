@@ -18,7 +18,7 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
   const auto conf = setup::read_conf(file->content.view());
   // One that cannot be read belongs to a cluster all the same: its error is for whoever needs the content.
   if (file->exists && (!conf || !setup::cluster_of(*conf).empty())) return file;
-  return fail(Errc::not_found, nodes.self(), "is in no cluster", "duet cluster setup NAME NODE NODE");
+  return fail(Errc::not_found, nodes.self() + " is not in a cluster", "", "duet cluster setup NAME NODE NODE");
 }
 
 Result<std::vector<std::string>> names_in(std::string_view text) {
@@ -56,8 +56,8 @@ SetupResult change_files(const Tools& tools, std::vector<std::string> names, Sta
   // This machine decides, and the first one is whom the others ask.
   std::stable_partition(names.begin(), names.end(), [&](const std::string& name) { return tools.nodes.is_self(name); });
   if (names.empty() || !tools.nodes.is_self(names.front())) {
-    return failed({Errc::refused, tools.nodes.self(), "is none of the nodes that are to be changed",
-                   "give the command on one of them"});
+    return failed({Errc::refused, tools.nodes.self() + " is not one of the nodes to be changed", "",
+                   "run the command on one of them"});
   }
   change.members = names;
   const auto waiting = tools.changes.carry_out(tools.nodes, std::move(change));
@@ -69,9 +69,9 @@ SetupResult change_files(const Tools& tools, std::vector<std::string> names, Sta
     if (done) tools.progress.say({name, "Succeeded"});
     result.nodes.push_back({name, {}, {}, {}});
     if (done) continue;
-    result.nodes.back().error =
-        Error{Errc::unknown_result, name, "has not confirmed; it follows by itself as soon as it can",
-              "journalctl -u duet-admind on " + name};
+    result.nodes.back().error = Error{
+        Errc::unknown_result, name + " has not confirmed the change; it will apply it automatically as soon as it can",
+        "", "journalctl -u duet-admind on " + name};
   }
   result.error = sum_up(result.nodes, "have not confirmed the change");
   return result;

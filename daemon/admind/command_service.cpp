@@ -115,7 +115,8 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
     });
   };
   if (workers().run(work)) return;
-  reply(caller, failed({Errc::busy, "duet-admind", "carries out as many commands as it can", "try again in a minute"}));
+  reply(caller, failed({Errc::busy, "duet-admind is already running the maximum number of commands", "",
+                        "try again in a minute"}));
 }
 
 void CommandService::say(Caller caller, const SetupProgress& line) {

@@ -15,7 +15,7 @@ template <class Call>
 SetupResult ask_corosync(Call call) {
   const std::optional<Result<void>> done = call_within(question_limit, call);
   if (!done) {
-    return failed({Errc::timeout, "corosync", "does not answer", "journalctl -u corosync; duet cluster kill"});
+    return failed({Errc::timeout, "corosync does not answer", "", "journalctl -u corosync; duet cluster kill"});
   }
   return *done ? SetupResult{} : failed(done->error());
 }
@@ -29,7 +29,7 @@ SetupResult ask_duetd_on(const Tools& tools, const AskDuetdOn& wanted) {
 }
 
 SetupResult answered_at_once() {
-  return failed({Errc::invalid_argument, "this request", "is none that takes time"});
+  return failed({Errc::invalid_argument, "this request is not a long-running command"});
 }
 
 }  // namespace

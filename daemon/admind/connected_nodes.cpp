@@ -24,7 +24,7 @@ NodeAnswer ConnectedNodes::ask(const std::string& name, const NodeRequestBody& r
   if (is_self(name)) return local_.answer(*this, request);
   const auto node = memory_.find(name);
   if (!node) {
-    return fail(Errc::not_found, name, "is not paired with this node",
+    return fail(Errc::not_found, name + " is not paired with this node", "",
                 "on " + name + ": duet token; here: duet cluster auth " + name + " --token CODE");
   }
   return ask_other(*node, request, limit);
@@ -37,7 +37,7 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   auto client = tls::Client::connect(identity_, target, now + std::min(limit, connect_limit));
   if (!client) return tl::unexpected{client.error()};
   if (!client->trusted()) {
-    return fail(Errc::not_permitted, node.name, "no longer knows this node", "duet cluster auth " + node.name);
+    return fail(Errc::not_permitted, node.name + " no longer trusts this node", "", "duet cluster auth " + node.name);
   }
   // Only now: a slow connect must not use up the time for which this node is spared.
   if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();

@@ -91,7 +91,7 @@ Result<void> Daemon::watch_addresses() {
   addresses_ = std::move(*addresses);
   auto ready = loop_->watch(addresses_->fd(), POLLIN, [this](short) {
     if (addresses_->read_events()) return listen_again();
-    log::write(log::Level::error, "addresses of this machine are no longer followed");
+    log::write(log::Level::error, "cannot monitor this machine's addresses any longer");
     addresses_ready_.reset();
   });
   if (!ready) return tl::unexpected{ready.error()};
@@ -105,7 +105,7 @@ void Daemon::run() {
   notifier_.ready();
   loop_->run();
   // Less than TimeoutStopSec. What does not end by then is taken up again at the next start.
-  if (!CommandService::finish(20s)) log::write(log::Level::warning, "ends in the middle of a command");
+  if (!CommandService::finish(20s)) log::write(log::Level::warning, "exiting while a command is still running");
 }
 
 void Daemon::listen_again() {

@@ -15,7 +15,8 @@ Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask) {
   const auto request = decode_ipc_request(as_bytes(ask.question));
   if (!request) return tl::unexpected{request.error()};
   if (std::holds_alternative<AdminRequest>(request->body)) {
-    return fail(Errc::refused, "duetd", "other machines may ask here, and change nothing", "give the command here");
+    return fail(Errc::refused, "duetd accepts only read-only requests from other machines", "",
+                "run the command on that node");
   }
   const Instant deadline = boot_now() + duetd_limit - 1s;  // before whoever asked gives up
   auto client = ipc::Client::connect(socket, {0, geteuid()});
@@ -25,7 +26,8 @@ Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask) {
   const auto answer = client->receive(deadline, ipc_reply_max);
   if (!answer) return tl::unexpected{answer.error()};
   if (answer->size() > duetd_answer_max) {
-    return fail(Errc::limit, "duetd", "its answer is too long for another machine", "ask here");
+    return fail(Errc::limit, "duetd's answer is too large to send to another machine", "",
+                "run the command on that node");
   }
   return DuetdAnswer{{answer->begin(), answer->end()}};
 }

@@ -24,7 +24,7 @@ NodeAnswer exchange(tls::Client& client, const NodeRequest& request, Instant dea
   const auto answer = client.receive(deadline, node_body_max);
   if (!answer) {
     return fail(Errc::unknown_result, answer.error().what, answer.error().why,
-                "it may have been done; look at its log: journalctl -u duet-admind");
+                "the request may have been carried out; check that node's log: journalctl -u duet-admind");
   }
   auto reply = decode_node_reply(*answer);
   if (!reply) return tl::unexpected{reply.error()};

@@ -24,15 +24,16 @@ NodeAnswer done(const Result<void>& result) {
 NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
   Changes& changes = parts_.changes;
   auto answer = std::visit(
-      Overloaded{
-          [&](const StageChange& change) { return done(changes.stage(nodes, change)); },
-          [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
-          [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
-          [&](const AskChange& change) { return NodeAnswer{changes.fate(nodes, change.change)}; },
-          [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node", "is paired already")}; },
-          [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node", "is paired already")}; },
-          [](const FetchFenceKey&) { return NodeAnswer{fail(Errc::refused, "this node", "offers no fence key now")}; },
-          [&](const auto& other) { return serve(other); }},
+      Overloaded{[&](const StageChange& change) { return done(changes.stage(nodes, change)); },
+                 [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
+                 [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
+                 [&](const AskChange& change) { return NodeAnswer{changes.fate(nodes, change.change)}; },
+                 [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
+                 [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
+                 [](const FetchFenceKey&) {
+                   return NodeAnswer{fail(Errc::refused, "this node is not offering a fence key now")};
+                 },
+                 [&](const auto& other) { return serve(other); }},
       request);
   if (answer && changes_something(request)) parts_.cluster_changed();
   return answer;
@@ -74,8 +75,8 @@ NodeAnswer LocalNode::serve(const ControlCluster& request) {
 
 NodeAnswer LocalNode::serve(const CauseFault& request) {
   if (boot_now() < spared_until_.load()) {
-    return fail(Errc::busy, "a drill on another node has just begun", "this one has to take over",
-                "when it has ended: duet crash-test");
+    return fail(Errc::busy, "a crash test has just started on the other node", "this node must stay up to take over",
+                "when it has finished: duet crash-test");
   }
   const auto taken = parts_.machine.order(request, question_limit);
   if (!taken) return tl::unexpected{taken.error()};
@@ -93,7 +94,7 @@ Result<void> check_own_place(const StageChange& change, const std::string& name,
   const auto own = std::find_if(change.nodes.begin(), change.nodes.end(),
                                 [&](const KnownNode& node) { return node.fingerprint == fingerprint; });
   if (own == change.nodes.end()) {
-    return fail(Errc::refused, name + " does not take part in the change", "its key is not among those of the nodes",
+    return fail(Errc::refused, name + " does not take part in the change", "its key is not among the keys of the nodes",
                 "pair the nodes again: duet cluster auth");
   }
   for (const KnownNode& node : change.nodes) {
@@ -128,25 +129,26 @@ const char* word_for(ClusterVerb verb) {
 }
 
 std::string name_of(const NodeRequestBody& request) {
-  return std::visit(Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " by a code"; },
+  return std::visit(Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " using a code"; },
                                [](const PairByPassword& pair) {
-                                 return "pair with " + pair.self.name + " by the password of " + pair.user;
+                                 return "pair with " + pair.self.name + " using the password of " + pair.user;
                                },
                                [](const DescribeNode&) { return std::string{"describe this machine"}; },
                                [](const StageChange& change) { return "prepare change " + change.change; },
-                               [](const SwitchChange& change) { return "put change " + change.change + " in force"; },
-                               [](const DropChange& change) { return "drop change " + change.change; },
-                               [](const AskChange& change) { return "ask about change " + change.change; },
+                               [](const SwitchChange& change) { return "apply change " + change.change + " in force"; },
+                               [](const DropChange& change) { return "abort change " + change.change; },
+                               [](const AskChange& change) { return "query change " + change.change; },
                                [](const ForgetNode& forget) { return "forget the key " + forget.fingerprint; },
                                [](const ReadFile&) { return std::string{"read a file"}; },
                                [](const ControlCluster& control) {
                                  return std::string{word_for(control.verb)} + " the cluster on this node";
                                },
-                               [](const AddSecrets&) { return std::string{"keep secrets of agents"}; },
+                               [](const AddSecrets&) { return std::string{"store agent secrets"}; },
                                [](const CauseFault& cause) {
-                                 return std::string{cause.only_check ? "ask about a drill" : "drill: a fault here"};
+                                 return std::string{cause.only_check ? "check crash test preconditions"
+                                                                     : "crash test: inject a fault on this node"};
                                },
-                               [](const AskDuetd&) { return std::string{"ask duetd"}; },
+                               [](const AskDuetd&) { return std::string{"query duetd"}; },
                                [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
                     request);
 }

@@ -22,7 +22,8 @@ Result<FileState> ExecdMachine::order(const MachineOrderBody& order, Duration li
   if (!sent) return tl::unexpected{sent.error()};
   const auto answer = client->receive(deadline, machine_body_max);
   if (!answer) {
-    return fail(Errc::unknown_result, "duet-execd", "did not answer: " + answer.error().what + answer.error().why,
+    return fail(Errc::unknown_result, "duet-execd did not answer",
+                answer.error().what + (answer.error().why.empty() ? "" : ": " + answer.error().why),
                 "journalctl -u duet-execd");
   }
   auto reply = decode_machine_reply(*answer);

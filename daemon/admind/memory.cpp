@@ -22,7 +22,7 @@ Result<AdmindState> load(const DurableDirectory& directory, const char* name) {
   const std::size_t size = bytes.size() < digest_size ? 0 : bytes.size() - digest_size;
   const Sha256 digest = sha256(bytes.first(size));
   if (!std::equal(digest.begin(), digest.end(), bytes.begin() + static_cast<std::ptrdiff_t>(size), bytes.end())) {
-    return fail(Errc::malformed, directory.path() + '/' + name, "is damaged",
+    return fail(Errc::malformed, directory.path() + '/' + name + " is corrupt", "",
                 "remove it and pair the nodes again: duet cluster auth");
   }
   return decode_admind_state(bytes.first(size));
@@ -73,8 +73,8 @@ Result<void> Memory::update(const std::function<void(AdmindState&)>& edit) {
     AdmindState next = before;
     edit(next);
     if (next.nodes.size() > limits::nodes) {
-      return fail(Errc::limit, "too many nodes are known here", std::to_string(next.nodes.size()),
-                  "forget some: duet host deauth NODE");
+      return fail(Errc::limit, "too many nodes are authorized here", std::to_string(next.nodes.size()),
+                  "remove some: duet host deauth NODE");
     }
     if (auto saved = save(directory_, next); !saved) {
       static_cast<void>(save(directory_, before));  // the file may have been replaced before the disk failed

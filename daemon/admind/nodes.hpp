@@ -44,7 +44,7 @@ template <class Part>
 [[nodiscard]] Result<Part> part_of(NodeAnswer answer, const std::string& node) {
   if (!answer) return tl::unexpected{std::move(answer.error())};
   if (auto* part = std::get_if<Part>(&*answer)) return std::move(*part);
-  return fail(Errc::malformed, "answer of " + node, "it is not what was asked for",
+  return fail(Errc::malformed, "unexpected reply from " + node, "the reply does not match the request",
               "compare the versions: duet --version on both nodes");
 }
 

@@ -71,7 +71,7 @@ Result<void> take(Options& options, int found) {
       break;
     }
     default:
-      return fail(Errc::invalid_argument, "an option", "is not known, or has no value", "duet-admind --help");
+      return fail(Errc::invalid_argument, "an option", "is unknown, or its value is missing", "duet-admind --help");
   }
   return {};
 }
@@ -85,23 +85,23 @@ Result<Options> parse_options(int argc, char** argv) {
   for (int found = 0; (found = getopt_long(argc, argv, "fdh", known.data(), nullptr)) != -1;) {
     if (auto taken = take(options, found); !taken) return tl::unexpected{taken.error()};
   }
-  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is no option", "duet-admind --help");
+  if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duet-admind --help");
   return options;
 }
 
 const char* help_text() {
-  return "duet-admind: pairs this machine with others, sets clusters up, starts and stops them. Started by systemd\n"
+  return "duet-admind: pairs this machine with others, and sets up, starts and stops clusters. Started by systemd\n"
          "(duet-admind.service); its options are set in /etc/default/duet-admind.\n"
          "\n"
-         "      --port PORT       where other nodes are asked and reach this one (2224)\n"
+         "      --port PORT       TCP port to listen on and to connect to on other nodes (2224)\n"
          "      --listen ADDRESS  listen on this address only; may be given more than once\n"
-         "  -f, --foreground      log to stderr instead of the system's log\n"
-         "  -d, --debug           log everything\n"
-         "      --state-dir DIR   where its key and the keys of known nodes are (/var/lib/duet-admind)\n"
-         "      --socket PATH     listen here for the command line instead of on the descriptor of the socket unit\n"
+         "  -f, --foreground      log to stderr instead of the system log\n"
+         "  -d, --debug           log debug messages\n"
+         "      --state-dir DIR   directory for its key and the keys of known nodes (/var/lib/duet-admind)\n"
+         "      --socket PATH     listen here for the duet command instead of on the socket passed by systemd\n"
          "      --exec-socket P   where duet-execd listens (/run/duet/execd-admin.sock)\n"
-         "  -h, --help            this text\n"
-         "      --version         the version\n";
+         "  -h, --help            show this help\n"
+         "      --version         show the version\n";
 }
 
 }  // namespace duet::admind

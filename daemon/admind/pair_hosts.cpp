@@ -40,7 +40,8 @@ class Pairing {
       const auto right = tools_.machine.order(CheckPassword{wanted_.user, wanted_.password}, pairing_limit);
       if (!right) return tl::unexpected{right.error()};
     } else if (!key_) {
-      return fail(Errc::not_permitted, host.name, "is not authorized yet", "give the password, or a code: duet token");
+      return fail(Errc::not_permitted, host.name + " is not authorized yet", "",
+                  "give the password, or a code: duet token");
     }
     return remember(host, self);
   }
@@ -52,14 +53,14 @@ class Pairing {
     const setup::PairingSession session = other.session();
     outcome_.fingerprint = session.answerer;
     if (session.answerer == session.caller) {
-      return fail(Errc::refused, host.name, "has the key of this machine: one is a copy of the other",
+      return fail(Errc::refused, host.name + " has the same key as this machine: one is a clone of the other", "",
                   "on one of them: remove /var/lib/duet-admind and restart duet-admind");
     }
     if (known(host.name, session.answerer) && other.trusts_us()) return already(host);
     auto node = key_ ? by_code(other, session) : by_password(host, other, session);
     if (!node) return tl::unexpected{node.error()};
     if (node->fingerprint != session.answerer) {
-      return fail(Errc::malformed, host.name, "names another key than the one that it has");
+      return fail(Errc::malformed, host.name + " claims a key that differs from the key of its connection");
     }
     node->name = host.name;
     node->port = other.port();
@@ -74,8 +75,9 @@ class Pairing {
     auto answer = part_of<PairByCode>(other.ask(request, pairing_limit), outcome_.node);
     if (!answer) return tl::unexpected{answer.error()};
     if (!setup::same_proof(answer->proof, setup::pairing_proof(*key_, setup::PairingSide::answerer, session))) {
-      return fail(Errc::not_permitted, outcome_.node, "does not know the code: another machine answers in its place",
-                  "check the address, and who is in the network between");
+      return fail(Errc::not_permitted,
+                  outcome_.node + " does not know the code: another machine may be answering in its place", "",
+                  "check the address and the network path to it");
     }
     return std::move(answer->self);
   }
@@ -84,11 +86,11 @@ class Pairing {
     const auto& confirmed = wanted_.fingerprints;
     const bool is_confirmed = std::find(confirmed.begin(), confirmed.end(), session.answerer) != confirmed.end();
     if (wanted_.password.empty() || (!is_confirmed && !wanted_.first_use)) {
-      return fail(Errc::dangerous, host.name, "is not known: its key is SHA256:" + session.answerer,
-                  "compare it with what 'duet token' shows there, or pair by its code");
+      return fail(Errc::dangerous, host.name + " is not known: its key is SHA256:" + session.answerer, "",
+                  "compare it with what 'duet token' shows there, or pair with its code");
     }
     if (!is_confirmed) {
-      tools_.progress.say({host.name, "trusted at first use, its key is SHA256:" + session.answerer, true});
+      tools_.progress.say({host.name, "trusted on first use, its key is SHA256:" + session.answerer, true});
     }
     return part_of<KnownNode>(
         other.ask(PairByPassword{tools_.introducer.self(), wanted_.user, wanted_.password}, pairing_limit), host.name);
@@ -156,19 +158,19 @@ SetupResult forget_hosts(const Tools& tools, const ForgetHosts& wanted) {
     const auto node = tools.memory.find(name);
     NodeOutcome& outcome = result.nodes.emplace_back(NodeOutcome{name, {}, {}, {}});
     if (!node) {
-      outcome.error = Error{Errc::not_found, name, "is not known here", "duet pcsd status"};
+      outcome.error = Error{Errc::not_found, name + " is not known here", "", "duet pcsd status"};
       continue;
     }
     if (node->fingerprint != own) {
       // It ends our session as soon as it has forgotten us, so there may be no answer.
       const NodeAnswer told = tools.nodes.ask(name, ForgetNode{own}, 5s);
       if (!told && told.error().code != Errc::unknown_result) {
-        tools.progress.say({name, "could not be told: it still trusts this node", true});
+        tools.progress.say({name, "could not be notified: it still trusts this node", true});
       }
     }
     if (const auto forgotten = tools.memory.forget(node->fingerprint); !forgotten) outcome.error = forgotten.error();
   }
-  result.error = sum_up(result.nodes, "could not be forgotten");
+  result.error = sum_up(result.nodes, "could not be deauthorized");
   return result;
 }
 

@@ -51,7 +51,7 @@ Result<KnownNode> PairingDesk::pair(const PairByPassword& request, const setup::
     std::this_thread::sleep_for(1s);  // SEC-TLS 2b
     if (right.error().code != Errc::not_permitted) return tl::unexpected{right.error()};
     // One answer for all reasons: a stranger must not learn what is wrong with which account.
-    return fail(Errc::not_permitted, "the password is refused", "the log of that machine has the reason",
+    return fail(Errc::not_permitted, "the password was rejected", "the log of that machine has the reason",
                 "there: journalctl -u duet-execd");
   }
   {
@@ -66,7 +66,7 @@ Result<void> PairingDesk::remember(KnownNode node, const setup::PairingSession& 
                                    const std::string& source) {
   // Which key it has was proved by the connection; what it says of itself may only agree.
   if (node.fingerprint != session.caller) {
-    return fail(Errc::refused, "pairing", "the request names another key than the one that it came with");
+    return fail(Errc::refused, "pairing", "the key in the request differs from the key of the connection");
   }
   // Names are how people say which machine they mean: what is said of this one must not reach the other.
   if (node.name == self.name) {

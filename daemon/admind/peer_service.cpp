@@ -37,7 +37,7 @@ std::string text_of(const NodeAnswer& answer) {
 }
 
 NodeAnswer unknown_to_us() {
-  return fail(Errc::not_permitted, "this node", "does not know you", "duet cluster auth");
+  return fail(Errc::not_permitted, "this node does not trust the requesting machine", "", "duet cluster auth");
 }
 
 void note_refused(const std::string& line) {
@@ -76,7 +76,8 @@ void PeerService::listen_on(const std::vector<tls::Endpoint>& endpoints) {
 tls::Verdict PeerService::judge(const tls::Peer& peer) const {
   // A copy of this machine, disk and all (F58): it would pass for us everywhere.
   if (peer.fingerprint == parts_.identity.fingerprint()) {
-    log::write(log::Level::error, peer.source.address + " has the key of this machine: one is a copy of the other");
+    log::write(log::Level::error,
+               peer.source.address + " has the same key as this machine: one is a clone of the other");
     return tls::Verdict::refuse;
   }
   return parts_.memory.owner_of(peer.fingerprint) ? tls::Verdict::trusted : tls::Verdict::stranger;
@@ -98,7 +99,7 @@ void PeerService::frame(tls::ConnectionId connection, Bytes bytes) {
 
 void PeerService::serve(const Caller& caller, NodeRequest request) {
   const auto name = parts_.memory.owner_of(caller.peer.fingerprint);
-  const std::string author = fmt::format("{} by {}", request.author, name ? name->name : "a forgotten node");
+  const std::string author = fmt::format("{} by {}", request.author, name ? name->name : "a deauthorized node");
   const auto work = [this, caller, author, request = std::move(request)]() mutable {
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, request.author};
     NodeAnswer answer = carry_out(caller, nodes, request.body);
@@ -108,7 +109,7 @@ void PeerService::serve(const Caller& caller, NodeRequest request) {
     answer_later(caller, line, std::move(answer), false);
   };
   if (!workers_for_nodes().run(work)) {
-    reply(caller, fail(Errc::busy, "this node", "has too many requests to answer", "try again in a minute"));
+    reply(caller, fail(Errc::busy, "this node has too many requests to answer", "", "try again in a minute"));
   }
 }
 
@@ -145,7 +146,7 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
     answer_later(caller, caller.peer.source.address + ": " + line, answer, true);
   };
   if (!workers_for_strangers().run(work)) {
-    reply(caller, fail(Errc::busy, "this node", "is pairing with too many others", "try again in a minute"));
+    reply(caller, fail(Errc::busy, "this node is pairing with too many others", "", "try again in a minute"));
   }
 }
 

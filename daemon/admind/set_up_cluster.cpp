@@ -91,7 +91,7 @@ SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
   if (is_same_machine(tools, wanted)) {
     return failed({Errc::invalid_argument,
                    fmt::format("{} and {} are the same machine", wanted.nodes[0].name, wanted.nodes[1].name),
-                   "they have one key"});
+                   "they have the same key"});
   }
   const auto asked = ask_for_facts(tools, wanted);
   const auto present = tools.machine.order(ReadFile{FileKind::corosync_conf}, file_limit);

@@ -46,7 +46,7 @@ Result<std::unique_ptr<Introduction>> TlsIntroducer::meet(const HostAddress& hos
   const std::uint16_t port = host.port == 0 ? KnownNode{}.port : host.port;
   for (const std::string& address : addresses_of(host)) target.endpoints.push_back({address, port});
   if (target.endpoints.empty()) {
-    return fail(Errc::not_found, host.name, "has no address that this node knows",
+    return fail(Errc::not_found, host.name + " cannot be resolved to an address on this node", "",
                 "add it to /etc/hosts, or: duet host auth " + host.name + " addr=ADDRESS");
   }
   auto client = tls::Client::connect(identity_, target, boot_now() + connect_limit);

@@ -133,7 +133,7 @@ TEST_CASE("edits_between: constraints of what is made anew are kept", "[admin][b
 TEST_CASE("edits_between: what no edits lead to is refused", "[admin][between]") {
   ClusterConfig other = sample();
   other.nodes[1].name = "server5";
-  CHECK(edits_between(sample(), other).error().what == "it is the configuration of another cluster");
+  CHECK(edits_between(sample(), other).error().what == "the configuration belongs to a different cluster");
   ClusterConfig twice = sample();
   twice.primitives.push_back(twice.primitives[0]);
   CHECK(edits_between(sample(), twice).error().code == Errc::invalid_argument);

@@ -71,7 +71,7 @@ TEST_CASE("constraints: one that makes a cycle is refused and nothing changes", 
   const ClusterConfig one = good(sample(), order("o", "solo", "hagroup"));
   const Error error = bad(one, order("p", "haproxy", "solo"));
   CHECK(error.code == Errc::invalid_argument);
-  CHECK(error.what.find("wait for each other") != std::string::npos);
+  CHECK(error.what.find("order constraints form a cycle") != std::string::npos);
 }
 
 TEST_CASE("constraints: deleted by id, all or none", "[admin]") {

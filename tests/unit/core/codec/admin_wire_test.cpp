@@ -73,3 +73,21 @@ TEST_CASE("admin wire: an error without a known code is refused", "[codec]") {
   wire.mutable_error()->set_code(static_cast<v1::ErrorCode>(20));
   CHECK(why_refused<AdminReply>(wire) == "error.code: '20' is not a known value of this enumeration");
 }
+
+TEST_CASE("admin wire: an unknown message id is dropped and the error is kept", "[codec]") {
+  const auto [sent, taken] = GENERATE(table<std::uint32_t, MessageId>({{0U, MessageId::none},
+                                                                       {7U, MessageId::none},
+                                                                       {8U, MessageId::connection_refused},
+                                                                       {11U, MessageId::code_refused},
+                                                                       {12U, MessageId::none},
+                                                                       {264U, MessageId::none}}));
+  v1::Error wire;
+  put(wire, Error{Errc::refused, "what"});
+  wire.set_message_id(sent);
+  v1::Check check;
+  Error error;
+  take(check, wire, error);
+  CHECK(check.ok());
+  CHECK(error.what == "what");
+  CHECK(error.id == taken);
+}

@@ -395,7 +395,7 @@ AdminRequest Generator::request() {
 
 AdminReply Generator::reply() {
   AdminReply out;
-  out.error = maybe<Error>([this] { return Error{pick<Errc>(), text(), text(), text()}; });
+  out.error = maybe<Error>([this] { return Error{pick<Errc>(), text(), text(), text(), message_id()}; });
   out.position = position();
   out.notes = list<std::string>(3, [this] { return text(); });
   out.preview = text();

@@ -117,7 +117,8 @@ class Generator {
     return list<std::string>(3, [this] { return name(); });
   }
   std::vector<std::string> members();
-  Error error() { return {static_cast<Errc>(below(19)), text(), text(), text()}; }
+  MessageId message_id() { return static_cast<MessageId>(below(2) == 0 ? 0 : 8 + below(4)); }
+  Error error() { return {static_cast<Errc>(below(19)), text(), text(), text(), message_id()}; }
   std::uint16_t port() { return static_cast<std::uint16_t>(1 + below(65535)); }
   KnownNode known_node();
   NodeFacts node_facts();

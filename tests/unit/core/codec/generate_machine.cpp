@@ -53,7 +53,7 @@ MachineOrder Generator::machine_order(std::size_t index) {
 
 MachineReply Generator::machine_reply() {
   return {u64(), maybe<Error>([this] {
-            return Error{static_cast<Errc>(below(19)), text(), text(), text()};
+            return Error{static_cast<Errc>(below(19)), text(), text(), text(), message_id()};
           }),
           maybe<FileState>([this] { return file_state(); })};
 }

@@ -12,10 +12,10 @@ TEST_CASE("cluster: a node that runs and is not heard, another one that does not
   Facts facts = healthy_pair();
   facts.view->state.nodes[NodeId{2}].in_corosync = false;
   CHECK_THAT(findings(facts, check_cluster).front(),
-             Catch::StartsWith("corosync  ERROR server4 runs corosync, and it is not heard"));
+             Catch::StartsWith("corosync  ERROR server4 runs corosync but is unreachable"));
   facts.machines[1].facts->cluster_runs = false;
   CHECK(findings(facts, check_cluster).front() ==
-        "corosync  WARNING the cluster does not run on server4 / duet cluster start server4");
+        "corosync  WARNING the cluster is not running on server4 / duet cluster start server4");
 }
 
 TEST_CASE("cluster: files that differ", "[doctor]") {
@@ -25,9 +25,10 @@ TEST_CASE("cluster: files that differ", "[doctor]") {
   const auto lines = findings(facts, check_cluster);
   REQUIRE(lines.size() >= 2);
   CHECK(lines[0] == "corosync  ERROR corosync.conf differs between the nodes / duet cluster sync");
-  CHECK_THAT(lines, Catch::VectorContains(std::string{
-                        "fence  ERROR key differs: server1 bbbbbbbb…, server4 dddddddd… (SHA-256 of "
-                        "/etc/cluster/fence_xvm.key) / on the node with the right one: duet stonith key distribute"}));
+  CHECK_THAT(lines,
+             Catch::VectorContains(std::string{
+                 "fence  ERROR key differs: server1 bbbbbbbb…, server4 dddddddd… (SHA-256 of "
+                 "/etc/cluster/fence_xvm.key) / on the node with the correct key: duet stonith key distribute"}));
   facts.machines[1].facts->examined->fence_key_sha256.clear();
   CHECK_THAT(findings(facts, check_cluster),
              Catch::VectorContains(
@@ -38,10 +39,9 @@ TEST_CASE("cluster: files that differ", "[doctor]") {
 TEST_CASE("cluster: a mistyped option has no effect, which nobody else says", "[doctor]") {
   Facts facts = healthy_pair();
   facts.corosync_conf += "totem {\ntokn: 1000\n}\n";
-  CHECK(
-      findings(facts, check_cluster) ==
-      Lines{"corosync  WARNING corosync.conf line 13: corosync has no option 'totem.tokn' and passes over it / did you "
-            "mean 'token'?"});
+  CHECK(findings(facts, check_cluster) ==
+        Lines{"corosync  WARNING corosync.conf line 13: corosync has no option 'totem.tokn' and ignores it / did you "
+              "mean 'token'?"});
 }
 
 TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[doctor]") {
@@ -51,10 +51,10 @@ TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[do
   const auto lines = findings(facts, check_cluster);
   REQUIRE(lines.size() == 2);
   CHECK_THAT(lines[0], Catch::StartsWith("corosync  ERROR two_node is not set"));
-  CHECK_THAT(lines[1], Catch::StartsWith("corosync  WARNING duetd does not run here"));
+  CHECK_THAT(lines[1], Catch::StartsWith("corosync  WARNING duetd is not running here"));
   facts.corosync_conf.clear();
   CHECK(findings(facts, check_cluster) ==
-        Lines{"corosync  WARNING this machine is in no cluster / duet cluster setup NAME NODE NODE"});
+        Lines{"corosync  WARNING this machine is not in a cluster / duet cluster setup NAME NODE NODE"});
 }
 
 }  // namespace duet::doctor

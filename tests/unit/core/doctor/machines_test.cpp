@@ -21,7 +21,7 @@ TEST_CASE("machines: names", "[doctor]") {
   CHECK(findings(facts, check_machines) ==
         Lines{"names server4 ERROR 'server1' resolves to 10.0.0.1, which server1 does not have / correct /etc/hosts or "
               "DNS",
-              "names server4 WARNING 'server4' is not known / add it to /etc/hosts or DNS"});
+              "names server4 WARNING 'server4' cannot be resolved / add it to /etc/hosts or DNS"});
 }
 
 TEST_CASE("machines: clocks, space, versions", "[doctor]") {
@@ -30,13 +30,13 @@ TEST_CASE("machines: clocks, space, versions", "[doctor]") {
   four.unix_ms -= 7'000;
   four.free_bytes = std::uint64_t{100} << 20U;
   four.version = "1.1.0";
-  CHECK(
-      findings(facts, check_machines) ==
-      Lines{"clock  WARNING the clocks are 7 s apart: logs of the nodes do not fit together / on both: timedatectl "
-            "set-ntp true",
-            "system server4 WARNING 100 MiB free for configuration and state / df -h /var/lib /etc",
-            "system  WARNING server1 has duet 1.0.0, server4 has 1.1.0 / install the newer one on both, one after the "
-            "other"});
+  CHECK(findings(facts, check_machines) ==
+        Lines{"clock  WARNING the clocks are 7 s apart: the nodes' log timestamps are not comparable / on both: "
+              "timedatectl "
+              "set-ntp true",
+              "system server4 WARNING 100 MiB free for configuration and state / df -h /var/lib /etc",
+              "system  WARNING server1 has duet 1.0.0, server4 has 1.1.0 / install the newer version on both, one node "
+              "at a time"});
   four.unix_ms -= 60'000;
   four.free_bytes = 1;
   const auto worse = findings(facts, check_machines);

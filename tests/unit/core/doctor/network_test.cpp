@@ -38,7 +38,7 @@ TEST_CASE("network: only an address that runs nowhere is looked for", "[doctor]"
   facts.machines[1].facts->examined->occupied = {{"192.168.122.100", "52:54:00:ab:cd:ef"}};
   CHECK(findings(facts, check_network) ==
         Lines{"network  ERROR 192.168.122.100 is in use by 52:54:00:ab:cd:ef (answered "
-              "on server4) / choose another, or stop that host"});
+              "on server4) / choose another address, or stop that host"});
   facts.view->state.resources["VIP"].on[NodeId{2}].activity = Activity::running;
   CHECK(examination_for(facts.view).vacant.empty());
   CHECK_FALSE(examination_for(std::nullopt).units.empty());

@@ -47,7 +47,8 @@ TEST_CASE("services: another cluster manager", "[doctor]") {
       findings(facts, check_services) ==
       Lines{"foreign server1 ERROR pacemaker.service runs: it starts and stops the same resources / systemctl disable "
             "--now pacemaker.service",
-            "foreign server4 WARNING pcsd.service is enabled at boot: it takes port 2224 of duet-admind / systemctl "
+            "foreign server4 WARNING pcsd.service is enabled at boot: it uses port 2224, which duet-admind needs / "
+            "systemctl "
             "disable --now pcsd.service"});
 }
 

@@ -35,11 +35,11 @@ TEST_CASE("validate: a cycle of orders is named", "[model]") {
 TEST_CASE("validate: an order against the order of a group is a cycle", "[model]") {
   ClusterConfig config = test::valid_config();
   config.orders = {order("o1", "C", "B")};
-  CHECK(finds(config, "wait for each other", true));
+  CHECK(finds(config, "order constraints form a cycle", true));
   config.orders = {order("o1", "G", "A"), order("o2", "A", "B")};
-  CHECK(finds(config, "wait for each other", true));
+  CHECK(finds(config, "order constraints form a cycle", true));
   config.orders = {order("o1", "C", "A"), order("o2", "A", "B")};
-  CHECK(finds(config, "wait for each other", true));
+  CHECK(finds(config, "order constraints form a cycle", true));
 }
 
 TEST_CASE("validate: stop orders count the other way round", "[model]") {
@@ -51,24 +51,24 @@ TEST_CASE("validate: stop orders count the other way round", "[model]") {
   stops.first = "A";
   stops.then = "D";
   config.orders[1] = stops;
-  CHECK(finds(config, "wait for each other", true));
+  CHECK(finds(config, "order constraints form a cycle", true));
 }
 
 TEST_CASE("validate: colocation cycles and contradictions", "[model]") {
   ClusterConfig config = test::valid_config();
   config.colocations = {{"c1", "A", "D", Score::infinity()}, {"c2", "D", "A", Score{5}}};
-  CHECK(finds(config, "is placed after the next one", true));
+  CHECK(finds(config, "colocation constraints form a cycle", true));
   config.colocations = {{"c1", "A", "D", Score::infinity()}, {"c2", "A", "D", Score::minus_infinity()}};
   CHECK(finds(config, "contradict each other", true));
   config.colocations = {{"c1", "C", "B", Score::minus_infinity()}};
   CHECK(finds(config, "keeps two members of group G apart", true));
   config.colocations = {{"c1", "A", "A", Score{5}}};
-  CHECK(finds(config, "cannot be placed with itself", true));
+  CHECK(finds(config, "cannot be colocated with itself", true));
   config.colocations = {{"c1", "A", "G", Score::infinity()}, {"c2", "D", "A", Score::infinity()}};
   CHECK(validate(config).empty());
   // No member waits for itself, but a group is placed as a whole.
   config.colocations = {{"c1", "C", "A", Score::infinity()}, {"c2", "A", "B", Score::infinity()}};
-  CHECK(finds(config, "is placed after the next one", true));
+  CHECK(finds(config, "colocation constraints form a cycle", true));
 }
 
 TEST_CASE("validate: a chain of 1,000 orders is walked without deep recursion", "[model][S15]") {
@@ -81,5 +81,5 @@ TEST_CASE("validate: a chain of 1,000 orders is walked without deep recursion", 
   }
   CHECK(validate(config).empty());
   config.orders.push_back(order("back", "R899", "R0"));
-  CHECK(finds(config, "wait for each other", true));
+  CHECK(finds(config, "order constraints form a cycle", true));
 }

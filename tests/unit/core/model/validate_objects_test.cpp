@@ -31,7 +31,7 @@ TEST_CASE("validate: ids have a syntax and are used once over all kinds", "[mode
   CAPTURE(id);
   ClusterConfig config = test::valid_config();
   config.primitives[0].id = id;
-  CHECK(finds(config, "is not an id of a resource", true));
+  CHECK(finds(config, "is not a valid resource id", true));
 }
 
 TEST_CASE("validate: an id of 64 characters is the longest", "[model]") {
@@ -39,7 +39,7 @@ TEST_CASE("validate: an id of 64 characters is the longest", "[model]") {
   config.primitives[0].id = std::string(limits::id_length, 'a');
   CHECK(validate(config).empty());
   config.primitives[0].id += "a";
-  CHECK(finds(config, "is not an id", true));
+  CHECK(finds(config, "is not a valid resource id", true));
 }
 
 TEST_CASE("validate: the same id twice, whatever the kinds", "[model]") {
@@ -74,7 +74,7 @@ TEST_CASE("validate: groups", "[model]") {
   config.groups[1].members = {"A", "A"};
   CHECK(finds(config, "has A twice", true));
   config.groups[1].members = {"G"};
-  CHECK(finds(config, "member 'G' is no resource", true));
+  CHECK(finds(config, "member 'G' is not a resource", true));
   config.groups[1].members = {};
   CHECK(finds(config, "has no member", true));
 }
@@ -90,7 +90,7 @@ TEST_CASE("validate: fence levels", "[model]") {
   config.levels = {{NodeId{1}, 1, {}}};
   CHECK(finds(config, "has no device", true));
   config.levels = {{NodeId{1}, 1, {"vmfence"}}, {NodeId{1}, 1, {"vmfence"}}};
-  CHECK(finds(config, "is there twice", true));
+  CHECK(finds(config, "is defined twice", true));
   config.levels = {{NodeId{3}, 1, {"vmfence"}}};
   CHECK(finds(config, "no such node", true));
 }
@@ -100,7 +100,7 @@ TEST_CASE("validate: more than 1,000 resources are refused", "[model][S22]") {
   for (std::size_t i = 0; i <= limits::resources; ++i) {
     config.primitives.push_back({"R" + std::to_string(i), {"ocf", "duet", "Dummy"}, {}, {}, {}});
   }
-  CHECK(finds(config, "more than the limit of 1000", true));
+  CHECK(finds(config, "exceed the limit of 1000", true));
 }
 
 TEST_CASE("validate: no more operations and constraints than the other node would read", "[model][S22]") {
@@ -112,10 +112,10 @@ TEST_CASE("validate: no more operations and constraints than the other node woul
     operation.interval = std::chrono::hours{i};
     config.primitives.front().operations.push_back(operation);
   }
-  CHECK(finds(config, "operations are more than the limit of 64", true));
+  CHECK(finds(config, "operations exceed the limit of 64", true));
   config = test::valid_config();
   for (std::size_t i = 0; i <= limits::constraints; ++i) {
     config.locations.push_back({"L" + std::to_string(i), id, NodeId{1}, Score{1}, {}});
   }
-  CHECK(finds(config, "location constraints are more than the limit of 10000", true));
+  CHECK(finds(config, "location constraints exceed the limit of 10000", true));
 }

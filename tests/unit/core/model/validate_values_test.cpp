@@ -113,11 +113,11 @@ TEST_CASE("validate: sizes and bytes of parameters", "[model][S15]") {
   CHECK(finds(config, "is not UTF-8 text", true));
   for (const auto* name : {"", "a b", "a=b", "a\nb"}) {
     parameters = {{name, "1"}};
-    CHECK(finds(config, "is not the name of a parameter", true));
+    CHECK(finds(config, "is not a valid parameter name", true));
   }
   parameters.clear();
   for (std::size_t i = 0; i <= limits::parameters_per_resource; ++i) parameters["p" + std::to_string(i)] = "1";
-  CHECK(finds(config, "more than the limit of 256", true));
+  CHECK(finds(config, "exceed the limit of 256", true));
 }
 
 TEST_CASE("validate: operations", "[model]") {
@@ -130,10 +130,10 @@ TEST_CASE("validate: operations", "[model]") {
   CHECK(finds(config, "monitor with intervals 10s, 10s", true));
   operations = {monitor};
   operations[0].interval = -1s;
-  CHECK(finds(config, "negative time", true));
+  CHECK(finds(config, "negative duration", true));
   operations[0].interval = 10s;
   operations[0].timeout = Duration{0};
-  CHECK(finds(config, "time-out 0", false));
+  CHECK(finds(config, "timeout 0", false));
   operations = {Operation{}};
   operations[0].action = "moniter";
   CHECK(finds(config, "'moniter' is not an operation", true));
@@ -143,7 +143,7 @@ TEST_CASE("validate: operations", "[model]") {
   operations[0].interval = Duration{0};
   operations[0].action = "stop";
   operations[0].on_fail = OnFail::standby;
-  CHECK(finds(config, "on-fail=standby makes no sense for stop", false));
+  CHECK(finds(config, "on-fail=standby is not valid for stop", false));
 }
 
 TEST_CASE("validate: a start-delay that has no effect is told", "[model]") {
@@ -158,7 +158,7 @@ TEST_CASE("validate: a start-delay that has no effect is told", "[model]") {
   CHECK(finds(config, "A: start-delay of monitor has no effect: only a recurring monitor has one", false));
   config.primitives[0].operations.clear();
   config.devices[0].operations = {monitor};
-  CHECK(finds(config, "vmfence: start-delay has no effect: a fence device is checked at once", false));
+  CHECK(finds(config, "vmfence: start-delay has no effect: a fence device is checked immediately", false));
 }
 
 TEST_CASE("validate: agents and fence devices", "[model][E15]") {

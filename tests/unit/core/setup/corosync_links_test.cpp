@@ -28,9 +28,9 @@ TEST_CASE("corosync_links: what cannot be a link is refused and changes nothing"
     const char* says;
   };
   const auto row = GENERATE(values<Row>({
-      {"one node only", {{"server1", "10.8.0.11"}}, {}, "no address of server4"},
-      {"none", {}, {}, "address of each node"},
-      {"twice", {{"server1", "10.9.0.11"}, {"server4", "10.8.0.14"}}, {}, "10.9.0.11 is there twice"},
+      {"one node only", {{"server1", "10.8.0.11"}}, {}, "no address for server4"},
+      {"none", {}, {}, "address for each node"},
+      {"twice", {{"server1", "10.9.0.11"}, {"server4", "10.8.0.14"}}, {}, "10.9.0.11 is used twice"},
       {"loopback", {{"server1", "127.0.1.1"}, {"server4", "10.8.0.14"}}, {}, "cannot be the address of server1"},
       {"families", {{"server1", "fd00::1"}, {"server4", "10.8.0.14"}}, {}, "IPv4 and an IPv6"},
       {"unknown node", {{"server2", "10.8.0.11"}, {"server4", "10.8.0.14"}}, {}, "did you mean 'server1'?"},

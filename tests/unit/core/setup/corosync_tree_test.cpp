@@ -36,16 +36,17 @@ TEST_CASE("corosync_tree: errors name the line and what was expected", "[setup]"
   const auto row = GENERATE(values<Row>({
       {"totem {\n\ntoken 5\n}", "line 3", "'token 5' is neither"},
       {"totem {\n", "line 1", "'totem', which begins in line 1, is not closed"},
-      {"}\n", "line 1", "no section"},
+      {"}\n", "line 1", "no matching section"},
       {"totem {\n} }\n", "line 2", "neither"},
-      {"totem { version: 2 }\n", "line 1", "new line"},
-      {"{\n}\n", "line 1", "is no name"},
-      {"totem.token: 5\n", "line 1", "is no name"},
+      {"totem { version: 2 }\n", "line 1", "last character on its line"},
+      {"{\n}\n", "line 1", "is not a valid name"},
+      {"totem.token: 5\n", "line 1", "is not a valid name"},
       {"a: 1\nb\x01: 2\n", "line 2", "control character"},
       {std::string{"a: 1\0logfile: x\n", 16}, "line 1", "control character"},
       {"a: " + std::string(508, 'x') + "\n", "line 1", "511 bytes, at most 510"},
       {"a{\na{\na{\na{\na{\na{\na{\na{\na{\n}}}}}}}}}", "line 9", "too deeply"},
-      {std::string(200, 's') + "{\n" + std::string(53, 'o') + ":\n}\n", "line 2", "too long together"},
+      {std::string(200, 's') + "{\n" + std::string(53, 'o') + ":\n}\n", "line 2",
+       "including its sections, is too long"},
   }));
   CAPTURE(row.text);
   const auto conf = read_conf(row.text);

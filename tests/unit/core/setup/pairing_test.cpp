@@ -92,11 +92,12 @@ TEST_CASE("pairing: a code counts once, for ten minutes, and for five tries", "[
     const auto answer = offer.accept(now, from, caller_proof(key, from));
     return answer ? std::string{} : answer.error().what + ": " + answer.error().why + ": " + answer.error().fix;
   };
-  CHECK_THAT(why(start, session), Catch::Contains("has given none") && Catch::Contains("on server4: duet token"));
+  CHECK_THAT(why(start, session),
+             Catch::Contains("no code has been generated") && Catch::Contains("on server4: duet token"));
   offer.open(key, start);
   CHECK(why(start + 10min, session).empty());
   CHECK_THAT(why(start + 10min + 1ns, session),
-             Catch::Contains("server4 refused the code: it was made 10 minutes ago"));
+             Catch::Contains("server4 refused the code: it was generated 10 minutes ago"));
   CHECK(why(start + 9min, session).empty());  // the same machine again: its answer may have been lost
   PairingSession other = session;
   other.caller = std::string(64, 'c');

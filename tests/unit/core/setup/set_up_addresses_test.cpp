@@ -45,7 +45,8 @@ TEST_CASE("set_up_addresses: names that cannot carry a link", "[setup][E10]") {
   SECTION("127.0.1.1") {
     nodes[1].facts->names[1] = {"server4", {"127.0.1.1"}, "/etc/hosts line 2"};
     CHECK(told(plan_links(wanted_cluster(), nodes)) ==
-          "'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2) / the cluster link would talk to itself / "
+          "'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2) / the other node cannot reach a loopback "
+          "address / "
           "remove that line, or: duet cluster setup TestCluster server1 server4 addr=192.168.122.14\n");
   }
   SECTION("another machine's") {
@@ -56,8 +57,7 @@ TEST_CASE("set_up_addresses: names that cannot carry a link", "[setup][E10]") {
   }
   SECTION("none") {
     nodes[1].facts->names.pop_back();
-    CHECK_THAT(told(plan_links(wanted_cluster(), nodes)),
-               Catch::Contains("neither node knows an address of 'server4'"));
+    CHECK_THAT(told(plan_links(wanted_cluster(), nodes)), Catch::Contains("neither node can resolve 'server4'"));
   }
 }
 
@@ -85,7 +85,7 @@ TEST_CASE("set_up_addresses: given ones are names or numbers, as many for each n
   wanted.nodes[1].addresses = {"10.9.0.11", "nobody"};
   CHECK(told(plan_links(wanted, nodes)) ==
         "server4 has no address 10.9.0.11 that others can reach / it has 192.168.122.14/24 on enp1s0, 10.9.0.14/24 on "
-        "enp2s0 / \nneither node knows 'nobody' /  / \n");
+        "enp2s0 / \nneither node can resolve 'nobody' /  / \n");
 }
 
 }  // namespace duet::setup

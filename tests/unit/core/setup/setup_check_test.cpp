@@ -126,7 +126,7 @@ TEST_CASE("setup_check: machines that say nothing, and a wrong number of them", 
   nodes[1].facts = nodes[0].facts;
   nodes[1].facts->names[1].addresses = {"192.168.122.11"};
   CHECK(said(plan_set_up(wanted_cluster(), nodes, nowhere)) ==
-        std::vector<std::string>{"192.168.122.11 is there twice"});
+        std::vector<std::string>{"192.168.122.11 is used twice"});
 }
 
 TEST_CASE("setup_check: the same command again changes nothing", "[setup]") {

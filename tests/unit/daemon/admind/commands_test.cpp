@@ -92,7 +92,7 @@ TEST_CASE("commands: a corosync.conf that one node gets later has to be read the
   const auto result = pair.run(ChangeCorosync{{}, {}, true});
   REQUIRE(result.error);
   CHECK(result.error->code == Errc::unknown_result);
-  CHECK(pair.lines.text.find("when all nodes have it, duet cluster reload corosync") != std::string::npos);
+  CHECK(pair.lines.text.find("once all nodes have it: duet cluster reload corosync") != std::string::npos);
 }
 
 TEST_CASE("commands: a new key for corosync is random and the same on both nodes", "[admind]") {
@@ -133,7 +133,7 @@ TEST_CASE("commands: every node keeps a secret, one that was away gets it with t
   pair.server4.reachable = false;
   const auto first = pair.run(KeepSecret{"one"});
   REQUIRE_FALSE(first.error);
-  CHECK_THAT(pair.lines.text, Catch::StartsWith("server4: has not got the secrets of the agents"));
+  CHECK_THAT(pair.lines.text, Catch::StartsWith("server4: did not receive the agent secrets"));
   CHECK(pair.server4.machine.files[FileKind::agent_secrets].empty());
   pair.server4.reachable = true;
   const auto second = pair.run(KeepSecret{"two"});

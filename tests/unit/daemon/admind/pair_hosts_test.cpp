@@ -186,12 +186,12 @@ TEST_CASE("pairing: a stranger does not learn why a password was refused", "[adm
   wanted.first_use = true;
   for (const char* const reason : {"the user is not in the group haclient", "the account has expired"}) {
     scene.pair.server4.machine.refuse = [&](const MachineOrderBody&) {
-      return Error{Errc::not_permitted, "the password is refused", reason};
+      return Error{Errc::not_permitted, "the password was rejected", reason};
     };
     const auto result = scene.ask(wanted);
     REQUIRE(result.nodes.size() == 1);
     REQUIRE(result.nodes[0].error);
-    CHECK(result.nodes[0].error->what == "the password is refused");
+    CHECK(result.nodes[0].error->what == "the password was rejected");
     CHECK(result.nodes[0].error->why == "the log of that machine has the reason");
   }
 }
