@@ -35,7 +35,7 @@ Failure reply_failure(const Error& error) {
   Failure what = to_failure(error);
   if (error.code == Errc::dangerous && what.fix.empty()) {
     what.id = "E20";
-    what.fix = "add --yes if that is meant";
+    what.fix = "add --yes to proceed";
   }
   return what;
 }
@@ -54,6 +54,25 @@ bool mentions(std::string_view line, std::string_view word) {
   return false;
 }
 
+/// The steps of a preview. Their lines have the same fixed form in every version of the daemon.
+struct PreviewSteps {
+  std::vector<OutageStep> planned;  ///< "Stop VIP server1"
+  std::vector<OutageStep> waiting;  ///< "Waits: Start VIP server4: REASON"
+};
+
+PreviewSteps steps_in(std::string_view preview) {
+  PreviewSteps steps;
+  for (const auto line : split(preview, '\n')) {
+    const auto words = split(line, ' ');
+    const bool waits = words.size() > 3 && words[0] == "Waits:";
+    if (!waits && words.size() != 3) continue;
+    const std::size_t verb = waits ? 1 : 0;
+    if (words[verb] != "Stop" && words[verb] != "Start") continue;
+    (waits ? steps.waiting : steps.planned).push_back({words[verb] == "Start", ObjectId{words[verb + 1]}});
+  }
+  return steps;
+}
+
 /// --safe: what the daemon says would happen must not touch resources that were not named.
 Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change) {
   auto reply = send_change(shell, call, change.body, true);
@@ -62,41 +81,29 @@ Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& cha
   if (!view) return tl::unexpected(view.error());
   std::vector<std::string> others;
   const bool moving_is_fine = call.has("no-strict");
+  const PreviewSteps steps = steps_in(reply->preview);
   for (const auto& primitive : (*view)->effective.primitives) {
     const auto& own = change.goal.ids;
     if (std::find(own.begin(), own.end(), primitive.id) != own.end()) continue;
-    bool stops = false;
-    bool starts = false;
-    for (const auto line : split(reply->preview, '\n')) {
-      if (!mentions(line, primitive.id)) continue;
-      stops = stops || line.find("top") != std::string_view::npos;
-      starts = starts || line.find("tart") != std::string_view::npos;
-    }
+    const auto has = [&](const std::vector<OutageStep>& list, bool start) {
+      return std::any_of(list.begin(), list.end(),
+                         [&](const OutageStep& step) { return step.start == start && step.resource == primitive.id; });
+    };
+    const bool stops = has(steps.planned, false) || has(steps.waiting, false);
+    const bool starts = has(steps.planned, true);
     if (stops && !(starts && moving_is_fine)) others.push_back(primitive.id);
   }
   if (others.empty()) return {};
   return failure({.code = Exit::dangerous,
                   .what = fmt::format("this would also stop {}", join(others, ", ")),
-                  .fix = "leave out --safe if that is meant; duet ... --dry-run shows it"});
-}
-
-/// Of the lines of a preview: "Stop VIP server1".
-std::vector<OutageStep> steps_in(std::string_view preview) {
-  std::vector<OutageStep> steps;
-  for (const auto line : split(preview, '\n')) {
-    const auto words = split(line, ' ');
-    if (words.size() == 3 && (words[0] == "Stop" || words[0] == "Start")) {
-      steps.push_back({words[0] == "Start", ObjectId{words[1]}});
-    }
-  }
-  return steps;
+                  .fix = "omit --safe to proceed; --dry-run shows what would happen"});
 }
 
 Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Change& change) {
   auto reply = send_change(shell, call, change.body, true);
   if (!reply) return tl::unexpected(reply.error());
   // Without a timeline, as of a file, there is just no estimate.
-  if (const auto events = shell.events(0)) reply->preview += expected_outage(steps_in(reply->preview), *events);
+  if (const auto events = shell.events(0)) reply->preview += expected_outage(steps_in(reply->preview).planned, *events);
   if (shell.format == Format::json) {
     shell.out(result_json({.changed = false, .dry_run = true, .reply = *reply}));
     return Exit::ok;
@@ -263,7 +270,7 @@ Outcome<void> confirm(Shell& shell, std::string_view what, std::string_view name
     return {};
   }
   if (!shell.machine().input_is_terminal) {
-    return failure({.code = Exit::dangerous, .what = std::string{what}, .fix = "add --yes if that is meant"});
+    return failure({.code = Exit::dangerous, .what = std::string{what}, .fix = "add --yes to proceed"});
   }
   shell.note(fmt::format("{}\nType {} to continue: ", what, name));
   const auto typed = shell.machine().read_line(false);

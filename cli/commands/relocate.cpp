@@ -86,7 +86,7 @@ Outcome<void> check_others(const ClusterView& view, const Invocation& call, cons
   if (others.empty()) return {};
   return failure({.code = Exit::dangerous,
                   .what = fmt::format("this would also stop or move {}", join(others, ", ")),
-                  .fix = "leave out --safe if that is meant; duet resource relocate dry-run shows it"});
+                  .fix = "omit --safe to proceed; duet resource relocate dry-run shows what would happen"});
 }
 
 Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<MoveResource>& moves,

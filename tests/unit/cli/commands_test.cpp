@@ -211,8 +211,8 @@ TEST_CASE("stonith create: warns of a device without proof, reads secrets from s
   CHECK(edit_of<CreateDevice>(daemon).device.parameters.at("passwd") == "secret:" + std::string(32, '0'));
   CHECK(daemon.admind.secrets == std::vector<std::string>{"topsecret"});
   CHECK(daemon.requests[0].command.find("topsecret") == std::string::npos);
-  CHECK(done.err.find("Warning: 'server5' is no node of this cluster") != std::string::npos);
-  CHECK(done.err.find("Warning: second: no proof from server1: no host answered\n") != std::string::npos);
+  CHECK(done.err.find("Warning: 'server5' is not a node of this cluster") != std::string::npos);
+  CHECK(done.err.find("Warning: second: the device check failed on server1: no host answered\n") != std::string::npos);
   const auto config = duet(daemon, "stonith config second").out;
   CHECK(config.find("passwd=<hidden>") != std::string::npos);
   CHECK(duet(daemon, "stonith config second --output-format=cmd").out.find("passwd=-") != std::string::npos);
@@ -261,7 +261,7 @@ TEST_CASE("stonith update: what changes is tried before the commit, the rest of 
   CHECK(refused.err ==
         "Error: vmfence: no answer on server4; nothing is changed\n"
         "  Why:  its login failed\n"
-        "  Fix:  mend it; without proof: --no-proof\n");
+        "  Fix:  check the device and its parameters; to skip this test: --no-proof\n");
   CHECK(daemon.requests.empty());
   REQUIRE(daemon.tried.size() == 1);
   CHECK(daemon.tried[0].parameters.at("ipport") == "1300");
@@ -272,7 +272,7 @@ TEST_CASE("stonith update: what changes is tried before the commit, the rest of 
   daemon.trial[1] = {server4, TrialFault::not_tried, "", "", "it is not in the cluster"};
   const Printed alone = duet(daemon, "stonith update vmfence ipport=1302");
   CHECK(alone.code == 0);
-  CHECK_THAT(alone.err, Catch::Contains("Warning: vmfence is not tried on server4: it is not in the cluster\n"));
+  CHECK_THAT(alone.err, Catch::Contains("Warning: vmfence was not tested on server4: it is not in the cluster\n"));
 }
 
 TEST_CASE("stonith create: the words for each thing that a trial finds", "[cli][stonith][E12][E13][E16]") {
@@ -383,8 +383,8 @@ TEST_CASE("stonith create: what has no effect here is taken with a warning", "[c
   const auto done = duet(daemon, "stonith create v fence_xvm pcmk_off_retries=3 pcmk_action_limit=-1 --no-proof");
   CHECK(done.code == 0);
   CHECK(done.err ==
-        "Warning: pcmk_action_limit has no effect: a device gets one order at a time\n"
-        "Warning: pcmk_off_retries has no effect: fencing is tried until it succeeds\n");
+        "Warning: pcmk_action_limit has no effect: a device runs one action at a time\n"
+        "Warning: pcmk_off_retries has no effect: fencing is retried until it succeeds\n");
 }
 
 TEST_CASE("stonith delete: the last device goes only with --yes", "[cli][stonith]") {
@@ -522,16 +522,16 @@ TEST_CASE("dry run: shows the daemon's preview of edits and asks for nothing els
 TEST_CASE("stonith cancel, config adopt: one node is asked to leave the other alone, or to give way", "[cli]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  CHECK(duet(daemon, "stonith cancel server4").out == "Node: server4 is fenced no more\n");
+  CHECK(duet(daemon, "stonith cancel server4").out == "Node: server4 fencing cancelled\n");
   CHECK(std::get<StopFencing>(std::get<ClusterAction>(daemon.requests.back().body)).target == server4);
   CHECK(duet(daemon, "stonith cancel server9").code == 105);
   daemon.view.state.fork = "two branches";
   CHECK(
-      duet(daemon, "why health").out.find("two branches\n    next: on the node that gives way: duet config adopt\n") !=
+      duet(daemon, "why health").out.find("two branches\n    next: on the node whose changes are to be discarded: duet config adopt\n") !=
       std::string::npos);
   CHECK(duet(daemon, "config adopt").code == 107);
   REQUIRE(daemon.requests.size() == 1);
-  CHECK(duet(daemon, "config adopt --yes").out == "server1 joins again with the other node's configuration\n");
+  CHECK(duet(daemon, "config adopt --yes").out == "server1 rejoins with the other node's configuration\n");
   CHECK(std::holds_alternative<GiveUpBranch>(std::get<ClusterAction>(daemon.requests.back().body)));
   daemon.view.state.nodes[server4].membership = Membership::absent;  // nobody to take a configuration from
   CHECK(duet(daemon, "why health").out.find("two branches\n    next: duet stonith confirm server4\n") !=
@@ -567,6 +567,19 @@ TEST_CASE("safe: refuses what would stop others", "[cli][safe]") {
   daemon.preview = "Stop haproxy server1\nStop VIP server1\nStart haproxy server4\n";
   CHECK(duet(daemon, "resource disable VIP --safe").code == 107);
   CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 0);
+}
+
+TEST_CASE("safe: only the steps of a preview count, not words in names or reasons", "[cli][safe]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.preview = "Stop haproxy startup-node\nStop VIP startup-node\n";
+  CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 107);
+  daemon.preview = "Stop haproxy server1\nWaits: Start haproxy server4: server4 is joining\n";
+  CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 107);
+  daemon.preview = "Waits: Stop haproxy server1: server1 is joining\n";
+  CHECK(duet(daemon, "resource disable VIP --safe").code == 107);
+  daemon.preview = "Stop VIP laptop\nStart haproxy laptop\n";
+  CHECK(duet(daemon, "resource disable VIP --safe").code == 0);
 }
 
 TEST_CASE("changes: silent on stdout, on a terminal one line with the commit, JSON result", "[cli][change]") {
@@ -735,7 +748,7 @@ TEST_CASE("agent-validation: the agent's word counts before anything is sent", "
   daemon.view = tutorial_view();
   const auto refused = duet(daemon, "resource create V IPaddr2 ip=10.9.0.9 nic=nosuch --agent-validation");
   CHECK(refused.code == 1);
-  CHECK_THAT(refused.err, Catch::Contains("Error: V: ocf:heartbeat:IPaddr2 refuses these values\n"));
+  CHECK_THAT(refused.err, Catch::Contains("Error: V: ocf:heartbeat:IPaddr2 rejects these values\n"));
   CHECK_THAT(refused.err, Catch::Contains("Why:  no interface nosuch\n"));
   CHECK(daemon.requests.empty());
   CHECK(duet(daemon, "resource create V IPaddr2 ip=10.9.0.9 nic=nosuch --disabled").code == 0);  // without it
@@ -774,7 +787,7 @@ TEST_CASE("what comes later says what serves until then", "[cli][E25]") {
   CHECK(watch.code == 64);
   CHECK_THAT(watch.err, Catch::Contains("Fix:  duet status -w\n"));
   CHECK_THAT(duet(daemon, "acl").err, Catch::Contains("haclient"));
-  CHECK_THAT(duet(daemon, "dr").err, Catch::Contains("Why:  it is for one cluster of two nodes\n"));
+  CHECK_THAT(duet(daemon, "dr").err, Catch::Contains("Why:  duet manages a single cluster of two nodes\n"));
 }
 
 TEST_CASE("debug tells what is asked of duetd", "[cli]") {
