@@ -246,7 +246,7 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
   return failed;
 }
 
-Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device) {
+Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device, bool for_commit) {
   const auto findings = ask_nodes(shell, call, device);
   if (!findings) return tl::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {
@@ -254,7 +254,7 @@ Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConf
     shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
                            escape_line(finding.said, line_shown)));
   }
-  if (auto failed = worst_of(*findings, config, device, true)) return failure(std::move(*failed));
+  if (auto failed = worst_of(*findings, config, device, for_commit)) return failure(std::move(*failed));
   return {};
 }
 

@@ -26,7 +26,7 @@ namespace duet::cli {
 /// warning. Errors: what a node found to be wrong (E02 no agent there, E12 nobody answers, E13 another key, E14 no such
 /// machine, E16 the map names another machine), or no trial was possible.
 [[nodiscard]] Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
-                                       const FenceDevice& device);
+                                       const FenceDevice& device, bool for_commit = true);
 
 /// Before somebody's word that `node` is off: 107 if a device that covers it says, asked now, that it is on. A device
 /// that does not answer, or is none of this node's business, says nothing.

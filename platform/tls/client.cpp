@@ -40,7 +40,7 @@ constexpr Errc reached_ourselves = Errc::exists;
 Error connect_error(const Place& place, int error) {
   if (error == ECONNREFUSED) {
     return {Errc::not_running, place.no_answer("connection refused"), "duet-admind is not running there",
-            fmt::format("on {}: systemctl enable --now duet-admind", place.name)};
+            fmt::format("on {}: systemctl enable --now duet-admind", place.name), MessageId::connection_refused};
   }
   if (error == EHOSTUNREACH || error == EACCES || error == EPERM) {
     return {Errc::timeout, place.no_answer(std::strerror(error)),
@@ -48,9 +48,9 @@ Error connect_error(const Place& place, int error) {
             "if it is running, " + place.open_firewall()};
   }
   if (error == ETIMEDOUT) {
-    return {Errc::timeout, place.no_answer("time-out"),
+    return {Errc::timeout, place.no_answer("timed out"),
             fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", place.name, place.endpoint.port),
-            place.open_firewall()};
+            place.open_firewall(), MessageId::connection_timed_out};
   }
   return {Errc::backend, place.no_answer(std::strerror(error)), "this machine cannot send to that address",
           "check its addresses and routes: ip route get " + place.endpoint.address};

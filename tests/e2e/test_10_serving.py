@@ -70,9 +70,9 @@ def test_changed_device_is_proven_anew(c):
            f"server4 was not asked: {done.returncode} {done.stderr}")
     expect("timeout" not in c.duet("server4", "stonith config vmfence").stdout, "it was changed all the same")
     c.duet("server1", wrong + " --no-proof")
-    c.wait(lambda: "no proof" in c.text_status("server4"), 10, "server4 shows it, too")
+    c.wait(lambda: "failing, last checked" in c.text_status("server4"), 10, "server4 shows it, too")
     done = c.duet("server4", "stonith update vmfence key_file=")
-    expect("no proof" not in done.stderr, f"not proven: {done.stderr}")
+    expect("device check failed" not in done.stderr, f"not proven: {done.stderr}")
     c.wait_settled()
     expect(c.unit_start("server1") == served, "haproxy was restarted")
 

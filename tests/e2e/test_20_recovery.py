@@ -72,7 +72,7 @@ for _ in range(100):
         entry = json.loads(line)
         at = int(entry.get("_SOURCE_REALTIME_TIMESTAMP", entry["__REALTIME_TIMESTAMP"])) / 1e6
         told = str(entry.get("MESSAGE", ""))
-        if at >= killed and ("its main process has ended" in told or "unit haproxy.service is" in told):
+        if at >= killed and ("main process exited" in told or "unit haproxy.service is" in told):
             print(1000 * (at - killed))
             sys.exit(0)
 sys.exit("duet-execd did not see it")

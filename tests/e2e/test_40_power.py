@@ -30,7 +30,7 @@ def told_by(c, survivor, gap):
     told = json.loads(c.duet(survivor, "events --output-format=json").stdout)
     story = [event for event in told["events"] if event["number"] in told["fail_over"]["events"]]
     texts = [f"{event['node']} {event['subject']} {event['text']}" for event in story]
-    steps = ("server1  lost: ", "server1  is to be fenced: ", "server1 vmfence switched off",
+    steps = ("server1  lost: ", "server1  is to be fenced: ", "server1 vmfence powered off",
              "server1 vmfence fenced: verified off", "server1  known to be down", f"{survivor} VIP started",
              f"{survivor} haproxy started")
     places = [next((i for i, text in enumerate(texts) if text.startswith(step)), None) for step in steps]
@@ -42,7 +42,7 @@ def told_by(c, survivor, gap):
     # The begin is known up to the time that an idle corosync holds its token (0.56 s of a token time of 3 s).
     figure("power cut: 'served after' of duet events, off by",
            abs(told["fail_over"]["served_after_ms"] / 1000 - gap), 1)
-    expect("\nServed after " in c.duet(survivor, "events").stdout, "events does not end with the sum")
+    expect("\nService restored after " in c.duet(survivor, "events").stdout, "events does not end with the sum")
 
 
 def _cut_power(c, longer):

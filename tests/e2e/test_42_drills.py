@@ -69,5 +69,5 @@ def test_refusals(c):
     c.duet("server4", "property set maintenance-mode=true")
     done = c.duet("server4", "crash-test server1 --method=poweroff --yes", check=False)
     c.duet("server4", "property set maintenance-mode=false")
-    expect(done.returncode == 107 and "something is wrong" in done.stderr, f"{done.returncode} {done.stderr}")
+    expect(done.returncode == 107 and "cluster is unhealthy" in done.stderr, f"{done.returncode} {done.stderr}")
     expect(c.boots() == boots, "a node went down")

@@ -66,7 +66,7 @@ def test_a_start_that_fails_says_why(c):
         machine.switch(_change(2))
         refused = _refusal(machine.control, "start")
         print(f"      {refused}")
-        expect("corosync.service does not start" in str(refused) and "token" in refused.why, str(refused))
+        expect("corosync.service failed to start" in str(refused) and "token" in refused.why, str(refused))
         machine.stage(_change(3), corosync_conf=old)
         machine.switch(_change(3))
         machine.control("start")
@@ -85,7 +85,7 @@ def test_full_disk(c):
             c.sh("server4", fill.format(folder))
             refused = _refusal(machine.stage, _change(4), corosync_conf=old + 100 * ("# " + "x" * 90 + "\n"),
                                corosync_key=b"k" * 199 + b"l")
-            expect("No space left" in str(refused) and "make room" in refused.fix, str(refused))
+            expect("No space left" in str(refused) and "free space" in refused.fix, str(refused))
             expect(c.sh("server4", f"cat {CONF}") + "\n" == old, "the file in force has changed")
             left = c.sh("server4", "ls /etc/corosync/*.duet-staged* 2>/dev/null", check=False)
             expect(not left, f"left behind: {left}")

@@ -350,7 +350,9 @@ TEST_CASE("duetd: wherever memory is refused it ends at once, and the next one f
   ipc::Client client = connect();
   CHECK(is_joined(view_when(client, is_joined)));
   CHECK(logged().find("out of memory") != std::string::npos);
+  CHECK(logged().find("corrupt") == std::string::npos);
   CHECK(logged().find("damaged") == std::string::npos);
+  CHECK(logged().find("corrupt") == std::string::npos);
 }
 
 TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writes have no effect", "[duetd][F65]") {
@@ -369,7 +371,7 @@ TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writ
   }
   CHECK(node.duetd->stop(SIGTERM) == 0);
   CHECK_THAT(logged(), Catch::Contains("left the cluster cleanly") && !Catch::Contains("is lost") &&
-                           !Catch::Contains("is gone") && !Catch::Contains("cannot write"));
+                           !Catch::Contains("is gone") && !Catch::Contains("lost the connection") && !Catch::Contains("cannot write"));
 }
 
 TEST_CASE("duetd: root, its own user and the group are administrators, nobody else", "[duetd][V4]") {

@@ -65,7 +65,7 @@ TEST_CASE("notices: by multicast and to the node alone, each counts once", "[due
   heard.loop->run_for(50ms);
   CHECK_THAT(heard.sequences, Catch::UnorderedEquals(std::vector<std::uint64_t>{2, 3}));  // over two sockets
   REQUIRE(heard.refused.size() == 1);
-  CHECK(heard.refused[0].find("10.9.0.2: another key has signed it") != std::string::npos);
+  CHECK(heard.refused[0].find("10.9.0.2: it was signed with a different key") != std::string::npos);
   SECTION("nobody listens once no device wants it") {
     heard.listener.follow({});
     send(xvm::encode_notice(notice(4), key));

@@ -322,7 +322,7 @@ TEST_CASE("execd: an agent gets the secret that its parameter refers to, and nob
   client.send(RunFenceAgent{1, "fence_loud", "off", {{"passwd", reference}}, long_timeout});
   const OpOutcome missing = client.wait_for_end(1).outcome;
   CHECK(missing.status == OpStatus::error);
-  CHECK_THAT(missing.reason, Catch::Contains("the secret of passwd is not on this node: duet cluster sync"));
+  CHECK_THAT(missing.reason, Catch::Contains("the secret of passwd is not on this node: run 'duet cluster sync'"));
   executor.keep_secret(reference, "s3cret");
   client.send(RunFenceAgent{2, "fence_loud", "off", {{"passwd", reference}}, long_timeout});
   CHECK(client.wait_for_end(2).outcome.reason == "got passwd=<hidden>");

@@ -68,7 +68,7 @@ TEST_CASE("cluster stop: refuses to stop the service for good, unless that is wh
   cluster.daemon.view.state.nodes[server4].membership = Membership::absent;
   const auto refused = cluster.run("cluster stop");
   CHECK(refused.code == 107);
-  CHECK(refused.err == "Error: this would stop hagroup on the only online node\n  Fix:  add --yes if that is meant\n");
+  CHECK(refused.err == "Error: this would stop hagroup on the only online node\n  Fix:  add --yes to proceed\n");
   CHECK(cluster.daemon.admind.requests.empty());
   CHECK(cluster.run("cluster stop server4").code == 0);
   CHECK(cluster.run("cluster stop --yes").code == 0);
@@ -227,7 +227,7 @@ TEST_CASE("quorum: options, and going on without the other node", "[cli][quorum]
   cluster.daemon.view = states().at("waiting-for-all")();
   const auto asked = cluster.run("quorum unblock");
   CHECK(asked.code == 107);
-  CHECK_THAT(asked.err, Catch::Contains("Before any resource starts here server4 is fenced"));
+  CHECK_THAT(asked.err, Catch::Contains("No resource starts here until server4 is fenced"));
   CHECK(cluster.daemon.admind.requests.empty());
   CHECK(cluster.run("quorum unblock --yes").out == "Quorum unblocked\n");
   CHECK(std::holds_alternative<UnblockQuorum>(cluster.daemon.admind.requests.back()));

@@ -110,8 +110,8 @@ TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict"
   CHECK_FALSE(orders[1].fault.only_check);
   CHECK_THAT(done.err, Contains("server1 runs VIP, haproxy.") && Contains("server4 should fence it and take over"));
   CHECK_THAT(done.out, Contains("    3.150 s  server4: VIP started\n    3.250 s  server4: haproxy started\n"));
-  CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s; fenced: server1; never on both nodes (") &&
-                           Contains(" looks); pair whole again after "));
+  CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s; fenced: server1; never active on both nodes (") &&
+                           Contains(" samples); both nodes online after "));
 }
 
 TEST_CASE("crash-test: nothing is harmed unless everything speaks for it", "[cli][drill]") {
@@ -128,7 +128,7 @@ TEST_CASE("crash-test: nothing is harmed unless everything speaks for it", "[cli
   refused("server1 --method=sysrq --yes", "this machine is a container");
   pair.refusal.reset();
   pair.daemon.view.state.nodes[server1].membership = Membership::absent;
-  refused("server1 --method=poweroff --yes", "no drill while something is wrong already");
+  refused("server1 --method=poweroff --yes", "cannot run a crash test while the cluster is unhealthy");
 }
 
 TEST_CASE("crash-test: the node that stays must be able to take over", "[cli][drill]") {
@@ -142,7 +142,7 @@ TEST_CASE("crash-test: the node that stays must be able to take over", "[cli][dr
   };
   const ClusterView well = view;
   view.devices[1].known = false;  // that server1 can fence is no help
-  refused("server4 has not proven yet that it can fence server1");
+  refused("server4 has not yet verified that it can fence server1");
   view = well;
   view.effective.primitives[1].meta["is-managed"] = "false";
   refused("server4 could not take over everything from server1\n    haproxy: ");
@@ -166,7 +166,7 @@ TEST_CASE("crash-test: doctor is asked before anything is harmed", "[cli][drill]
   };
   const auto done = duet(pair.daemon, "crash-test server1 --method=poweroff --yes");
   CHECK(done.code == 107);
-  CHECK_THAT(done.err, Contains("no drill while 'duet doctor' finds errors\n") && Contains("server1 firewall ERROR"));
+  CHECK_THAT(done.err, Contains("cannot run a crash test while 'duet doctor' reports errors\n") && Contains("server1 firewall ERROR"));
   CHECK_FALSE(pair.harmed);
 }
 
@@ -175,7 +175,7 @@ TEST_CASE("crash-test: an answer that is lost with the node is no refusal", "[cl
   pair.answer_lost = true;
   const auto done = duet(pair.daemon, "crash-test server1 --method=sysrq --yes");
   CHECK(done.code == 0);
-  CHECK_THAT(done.err, Contains("server1 has not answered"));
+  CHECK_THAT(done.err, Contains("server1 did not answer"));
   CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s"));
 }
 
@@ -192,9 +192,9 @@ TEST_CASE("crash-test: a picture shows what was away, and for how long", "[cli][
                    event(16'000, EventKind::resource, "web", "stopped"),
                    event(16'010, EventKind::resource, "web", "started")};
   CHECK(drill_picture(report) ==
-        "  server1  ...............................#########  away 15.000 s\n"
-        "  VIP      .........###############################  away 4.000 s\n"
-        "  web      ################################.#######  away 0.010 s\n");
+        "  server1  ...............................#########  down 15.000 s\n"
+        "  VIP      .........###############################  down 4.000 s\n"
+        "  web      ################################.#######  down 0.010 s\n");
 }
 
 TEST_CASE("crash-test: --dry-run only asks, what is missing or does not fit is a mistake", "[cli][drill]") {
@@ -263,7 +263,7 @@ TEST_CASE("crash-test: who may not read the earlier drills is told so, and sees 
   CHECK(text.code == 77);
   CHECK_THAT(text.out, Contains("sysrq"));
   for (const auto& said : {text, json}) {
-    CHECK_THAT(said.err, Contains("only root reads the reports of earlier drills"));
+    CHECK_THAT(said.err, Contains("only root can read the reports of earlier crash tests"));
     CHECK_THAT(said.err, Contains("Permission denied"));
     CHECK_THAT(said.err, Contains("sudo duet crash-test --list"));
   }

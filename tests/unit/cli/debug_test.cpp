@@ -101,7 +101,7 @@ TEST_CASE("debug-start: a change that is prepared while a node joins stops it on
   Hand hand;
   CHECK(duet(daemon, "resource debug-start VIP", hand.call()).code == 0);
   daemon.view.state.prepared->entry.config.primitives.clear();
-  CHECK_THAT(duet(daemon, "resource debug-start VIP", hand.call()).err, Contains("a change that deletes it"));
+  CHECK_THAT(duet(daemon, "resource debug-start VIP", hand.call()).err, Contains("a pending change deletes it"));
   CHECK(hand.ran.size() == 1);
 }
 

@@ -17,7 +17,7 @@ TEST_CASE("stonith test: each step of each node with its time, what is wrong is 
   CHECK(good.out ==
         "vmfence (fence_xvm)\n"
         "  server1: host and key 12 ms, list of machines 10 ms, Node1 on 11 ms, Node4 off 9 ms\n"
-        "  server4: not tried: it is not in the cluster\n");
+        "  server4: not tested: it is not in the cluster\n");
   CHECK(daemon.requests.empty());
   daemon.trial[1] = {server4, TrialFault::no_answer, "", "", "Invalid response to challenge"};
   const Printed bad = duet(daemon, "stonith test");

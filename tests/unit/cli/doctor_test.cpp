@@ -83,7 +83,7 @@ TEST_CASE("doctor: a healthy pair passes, and what could be seen is what was ask
   const auto& asked = setup_of<DescribeNodes>(pair.daemon);
   REQUIRE(asked.examine);
   CHECK(std::count(asked.examine->units.begin(), asked.examine->units.end(), "haproxy.service") == 1);
-  CHECK_THAT(pair.run("doctor -v").out, Catch::Contains("vmfence answers and tells the power state of each node"));
+  CHECK_THAT(pair.run("doctor -v").out, Catch::Contains("vmfence answers and reports the power state of each node"));
 }
 
 TEST_CASE("doctor: exit codes, areas and nodes", "[cli][doctor]") {

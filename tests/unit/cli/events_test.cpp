@@ -22,7 +22,9 @@ std::vector<ClusterEvent> fail_over() {
        .unix_ms = noon + 1,
        .kind = EventKind::fencing,
        .node = server1,
-       .text = "to be fenced"},
+       .text = "to be fenced",
+       .step = EventStep::to_be_fenced,
+       .reason = "unreachable"},
       {.number = 4,
        .cause = 3,
        .unix_ms = noon + 90,
@@ -76,21 +78,21 @@ TEST_CASE("events: without options the last fail-over, counted from its beginnin
   const auto done = duet(daemon, "events");
   CHECK(done.code == 0);
   CHECK(line_count(done.out) == 9);
-  CHECK_THAT(done.out, Contains("\nserver1 lost, fenced after 3.395s, hagroup on server4 after 3.500s.\n"));
+  CHECK_THAT(done.out, Contains("\nserver1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s.\n"));
   CHECK_THAT(done.out, Contains("    2    +3.300s    3.300s  server1           lost\n"));
   CHECK_THAT(done.out, Contains("    4    +3.390s    0.080s  server1  vmfence  switched off  [3]\n"));
-  CHECK_THAT(done.out, Contains("    7    +3.500s    0.060s  server4  haproxy  started  [5]\nServed after 3.500s\n"));
+  CHECK_THAT(done.out, Contains("    7    +3.500s    0.060s  server4  haproxy  started  [5]\nService restored after 3.500s\n"));
   CHECK_THAT(done.out, !Contains("commit"));
 }
 
 TEST_CASE("status: a fail-over of the last day is told in one sentence", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
-  const std::string sentence = "server1 lost, fenced after 3.395s, hagroup on server4 after 3.500s\n";
-  CHECK_THAT(duet(daemon, "status").out, Contains("\nLast Fail-over:\n  * ") && Contains(sentence));
+  const std::string sentence = "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s\n";
+  CHECK_THAT(duet(daemon, "status").out, Contains("\nLast Failover:\n  * ") && Contains(sentence));
   daemon.events.items[6].text = "start failed: not configured";
-  CHECK_THAT(duet(daemon, "status").out, Contains("server1 lost, fenced after 3.395s\n"));
+  CHECK_THAT(duet(daemon, "status").out, Contains("server1 was fenced after 3.395s (unreachable)\n"));
   daemon.view.now_unix_ms = noon + 25 * 3600 * 1000LL;
-  CHECK_THAT(duet(daemon, "status").out, !Contains("Last Fail-over"));
+  CHECK_THAT(duet(daemon, "status").out, !Contains("Last Failover"));
 }
 
 TEST_CASE("events: a fail-over that has not ended, and one that had nothing to start, are told so", "[cli][events]") {
@@ -98,7 +100,7 @@ TEST_CASE("events: a fail-over that has not ended, and one that had nothing to s
   auto& items = daemon.events.items;
   SECTION("the last start failed") {
     items[6].text = "start failed: not configured";
-    CHECK_THAT(duet(daemon, "events").out, Contains("Not everything has started: duet status\n"));
+    CHECK_THAT(duet(daemon, "events").out, Contains("Some resources have not started; see duet status\n"));
   }
   SECTION("nothing ran there") {
     items.erase(items.begin() + 5, items.begin() + 7);

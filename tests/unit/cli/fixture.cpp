@@ -75,7 +75,7 @@ class FakeConnection final : public Connection {
     }
     if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body)) {
       if (request.based_on && *request.based_on != daemon_.view.committed.position) {
-        reply.error = Error{Errc::refused, "the configuration was changed meanwhile"};
+        reply.error = Error{Errc::refused, "the configuration was changed in the meantime"};
         return reply;
       }
       auto after = apply_edits(daemon_.view.effective, *edits, request.confirmed);
@@ -184,7 +184,7 @@ class FakeCatalog final : public AgentCatalog {
   Outcome<void> validate(const AgentRef& agent, const std::string& id, const Attributes& parameters) override {
     const auto nic = parameters.find("nic");
     if (nic == parameters.end() || nic->second != "nosuch") return {};
-    return cli::failure({.what = id + ": " + agent.text() + " refuses these values", .why = "no interface nosuch"});
+    return cli::failure({.what = id + ": " + agent.text() + " rejects these values", .why = "no interface nosuch"});
   }
   Outcome<AgentOutput> ask(const AgentRef& /*agent*/, const std::string& action,
                            const Attributes& parameters) override {

@@ -55,7 +55,7 @@ TEST_CASE("last move: the commit that took it there, not those around it", "[cli
   for (const auto* id : {"VIP", "hagroup"}) {
     const auto told = duet(cluster.daemon, std::string{"why --last-move "} + id);
     CHECK(told.code == 0);
-    CHECK_THAT(told.out, Contains(std::string{id} + " runs on server4. What takes it there from server1"));
+    CHECK_THAT(told.out, Contains(std::string{id} + " runs on server4. It last moved there from server1"));
     CHECK_THAT(told.out, Contains("commit 15 by root@server1: node standby server1=on\n"));
     CHECK_THAT(told.out, !Contains("commit 14") && !Contains("commit 16"));
   }
@@ -87,7 +87,7 @@ TEST_CASE("last move: what is not on record is not made up", "[cli][why]") {
   Moved cluster;
   const auto told = duet(cluster.daemon, "why --last-move VIP");
   CHECK(told.code == 1);
-  CHECK_THAT(told.out, Contains("Why is not known") && Contains("Not on record: 'duet resource move'"));
+  CHECK_THAT(told.out, Contains("The reason is unknown") && Contains("Not recorded: moves caused by 'duet resource move'"));
   CHECK_THAT(duet(cluster.daemon, "why --last-move VIP --output-format=json").out, Contains("duet.why/1"));
   cluster.daemon.view.state.resources["VIP"] = {};
   CHECK_THAT(duet(cluster.daemon, "why --last-move VIP").out, Contains("VIP has not run yet"));

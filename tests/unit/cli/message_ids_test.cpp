@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "cli/commands/administer.hpp"
 #include "core/setup/pairing.hpp"
 #include "core/setup/set_up_addresses.hpp"
 #include "core/setup/setup_check.hpp"
@@ -92,7 +93,7 @@ std::vector<IdRow> all_rows() {
       {"E07", "resource create VIP Dummy", "Error: VIP exists with other settings"},
       {"E08", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (connection refused)",
        no_answer(setup::NoAnswer::refused)},
-      {"E09", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (time-out)",
+      {"E09", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (timed out)",
        no_answer(setup::NoAnswer::timed_out)},
       {"E10", "cluster setup X server1 server4", "Error: 'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2)",
        fails_with(name_of_itself())},
@@ -116,12 +117,12 @@ std::vector<IdRow> all_rows() {
        "Error: 192.168.122.99 is in use by 52:54:00:ab:cd:ef (answered ARP on server1)", examined},
       {"E23", "resource create web systemd:haproxy",
        "Error: haproxy would not start on server1: haproxy.cfg:31: unknown keyword 'blance'", examined},
-      {"E24", "resource clone VIP", "Error: duet does not have clones"},
+      {"E24", "resource clone VIP", "Error: duet does not support clones"},
       {"E25", "stonith sbd enable", "Error: 'stonith sbd' is not available in this version yet"},
       {"E26", "cluster setup X a b c", "Error: a cluster has exactly two nodes; 3 given"},
       {"E28", "stonith create v fence_xvm passwd=x", "Error: secrets are not taken from the command line"},
       {"W01", "property set stonith-enabled=false",
-       "Warning: fencing is off: if the nodes lose each other both may run hagroup"},
+       "Warning: fencing is disabled: if the nodes lose contact, both may run hagroup"},
       {"W02", "resource create web systemd:nginx", "Warning: nginx.service is enabled at boot on server1"},
       {"W03", "resource create B Dummy",
        "Warning: A and B have no common group or constraint: they may run on different nodes",
@@ -146,6 +147,26 @@ TEST_CASE("messages: every id, with the words of the reference", "[cli][messages
   }
   seen.insert({"E18", "E19", "E27"});  // of the connection: connection_test.cpp
   for (int number = 1; number <= 28; ++number) CHECK(seen.contains(fmt::format("E{:02}", number)));
+}
+
+TEST_CASE("messages: the id is the typed one; the text counts only for an older duet-admind", "[cli][messages]") {
+  CHECK(failure_of(Error{Errc::refused, "any (time-out)", "", "", MessageId::code_refused}).id == "E11");
+  CHECK(failure_of(Error{Errc::refused, "any text"}).id.empty());
+  CHECK(failure_of(Error{Errc::not_running, "server4 does not answer (connection refused)"}).id == "E08");
+  CHECK(failure_of(Error{Errc::timeout, "server4 does not answer (time-out)"}).id == "E09");
+  CHECK(failure_of(Error{Errc::invalid_argument, "any", "the cluster link would talk to itself"}).id == "E10");
+  CHECK(failure_of(Error{Errc::refused, "server4 refused the code"}).id == "E11");
+  const Failure split = failure_of(Error{Errc::not_found, "server4", "is not paired with this node"});
+  CHECK(split.what == "server4 is not paired with this node");
+  CHECK(split.why.empty());
+}
+
+TEST_CASE("messages: without a configuration a resource is not reported as missing", "[cli][messages]") {
+  FakeDaemon daemon = furnished();
+  daemon.view.effective = {};
+  const auto done = duet(daemon, "resource disable VIP");
+  CHECK(done.code == 105);
+  CHECK_THAT(done.err, Catch::StartsWith("Error: cannot look up resource 'VIP': the configuration is not available"));
 }
 
 }  // namespace duet::cli::test

@@ -23,7 +23,7 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        " "
        "list: duet resource agents ocf:heartbeat\n"},
       {"resource create V NoSuchThing", 1, "Error: agent 'ocf:heartbeat:NoSuchThing' is not installed on server1\n"},
-      {"resource create V twin", 109, "Error: 'twin' can be several agents: ocf:alpha:twin, ocf:beta:twin\n"},
+      {"resource create V twin", 109, "Error: 'twin' matches several agents: ocf:alpha:twin, ocf:beta:twin\n"},
       {"resource create V IPaddr2 ip=1 ipp=2", 1,
        "Error: 'ipp' is not a parameter of ocf:heartbeat:IPaddr2\n  Fix:  did you mean 'ip'?  all 5: duet resource "
        "describe IPaddr2\n"},
@@ -54,29 +54,32 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "Error: stonith option 'action' is deprecated and should not be used\n  Fix:  use 'pcmk_off_action', "
        "'pcmk_reboot_action' instead\n"},
       {"stonith create f fence_xvm passwd=topsecret", 1,
-       "Error: secrets are not taken from the command line\n  Why:  other users see the arguments of a program, and "
+       "Error: secrets are not taken from the command line\n  Why:  other users can see a program's arguments, and "
        "the "
-       "shell keeps them\n  Fix:  passwd=@/root/fence.pw  or  passwd=-\n"},
+       "shell saves them in its history\n  Fix:  passwd=@/root/fence.pw  or  passwd=-\n"},
       {"stonith create f fence_xvmm", 1, "did you mean 'fence_xvm'?"},
       {"stonith create f fence_xvm auth=md5", 64,
-       "Error: auth 'md5' of f has a wrong form\n  Fix:  one of: none, sha256\n"},
-      {"stonith create f fence_xvm timeout=soon", 64, "Error: timeout 'soon' of f has a wrong form\n"},
+       "Error: 'md5' is not a valid value for parameter auth of f\n  Why:  the agent declares auth as select\n  Fix:  one of: none, sha256; to use the value anyway, add --force\n"},
+      {"stonith create f fence_xvm timeout=soon", 64, "Error: 'soon' is not a valid value for parameter timeout of f\n"},
       {"stonith create f fence_xvm pcmk_off_timeout=soon", 64, "Error: pcmk_off_timeout 'soon' is not a time\n"},
       {"stonith create f fence_xvm pcmk_host_mapp=x", 1, "did you mean 'pcmk_host_map'?"},
       {"resource clone VIP", 1,
-       "Error: duet does not have clones\n  Why:  it keeps one copy on two nodes\n  Fix:  run such services on both "
+       "Error: duet does not support clones\n  Why:  each resource runs on one node at a time\n  Fix:  run such services on both "
        "nodes "
        "with systemd; see duet help pcs-differences\n"},
-      {"resource create V Dummy clone", 1, "Error: duet does not have clones\n"},
-      {"resource create V Dummy promotable", 1, "Error: duet does not have promotable clones\n"},
-      {"booth setup", 1, "Error: duet does not have tickets between sites\n"},
+      {"resource create V Dummy clone", 1, "Error: duet does not support clones\n"},
+      {"resource create V Dummy promotable", 1, "Error: duet does not support promotable clones\n"},
+      {"resource create app systemd:app.target", 1,
+       "Error: 'systemd:app.target' is a target unit; target units are not supported\n"},
+      {"booth setup", 1, "Error: duet does not support tickets between sites\n"},
       {"constraint location VIP rule score=5 x eq y", 1,
-       "Error: duet does not have rules and resource sets in constraints\n"},
+       "Error: duet does not support rules in constraints\n"},
+      {"constraint order set VIP haproxy", 1, "Error: duet does not support resource sets in constraints\n"},
       {"stonith sbd enable", 64, "Error: 'stonith sbd' is not available in this version yet\n"},
       {"cluster setup X a b c", 64,
        "Error: a cluster has exactly two nodes; 3 given\n  Fix:  duet cluster setup TestCluster server1 server4\n"},
-      {"resource create 1x Dummy", 64, "Error: '1x' is no id of a resource\n"},
-      {"resource create 'a\nb' Dummy", 64, "Error: 'a\\nb' is no id of a resource\n"},
+      {"resource create 1x Dummy", 64, "Error: '1x' is not a valid resource id\n"},
+      {"resource create 'a\nb' Dummy", 64, "Error: 'a\\nb' is not a valid resource id\n"},
       {"resource create V Dummy op monitor interval=abc", 64, "Error: interval 'abc' is not a time\n"},
       {"resource create V Dummy op monitor intervall=5", 64,
        "Error: 'intervall' is not an option of an operation\n  Fix:  did you mean 'interval'?\n"},
@@ -96,8 +99,8 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource create V Dummy meta", 64, "Error: 'meta' needs at least one name=value\n"},
       {"resource create V IPaddr2 ip=1 ip=2", 64, "Error: 'ip' is given twice: '1' and '2'\n"},
       {"resource create V IPaddr2 ip=1 arp_count=many", 64,
-       "Error: arp_count 'many' of V has a wrong form\n  Fix:  a whole number\n"},
-      {"resource create V IPaddr2 ip=1 lvs_support=dunno", 64, "  Fix:  true or false\n"},
+       "Error: 'many' is not a valid value for parameter arp_count of V\n  Why:  the agent declares arp_count as integer\n  Fix:  a whole number; to use the value anyway, add --force\n"},
+      {"resource create V IPaddr2 ip=1 lvs_support=dunno", 64, "  Fix:  true or false; to use the value anyway, add --force\n"},
       {"resource create V stonith:fence_xvm", 64,
        "Error: 'stonith:fence_xvm' is a fence agent\n  Fix:  duet stonith create ID fence_xvm\n"},
       {"resource create V Dummy --before VIP", 64, "Error: --before and --after need --group\n"},
@@ -105,13 +108,13 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource update VIPP ip=1", 105, "  Fix:  did you mean 'VIP'?\n"},
       {"resource update VIP cidr_netmaskk=1", 1, "did you mean 'cidr_netmask'?"},
       {"resource update VIP ip=", 1, "Error: VIP needs parameter 'ip'\n"},
-      {"resource update hagroup ip=1", 64, "Error: group hagroup has no parameters and operations\n"},
+      {"resource update hagroup ip=1", 64, "Error: group hagroup has no parameters or operations\n"},
       {"resource update vmfence ipport=1", 105, "  Fix:  vmfence is a fence device: duet stonith --help\n"},
       {"resource delete nothere", 105, "Error: no resource 'nothere'\n"},
       {"resource move VIP server5", 105, "Error: no node 'server5'\n  Fix:  did you mean 'server"},
       {"resource move nothere", 105, "Error: no resource 'nothere'\n"},
       {"resource ban VIP server1 lifetime=soon", 64, "Error: 'soon' is not a time\n"},
-      {"resource group add 9x VIP", 64, "Error: '9x' is no id of a group\n"},
+      {"resource group add 9x VIP", 64, "Error: '9x' is not a valid group id\n"},
       {"resource group add VIP haproxy", 108, "Error: 'VIP' is the id of a resource\n"},
       {"resource group add other VIP", 1, "Error: cannot add 'VIP' to group other: it is in group hagroup\n"},
       {"resource group add hagroup haproxy haproxy", 64, "Error: 'haproxy' is named twice\n"},
@@ -124,11 +127,11 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "Error: a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]\n"},
       {"constraint order VIP than haproxy", 64, "Error: an order is: [ACTION] A then [ACTION] B\n"},
       {"constraint order VIP then haproxy kind=Maybe", 64, "Error: 'Maybe' is not a kind\n"},
-      {"constraint order promote VIP then haproxy", 1, "Error: duet does not have promotable clones\n"},
+      {"constraint order promote VIP then haproxy", 1, "Error: duet does not support promotable clones\n"},
       {"constraint colocation add VIP haproxy x", 64, "Error: a colocation is: A with B [SCORE]\n"},
       {"constraint delete nothere", 105, "Error: no constraint 'nothere'\n"},
       {"node standby server9", 105, "Error: no node 'server9'\n"},
-      {"node standby --all server1", 64, "Error: --all and node names exclude each other\n"},
+      {"node standby --all server1", 64, "Error: --all cannot be combined with node names\n"},
       {"stonith delete vmfence", 107, "Error: this would delete the last fence device while stonith-enabled=true"},
       {"stonith disable vmfence", 107, "Error: this would disable the last fence device while stonith-enabled=true"},
       {"stonith fence server9", 105, "Error: no node 'server9'\n"},
@@ -139,13 +142,13 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"stonith level add 1 server1 nothere", 105, "Error: no fence device 'nothere'\n"},
       {"resource enable VIP --wait=soon", 64, "Error: --wait=soon is not a time\n"},
       {"status --output-format=yaml", 64, "Error: no output format 'yaml'\n"},
-      {"resource enable VIP --output-format=cmd", 64, "Error: a change has no output as commands\n"},
+      {"resource enable VIP --output-format=cmd", 64, "Error: a change cannot be printed as commands\n"},
       {"resource create V Dummy -f cib.xml --wait", 64, "Error: Cannot use '-f' together with '--wait'\n"},
       {"config --output-format=xml", 64, "Error: only 'duet status' has the classic layout and XML\n"},
-      {"status query resource VIP is-stat x", 64, "Error: no query 'is-stat'\n"},
+      {"status query resource VIP is-stat x", 64, "Error: unknown query 'is-stat'\n"},
       {"status nothere", 105, "Error: no resource 'nothere'\n"},
       {"why nothere", 105, "Error: no resource 'nothere'\n"},
-      {"show x", 64, "Error: 'x' is not the number of a commit\n"},
+      {"show x", 64, "Error: 'x' is not a commit number\n"},
       {"show 99", 105, "Error: no commit 99\n"},
   }));
   CAPTURE(row.line);
@@ -217,7 +220,7 @@ TEST_CASE("messages: W01, W02, W03 warn and do not stop", "[cli][messages]") {
   daemon.view = tutorial_view();
   const auto off = duet(daemon, "property set fencing-enabled=no");
   CHECK(off.code == 0);
-  CHECK(off.err.find("Warning: fencing is off: if the nodes lose each other both may run hagroup\n") == 0);
+  CHECK(off.err.find("Warning: fencing is disabled: if the nodes lose contact, both may run hagroup\n") == 0);
   const auto enabled =
       duet(daemon, "resource create web systemd:nginx --group hagroup", {.enabled_units = {"nginx.service"}});
   CHECK(enabled.code == 0);

@@ -55,7 +55,7 @@ TEST_CASE("resource restart: a node that is named must be the one where it runs"
   daemon.view = tutorial_view();
   const auto elsewhere = duet(daemon, "resource restart hagroup server4");
   CHECK(elsewhere.code == 1);
-  CHECK(elsewhere.err == "Error: hagroup does not run on server4\n  Fix:  duet resource restart hagroup\n");
+  CHECK(elsewhere.err == "Error: hagroup is not running on server4\n  Fix:  duet resource restart hagroup\n");
   CHECK(duet(daemon, "resource restart hagroup server9").code == 105);
   CHECK(daemon.requests.empty());
 }

@@ -36,7 +36,7 @@ TEST_CASE("expected outage: medians of the last five times, of what is stopped a
   CHECK(expected_outage(move, {}).empty());
   events.erase(events.begin(), events.end() - 1);
   CHECK(expected_outage(move, events) ==
-        "Expected outage above 1.0 s (median of the last 5 times; the start of VIP was not timed yet).\n");
+        "Expected outage above 1.0 s (median of the last 5 times; the start of VIP has not been timed yet).\n");
 }
 
 TEST_CASE("expected outage: --dry-run and simulate tell it", "[cli][outage]") {

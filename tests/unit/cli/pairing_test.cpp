@@ -47,7 +47,7 @@ TEST_CASE("cluster auth: the tutorial's words, with one question about the stran
       pairing.run("cluster auth server1 server4", {.input_terminal = true, .input = {"yes", "hacluster", "secret"}});
   CHECK(done.code == 0);
   CHECK(done.out == "server1: Authorized\nserver4: Authorized\n");
-  CHECK_THAT(done.err, Catch::StartsWith("server4 shows the key SHA256:aaaaaaaa:"));
+  CHECK_THAT(done.err, Catch::StartsWith("server4 presents the key SHA256:aaaaaaaa:"));
   CHECK_THAT(done.err, Catch::EndsWith("Username: Password: \n"));
   CHECK(done.err.find("secret") == std::string::npos);
   CHECK(pairing.last().user == "hacluster");

@@ -419,9 +419,9 @@ TEST_CASE("help: of move it is what cli.md shows", "[cli][help]") {
   FakeDaemon daemon;
   const auto text = duet(daemon, "resource move --help").out;
   CHECK(
-      text.starts_with("Move a resource or group to the other node, once. Makes no constraint.\n\n"
+      text.starts_with("Move a resource or group to the other node without creating a constraint.\n\n"
                        "Usage: duet resource move ID [NODE] [--strict] [--wait[=N]] [--dry-run]\n\nExamples:\n"));
-  CHECK(text.find("Exit:  0 moved or already there   1 cannot run there (reason printed)   124 time-out\n") !=
+  CHECK(text.find("Exit:  0 moved or already there   1 cannot run there (reason printed)   124 timeout\n") !=
         std::string::npos);
 }
 

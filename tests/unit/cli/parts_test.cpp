@@ -192,10 +192,10 @@ TEST_CASE("catalogue: what an agent says of its values counts, with its reason",
   answer = {6, "noise\nocf-exit-reason:no such interface\n"};
   const auto refused = catalog->validate(thing, "r", {});
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().what == "r: ocf:acme:thing refuses these values");
+  CHECK(refused.error().what == "r: ocf:acme:thing rejects these values");
   CHECK(refused.error().why == "no such interface");
   answer = {1, "the last word\n\n"};
-  CHECK(catalog->validate(thing, "r", {}).error().why == "its validate-all ended with 1: the last word");
+  CHECK(catalog->validate(thing, "r", {}).error().why == "its validate-all action exited with 1: the last word");
   CHECK_FALSE(catalog->validate({"stonith", "", "fence_one"}, "f", {{"plug", "vm"}}));
   CHECK(asked.input == "action=validate-all\nplug=vm\n");
   CHECK(catalog->validate({"systemd", "", "web"}, "w", {}));  // has nothing to ask
@@ -219,10 +219,10 @@ TEST_CASE("programs: output, input, time limit, too much output", "[cli][subproc
   CHECK(echoed->exit_code == 0);
   const auto slow = run_program({.command = {"/bin/sleep", "30"}, .timeout = 100ms});
   REQUIRE_FALSE(slow);
-  CHECK(slow.error().what == "/bin/sleep did not end within 100ms");
+  CHECK(slow.error().what == "/bin/sleep did not finish within 100ms");
   const auto much = run_program({.command = {"/usr/bin/yes"}, .timeout = duet::test::patience, .output_limit = 1000});
   REQUIRE_FALSE(much);
-  CHECK(much.error().what == "/usr/bin/yes prints more than 1000 bytes");
+  CHECK(much.error().what == "/usr/bin/yes printed more than 1000 bytes");
   CHECK_FALSE(run_program({.command = {"/nonexistent/agent"}}));
 }
 

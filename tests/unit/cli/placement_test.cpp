@@ -63,7 +63,7 @@ TEST_CASE("utilization: stored and shown, with the warning that it has no effect
   daemon.view = tutorial_view();
   const auto set = duet(daemon, "resource utilization VIP cpu=2 memory=512");
   CHECK(set.code == 0);
-  CHECK_THAT(set.err, Contains("Warning: utilization is stored and has no effect"));
+  CHECK_THAT(set.err, Contains("Warning: utilization is stored but has no effect"));
   CHECK(duet(daemon, "resource utilization").out == "Resource Utilization:\n VIP: cpu=2 memory=512\n");
   CHECK(duet(daemon, "resource utilization haproxy").out == "Resource Utilization:\n");
   const auto removed = duet(daemon, "resource utilization VIP cpu=");

@@ -220,7 +220,7 @@ TEST_CASE("init: stops at the first step that fails, and says that it can go on"
   };
   const auto done = duet(daemon, "init X server4 --token=C0DE --vip=10.0.0.9/24");
   CHECK(done.code == 1);
-  CHECK_THAT(done.err, Catch::Contains("the same command goes on here"));
+  CHECK_THAT(done.err, Catch::Contains("run the same command again to continue"));
   CHECK(daemon.requests.empty());
   CHECK(duet(daemon, "init X server4 --vip=10.0.0.9").code == 64);
   CHECK(duet(daemon, "init X server4 --vip=10.0.0.9/24 --no-start").code == 64);

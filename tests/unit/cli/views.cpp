@@ -81,7 +81,7 @@ ClusterView down_unfenced() {
 }
 ClusterView fencing_first_try() {
   ClusterView view = seen_by_survivor();
-  view.fencing = {progress(0, "off by vmfence", "", 0)};
+  view.fencing = {progress(0, "power-off requested through vmfence, no answer yet", "", 0)};
   return view;
 }
 ClusterView took_over() {

@@ -95,7 +95,7 @@ TEST_CASE("rollback: refused if another administrator changes something while it
   };
   const auto refused = duet(daemon, "rollback 1");
   CHECK(refused.code == 1);
-  CHECK_THAT(refused.err, Contains("the configuration was changed meanwhile"));
+  CHECK_THAT(refused.err, Contains("the configuration was changed in the meantime"));
   CHECK(daemon.view.effective.primitive("web") != nullptr);
 }
 
@@ -156,7 +156,7 @@ TEST_CASE("apply: a file that cannot hold here is refused", "[cli][apply]") {
   const PlanFile secret{json.dump()};
   const auto unknown = duet(daemon, "apply -f " + secret.path());
   CHECK(unknown.code == 65);
-  CHECK_THAT(unknown.err, Contains("passwd of vmfence is hidden in the file"));
+  CHECK_THAT(unknown.err, Contains("passwd of vmfence is masked in the file"));
 
   json = nlohmann::json::parse(text);
   json["nodes"][1]["name"] = "server9";
@@ -214,7 +214,7 @@ TEST_CASE("simulate: a lost node is fenced and its resources start on the other 
   const auto done = duet(daemon, "simulate --down server1");
   CAPTURE(done.out);
   CHECK(done.code == 0);
-  CHECK_THAT(done.out, Contains("Fence server1  (it is lost)\n  Start VIP server4") &&
+  CHECK_THAT(done.out, Contains("Fence server1  (it is unreachable)\n  Start VIP server4") &&
                            Contains("haproxy: server1 -> server4") && Contains("Nothing was changed."));
   const auto json = nlohmann::json::parse(duet(daemon, "simulate --down server1 --output-format=json").out);
   CHECK(json["schema"] == "duet.simulation/1");
@@ -230,7 +230,7 @@ TEST_CASE("simulate: without proven fencing nobody takes over", "[cli][simulate]
   const auto done = duet(daemon, "simulate --down server1");
   CAPTURE(done.out);
   CHECK(done.code == 1);
-  CHECK_THAT(done.out, Contains("Waits: server1 is lost and cannot be fenced") && !Contains("Start VIP"));
+  CHECK_THAT(done.out, Contains("Waits: server1 is unreachable and cannot be fenced") && !Contains("Start VIP"));
 }
 
 TEST_CASE("simulate: the fence host is away: nothing changes, but nobody could take over", "[cli][simulate]") {
@@ -243,7 +243,7 @@ TEST_CASE("simulate: the fence host is away: nothing changes, but nobody could t
   const auto lost = duet(daemon, "simulate --down server1 --fence-host-down=vmfence");
   CAPTURE(lost.out);
   CHECK(lost.code == 1);
-  CHECK_THAT(lost.out, Contains("Waits: server1 is lost and cannot be fenced") && !Contains("Start VIP"));
+  CHECK_THAT(lost.out, Contains("Waits: server1 is unreachable and cannot be fenced") && !Contains("Start VIP"));
   CHECK(duet(daemon, "simulate --fence-host-down=other").code == 105);
 
   // Another device is left; with levels only those whose devices all answer count.
@@ -267,7 +267,7 @@ TEST_CASE("simulate: a fencing that a failure demands does not succeed without t
   CHECK_THAT(duet(daemon, "simulate --fail haproxy@server1").out, Contains("Fence server1"));
   const auto away = duet(daemon, "simulate --fail haproxy@server1 --fence-host-down");
   CAPTURE(away.out);
-  CHECK_THAT(away.out, Contains("Waits: server1 would be fenced and cannot be") && !Contains("Fence server1"));
+  CHECK_THAT(away.out, Contains("Waits: server1 would have to be fenced, but cannot be") && !Contains("Fence server1"));
 }
 
 TEST_CASE("simulate: a link fails, over the last one the nodes lose each other and one is fenced", "[cli][simulate]") {
@@ -279,23 +279,23 @@ TEST_CASE("simulate: a link fails, over the last one the nodes lose each other a
                       "    nodeid: 1\n  }\n  node {\n    ring0_addr: 10.0.0.4\n    ring1_addr: 10.1.0.4\n"
                       "    name: server4\n    nodeid: 2\n  }\n}\n"};
   CHECK_THAT(duet(daemon, "simulate --down-link 0", here).out,
-             Contains("Steps:\n  none\n") && Contains("over link 1: they stay together"));
+             Contains("Steps:\n  none\n") && Contains("over link 1: the cluster does not split"));
   for (const char* cut : {"simulate --down-link=0 --down-link=1", "simulate --down-link all"}) {
     const auto apart = duet(daemon, cut, here);
     CAPTURE(cut, apart.out);
     CHECK(apart.code == 0);
-    CHECK_THAT(apart.out, Contains("Fence server4  (the nodes lose each other; what runs on server1") &&
+    CHECK_THAT(apart.out, Contains("Fence server4  (the nodes lose contact; the resources on server1") &&
                               Contains("VIP: stays on server1"));
   }
   const auto nobody = duet(daemon, "simulate --down-link all --fence-host-down", here);
   CHECK(nobody.code == 0);
-  CHECK_THAT(nobody.out, Contains("none can be fenced: each keeps what it runs") && Contains("VIP: stays on server1"));
+  CHECK_THAT(nobody.out, Contains("neither can be fenced: each keeps its resources") && Contains("VIP: stays on server1"));
   daemon.view.links_down = {{server4, 1, "10.1.0.1", "10.1.0.4"}};  // the other one is down already
   CHECK_THAT(duet(daemon, "simulate --down-link 0", here).out, Contains("Fence server4"));
   daemon.view.effective.properties["stonith-enabled"] = "false";
   const auto split = duet(daemon, "simulate --down-link 0", here);
   CHECK(split.code == 1);
-  CHECK_THAT(split.out, Contains("both run everything"));
+  CHECK_THAT(split.out, Contains("both run all resources"));
   CHECK(duet(daemon, "simulate --down-link 5", here).code == 105);
   CHECK(duet(daemon, "simulate --down-link wire", here).code == 64);
 }

@@ -400,6 +400,7 @@ AdminReply Generator::reply() {
   out.notes = list<std::string>(3, [this] { return text(); });
   out.preview = text();
   out.trial = list<TrialFinding>(2, [this] { return trial_finding(); });
+  out.emergency = flip();
   return out;
 }
 
@@ -669,6 +670,8 @@ ClusterEvent Generator::event() {
           static_cast<EventKind>(below(5)),
           maybe<NodeId>([this] { return node(); }),
           flip() ? id() : "",
+          text(),
+          maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text()};
 }
 
