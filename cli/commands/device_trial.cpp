@@ -246,7 +246,8 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
   return failed;
 }
 
-Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device, bool for_commit) {
+Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device,
+                         bool for_commit) {
   const auto findings = ask_nodes(shell, call, device);
   if (!findings) return tl::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {

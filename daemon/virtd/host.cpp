@@ -262,7 +262,7 @@ std::string Host::status() const {
                           std::to_string(service_.backend().configured) + " connected");
   number("uptime seconds", static_cast<std::uint64_t>((boot_now() - started_) / 1s));
   number("connections", service_.open_calls());
-  number("power-action locks held", service_.lanes_held());
+  number("lanes in use", service_.lanes_held());
   number("remembered power requests", service_.remembered());
   number("of them not on the disk yet", parts_.replay.waiting());
   number("datagrams", count.datagrams);
@@ -280,11 +280,11 @@ std::string Host::status() const {
   number("calls failed", count.calls_failed);
   number("calls with wrong proof", count.wrong_proof);
   number("requesters gone", count.gone);
-  number("queries answered", count.queries);
+  number("questions answered", count.queries);
   number("power actions done", count.power_done);
   number("power actions failed", count.power_failed);
   number("denied", count.denied);
-  number("domain stops reported", notices_.count());
+  number("ends of domains told", notices_.count());
   return text;
 }
 

@@ -85,7 +85,9 @@ the next command to run. Existing settings are kept unless an option overrides t
 	multicast, bridge settings, libvirt, and the domains listed in groups. Exits with status 1 if a check fails.
 
 *--status*
-	Show the running daemon's counters: requests served, and requests refused by reason. Needs root.
+	Show the running daemon's counters: requests served, and requests refused by reason. Needs root. Each line is
+	a fixed key and its value. *lanes in use* counts the locks that running power actions hold, *questions answered* the
+	status and list requests, and *ends of domains told* the domain stops that were reported to the nodes.
 
 *-l*
 	List the listeners and backends. *-V* shows the version, *-h* the help.

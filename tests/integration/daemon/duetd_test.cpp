@@ -371,7 +371,8 @@ TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writ
   }
   CHECK(node.duetd->stop(SIGTERM) == 0);
   CHECK_THAT(logged(), Catch::Contains("left the cluster cleanly") && !Catch::Contains("is lost") &&
-                           !Catch::Contains("is gone") && !Catch::Contains("lost the connection") && !Catch::Contains("cannot write"));
+                           !Catch::Contains("is gone") && !Catch::Contains("lost the connection") &&
+                           !Catch::Contains("cannot write"));
 }
 
 TEST_CASE("duetd: root, its own user and the group are administrators, nobody else", "[duetd][V4]") {

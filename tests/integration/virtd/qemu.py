@@ -263,7 +263,7 @@ def notices():
         lab.virsh("a", "start", "plain")
         lab.virsh("a", "destroy", "plain")
         check(listener.next() == (3, "plain"), "after the watcher's death")
-        check(lab.status()["domain stops reported"] == "4", "the count")
+        check(lab.status()["ends of domains told"] == "4", "the count")
         lab.end(lab.host)
         lab.host = None
         lab.wait(lambda: not pathlib.Path(f"/proc/{heir}").exists(), "the end of the follower")

@@ -5,8 +5,8 @@ duet_test(cli_test LABEL unit
           debug_test.cpp device_trial_test.cpp doctor_test.cpp events_test.cpp file_test.cpp fixture.cpp furnished.cpp
           golden_test.cpp http_probe_test.cpp key_test.cpp last_move_test.cpp machine_check_test.cpp manual_test.cpp
           message_ids_test.cpp messages_test.cpp moves_test.cpp outage_test.cpp pairing_test.cpp parse_test.cpp
-          parts_test.cpp placement_test.cpp report_test.cpp schema.cpp schema_test.cpp setup_test.cpp stream_test.cpp
-          synopsis_test.cpp views.cpp wait_test.cpp whole_config_test.cpp why_test.cpp
+          parts_test.cpp placement_test.cpp report_test.cpp safe_test.cpp schema.cpp schema_test.cpp setup_test.cpp
+          stream_test.cpp synopsis_test.cpp views.cpp wait_test.cpp whole_config_test.cpp why_test.cpp
   DEPENDS cli admin process xvm
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE

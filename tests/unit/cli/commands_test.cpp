@@ -526,9 +526,9 @@ TEST_CASE("stonith cancel, config adopt: one node is asked to leave the other al
   CHECK(std::get<StopFencing>(std::get<ClusterAction>(daemon.requests.back().body)).target == server4);
   CHECK(duet(daemon, "stonith cancel server9").code == 105);
   daemon.view.state.fork = "two branches";
-  CHECK(
-      duet(daemon, "why health").out.find("two branches\n    next: on the node whose changes are to be discarded: duet config adopt\n") !=
-      std::string::npos);
+  CHECK(duet(daemon, "why health")
+            .out.find("two branches\n    next: on the node whose changes are to be discarded: duet config adopt\n") !=
+        std::string::npos);
   CHECK(duet(daemon, "config adopt").code == 107);
   REQUIRE(daemon.requests.size() == 1);
   CHECK(duet(daemon, "config adopt --yes").out == "server1 rejoins with the other node's configuration\n");
@@ -553,33 +553,6 @@ TEST_CASE("dry run: an action never reaches the daemon", "[cli][dry-run]") {
   CHECK(duet(daemon, "resource cleanup --dry-run").out == "Probe all resources\nNothing was changed.\n");
   CHECK(duet(daemon, "stonith history cleanup --dry-run").code == 0);
   CHECK(daemon.requests.empty());
-}
-
-TEST_CASE("safe: refuses what would stop others", "[cli][safe]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  daemon.preview = "Stop haproxy server1\nStop VIP server1\n";
-  const auto refused = duet(daemon, "resource disable VIP --safe");
-  CHECK(refused.code == 107);
-  CHECK(refused.err.starts_with("Error: this would also stop haproxy\n"));
-  CHECK(daemon.requests.size() == 1);
-  CHECK(duet(daemon, "resource safe-disable VIP").code == 107);
-  daemon.preview = "Stop haproxy server1\nStop VIP server1\nStart haproxy server4\n";
-  CHECK(duet(daemon, "resource disable VIP --safe").code == 107);
-  CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 0);
-}
-
-TEST_CASE("safe: only the steps of a preview count, not words in names or reasons", "[cli][safe]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  daemon.preview = "Stop haproxy startup-node\nStop VIP startup-node\n";
-  CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 107);
-  daemon.preview = "Stop haproxy server1\nWaits: Start haproxy server4: server4 is joining\n";
-  CHECK(duet(daemon, "resource disable VIP --safe --no-strict").code == 107);
-  daemon.preview = "Waits: Stop haproxy server1: server1 is joining\n";
-  CHECK(duet(daemon, "resource disable VIP --safe").code == 107);
-  daemon.preview = "Stop VIP laptop\nStart haproxy laptop\n";
-  CHECK(duet(daemon, "resource disable VIP --safe").code == 0);
 }
 
 TEST_CASE("changes: silent on stdout, on a terminal one line with the commit, JSON result", "[cli][change]") {

@@ -166,7 +166,8 @@ TEST_CASE("crash-test: doctor is asked before anything is harmed", "[cli][drill]
   };
   const auto done = duet(pair.daemon, "crash-test server1 --method=poweroff --yes");
   CHECK(done.code == 107);
-  CHECK_THAT(done.err, Contains("cannot run a crash test while 'duet doctor' reports errors\n") && Contains("server1 firewall ERROR"));
+  CHECK_THAT(done.err, Contains("cannot run a crash test while 'duet doctor' reports errors\n") &&
+                           Contains("server1 firewall ERROR"));
   CHECK_FALSE(pair.harmed);
 }
 

@@ -78,16 +78,19 @@ TEST_CASE("events: without options the last fail-over, counted from its beginnin
   const auto done = duet(daemon, "events");
   CHECK(done.code == 0);
   CHECK(line_count(done.out) == 9);
-  CHECK_THAT(done.out, Contains("\nserver1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s.\n"));
+  CHECK_THAT(done.out,
+             Contains("\nserver1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s.\n"));
   CHECK_THAT(done.out, Contains("    2    +3.300s    3.300s  server1           lost\n"));
   CHECK_THAT(done.out, Contains("    4    +3.390s    0.080s  server1  vmfence  switched off  [3]\n"));
-  CHECK_THAT(done.out, Contains("    7    +3.500s    0.060s  server4  haproxy  started  [5]\nService restored after 3.500s\n"));
+  CHECK_THAT(done.out,
+             Contains("    7    +3.500s    0.060s  server4  haproxy  started  [5]\nService restored after 3.500s\n"));
   CHECK_THAT(done.out, !Contains("commit"));
 }
 
 TEST_CASE("status: a fail-over of the last day is told in one sentence", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
-  const std::string sentence = "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s\n";
+  const std::string sentence =
+      "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s\n";
   CHECK_THAT(duet(daemon, "status").out, Contains("\nLast Failover:\n  * ") && Contains(sentence));
   daemon.events.items[6].text = "start failed: not configured";
   CHECK_THAT(duet(daemon, "status").out, Contains("server1 was fenced after 3.395s (unreachable)\n"));

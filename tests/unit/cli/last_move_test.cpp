@@ -87,7 +87,8 @@ TEST_CASE("last move: what is not on record is not made up", "[cli][why]") {
   Moved cluster;
   const auto told = duet(cluster.daemon, "why --last-move VIP");
   CHECK(told.code == 1);
-  CHECK_THAT(told.out, Contains("The reason is unknown") && Contains("Not recorded: moves caused by 'duet resource move'"));
+  CHECK_THAT(told.out,
+             Contains("The reason is unknown") && Contains("Not recorded: moves caused by 'duet resource move'"));
   CHECK_THAT(duet(cluster.daemon, "why --last-move VIP --output-format=json").out, Contains("duet.why/1"));
   cluster.daemon.view.state.resources["VIP"] = {};
   CHECK_THAT(duet(cluster.daemon, "why --last-move VIP").out, Contains("VIP has not run yet"));

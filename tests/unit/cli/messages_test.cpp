@@ -59,12 +59,15 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "shell saves them in its history\n  Fix:  passwd=@/root/fence.pw  or  passwd=-\n"},
       {"stonith create f fence_xvmm", 1, "did you mean 'fence_xvm'?"},
       {"stonith create f fence_xvm auth=md5", 64,
-       "Error: 'md5' is not a valid value for parameter auth of f\n  Why:  the agent declares auth as select\n  Fix:  one of: none, sha256; to use the value anyway, add --force\n"},
-      {"stonith create f fence_xvm timeout=soon", 64, "Error: 'soon' is not a valid value for parameter timeout of f\n"},
+       "Error: 'md5' is not a valid value for parameter auth of f\n  Why:  the agent declares auth as select\n  Fix:  "
+       "one of: none, sha256; to use the value anyway, add --force\n"},
+      {"stonith create f fence_xvm timeout=soon", 64,
+       "Error: 'soon' is not a valid value for parameter timeout of f\n"},
       {"stonith create f fence_xvm pcmk_off_timeout=soon", 64, "Error: pcmk_off_timeout 'soon' is not a time\n"},
       {"stonith create f fence_xvm pcmk_host_mapp=x", 1, "did you mean 'pcmk_host_map'?"},
       {"resource clone VIP", 1,
-       "Error: duet does not support clones\n  Why:  each resource runs on one node at a time\n  Fix:  run such services on both "
+       "Error: duet does not support clones\n  Why:  each resource runs on one node at a time\n  Fix:  run such "
+       "services on both "
        "nodes "
        "with systemd; see duet help pcs-differences\n"},
       {"resource create V Dummy clone", 1, "Error: duet does not support clones\n"},
@@ -72,8 +75,7 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource create app systemd:app.target", 1,
        "Error: 'systemd:app.target' is a target unit; target units are not supported\n"},
       {"booth setup", 1, "Error: duet does not support tickets between sites\n"},
-      {"constraint location VIP rule score=5 x eq y", 1,
-       "Error: duet does not support rules in constraints\n"},
+      {"constraint location VIP rule score=5 x eq y", 1, "Error: duet does not support rules in constraints\n"},
       {"constraint order set VIP haproxy", 1, "Error: duet does not support resource sets in constraints\n"},
       {"stonith sbd enable", 64, "Error: 'stonith sbd' is not available in this version yet\n"},
       {"cluster setup X a b c", 64,
@@ -99,8 +101,10 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource create V Dummy meta", 64, "Error: 'meta' needs at least one name=value\n"},
       {"resource create V IPaddr2 ip=1 ip=2", 64, "Error: 'ip' is given twice: '1' and '2'\n"},
       {"resource create V IPaddr2 ip=1 arp_count=many", 64,
-       "Error: 'many' is not a valid value for parameter arp_count of V\n  Why:  the agent declares arp_count as integer\n  Fix:  a whole number; to use the value anyway, add --force\n"},
-      {"resource create V IPaddr2 ip=1 lvs_support=dunno", 64, "  Fix:  true or false; to use the value anyway, add --force\n"},
+       "Error: 'many' is not a valid value for parameter arp_count of V\n  Why:  the agent declares arp_count as "
+       "integer\n  Fix:  a whole number; to use the value anyway, add --force\n"},
+      {"resource create V IPaddr2 ip=1 lvs_support=dunno", 64,
+       "  Fix:  true or false; to use the value anyway, add --force\n"},
       {"resource create V stonith:fence_xvm", 64,
        "Error: 'stonith:fence_xvm' is a fence agent\n  Fix:  duet stonith create ID fence_xvm\n"},
       {"resource create V Dummy --before VIP", 64, "Error: --before and --after need --group\n"},

@@ -289,7 +289,8 @@ TEST_CASE("simulate: a link fails, over the last one the nodes lose each other a
   }
   const auto nobody = duet(daemon, "simulate --down-link all --fence-host-down", here);
   CHECK(nobody.code == 0);
-  CHECK_THAT(nobody.out, Contains("neither can be fenced: each keeps its resources") && Contains("VIP: stays on server1"));
+  CHECK_THAT(nobody.out,
+             Contains("neither can be fenced: each keeps its resources") && Contains("VIP: stays on server1"));
   daemon.view.links_down = {{server4, 1, "10.1.0.1", "10.1.0.4"}};  // the other one is down already
   CHECK_THAT(duet(daemon, "simulate --down-link 0", here).out, Contains("Fence server4"));
   daemon.view.effective.properties["stonith-enabled"] = "false";

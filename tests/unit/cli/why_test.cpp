@@ -17,8 +17,10 @@ TEST_CASE("why: of what is disabled and still runs, what its stop waits for", "[
 
   ClusterConfig& prepared = daemon.view.state.prepared.emplace().entry.config = daemon.view.effective;
   prepared.properties["maintenance-mode"] = "true";
-  CHECK_THAT(duet(daemon, "why haproxy").out,
-             Contains("next: stop on server1, waits: a pending change puts it in maintenance and may take effect when server4"));
+  CHECK_THAT(
+      duet(daemon, "why haproxy").out,
+      Contains(
+          "next: stop on server1, waits: a pending change puts it in maintenance and may take effect when server4"));
 }
 
 }  // namespace duet::cli::test
