@@ -31,6 +31,7 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::string state_directory = "/run/duet-test/state";
+const std::string log_file = "/run/duet-test/duetd.log";
 const std::string request_socket = "/run/duet-test/duetd.sock";
 const std::string exec_socket = "/run/duet-test/execd.sock";
 
@@ -74,7 +75,7 @@ int run_duetd() noexcept {
   options.state_directory = state_directory;
   options.socket = request_socket;
   options.exec_socket = exec_socket;
-  const int output = open("/run/duet-test/duetd.log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+  const int output = open(log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   dup2(output, 2);
   std::signal(SIGPIPE, SIG_IGN);
   log::open({.program = "duetd", .foreground = true, .least = log::Level::debug, .blackbox_directory = {}});
@@ -111,6 +112,7 @@ int run_executor() {
 /// Made before the processes that use it.
 struct StateDirectoryOfTest {
   StateDirectoryOfTest() {
+    fs::remove(log_file);  // all cases of this program share one sandbox
     fs::remove_all(state_directory);
     fs::create_directories(state_directory);
     fs::permissions(state_directory, fs::perms::owner_all);
@@ -184,7 +186,7 @@ std::function<bool(const ClusterView&)> waits_for(const std::string& what) {
 }
 
 std::string logged() {
-  std::ifstream log{"/run/duet-test/duetd.log"};
+  std::ifstream log{log_file};
   return {std::istreambuf_iterator<char>{log}, {}};
 }
 
@@ -352,7 +354,6 @@ TEST_CASE("duetd: wherever memory is refused it ends at once, and the next one f
   CHECK(logged().find("out of memory") != std::string::npos);
   CHECK(logged().find("corrupt") == std::string::npos);
   CHECK(logged().find("damaged") == std::string::npos);
-  CHECK(logged().find("corrupt") == std::string::npos);
 }
 
 TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writes have no effect", "[duetd][F65]") {
