@@ -82,10 +82,10 @@ Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
   const std::string source = fact->source.empty() ? "" : fmt::format(" ({})", fact->source);
   const auto address = xvm::parse_address(fact->addresses.front());
   if (address && xvm::is_loopback(*address)) {
+    // The first release's command line recognizes E10 by this exact reason.
     return {Errc::invalid_argument,
             fmt::format("'{}' is {} on {} itself{}", node.name, fact->addresses.front(), node.name, source),
-            "the other node cannot reach a loopback address", "remove that line, or: " + fix,
-            MessageId::loopback_address};
+            "the cluster link would talk to itself", "remove that line, or: " + fix, MessageId::loopback_address};
   }
   return {Errc::invalid_argument,
           fmt::format("'{}' is {}{}, which {} does not have", node.name, fact->addresses.front(), source, node.name),

@@ -270,9 +270,9 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
     case NoAnswer::refused:
       return {Errc::disconnected, place + " (connection refused)", "duet-admind is not running there",
               fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
-    case NoAnswer::timed_out:
+    case NoAnswer::timed_out:  // the first release's command line recognizes E09 by "(time-out)"
       return {
-          Errc::timeout, place + " (timed out)",
+          Errc::timeout, place + " (time-out)",
           fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
           fmt::format("on {}: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload", node),
           MessageId::connection_timed_out};

@@ -47,8 +47,8 @@ Error connect_error(const Place& place, int error) {
             fmt::format("it is powered off, or its firewall refuses tcp {}", place.endpoint.port),
             "if it is running, " + place.open_firewall()};
   }
-  if (error == ETIMEDOUT) {
-    return {Errc::timeout, place.no_answer("timed out"),
+  if (error == ETIMEDOUT) {  // the first release's command line recognizes E09 by "(time-out)"
+    return {Errc::timeout, place.no_answer("time-out"),
             fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", place.name, place.endpoint.port),
             place.open_firewall(), MessageId::connection_timed_out};
   }

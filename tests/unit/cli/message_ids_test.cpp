@@ -93,7 +93,7 @@ std::vector<IdRow> all_rows() {
       {"E07", "resource create VIP Dummy", "Error: VIP exists with other settings"},
       {"E08", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (connection refused)",
        no_answer(setup::NoAnswer::refused)},
-      {"E09", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (timed out)",
+      {"E09", "cluster start --all", "Error: server4 does not answer on 192.168.122.14:2224 (time-out)",
        no_answer(setup::NoAnswer::timed_out)},
       {"E10", "cluster setup X server1 server4", "Error: 'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2)",
        fails_with(name_of_itself())},

@@ -45,8 +45,7 @@ TEST_CASE("set_up_addresses: names that cannot carry a link", "[setup][E10]") {
   SECTION("127.0.1.1") {
     nodes[1].facts->names[1] = {"server4", {"127.0.1.1"}, "/etc/hosts line 2"};
     CHECK(told(plan_links(wanted_cluster(), nodes)) ==
-          "'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2) / the other node cannot reach a loopback "
-          "address / "
+          "'server4' is 127.0.1.1 on server4 itself (/etc/hosts line 2) / the cluster link would talk to itself / "
           "remove that line, or: duet cluster setup TestCluster server1 server4 addr=192.168.122.14\n");
   }
   SECTION("another machine's") {

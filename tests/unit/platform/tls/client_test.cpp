@@ -84,7 +84,7 @@ TEST_CASE("client: packets are dropped (E09)", "[tls][E09]") {
   const UniqueFd second = connect_plain(listener.endpoint);
   const Error error = error_at(listener.endpoint);
   CHECK(error.code == Errc::timeout);
-  CHECK(error.what == "server4 does not answer on " + listener.endpoint.to_string() + " (timed out)");
+  CHECK(error.what == "server4 does not answer on " + listener.endpoint.to_string() + " (time-out)");
   CHECK(error.id == MessageId::connection_timed_out);
   CHECK(error.why.find("packets are dropped; server4's firewall does not allow tcp ") == 0);
   CHECK(error.fix.find("on server4: firewall-cmd --permanent --add-service=high-availability") == 0);
