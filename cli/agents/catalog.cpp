@@ -331,12 +331,6 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
                            fmt::format("duet stonith create ID {}", agent->type));
     }
     if (!catalog.installed(*agent)) return not_installed(catalog, *agent, node);
-    if (const auto at = unit_file_name(agent->type).find("@.");
-        agent->standard == "systemd" && at != std::string::npos) {
-      return usage_failure(
-          fmt::format("{} is a template unit", cited(agent->type)),
-          fmt::format("name an instance, such as systemd:{}", std::string{agent->type}.insert(at + 1, "main")));
-    }
     return ResolvedAgent{*agent, false};
   }
   std::vector<AgentRef> found;

@@ -101,6 +101,12 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
                                    ResourceWords& words) {
   auto resolved = resolve_agent(shell.agents(), call.args[1], view.node_name);
   if (!resolved) return tl::unexpected(resolved.error());
+  if (const auto at = unit_file_name(resolved->agent.type).find("@.");
+      resolved->agent.standard == "systemd" && at != std::string::npos) {
+    return usage_failure(
+        fmt::format("{} is a template unit", cited(resolved->agent.type)),
+        fmt::format("name an instance, such as systemd:{}", std::string{resolved->agent.type}.insert(at + 1, "main")));
+  }
   Primitive primitive;
   primitive.id = call.args[0];
   primitive.agent = resolved->agent;

@@ -178,7 +178,7 @@ class FakeCatalog final : public AgentCatalog {
   }
   bool installed(const AgentRef& agent) override {
     const auto all = list();
-    return std::find(all.begin(), all.end(), agent) != all.end();
+    return agent.text() == "systemd:getty@" || std::find(all.begin(), all.end(), agent) != all.end();
   }
   Outcome<AgentMetadata> metadata(const AgentRef& agent) override { return metadata_of(agent); }
   Outcome<void> validate(const AgentRef& agent, const std::string& id, const Attributes& parameters) override {

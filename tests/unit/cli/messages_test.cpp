@@ -74,6 +74,8 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource create V Dummy promotable", 1, "Error: duet does not support promotable clones\n"},
       {"resource create app systemd:app.target", 1,
        "Error: 'systemd:app.target' is a target unit; target units are not supported\n"},
+      {"resource create tty systemd:getty@", 64,
+       "Error: 'getty@' is a template unit\n  Fix:  name an instance, such as systemd:getty@main\n"},
       {"booth setup", 1, "Error: duet does not support tickets between sites\n"},
       {"constraint location VIP rule score=5 x eq y", 1, "Error: duet does not support rules in constraints\n"},
       {"constraint order set VIP haproxy", 1, "Error: duet does not support resource sets in constraints\n"},

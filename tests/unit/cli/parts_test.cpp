@@ -155,10 +155,7 @@ TEST_CASE("catalogue: agents, units and scripts of directories, paths cannot be 
   CHECK(resolve_agent(*catalog, "IPaddr2", "n")->agent.text() == "ocf:heartbeat:IPaddr2");
   CHECK(resolve_agent(*catalog, "thing", "n")->agent.text() == "ocf:acme:thing");
   CHECK(resolve_agent(*catalog, "web", "n")->agent.text() == "systemd:web");
-  const auto bare = resolve_agent(*catalog, "systemd:tmpl@", "n");
-  REQUIRE_FALSE(bare);
-  CHECK(bare.error().what == "'tmpl@' is a template unit");
-  CHECK(bare.error().fix == "name an instance, such as systemd:tmpl@main");
+  CHECK(resolve_agent(*catalog, "systemd:tmpl@", "n"));  // `resource describe` takes a template
 }
 
 TEST_CASE("catalogue: what prints no metadata is an error that names the agent", "[cli][agents]") {
