@@ -140,8 +140,7 @@ class Supposition {
       if (value == "all") {
         left.clear();
       } else if (!links->contains(static_cast<unsigned>(*number))) {
-        return failure(
-            {.code = Exit::not_found, .what = "there is not a link number " + value, .fix = "duet cluster config"});
+        return failure({.code = Exit::not_found, .what = "there is no link " + value, .fix = "duet cluster config"});
       } else {
         left.erase(static_cast<unsigned>(*number));
       }

@@ -135,7 +135,7 @@ std::string name_of(const NodeRequestBody& request) {
                                },
                                [](const DescribeNode&) { return std::string{"describe this machine"}; },
                                [](const StageChange& change) { return "prepare change " + change.change; },
-                               [](const SwitchChange& change) { return "apply change " + change.change + " in force"; },
+                               [](const SwitchChange& change) { return "apply change " + change.change; },
                                [](const DropChange& change) { return "abort change " + change.change; },
                                [](const AskChange& change) { return "query change " + change.change; },
                                [](const ForgetNode& forget) { return "forget the key " + forget.fingerprint; },
