@@ -23,7 +23,7 @@ namespace {
 Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  if (call.has("all") && !call.args.empty()) return usage_failure("--all and node names exclude each other");
+  if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
   auto nodes = find_nodes(**view, call.args, call.has("all"));
   if (!nodes) return tl::unexpected(nodes.error());
   const auto is_set = [&](NodeId id) {

@@ -34,11 +34,9 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   if (threshold > 0 && count >= threshold) {
     const FailureRecord* start = failure_with(place, Action::start);
     if (start != nullptr && start->count >= Score::infinite) {
-      forbid(
-          verdict,
-          {"start_failed", describe(*start, name) +
-                               " (start-failure-is-fatal: no retry there until the failure is cleaned up or expires)"},
-          cleanup);
+      forbid(verdict,
+             {"start_failed", describe(*start, name) + " (start-failure-is-fatal: no retry until a cleanup or expiry)"},
+             cleanup);
     } else {
       forbid(verdict,
              {"migration_threshold", fmt::format("it failed {} times on {}, migration-threshold is {}",

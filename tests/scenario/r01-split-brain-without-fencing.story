@@ -13,14 +13,14 @@ n1 answers: done
 -- cut-link link
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
-n1 could not fence n2: the agent did not end within its time-out
-n1 could not fence n2: the agent ended with code 1
-n2 could not fence n1: the agent did not end within its time-out
-n1 could not fence n2: the agent did not end within its time-out
-n2 could not fence n1: the agent did not end within its time-out
-n2 could not fence n1: the agent ended with code 1
-n1 could not fence n2: the agent ended with code 1
+n2 waits: the other node is the preferred survivor: waiting 5s
+n1 could not fence n2: the agent timed out
+n1 could not fence n2: the agent exited with code 1
+n2 could not fence n1: the agent timed out
+n1 could not fence n2: the agent timed out
+n2 could not fence n1: the agent timed out
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the agent exited with code 1
 n2 does not fence n1: the cause is gone
 n1 does not fence n2: the cause is gone
 n1 has joined

@@ -19,7 +19,7 @@ n1 duetd ends: killed
 n1 has joined
 n1 duetd ends: killed
 n2 wants to fence n1: its duetd did not come back within 30s
-n2 waits: the other node is favoured: waiting 5s
+n2 waits: the other node is the preferred survivor: waiting 5s
 n1 is switched off by the other node
 n1 r1 is down
 n2 has fenced n1

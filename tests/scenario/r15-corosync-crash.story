@@ -8,7 +8,7 @@ n1 is asked: move r1 n1
 n1 answers: done
 -- kill-corosync n1
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
+n2 waits: the other node is the preferred survivor: waiting 5s
 n1 is switched off by the other node
 n1 r1 is down
 n2 has fenced n1

@@ -15,7 +15,7 @@ n1 r1 is down
 n1 r1 is up
 n2 duetd ends: stop given up: the shared state differs from the coordinator's: joining again
 n2 has joined
-n1 duetd ends: stop given up: a message of the join was damaged: joining again
+n1 duetd ends: stop given up: a join message was corrupt: joining again
 n1 has joined
 
 in the end r1 runs on n1

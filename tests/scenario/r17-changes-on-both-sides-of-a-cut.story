@@ -19,7 +19,7 @@ n1 answers: unknown, result unknown: the change was sent, but not confirmed
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 answers: unknown, result unknown: the change was sent, but not confirmed
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
+n2 waits: the other node is the preferred survivor: waiting 5s
 n2 is switched off by the other node
 n1 has fenced n2
 n1 is asked: update r1 3
@@ -30,7 +30,7 @@ n2 boots
 n2 has joined
 n1 is asked: update r1 5
 n2 is asked: update r1 6
-n2 answers: failed, n1 is lost, and nothing proves that it is down
+n2 answers: failed, n1 is unreachable and not confirmed to be off
 n1 answers: done
 n1 r1 is down
 n1 r1 is up

@@ -13,8 +13,8 @@ n1 answers: done
 -- freeze n1
 n1 freezes
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
-n2 could not fence n1: the agent ended with code 1
+n2 waits: the other node is the preferred survivor: waiting 5s
+n2 could not fence n1: the agent exited with code 1
 n1 is switched off by the other node
 n1 r1 is down
 n2 has fenced n1

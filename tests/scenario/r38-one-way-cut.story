@@ -9,7 +9,7 @@ n1 answers: done
 -- cut-one-way n1
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
+n2 waits: the other node is the preferred survivor: waiting 5s
 n2 is switched off by the other node
 n1 has fenced n2
 n2 boots

@@ -16,8 +16,8 @@ n2 duetd ends: killed
 n2 has joined
 n1 is asked: update r1 1
 n2 is asked: update r1 2
-n1 answers: failed, n2 is lost, and nothing proves that it is down
-n2 answers: failed, n1 is lost, and nothing proves that it is down
+n1 answers: failed, n2 is unreachable and not confirmed to be off
+n2 answers: failed, n1 is unreachable and not confirmed to be off
 n2 duetd ends: killed
 n2 has joined
 n2 is asked: update r1 3

@@ -18,13 +18,13 @@ n1 answers: done
 -- slow-net link
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
-n2 waits: the other node is favoured: waiting 5s
-n1 could not fence n2: the agent ended with code 1
+n2 waits: the other node is the preferred survivor: waiting 5s
+n1 could not fence n2: the agent exited with code 1
 n1 is asked: disable r1
 n1 answers: done, here only
 n1 r1 is down
-n1 could not fence n2: the agent ended with code 1
-n2 could not fence n1: the agent ended with code 1
+n1 could not fence n2: the agent exited with code 1
+n2 could not fence n1: the agent exited with code 1
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
 -- kill-duetd n2

@@ -107,7 +107,7 @@ TEST_CASE("pairing: a code counts once, for ten minutes, and for five tries", "[
   for (unsigned i = 0; i + 1 < pairing_tries; ++i) CHECK_FALSE(offer.accept(start, other, "wrong"));
   CHECK(why(start, session).empty());
   CHECK_FALSE(offer.accept(start, other, std::string(32, '\0')));
-  CHECK_THAT(why(start, session), Catch::Contains("5 wrong codes"));
+  CHECK_THAT(why(start, session), Catch::Contains("5 wrong attempts"));
 }
 
 TEST_CASE("pairing: a machine that was forgotten does not come back by the code that it has", "[setup][SEC-TLS]") {
