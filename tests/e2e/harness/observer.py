@@ -70,6 +70,9 @@ class Observed:
         self.hold("truth_up", "truth_down", lambda: self.address.look() == "1", "VIP")
         self.hold("truth_up", "truth_down", lambda: self.runs("haproxy"), "haproxy")
         manager = self.runs("duetd")
+        # At a power cut the node's files go out of sight with its first process, a moment before duetd is killed.
+        if not manager and not os.path.exists(f"/proc/{self.init[0]}/root/sys"):
+            return
         if self.manager and not manager:  # the next one tells of its beginning itself
             self.tell(time.clock_gettime(time.CLOCK_BOOTTIME), "proc_exit", process="duetd")
         self.manager = manager
