@@ -72,8 +72,11 @@ function(duet_test name)
   target_link_libraries(${name} PRIVATE duet_test_options)
   duet_use_precompiled_header(${name} tests)
   # A case with the tag [not-sanitized] judges speed or memory, which would be the sanitizer's.
-  add_test(NAME ${name} COMMAND ${name} --warn NoTests --min-duration 1 $<$<BOOL:${DUET_SANITIZE}>:~[not-sanitized]>
-    COMMAND_EXPAND_LISTS)
+  set(selection "")
+  if(DUET_SANITIZE)
+    set(selection "~[not-sanitized]")
+  endif()
+  add_test(NAME ${name} COMMAND ${name} --warn NoTests --min-duration 1 ${selection})
   # The limit only ends a hang: what a test judges, it measures itself.
   set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 1500)
   if(NOT TARGET duet_${ARG_LABEL}_tests)  # builds all tests of one label: duet_unit_tests, ...

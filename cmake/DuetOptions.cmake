@@ -47,8 +47,8 @@ option(DUET_WARN_SHADOW_IN_BATCHES "Keep -Wshadow although CMAKE_UNITY_BUILD is 
 if(CMAKE_UNITY_BUILD AND NOT DUET_WARN_SHADOW_IN_BATCHES)
   target_compile_options(duet_warnings INTERFACE -Wno-shadow)
 endif()
-if(DUET_HARDEN AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # With the hardening options at -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
+if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # At -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
   # `release` keeps the warnings.
   target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
 endif()
