@@ -48,6 +48,11 @@ class Linters(unittest.TestCase):
                          {("flake8", "tests/untyped.py"): False, ("flake8", "tests/unused.py"): True,
                           ("clang-tidy", "tests/new.cpp"): True})
 
+    def test_a_header_is_read_with_the_include_paths(self):
+        found = self.verdicts({"core/new.hpp": '#pragma once\n#include "core/base/error.hpp"\nNumber zero();\n',
+                               "core/base/error.hpp": "#pragma once\nusing Number = int;\n"})
+        self.assertEqual(found, {("clang-tidy", "core/new.hpp"): ""})
+
     def test_files_of_the_first_release_are_not_checked(self):
         self.assertEqual(self.verdicts({"cli/main.cpp": BAD_CPP, "tools/lab/lab.py": UNTYPED, ".ci/run": UNQUOTED}), {})
 

@@ -79,7 +79,8 @@ def _findings(root: Path, argv: list[str]) -> str:
 
 def _clang_tidy(root: Path, path: str, options: list[str], cache: Path) -> str:
     """A file takes many seconds, so a pass is remembered by a digest of all that clang-tidy would read."""
-    options = ["-x", "c++-header" if path.endswith(".hpp") else "c++", *options]
+    # A header is read as a source file: given -x c++-header, clang-tidy drops all options.
+    options = ["-x", "c++", "-Wno-pragma-once-outside-header", *options]
     rules = CONFIGURATION / ".clang-tidy"
     text = subprocess.run(["clang++-14", "-E", "-P", "-frewrite-includes", *options, path], cwd=root,
                           capture_output=True, timeout=_SECONDS, check=False)
