@@ -24,6 +24,17 @@ const ResourceOnNode& no_place() {
   return empty;
 }
 
+OrderAction opposite(OrderAction action) {
+  return action == OrderAction::start ? OrderAction::stop : OrderAction::start;
+}
+
+/// "stop A then stop B" also means "start B then start A". That orders two starts, but A does not need B.
+OrderEdge inverse_of(const OrderEdge& edge) {
+  OrderEdge inverse{0, 0, edge.kind, opposite(edge.then_action), opposite(edge.first_action), false, false, true};
+  if (inverse.between_starts()) inverse.kind = OrderKind::optional;
+  return inverse;
+}
+
 }  // namespace
 
 Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options(from.config)} {
@@ -119,6 +130,17 @@ std::vector<std::size_t> Picture::members(std::string_view id) const {
   return result;
 }
 
+void Picture::add_order(std::string_view first_id, std::string_view then_id, OrderEdge edge) {
+  // The first member of a group starts first and stops last: what waits for it waits for the whole group.
+  const auto thens = members(then_id);
+  if (thens.empty()) return;
+  edge.then = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
+  for (const std::size_t first : members(first_id)) {
+    edge.first = first;
+    if (first != edge.then) orders.push_back(edge);
+  }
+}
+
 void Picture::add_orders() {
   for (const Unit& unit : units) {
     for (std::size_t i = 1; i < unit.members.size(); ++i) {
@@ -130,15 +152,11 @@ void Picture::add_orders() {
     }
   }
   for (const OrderConstraint& item : input.config.orders) {
-    // The first member of a group starts first and stops last: what waits for it waits for the whole group.
-    const auto thens = members(item.then);
-    if (thens.empty()) continue;
-    const bool by_stop = item.then_action == OrderAction::stop;
-    for (const std::size_t first : members(item.first)) {
-      const std::size_t then = by_stop ? thens.back() : thens.front();
-      if (first != then) {
-        orders.push_back({first, then, item.kind, item.first_action, item.then_action, item.symmetrical, false});
-      }
+    const OrderEdge edge{0, 0, item.kind, item.first_action, item.then_action, item.symmetrical, false};
+    add_order(item.first, item.then, edge);
+    // An order between starts has its inverse built in: OrderEdge::pulls_down().
+    if (item.symmetrical && !edge.between_starts() && item.kind != OrderKind::serialize) {
+      add_order(item.then, item.first, inverse_of(edge));
     }
   }
   for (std::size_t i = 0; i < orders.size(); ++i) {
@@ -155,6 +173,12 @@ void Picture::add_colocations() {
     // A group follows by its first member; whoever must be with a group must be with all of it, hence with its last.
     const std::size_t with = item.score.is_infinity() ? leaders.back() : leaders.front();
     if (resources[followers.front()].unit == resources[with].unit) continue;
+    for (const std::size_t follower : item.score.is_minus_infinity() ? followers : std::vector<std::size_t>{}) {
+      for (const std::size_t leader : leaders) {
+        resources[follower].apart.push_back(leader);
+        resources[leader].apart.push_back(follower);
+      }
+    }
     resources[followers.front()].colocations.push_back(colocations.size());
     for (std::size_t k = 1; k < followers.size(); ++k)
       resources[followers[k]].group_colocations.push_back(colocations.size());

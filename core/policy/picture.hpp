@@ -35,7 +35,8 @@ struct OrderEdge {
   OrderAction first_action = OrderAction::start;
   OrderAction then_action = OrderAction::start;
   bool symmetrical = true;
-  bool group = false;  ///< neighbours in a group: on the same node
+  bool group = false;    ///< neighbours in a group: on the same node
+  bool inverse = false;  ///< the other direction of a symmetrical order that names a stop
 
   [[nodiscard]] bool between_starts() const {
     return first_action == OrderAction::start && then_action == OrderAction::start;
@@ -68,6 +69,8 @@ struct Resource {
   std::vector<std::size_t> followers;  ///< edges in which others follow it
   std::vector<std::size_t> before;     ///< order edges in which it is `then`
   std::vector<std::size_t> after;      ///< order edges in which it is `first`
+  std::vector<std::size_t> apart;      ///< resources with which it must not share a node, whichever of them follows
+  bool leaves_crash_loop = true;       ///< false: it can run nowhere else, so it stays where it keeps failing
   bool unmanaged = false;              ///< everywhere: is-managed, maintenance of resource or cluster
   std::optional<Why> nowhere;          ///< must not run on any node
   std::string nowhere_fix;
@@ -124,6 +127,7 @@ class Picture {
   void add_resources();
   void add_units();
   void add_orders();
+  void add_order(std::string_view first_id, std::string_view then_id, OrderEdge edge);
   void add_colocations();
   void sort_by_orders();
   /// A start of it is under way there.

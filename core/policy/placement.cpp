@@ -494,11 +494,21 @@ class Placer {
     return totals;
   }
 
+  /// The target of a move of one of the chain, or of what can only run where the chain does.
   [[nodiscard]] std::optional<std::size_t> preferred(const std::vector<std::size_t>& chain, const Nodes& set) const {
-    for (const std::size_t i : chain) {
-      if (!resource(i).state->preferred) continue;
-      const auto node = picture_.node_index(*resource(i).state->preferred);
-      if (node && set[*node]) return node;
+    std::vector<std::size_t> company = chain;
+    for (std::size_t k = 0; k < company.size(); ++k) {
+      const Resource& one = resource(company[k]);
+      const auto node = one.state->preferred ? picture_.node_index(*one.state->preferred) : std::nullopt;
+      if (node && set[*node] && (k < chain.size() || placed_[company[k]].verdicts[*node].allowed)) return node;
+      for (const std::size_t index : one.followers) {
+        const ColocationEdge& edge = picture_.colocations[index];
+        if (!edge.score.is_infinity()) continue;
+        for (const std::size_t member : picture_.units[resource(edge.resource).unit].members) {
+          const bool moves = !resource(member).nowhere && !resource(member).people_decide();
+          if (moves && std::ranges::count(company, member) == 0) company.push_back(member);
+        }
+      }
     }
     return std::nullopt;
   }

@@ -190,8 +190,12 @@ class Stepper {
     return false;
   }
   [[nodiscard]] bool start_is_held_up(std::size_t i) const {
-    return needs_[i].starts &&
-           (held_up_[i].stop || first_holds_up(i, OrderAction::start) || dependant_holds_up(i, *placed_[i].node, true));
+    return needs_[i].starts && (held_up_[i].stop || first_holds_up(i, OrderAction::start) ||
+                                dependant_holds_up(i, *placed_[i].node, true) ||
+                                std::ranges::any_of(resource(i).apart, [&](std::size_t other) {
+                                  return leaves(other, *placed_[i].node) &&
+                                         (held_up_[other].stop || resource(other).blocked);
+                                }));
   }
   [[nodiscard]] bool first_holds_up(std::size_t i, OrderAction action) const {
     return std::ranges::any_of(resource(i).before, [&](std::size_t index) {
@@ -215,6 +219,21 @@ class Stepper {
   /// An optional order is for two steps that happen at the same time: not for one that is held up.
   [[nodiscard]] bool awaits_stop(const OrderEdge& edge, std::size_t of) const {
     return stopping(of) && (edge.kind == OrderKind::mandatory || !held_up_[of].stop);
+  }
+  /// For an order that names the stop of `first`. A stop that has failed, or that a fencing is to imply, is not done.
+  [[nodiscard]] bool awaits_named_stop(const OrderEdge& edge) const {
+    if (awaits_stop(edge, edge.first)) return true;
+    for (std::size_t n = 0; edge.kind == OrderKind::mandatory && n < nodes(); ++n) {
+      const Resource& first = resource(edge.first);
+      if (first.on[n]->stop_failed || (picture_.nodes[n].fenced_soon && picture_.active(first, n))) return true;
+    }
+    return false;
+  }
+  /// For an order "start `first`, then stop `then`", on node `n`. It gives way where that start waits for this stop.
+  [[nodiscard]] bool awaits_named_start(const OrderEdge& edge, std::size_t n) const {
+    const bool same_node = placed_[edge.first].node == n;
+    if (same_node && std::ranges::count(resource(edge.first).apart, edge.then) > 0) return false;
+    return !(edge.inverse && stopping(edge.first)) && awaits_start(edge, edge.first);
   }
   [[nodiscard]] bool awaits_start(const OrderEdge& edge, std::size_t of) const {
     return starting(of) && (edge.kind == OrderKind::mandatory || !held_up_[of].start);
@@ -294,10 +313,10 @@ class Stepper {
       const bool mixed = edge.first_action == OrderAction::start && edge.then_action == OrderAction::stop;
       const bool both_stop = edge.first_action == OrderAction::stop && edge.then_action == OrderAction::stop;
       if (edge.kind == OrderKind::serialize) continue;
-      if (mixed && awaits_start(edge, edge.first)) {
+      if (mixed && awaits_named_start(edge, n)) {
         waits.push_back({"order", fmt::format("{} must be started first", resource(edge.first).id())});
       }
-      if (both_stop && awaits_stop(edge, edge.first)) {
+      if (both_stop && awaits_named_stop(edge)) {
         waits.push_back({"order", fmt::format("{} must be stopped first", resource(edge.first).id())});
       }
     }
@@ -312,9 +331,24 @@ class Stepper {
     std::vector<Why> waits = need.start_waits;
     for (const std::size_t index : resource(i).before) wait_for_first(picture_.orders[index], n, waits);
     for (const std::size_t index : resource(i).colocations) wait_for_company(picture_.colocations[index], n, waits);
+    for (const std::size_t other : resource(i).apart) wait_for_room(other, n, waits);
     wait_for_dependants(i, n, true, waits);
     wait_for_maintenance(i, n, waits);
     add(i, n, Action::start, need.start_why, std::move(waits));
+  }
+
+  /// It has to stop on that node, and has not yet.
+  [[nodiscard]] bool leaves(std::size_t i, std::size_t n) const {
+    const ResourceOnNode& place = *resource(i).on[n];
+    const bool changing = place.pending && place.pending->action != Action::probe;
+    const bool elsewhere = placed_[i].node != n && !picture_.hands_off(resource(i), n);
+    return needs_[i].stop[n] || place.stop_failed || (elsewhere && (changing || picture_.unknown(resource(i), n)));
+  }
+  /// Of two resources that must not share a node, the one that leaves stops before the other starts.
+  void wait_for_room(std::size_t other, std::size_t n, std::vector<Why>& waits) const {
+    if (!leaves(other, n)) return;
+    waits.push_back({"colocation", fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
+                                               resource(other).id(), picture_.nodes[n].name)});
   }
 
   /// Who is started without the one he must be with, or where one comes whom he must not be with, is stopped again.
@@ -337,7 +371,7 @@ class Stepper {
     const char* rule = edge.group ? "group" : "order";
     if (edge.kind == OrderKind::serialize || edge.then_action == OrderAction::stop) return;
     if (edge.first_action == OrderAction::stop) {
-      if (awaits_stop(edge, edge.first)) waits.push_back({rule, fmt::format("{} must be stopped first", id)});
+      if (awaits_named_stop(edge)) waits.push_back({rule, fmt::format("{} must be stopped first", id)});
       return;
     }
     if (edge.kind == OrderKind::optional) {
