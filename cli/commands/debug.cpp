@@ -64,6 +64,8 @@ Plan plan_for_here(const ClusterView& view, const Primitive& primitive) {
   for (auto& [node, on] : resource.on) {
     on.failures.clear();
     on.hard_ban = false;
+    on.unavailable.reset();
+    on.caused_fencing = false;
   }
   return make_plan({config, state, view.quorate, view.unsafe.empty() ? "" : view.unsafe.front().text});
 }

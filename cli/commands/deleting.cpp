@@ -13,6 +13,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/policy/failure.hpp"
 
 namespace duet::cli {
 
@@ -40,14 +41,28 @@ std::vector<ConfigEdit> stop_edits(const ClusterView& view, const std::vector<st
   return edits;
 }
 
+void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std::vector<std::string>& ids) {
+  for (const auto& [id, resource] : view.state.resources) {
+    const bool goes = std::ranges::any_of(ids, [&, &name = id](const std::string& one) {
+      return std::ranges::count(primitives_of(view.effective, one), name) > 0;
+    });
+    for (const auto& [node, on] : resource.on) {
+      if (!goes || !is_misconfigured(resource, on)) continue;
+      shell.warn(fmt::format("{} never started, but its agent cannot confirm that it is stopped on {}: check that node",
+                             id, view.effective.node_name(node)));
+    }
+  }
+}
+
 }  // namespace
 
 bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives) {
   return std::any_of(primitives.begin(), primitives.end(), [&](const ObjectId& id) {
     const auto resource = view.state.resources.find(id);
     if (resource == view.state.resources.end()) return false;
-    return std::any_of(resource->second.on.begin(), resource->second.on.end(), [](const auto& entry) {
+    return std::any_of(resource->second.on.begin(), resource->second.on.end(), [&](const auto& entry) {
       const ResourceOnNode& on = entry.second;
+      if (is_misconfigured(resource->second, on)) return prevents_deletion(resource->second, on);
       return on.may_run || on.pending || on.activity == Activity::running || on.activity == Activity::failed;
     });
   });
@@ -124,6 +139,7 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
     if (auto good = check_last_device(shell, config, *ids, "delete"); !good) return tl::unexpected(good.error());
     return submit(shell, call, {.body = std::move(edits)});
   }
+  warn_of_unconfirmed_stops(shell, **view, *ids);
   if (!call.has("no-stop")) {
     std::optional<ConfigPosition> any;
     auto stopped = stop_first(shell, call, *ids, any);

@@ -12,6 +12,7 @@
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
+#include "core/policy/crash_loop.hpp"
 
 namespace duet::cli {
 
@@ -52,6 +53,7 @@ class Judge {
     switches();
     corosync();
     fencing();
+    crash_loops();
     barred();
     for (const auto& override_request : view_.overrides) {
       add(Health::warning, fmt::format("emergency override on {}: {}", view_.node_name, override_request.command), "");
@@ -227,6 +229,19 @@ class Judge {
         std::string text = fmt::format("fence device {}: {}", item.id, item.note);
         if (!item.reason.empty()) text += fmt::format(": {}", escape_line(item.reason, clause_length));
         add(Health::warning, std::move(text), item.failed ? "duet stonith status" : "");
+      }
+    }
+  }
+
+  /// Between two failures such a resource is Started, which alone would read as healthy.
+  void crash_loops() {
+    for (const auto& [id, resource] : view_.state.resources) {
+      for (const auto& [node, on] : resource.on) {
+        if (!is_crash_looping(on) || resource.last_node != node) continue;
+        add(Health::warning,
+            fmt::format("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
+                        id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
+            fmt::format("duet why {}", id));
       }
     }
   }

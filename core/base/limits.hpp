@@ -45,7 +45,9 @@ inline constexpr Duration duration_max = 24h * 3652;        ///< 10 years, as pa
 inline constexpr Duration ipc_wait_max = 30s;               ///< GetCluster
 
 // --- times -----------------------------------------------------------------------------------------------------------
-inline constexpr Duration tick_interval = 1s;       ///< protocol.md 2
+inline constexpr Duration tick_interval = 1s;  ///< protocol.md 2
+/// A resource that fails sooner than this after its start has failed quickly (core/policy/crash_loop.hpp).
+inline constexpr Duration stable_after = 5s;
 inline constexpr Duration order_fresh = 1s;         ///< S12: an order older than this is not begun
 inline constexpr Duration loop_gap = 1s;            ///< S12: a longer pause between two turns of the loop voids orders
 inline constexpr Duration disk_patience = 2s;       ///< protocol.md 10: then E3 counts for starts without the disk

@@ -164,6 +164,7 @@ struct PutReply {
   }
   void operator()(const duet::ResourceHint& value) const {
     wire.mutable_resource_hint()->set_resource(value.resource);
+    wire.mutable_resource_hint()->set_network_back(value.network_back);
     wire.mutable_resource_hint()->set_what(display_text(value.what, limits::text_length));
   }
 };
@@ -189,6 +190,7 @@ void take(Check& check, const RunEnded& wire, duet::RunEnded& value) {
 }
 
 void take(Check& check, const ResourceHint& wire, duet::ResourceHint& value) {
+  value.network_back = wire.network_back();
   check.id("resource", wire.resource(), value.resource);
   check.text("what", wire.what(), limits::text_length, value.what);
 }

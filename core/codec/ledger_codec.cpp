@@ -112,6 +112,17 @@ void take(Check& check, const StoreFork& wire, duet::StoreFork& value) {
   if (wire.has_text()) check.text("text", wire.text(), limits::text_length, value.text.emplace());
 }
 
+void put(StoreCausedFencing& wire, const duet::StoreCausedFencing& value) {
+  wire.set_resource(value.resource);
+  wire.set_node(value.node.get());
+  wire.set_set(value.set);
+}
+void take(Check& check, const StoreCausedFencing& wire, duet::StoreCausedFencing& value) {
+  check.id("resource", wire.resource(), value.resource);
+  check.node("node", wire.node(), value.node);
+  value.set = wire.set();
+}
+
 template <RecordType type, class WireMessage>
 struct NumberedRecord {
   static constexpr RecordType number = type;
@@ -145,6 +156,8 @@ template <>
 struct RecordOf<duet::StoreDevice> : NumberedRecord<RecordType::device, StoreDevice> {};
 template <>
 struct RecordOf<duet::StoreFork> : NumberedRecord<RecordType::fork, StoreFork> {};
+template <>
+struct RecordOf<duet::StoreCausedFencing> : NumberedRecord<RecordType::caused_fencing, StoreCausedFencing> {};
 
 template <class Record>
 bool take_record_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) {
@@ -205,6 +218,8 @@ std::string_view to_string(RecordType type) {
       return "device";
     case RecordType::fork:
       return "fork";
+    case RecordType::caused_fencing:
+      return "caused-fencing";
   }
   invariant_failed("RecordType out of range", __FILE__, __LINE__);
 }

@@ -26,6 +26,7 @@ enum class RecordType : std::uint16_t {
   fence_event = 10,
   device = 11,
   fork = 12,
+  caused_fencing = 13,
 };
 
 [[nodiscard]] RecordType record_type(const StoreRecord& record);

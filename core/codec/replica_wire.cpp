@@ -143,6 +143,7 @@ void put(JoinReport& wire, const duet::JoinReport& value) {
   put_list(*wire.mutable_operations(), value.operations);
   put_ids(*wire.mutable_stop_failed(), value.stop_failed);
   wire.set_more(value.more);
+  put_ids(*wire.mutable_caused_fencing(), value.caused_fencing);
   put_list(*wire.mutable_failures(), value.failures);
 }
 
@@ -150,6 +151,7 @@ void take(Check& check, const JoinReport& wire, duet::JoinReport& value) {
   take_list(check, "operations", wire.operations(), limits::kept_runs, value.operations);
   take_ids(check, "stop_failed", wire.stop_failed(), 2 * limits::resources, value.stop_failed);
   value.more = wire.more();
+  take_ids(check, "caused_fencing", wire.caused_fencing(), 2 * limits::resources, value.caused_fencing);
   take_list(check, "failures", wire.failures(), report_part, value.failures);
 }
 
@@ -187,6 +189,7 @@ void put(OpResult& wire, const duet::OpResult& value) {
   wire.set_interval_ns(value.interval.count());
   put(*wire.mutable_highest(), value.highest);
   put(*wire.mutable_outcome(), value.outcome);
+  wire.set_soon_after_start(value.soon_after_start);
 }
 
 void take(Check& check, const OpResult& wire, duet::OpResult& value) {
@@ -196,6 +199,7 @@ void take(Check& check, const OpResult& wire, duet::OpResult& value) {
   check.duration("interval", wire.interval_ns(), value.interval);
   take_part(check, "highest", wire.highest(), value.highest);
   take_part(check, "outcome", wire.outcome(), value.outcome);
+  value.soon_after_start = wire.soon_after_start();
 }
 
 void put(Propose& wire, const duet::Propose& value) {
@@ -245,13 +249,20 @@ void take(Check& check, const FenceReport& wire, duet::FenceReport& value) {
 }
 
 void put(FailureExpired& wire, const duet::FailureExpired& value) {
+  wire.set_cause(static_cast<std::uint32_t>(value.cause));
   wire.set_resource(value.resource);
   wire.set_node(value.node.get());
 }
 
 void take(Check& check, const FailureExpired& wire, duet::FailureExpired& value) {
+  using Cause = duet::FailureExpired::Cause;
   check.id("resource", wire.resource(), value.resource);
   check.node("node", wire.node(), value.node);
+  if (wire.cause() > static_cast<std::uint32_t>(Cause::stable)) {
+    check.refuse("cause", std::to_string(wire.cause()), "a known cause");
+    return;
+  }
+  value.cause = static_cast<Cause>(wire.cause());
 }
 
 void put(LeaveWanted& /*wire*/, const duet::LeaveWanted& /*value*/) {}

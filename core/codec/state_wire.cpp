@@ -35,6 +35,9 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_hard_ban(value.hard_ban);
   wire.set_needs_stop(value.needs_stop);
   put_list(*wire.mutable_failures(), value.failures);
+  if (value.unavailable) put(*wire.mutable_unavailable(), *value.unavailable);
+  wire.set_caused_fencing(value.caused_fencing);
+  wire.set_quick_failures(value.quick_failures);
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -55,6 +58,9 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   value.hard_ban = wire.hard_ban();
   value.needs_stop = wire.needs_stop();
   take_list(check, "failures", wire.failures(), limits::failure_history, value.failures);
+  if (wire.has_unavailable()) take_part(check, "unavailable", wire.unavailable(), value.unavailable.emplace());
+  value.caused_fencing = wire.caused_fencing();
+  value.quick_failures = wire.quick_failures();
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {
@@ -64,6 +70,7 @@ void put(ResourceState& wire, const duet::ResourceState& value) {
     put(element, on);
   }
   wire.set_fatal(value.fatal);
+  wire.set_unproven(value.unproven);
   if (value.preferred) wire.set_preferred(value.preferred->get());
   if (value.last_node) wire.set_last_node(value.last_node->get());
 }
@@ -82,6 +89,7 @@ void take(Check& check, const ResourceState& wire, duet::ResourceState& value) {
     take(check, element, value.on[node]);
   }
   value.fatal = wire.fatal();
+  value.unproven = wire.unproven();
   if (wire.has_preferred()) check.node("preferred", wire.preferred(), value.preferred.emplace());
   if (wire.has_last_node()) check.node("last_node", wire.last_node(), value.last_node.emplace());
 }
@@ -325,6 +333,7 @@ void put(ClusterState& wire, const duet::ClusterState& value) {
   wire.set_stream_epoch(value.stream_epoch);
   wire.set_join_counter(value.join_counter);
   wire.set_solo(value.solo);
+  wire.set_first_release_rules(value.first_release_rules);
   for (const auto& [node, state] : value.nodes) {
     NodeState& element = *wire.add_nodes();
     element.set_node(node.get());
@@ -349,6 +358,7 @@ void take(Check& check, const ClusterState& wire, duet::ClusterState& value) {
   value.stream_epoch = wire.stream_epoch();
   value.join_counter = wire.join_counter();
   value.solo = wire.solo();
+  value.first_release_rules = wire.first_release_rules();
   take_nodes_of_state(check, wire, value);
   take_resources_of_state(check, wire, value);
   take_list(check, "fencing", wire.fencing(), limits::fencing_history, value.fencing);

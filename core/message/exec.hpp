@@ -118,6 +118,9 @@ struct RunEnded {
 struct ResourceHint {
   ObjectId resource;
   std::string what;  ///< "unit inactive", "address 10.0.0.1 removed", "link eth0 down"
+  /// The one hint for the better: the resource has failed while the network of its address was missing, and that
+  /// network is back.
+  bool network_back = false;
 };
 
 using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint>;

@@ -68,9 +68,16 @@ struct StoreFork {
   std::optional<std::string> text;  ///< names both branches; none: the fork is over
 };
 
+/// S23: a failure of the resource had the node fenced; `set` false: it was cleaned up.
+struct StoreCausedFencing {
+  ObjectId resource;
+  NodeId node;
+  bool set = true;
+};
+
 using StoreRecord =
     std::variant<StoreEntry, StoreCommitted, StoreAbandon, StoreJoin, StoreEvidence, StoreSolo, StoreStopFailed,
-                 StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice, StoreFork>;
+                 StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice, StoreFork, StoreCausedFencing>;
 
 /// The content of the store at start, verified (digests and chain). `damaged` is never empty when something was wrong.
 struct StoreImage {
@@ -85,6 +92,7 @@ struct StoreImage {
   std::vector<ObjectId> verified_devices;  ///< ascending
   std::optional<std::string> fork;
   std::string damaged;
+  std::vector<StoreCausedFencing> caused_fencing = {};
 };
 
 }  // namespace duet

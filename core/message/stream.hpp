@@ -16,7 +16,8 @@ namespace duet {
 
 inline constexpr std::uint16_t stream_major = 1;
 /// 1: TrialWanted and TrialReport, which are sent only to members whose Hello says that they know them.
-inline constexpr std::uint16_t stream_minor = 1;
+/// 2: the rules for results that ClusterState::first_release_rules switches off.
+inline constexpr std::uint16_t stream_minor = 2;
 
 struct ChainLink {
   ConfigPosition position;
@@ -88,6 +89,7 @@ struct JoinReport {
   bool more = false;                  ///< another part follows; only the last one completes the report
   std::vector<ReportedFailures>
       failures;  ///< of this life; they count instead of what the donor knew of the same operation
+  std::vector<ObjectId> caused_fencing = {};  ///< resources for which the sender has fenced the other node (S23)
 };
 /// An item has at most limits::id_length + limits::reason_length bytes of text and some 100 of numbers.
 inline constexpr std::size_t report_part = 64;
@@ -115,6 +117,7 @@ struct OpResult {
   Duration interval{0};
   OpId highest;  ///< highest operation id that the node has seen for this resource
   OpOutcome outcome;
+  bool soon_after_start = false;  ///< within limits::stable_after, on the sender's clock
 };
 
 struct Propose {
@@ -141,9 +144,16 @@ struct FenceReport {
 };
 
 /// failure-timeout has passed since the last failure; the coordinator's clock decides, both apply.
+/// The resource's own node sends it for the other causes.
 struct FailureExpired {
+  enum class Cause : std::uint8_t {
+    timeout,
+    network_back,  ///< the network that an address needs was missing when it failed, and is there again
+    stable,        ///< it has run for limits::stable_after: only its quick failures are forgotten
+  };
   ObjectId resource;
   NodeId node;
+  Cause cause = Cause::timeout;
 };
 
 /// The sender wants to shut down cleanly: move everything away.

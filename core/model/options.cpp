@@ -144,6 +144,7 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   options.stickiness = Score{read_score(meta("resource-stickiness"), 0)};
   options.migration_threshold = read_score(meta("migration-threshold"), options.migration_threshold);
   if (options.migration_threshold < 0) options.migration_threshold = Score::infinite;
+  options.has_migration_threshold = meta("migration-threshold") != nullptr;
   options.failure_timeout = read_duration(meta("failure-timeout"), options.failure_timeout);
   options.multiple_active = read_enum(meta("multiple-active"), options.multiple_active);
   options.priority = read_score(meta("priority"), options.priority);

@@ -40,6 +40,7 @@ struct ResourceOptions {
   bool maintenance = false;  ///< of the resource; node and cluster maintenance are added by the policy
   Score stickiness;
   std::int32_t migration_threshold = Score::infinite;  ///< 0 = switched off = never
+  bool has_migration_threshold = false;                ///< it is configured, if only as the default value
   Duration failure_timeout{0};                         ///< 0 = never
   MultipleActive multiple_active = MultipleActive::stop_start;
   std::int32_t priority = 0;

@@ -70,6 +70,16 @@ void add(QuickDigest& digest, const ResourceState& resource) {
   digest.add(resource.last_node ? resource.last_node->get() : std::uint64_t{0});
 }
 
+/// What the first release does not have.
+void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
+  for (const auto& [node, place] : resource.on) {
+    digest.add(std::uint64_t{place.unavailable.has_value()});
+    digest.add(std::uint64_t{place.caused_fencing});
+    digest.add(place.quick_failures);
+  }
+  digest.add(std::uint64_t{resource.unproven});
+}
+
 // `in_corosync` and `why` are for people only; they are left out, as every other display field.
 void add(QuickDigest& digest, const NodeState& node) {
   add_enum(digest, node.membership);
@@ -136,6 +146,27 @@ void ResourceState::forget_failures(NodeId node) {
   if (banned_all) fatal = false;
   there.failures.clear();
   there.hard_ban = false;
+  there.quick_failures = 0;
+}
+
+void ResourceState::forget_boot(NodeId node) {
+  forget_failures(node);
+  ResourceOnNode after;
+  after.activity = Activity::stopped;
+  after.caused_fencing = on[node].caused_fencing;
+  on[node] = std::move(after);
+}
+
+void ClusterState::set_first_release_rules(bool wanted) {
+  first_release_rules = wanted;
+  if (!wanted) return;
+  for (auto& [id, resource] : resources) {
+    resource.unproven = false;
+    for (auto& [node, place] : resource.on) {
+      place.unavailable.reset();
+      place.quick_failures = 0;
+    }
+  }
 }
 
 const ResourceOnNode* ClusterState::find(std::string_view resource, NodeId node) const {
@@ -179,6 +210,7 @@ std::uint64_t ClusterState::digest() const {
   for (const auto& [id, resource] : resources) {
     result.add(id);
     add(result, resource);
+    if (!first_release_rules) add_later_fields(result, resource);
   }
   result.add(fencing.size());
   for (const FenceEvent& event : fencing) add(result, event);

@@ -86,6 +86,11 @@ struct ResourceOnNode {
   bool hard_ban = false;             ///< a result 2, 4, 5: not here until cleaned up
   bool needs_stop = false;           ///< failed monitor: stop before the next start, although activity may be `stopped`
   std::vector<FailureRecord> failures;
+  /// The last probe found that the agent, its software or what the parameters name is missing. That is no failure, but
+  /// the resource is banned from the node until a probe says otherwise.
+  std::optional<OpOutcome> unavailable;
+  bool caused_fencing = false;       ///< S23: a failure had the node fenced; survives reboots, until a cleanup
+  std::uint32_t quick_failures = 0;  ///< in a row, each within limits::stable_after of a start
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
 };
@@ -97,9 +102,14 @@ struct ResourceState {
   /// Where it was found or made running last. Keeps a decision while a resource is between its stop and its start: a
   /// restart stays in place (stickiness and ties count for this node as if it were active there).
   std::optional<NodeId> last_node;
+  /// It has not run since it was created or its parameters were changed, so a failure is probably a mistake in the
+  /// configuration, which fencing would not repair.
+  bool unproven = false;
 
   /// What failed there bans it no longer, neither from the node nor, with code 6, from the cluster.
   void forget_failures(NodeId node);
+  /// The node's boot has ended: nothing runs there, and only `caused_fencing` is remembered.
+  void forget_boot(NodeId node);
   friend bool operator==(const ResourceState&, const ResourceState&) = default;
 };
 
@@ -220,7 +230,11 @@ struct ClusterState {
   std::map<ObjectId, DeviceState> devices;      ///< of committed devices that some node has reported
   std::optional<PreparedEntry> prepared;
   std::optional<std::string> fork;  ///< S3d: text that names both branches
+  /// The other node ran the first release at the last join. Both must draw the same conclusions from a result (S16), so
+  /// this node follows that release's rules, which lack `unavailable`, `unproven` and `quick_failures`.
+  bool first_release_rules = false;
 
+  void set_first_release_rules(bool wanted);
   [[nodiscard]] const ResourceOnNode* find(std::string_view resource, NodeId node) const;
   [[nodiscard]] std::vector<NodeId> joined() const;
   /// The oldest joined member; nullopt while nobody is joined.
@@ -228,7 +242,7 @@ struct ClusterState {
   /// Over everything that decides; equal on both nodes at the same place of the stream (S16).
   [[nodiscard]] std::uint64_t digest() const;
   /// Raised by whoever changes what the digest is made of: nodes of two versions compare no others (S17).
-  static constexpr std::uint32_t digest_form = 2;
+  [[nodiscard]] std::uint32_t digest_form() const { return first_release_rules ? 2 : 3; }
   friend bool operator==(const ClusterState&, const ClusterState&) = default;
 };
 

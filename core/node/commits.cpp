@@ -172,6 +172,9 @@ void NodeCore::Impl::commit_prepared() {
   sync_with_config(state_, effective_);
   look_after_maintenance(state_, before, chain_.committed().config);
   note_changed_parameters(before);
+  for (const Primitive& was : before.primitives) {  // a misconfigured one may be deleted with its failed stop
+    if (!state_.resources.contains(was.id)) note_stop_failed(was.id, false);
+  }
   configuration_changed();
   const std::string text = fmt::format("commit {}: {}", prepared.entry.position.index, prepared.entry.command);
   log(Level::info, text);
@@ -209,8 +212,11 @@ void NodeCore::Impl::note_changed_parameters(const ClusterConfig& before) {
   for (const Primitive& now : chain_.committed().config.primitives) {
     const Primitive* was = before.primitive(now.id);
     const auto resource = state_.resources.find(now.id);
-    if (was == nullptr || resource == state_.resources.end()) continue;
-    if (was->agent != now.agent || was->parameters != now.parameters) forget_changed(resource->second);
+    if (resource == state_.resources.end()) continue;
+    const bool changed = was == nullptr || was->agent != now.agent || was->parameters != now.parameters;
+    if (changed && !state_.first_release_rules) resource->second.unproven = true;
+    if (was == nullptr) continue;
+    if (changed) forget_changed(resource->second);
     // Another service under the old name: nobody has looked whether that one runs (S10).
     if (was->agent != now.agent) {
       for (auto& [node, place] : resource->second.on) place.probed = false;

@@ -279,6 +279,12 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
                   {"target_boot", mark->boot.get()}};
     return event;
   }
+  if (const auto* mark = std::get_if<StoreCausedFencing>(&record)) {
+    event.text = {{"step", mark->set ? "caused_fencing" : "clear_caused_fencing"},
+                  {"resource", mark->resource},
+                  {"target", fmt::format("{}", mark->node.get())}};
+    return event;
+  }
   if (const auto* fork = std::get_if<StoreFork>(&record)) {
     event.text["step"] = fork->text ? "fork" : "clear_fork";
     return event;

@@ -63,6 +63,7 @@ void NodeCore::Impl::load_ledger(const StoreImage& stored) {
     if (!node.in_ledger || node.evidence) continue;
     mark_lost(state_, id, id != identity_.id, "not seen since this node started");
   }
+  load_causes_of_fencing(stored);
   for (const StoreStopFailed& mark : stored.stop_failed) {
     if (mark.failed) {
       stop_failed_.insert_or_assign(mark.resource, mark.boot);
@@ -239,6 +240,7 @@ bool NodeCore::Impl::adopt_evidence(const Evidence& evidence) {
     syncing_ = false;
     if (!was_solo) out_.emplace_back(DiscardUnsent{});
   }
+  if (evidence.kind != EvidenceKind::clean_leave) note_causes_of_fencing(evidence.node);
   apply_evidence(state_, evidence);
   state_.solo = false;  // a joiner has it from its donor; from here on it takes a record of the own disk
   if (evidence.kind == EvidenceKind::administrator) {  // the choice of this branch (S3d)

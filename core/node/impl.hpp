@@ -211,6 +211,18 @@ class NodeCore::Impl {
   [[nodiscard]] bool is_overridden(const Primitive& primitive, Action action) const;
   [[nodiscard]] bool fresh_for_start() const;
 
+  // ---- retries.cpp
+  void count_quick_failure(NodeId node, const OpResult& result, const FailureEffect& effect);
+  [[nodiscard]] bool is_soon_after_start(const ObjectId& resource) const;
+  [[nodiscard]] bool start_is_delayed(const PlannedOp& op);
+  void note_network_back(const ObjectId& resource);
+  void maintain_retries();
+
+  // ---- fencing_causes.cpp
+  void load_causes_of_fencing(const StoreImage& stored);
+  void note_causes_of_fencing(NodeId node);
+  void maintain_causes_of_fencing();
+
   // ---- evidence.cpp
   [[nodiscard]] bool opens_solo(EvidenceKind kind) const;
   /// `client`: who is told when it is durable, or that it could not be stored; 0: nobody.
@@ -356,8 +368,9 @@ class NodeCore::Impl {
   ConfigChain chain_;
   std::string damaged_;  ///< why the own configuration does not count: a damaged store, or it was given up
   std::vector<AdminRequest> overrides_;
-  std::map<ObjectId, BootId> stop_failed_;  ///< marks in our ledger, with the boot that failed
-  std::multiset<ObjectId> marks_owed_;      ///< one for each change of them that is not on the disk yet
+  std::map<ObjectId, BootId> stop_failed_;                ///< marks in our ledger, with the boot that failed
+  std::multiset<ObjectId> marks_owed_;                    ///< one for each change of them that is not on the disk yet
+  std::set<std::pair<ObjectId, NodeId>> caused_fencing_;  ///< marks in our ledger, or owed to it (S23)
 
   // ---- shared state and what is derived from it
   ClusterState state_;
@@ -467,6 +480,13 @@ class NodeCore::Impl {
 
   // ---- operations
   Executor executor_;
+  struct Retries {
+    std::map<ObjectId, Instant> started;                    ///< the last start on this node has ended
+    std::map<std::pair<ObjectId, NodeId>, Instant> failed;  ///< the last failure that leads to a restart
+    std::map<ObjectId, Instant> stable_at;                  ///< runs here after quick failures
+    std::map<ObjectId, Instant> network_back;               ///< hints of duet-execd, and when they lapse
+  };
+  Retries retries_;
   std::uint32_t order_sequence_ = 0;
   std::set<std::pair<ObjectId, NodeId>> orders_in_flight_;
   std::map<ObjectId, WatchResource> watched_;

@@ -30,6 +30,10 @@ std::optional<Evidence> fencing_of(const ClusterState& state, NodeId id, const s
   return history_lags ? ledger : newest;
 }
 
+bool has_first_release(const std::map<NodeId, StreamMessage>& hellos) {
+  return std::ranges::any_of(hellos, [](const auto& item) { return std::get<Hello>(item.second.body).minor < 2; });
+}
+
 std::vector<ObjectId> failed_stops(const ClusterState& state, NodeId node) {
   std::vector<ObjectId> failed;
   for (const auto& [id, resource] : state.resources) {
@@ -137,6 +141,7 @@ void NodeCore::Impl::hellos_complete() {
     return;
   }
   keep_branch();
+  state_.set_first_release_rules(has_first_release(hellos_));
   NodeState& self = state_.nodes[identity_.id];
   if (self.membership == Membership::absent || self.incarnation != me_) {
     static_cast<void>(begin_incarnation(state_, identity_.id, me_));
@@ -173,6 +178,7 @@ void NodeCore::Impl::welcome(NodeId node, const Incarnation& incarnation) {
                     name_of(node), evidence->id));
     withdraw_evidence(state_, node);
   }
+  if (state_.nodes[node].incarnation.boot != incarnation.boot) note_causes_of_fencing(node);
   if (const auto ended = begin_incarnation(state_, node, incarnation); ended) record_ended_boot(node, *ended);
   lost_seen_ = false;
   daemon_gone_.reset();
@@ -277,6 +283,7 @@ void NodeCore::Impl::install_snapshot(const Bytes& bytes) {
     if (!damaged_.empty() || !state_.resources.contains(resource)) note_stop_failed(resource, true);
   }
   state_ = std::move(snapshot->state);
+  state_.set_first_release_rules(has_first_release(hellos_));  // a donor of that release does not say so
   if (gave_up_branch()) {
     overrides_.clear();
     records.emplace_back(StoreClearOverrides{});
@@ -348,6 +355,9 @@ JoinReport NodeCore::Impl::make_report() const {
     if (!failed.contains(resource)) report.failures.push_back({resource, {{Action::stop, Duration{0}, 0, {}}}, false});
   }
   for (const auto& [id, failures] : own_failures_) report.failures.push_back(failures);
+  for (const auto& [resource, node] : caused_fencing_) {
+    if (node != identity_.id) report.caused_fencing.push_back(resource);
+  }
   return report;
 }
 
@@ -356,6 +366,7 @@ void NodeCore::Impl::send_report() {
   std::size_t op = 0;
   std::size_t mark = 0;
   std::size_t failed = 0;
+  std::size_t cause = 0;
   bool more = true;
   while (more) {
     JoinReport part;
@@ -368,7 +379,11 @@ void NodeCore::Impl::send_report() {
       room -= whole.failures[failed].failures.size() + 1;
       part.failures.push_back(whole.failures[failed]);
     }
-    more = op < whole.operations.size() || mark < whole.stop_failed.size() || failed < whole.failures.size();
+    for (; cause < whole.caused_fencing.size() && room > 0; ++cause, --room) {
+      part.caused_fencing.push_back(whole.caused_fencing[cause]);
+    }
+    more = op < whole.operations.size() || mark < whole.stop_failed.size() || failed < whole.failures.size() ||
+           cause < whole.caused_fencing.size();
     part.more = more;
     report_in_flight_ = send(std::move(part));
     if (!report_in_flight_) return;

@@ -149,6 +149,8 @@ void NodeCore::Impl::settle_once() {
   maintain_overrides();
   refresh_plan();
   maintain_expiry();
+  maintain_retries();
+  maintain_causes_of_fencing();
   maintain_lifetimes();
   maintain_unconfirmed();
   maintain_fencing();
@@ -238,6 +240,7 @@ void NodeCore::Impl::handle(const ExecReplied& event) {
       device_monitor_ended(ended->run, *ended);
     }
   } else if (const auto* hinted = std::get_if<ResourceHint>(&event.reply)) {
+    if (hinted->network_back) return note_network_back(hinted->resource);
     log(Level::notice, hinted->resource + ": " + hinted->what + "; checking");
     tell_hint(*hinted);
     executor_.hint(hinted->resource, now_);

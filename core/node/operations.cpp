@@ -31,6 +31,20 @@ void give_up_move(ClusterState& state, const ClusterConfig& config, const Object
   }
 }
 
+/// What a probe missed on that node may have come with the resource that has started there, such as a file system.
+void probe_again_after(ClusterState& state, const ClusterConfig& config, const ObjectId& started, NodeId node) {
+  const auto probe_again = [&](const ObjectId& id) {
+    ResourceOnNode& on = state.resources[id].on[node];
+    if (on.unavailable) on.probed = false;
+  };
+  const Group* group = config.group_of(started);
+  if (group != nullptr) std::for_each(std::ranges::find(group->members, started), group->members.end(), probe_again);
+  for (const OrderConstraint& order : config.orders) {
+    const bool first = order.first == started || (group != nullptr && order.first == group->id);
+    if (first) std::ranges::for_each(primitives_of(config, order.then), probe_again);
+  }
+}
+
 }  // namespace
 
 PolicyInput NodeCore::Impl::policy_input() const {
@@ -63,6 +77,7 @@ void NodeCore::Impl::maintain_orders() {
     if (!op.ready && !out_of_turn) continue;
     // A node that has just been asleep may be out of date about everything (S12).
     if (op.action == Action::start && must_prove_fresh_ && !solo_stream_ && !mutant::active("M12")) continue;
+    if (op.action == Action::start && start_is_delayed(op)) continue;
     give_order(op);
   }
 }
@@ -151,7 +166,10 @@ void NodeCore::Impl::maintain_executor() {
   // Not before the join report: until then nobody waits for a result, and a failed stop would be lost (S2).
   const NodeState& self = state_.nodes[identity_.id];
   if (can_send() && !syncing_ && !awaiting_hellos_ && self.membership != Membership::absent && self.reported) {
-    for (const OpResult& result : executor_.to_propose()) send(result);
+    for (OpResult& result : executor_.to_propose()) {
+      result.soon_after_start = result.action == Action::monitor && is_soon_after_start(result.resource);
+      send(result);
+    }
   }
   if (const auto next = executor_.next_wakeup(); next) wake_at(*next);
 }
@@ -176,7 +194,8 @@ void NodeCore::Impl::trace_operations() {
 }
 
 bool NodeCore::Impl::is_failed_stop(Action action, const OpOutcome& outcome) {
-  return action == Action::stop && outcome.status != OpStatus::voided && !exited_with(outcome, 0);
+  return action == Action::stop && outcome.status != OpStatus::voided && outcome.status != OpStatus::not_installed &&
+         !exited_with(outcome, 0);
 }
 
 void NodeCore::Impl::apply(NodeId sender, const OpResult& body, const StreamMessage&) {
@@ -208,8 +227,8 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   const bool seen_up =
       on.activity == Activity::unknown ? found->second.last_node == node : on.activity != Activity::stopped;
   const bool ran = on.may_run && (seen_up || on.stop_failed);
-  const FailureEffect effect =
-      classify(chain_.committed().config, *primitive, result.action, result.interval, outcome, {maintenance, ran});
+  const FailureEffect effect = classify(chain_.committed().config, *primitive, result.action, result.interval, outcome,
+                                        {maintenance, ran, is_idle(on), state_.first_release_rules});
   if (outcome.status == OpStatus::voided && result.action == Action::start && on.may_run &&
       on.may_run->since == result.id) {
     // Never begun: it may run only what it may have run before this order; a new probe tells.
@@ -220,7 +239,13 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   if (!effect.applies) return;
   tell_outcome(node, result, effect);
   apply_effect(found->second, node, result.action, result.interval, outcome, effect);
+  count_quick_failure(node, result, effect);
   if (outcome.other_parameters && effect.activity == Activity::running) on.needs_stop = true;
+  if (result.action == Action::start && effect.activity == Activity::running) {
+    probe_again_after(state_, chain_.committed().config, result.resource, node);
+  }
+  // Instead of a fencing: a probe can show that the failed start has left nothing running (E2).
+  if (effect.stop_failed && is_misconfigured(found->second, on)) on.probed = false;
   const bool current = !on.may_run || result.highest >= on.may_run->since || mutant::active("PM2");
   const bool proves_stopped = effect.activity == Activity::stopped && order && !effect.stop_failed &&
                               (result.action == Action::stop || result.action == Action::probe);
@@ -252,7 +277,7 @@ void NodeCore::Impl::apply_outcome(NodeId node, const OpResult& result) {
   if (effect.failure && result.action == Action::start && effect.activity != Activity::running) {
     give_up_move(state_, chain_.committed().config, result.resource, node);
   }
-  if (effect.failure) {
+  if (effect.failure || effect.unavailable) {
     log(Level::warning, fmt::format("{} {} on {}: {} ({}) {}", result.resource, to_string(result.action), name_of(node),
                                     to_string(outcome.status), outcome.exit_code, outcome.reason));
   }
@@ -357,13 +382,20 @@ void NodeCore::Impl::maintain_expiry() {
 void NodeCore::Impl::apply(NodeId, const FailureExpired& body, const StreamMessage&) {
   const auto found = state_.resources.find(body.resource);
   if (found == state_.resources.end()) return;
-  if (found->second.on[body.node].stop_failed) return;  // S2
+  ResourceOnNode& on = found->second.on[body.node];
+  if (body.cause == FailureExpired::Cause::stable) {
+    on.quick_failures = 0;
+    return;
+  }
+  if (on.stop_failed) return;  // S2
   found->second.forget_failures(body.node);
+  if (on.unavailable) on.probed = false;
   if (body.node == identity_.id) executor_.tell_again(body.resource);  // it may still be failing
+  const bool network = body.cause == FailureExpired::Cause::network_back;
   tell_turn({.kind = EventKind::resource,
              .node = body.node,
              .subject = body.resource,
-             .text = "failures expired (failure-timeout)"});
+             .text = network ? "failures cleared: its network is back" : "failures expired (failure-timeout)"});
 }
 
 }  // namespace duet

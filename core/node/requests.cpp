@@ -11,6 +11,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/node/impl.hpp"
+#include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
 
@@ -193,8 +194,8 @@ std::vector<ObjectId> NodeCore::Impl::running_without(const ClusterConfig& after
     const auto resource = state_.resources.find(now.id);
     if (!policy::is_deleted_by(after, now) || resource == state_.resources.end()) continue;
     const auto& on = resource->second.on;
-    const bool may_run =
-        std::any_of(on.begin(), on.end(), [](const auto& item) { return item.second.may_run || item.second.pending; });
+    const bool may_run = std::any_of(
+        on.begin(), on.end(), [&](const auto& item) { return prevents_deletion(resource->second, item.second); });
     if (may_run) running.push_back(now.id);
   }
   return running;
@@ -206,7 +207,7 @@ std::optional<Error> NodeCore::Impl::running_obstacle(const ClusterConfig& after
   if (running.empty()) return std::nullopt;
   const ObjectId& id = running.front();
   for (const auto& [node, on] : state_.resources.at(id).on) {
-    if (!on.may_run && !on.pending) continue;
+    if (!prevents_deletion(state_.resources.at(id), on)) continue;
     const std::string what = fmt::format("'{}' may be running on {}", id, effective_.node_name(node));
     if (on.stop_failed) {
       return Error{Errc::refused, what, "its stop failed there", fmt::format("duet resource cleanup {}", id)};
@@ -306,7 +307,9 @@ void NodeCore::Impl::clean_up(const CleanupResource& request) {
     resource.fatal = false;
     for (auto& [node, on] : resource.on) {
       if (request.node && *request.node != node) continue;
-      const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed;
+      on.caused_fencing = false;
+      on.quick_failures = 0;
+      const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
       if (!failed && !request.refresh) continue;
       on.failures.clear();
       on.hard_ban = false;

@@ -156,6 +156,11 @@ void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const Fai
     event.cause = order ? order.mapped() : story_.turn;
   }
   const bool looked = result.action == Action::monitor || result.action == Action::probe;
+  if (effect.unavailable) {
+    event.text = "cannot run there: " + failure_text(result.outcome);
+    tell(std::move(event));
+    return;
+  }
   if (!effect.failure) {
     event.step = success_step(result.action);
     if (result.action != Action::monitor && !(looked && effect.activity != Activity::running)) tell(std::move(event));

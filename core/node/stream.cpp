@@ -241,7 +241,7 @@ void NodeCore::Impl::maintain_ticks() {
       tick.digest_sender = digests_.back().sender;
       tick.digest_number = digests_.back().number;
       tick.digest = digests_.back().digest;
-      tick.digest_form = ClusterState::digest_form;
+      tick.digest_form = state_.digest_form();
     }
     if (send(tick) && !tick_out_) tick_out_ = {tick.number, now_};
     if (must_prove_fresh_ && proving_tick_ == 0) proving_tick_ = tick.number;
@@ -282,7 +282,7 @@ void NodeCore::Impl::hasten_tick() {
 
 /// Both nodes took the digest at the same place of the stream: right after the tick that the sender names (S16).
 void NodeCore::Impl::check_digest(NodeId sender, const Tick& body) {
-  if (sender == identity_.id || body.digest_number == 0 || body.digest_form != ClusterState::digest_form) return;
+  if (sender == identity_.id || body.digest_number == 0 || body.digest_form != state_.digest_form()) return;
   const auto own = std::find_if(digests_.begin(), digests_.end(), [&](const TickDigest& digest) {
     return digest.sender == body.digest_sender && digest.number == body.digest_number;
   });

@@ -78,11 +78,15 @@ FailureEffect failed(std::int32_t code, std::int32_t counts) {
   return effect;
 }
 
-FailureEffect of_probe(std::int32_t code, bool ran) {
+FailureEffect of_probe(std::int32_t code, const Circumstances& circumstances) {
   if (code == ocf_success || code == ocf_promoted || is_degraded(code)) return success(Activity::running);
   // A node without the software, or without what the parameters name, does not run it: no failure. Unless it did: what
   // was taken away under a running service proves nothing (S1).
-  if (code == ocf_not_running || (is_missing(code) && !ran)) return success(Activity::stopped);
+  if (code == ocf_not_running || (is_missing(code) && !circumstances.ran)) {
+    FailureEffect effect = success(Activity::stopped);
+    effect.unavailable = is_missing(code) && !circumstances.first_release_rules;
+    return effect;
+  }
   FailureEffect effect = failed(code, 0);
   // What is missing may come with something that starts before it, a disk perhaps: a start tells.
   if (is_missing(code)) effect.hard_ban = false;
@@ -100,19 +104,19 @@ FailureEffect of_start(std::int32_t code, OpStatus status, bool fatal_at_once) {
   return effect;
 }
 
-FailureEffect of_stop(std::int32_t code) {
+FailureEffect of_stop(std::int32_t code, bool executed) {
   if (code == ocf_success) return success(Activity::stopped);
   FailureEffect effect = failed(code, Score::infinite);
-  effect.stop_failed = true;
+  effect.stop_failed = executed;  // otherwise the resource is as it was, and stays in the may-run set
   return effect;
 }
 
-FailureEffect of_monitor(std::int32_t code, bool unmanaged, bool ran) {
+FailureEffect of_monitor(std::int32_t code, bool may_be_stopped, bool ran) {
   if (code == ocf_success || code == ocf_promoted || is_degraded(code)) return success(Activity::running);
-  if (code == ocf_unimplemented) return nothing();
-  if (unmanaged && !ran && is_missing(code)) return success(Activity::stopped);  // people have stopped it, and go on
+  // People have stopped it, and go on.
+  if (may_be_stopped && !ran && is_missing(code)) return success(Activity::stopped);
   if (code == ocf_not_running) {
-    if (unmanaged) return success(Activity::stopped);
+    if (may_be_stopped) return success(Activity::stopped);
     FailureEffect effect = failed(code, 1);
     effect.activity = Activity::stopped;
     return effect;
@@ -149,24 +153,30 @@ FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, 
   const std::int32_t code = effective_code(outcome);
   FailureEffect effect;
   if (probe) {
-    effect = of_probe(code, circumstances.ran);
+    effect = of_probe(code, circumstances);
   } else if (recurring) {
-    effect = of_monitor(code, circumstances.unmanaged || is_unmanaged(config, primitive), circumstances.ran);
+    if (code == ocf_unimplemented && circumstances.first_release_rules) return nothing();
+    const bool may_be_stopped = circumstances.unmanaged || is_unmanaged(config, primitive) ||
+                                (circumstances.idle && !circumstances.first_release_rules);
+    effect = of_monitor(code, may_be_stopped, circumstances.ran);
   } else if (action == Action::start) {
     effect = of_start(code, outcome.status, cluster_options(config).start_failure_is_fatal);
   } else {
-    effect = of_stop(code);
+    effect = of_stop(code, outcome.status != OpStatus::not_installed || circumstances.first_release_rules);
   }
   effect.degraded = effect.applies && !effect.failure && is_degraded(code);
   add_resource_rules(config, primitive, action, effect);
   if (!effect.failure) return effect;
 
   effect.on_fail = on_fail(config, primitive, agent_action(action), interval);
-  // "ignore" means: go on as if it had succeeded. Not for what is missing, not for a stop (S2), and not for a probe,
-  // whose failure says that nobody knows what runs there.
-  const bool ignorable = (recurring || action == Action::start) && code != ocf_not_installed;
+  // "ignore" means: go on as if it had succeeded. Not for an agent that is missing, not for a stop (S2), and not for a
+  // probe, whose failure says that nobody knows what runs there.
+  const bool missing =
+      circumstances.first_release_rules ? code == ocf_not_installed : outcome.status == OpStatus::not_installed;
+  const bool ignorable = (recurring || action == Action::start) && !missing;
   if (effect.on_fail == OnFail::ignore && ignorable) {
-    effect = success(Activity::running);
+    const bool stays_stopped = recurring && circumstances.idle && !circumstances.first_release_rules;
+    effect = success(stays_stopped ? Activity::stopped : Activity::running);
     effect.failure = true;
     effect.on_fail = OnFail::ignore;
   } else if (effect.on_fail == OnFail::ignore) {
@@ -207,7 +217,14 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   resource.fatal = resource.fatal || effect.fatal;
   if (effect.activity == Activity::running) note_running(resource, node, effect);
   if (effect.settled) resource.last_node.reset();
-  if (action == Action::probe || (action == Action::monitor && interval == Duration{0})) place.probed = true;
+  const bool probe = action == Action::probe || (action == Action::monitor && interval == Duration{0});
+  if (probe) place.probed = true;
+  if (probe || effect.activity != Activity::stopped) place.unavailable.reset();
+  if (effect.unavailable) place.unavailable = outcome;
+  // What still runs with the parameters of before a change proves nothing about the new ones.
+  if (effect.activity == Activity::running && !effect.failure && !outcome.other_parameters && !place.needs_stop) {
+    resource.unproven = false;
+  }
   if (!effect.failure) return;
   const auto same = std::find_if(place.failures.begin(), place.failures.end(), [&](const FailureRecord& record) {
     return record.action == action && record.interval == interval;
@@ -224,13 +241,27 @@ void forget_changed(ResourceState& resource) {
     const bool here = place.activity == Activity::running || place.activity == Activity::failed;
     const bool starts = place.pending && place.pending->action == Action::start;
     place.needs_stop = place.needs_stop || here || starts;
+    if (place.unavailable || is_misconfigured(resource, place)) place.probed = false;
     const auto not_configured = [](const FailureRecord& record) {
       return record.action != Action::stop && effective_code(record.last) == ocf_not_configured;
     };
     if (std::any_of(place.failures.begin(), place.failures.end(), not_configured)) resource.fatal = false;
     std::erase_if(place.failures, [](const FailureRecord& record) { return record.action != Action::stop; });
     if (place.failures.empty()) place.hard_ban = false;
+    place.quick_failures = 0;
   }
+}
+
+bool is_misconfigured(const ResourceState& resource, const ResourceOnNode& place) {
+  const auto before_running = [](const FailureRecord& record) {
+    return record.action == Action::start || record.action == Action::probe;
+  };
+  return resource.unproven && place.stop_failed && place.activity != Activity::running &&
+         std::ranges::any_of(place.failures, before_running);
+}
+
+bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place) {
+  return place.pending || (place.may_run && !(place.probed && is_misconfigured(resource, place)));
 }
 
 std::optional<OnFail> worst_on_fail(const ClusterConfig& config, const Primitive& primitive,

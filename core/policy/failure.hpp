@@ -11,8 +11,8 @@
 namespace duet {
 
 struct FailureEffect {
-  /// False: the result says nothing (voided, a cancelled monitor, a monitor that the agent does not support). Every
-  /// other field is then to be ignored and nothing changes.
+  /// False: the result says nothing (voided, a cancelled monitor). Every other field is then to be ignored and nothing
+  /// changes.
   bool applies = true;
   Activity activity = Activity::unknown;  ///< what is known now
   bool failure = false;                   ///< belongs among the failed actions
@@ -25,12 +25,15 @@ struct FailureEffect {
   OnFail on_fail = OnFail::restart;       ///< resolved; meaningful if `failure`
   bool settled = false;                   ///< stopped because it should be: nothing draws it back to this node
   bool stop_only = false;                 ///< multiple-active=stop_only
+  bool unavailable = false;               ///< ResourceOnNode::unavailable
 };
 
 /// What the configuration of the primitive cannot tell.
 struct Circumstances {
   bool unmanaged = false;  ///< the node is in maintenance
   bool ran = false;        ///< it was seen running there, and nothing has proven since that it is stopped
+  bool idle = false;       ///< it is known to be stopped there: a monitor is one with role=Stopped
+  bool first_release_rules = false;
 };
 
 /// `interval` > 0 with Action::monitor is a recurring monitor; with 0 it is a probe.
@@ -48,6 +51,14 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
 /// The agent or its parameters were changed: what runs or is being started is to be restarted; what failed of starts,
 /// monitors and probes was about the old ones and is forgotten, with the bans that came of it (cluster-semantics 5.2).
 void forget_changed(ResourceState& resource);
+
+/// Its stop has failed after a start or a probe that failed, and it has never run as it is configured. No service is
+/// waiting for a takeover, so no node is fenced for it.
+[[nodiscard]] bool is_misconfigured(const ResourceState& resource, const ResourceOnNode& place);
+
+/// It may be running there, and nobody could stop it once it is deleted. A misconfigured resource that its agent can
+/// neither stop nor probe may go: otherwise a mistyped command could never be taken back.
+[[nodiscard]] bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place);
 
 /// The most severe on-fail among the failures on a node, defaults resolved (cluster-semantics 5.1, last line); nullopt
 /// if nothing failed or every failure is ignored.

@@ -23,6 +23,7 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   const bool active = place.activity == Activity::running || place.activity == Activity::failed;
   OpOutcome outcome;
   if (action == Action::probe && !active) outcome.exit_code = not_running;
+  if (action == Action::probe && place.unavailable) outcome = *place.unavailable;
   const FailureEffect effect = classify(config, *primitive, action, Duration{0}, outcome);
   const bool looked_again = action == Action::probe && place.failures.empty();
   if (action == Action::stop || looked_again) place.stop_failed = false;
@@ -51,11 +52,7 @@ void fence(ClusterState& state, NodeId target, const BootId& boot) {
   node.reported = false;
   node.unclean = false;
   node.evidence = Evidence{EvidenceKind::fenced, target, boot, "forecast", "", {}};
-  for (auto& [id, resource] : state.resources) {
-    resource.forget_failures(target);
-    resource.on[target] = ResourceOnNode{};
-    resource.on[target].activity = Activity::stopped;
-  }
+  for (auto& [id, resource] : state.resources) resource.forget_boot(target);
 }
 
 }  // namespace

@@ -2,8 +2,11 @@
 // Recurring monitors follow from configuration and state like everything else: no one starts or stops them by hand.
 #include "core/policy/monitors.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <map>
+
+#include "core/base/ascii.hpp"
 
 namespace duet {
 
@@ -16,13 +19,20 @@ std::uint32_t check_level(const Attributes& extra) {
   return level;
 }
 
-bool watches_running(const Operation& operation) {
-  if (operation.action != "monitor" || operation.interval <= Duration{0} || !operation.enabled) return false;
+bool is_recurring(const Operation& operation) {
+  return operation.action == "monitor" && operation.interval > Duration{0} && operation.enabled;
+}
+
+bool expects_stopped(const Operation& operation) {
   const auto role = operation.extra.find("role");
-  return role == operation.extra.end() || (role->second != "Stopped" && role->second != "stopped");
+  return role != operation.extra.end() && ascii_lower(role->second) == "stopped";
 }
 
 }  // namespace
+
+bool is_idle(const ResourceOnNode& place) {
+  return place.activity == Activity::stopped && !place.may_run && !place.needs_stop;
+}
 
 std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const ClusterState& state, NodeId node) {
   std::vector<MonitorDue> due;
@@ -42,12 +52,17 @@ std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const Clust
     if (options.maintenance) continue;
     const bool ran_last = place->activity == Activity::stopped && state.resources.at(primitive.id).last_node == node;
     const bool left_to_people = !options.managed && (place->activity == Activity::failed || ran_last);
-    if (place->activity != Activity::running && !left_to_people) continue;
+    const bool active = place->activity == Activity::running || left_to_people;
+    const bool idle = is_idle(*place) && place->probed && !place->pending && !place->unavailable;
+    if (!active && (!idle || state.first_release_rules)) continue;
     for (const Operation& operation : primitive.operations) {
-      if (!watches_running(operation)) continue;
+      if (!is_recurring(operation) || expects_stopped(operation) == active) continue;
+      // A probe or a stop has just looked. Without the delay, a monitor that fails and the stop that follows it would
+      // take turns without a pause.
+      const Duration delay = active ? operation.start_delay : std::max(operation.start_delay, operation.interval);
       due.push_back({primitive.id, operation.interval,
-                     operation_timeout(config, primitive.operations, "monitor", operation.interval),
-                     operation.start_delay, check_level(operation.extra), operation.extra});
+                     operation_timeout(config, primitive.operations, "monitor", operation.interval), delay,
+                     check_level(operation.extra), operation.extra});
     }
   }
   return due;

@@ -19,9 +19,12 @@ struct MonitorDue {
   friend bool operator==(const MonitorDue&, const MonitorDue&) = default;
 };
 
+/// Known to be stopped there, with nothing left to do about it.
+[[nodiscard]] bool is_idle(const ResourceOnNode& place);
+
 /// In configuration order. Where the resource runs; if it is unmanaged also where it has failed or ran last: people may
-/// start it again. None in maintenance of the cluster, the node or the resource, none for switched-off operations or
-/// role=Stopped ones.
+/// start it again. Those with role=Stopped run where it is idle instead. None in maintenance of the cluster, the node
+/// or the resource, and none for switched-off operations.
 [[nodiscard]] std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const ClusterState& state,
                                                       NodeId node);
 

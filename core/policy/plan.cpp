@@ -7,14 +7,35 @@
 #include "core/policy/placement.hpp"
 #include "core/policy/steps.hpp"
 #include "core/policy/trouble.hpp"
+#include "core/policy/verdict.hpp"
 
 namespace duet {
+
+namespace {
+
+/// A crash loop bans a resource from a node only if it then runs elsewhere: restarts with a delay are better than none.
+std::vector<policy::Placed> place_with_crash_loops(policy::Picture& picture) {
+  for (;;) {
+    std::vector<policy::Placed> placed = policy::place_all(picture);
+    bool again = false;
+    for (std::size_t i = 0; i < placed.size(); ++i) {
+      for (std::size_t n = 0; n < picture.nodes.size() && !placed[i].node; ++n) {
+        if (!policy::should_leave_crash_loop(picture, picture.resources[i], n)) continue;
+        picture.resources[i].leaves_crash_loop = false;
+        again = true;
+      }
+    }
+    if (!again) return placed;
+  }
+}
+
+}  // namespace
 
 Plan make_plan(const PolicyInput& input) {
   policy::Picture picture{input};
   Plan plan;
   plan.fences = policy::assess(picture);
-  std::vector<policy::Placed> placed = policy::place_all(picture);
+  std::vector<policy::Placed> placed = place_with_crash_loops(picture);
   plan.operations = policy::plan_operations(picture, placed);
   for (std::size_t i = 0; i < placed.size(); ++i) {
     const policy::Resource& resource = picture.resources[i];
@@ -35,6 +56,16 @@ std::vector<FenceDemand> fence_demands(const PolicyInput& input) {
   if (std::ranges::none_of(input.state.resources, anywhere)) return {};
   policy::Picture picture{input};
   return policy::assess(picture);
+}
+
+std::vector<ObjectId> causes_of_fencing(const PolicyInput& input, NodeId node) {
+  const policy::Picture picture{input};
+  const auto n = picture.node_index(node);
+  std::vector<ObjectId> causes;
+  for (const policy::Resource& resource : picture.resources) {
+    if (n && policy::calls_for_fencing(picture, resource, *n)) causes.push_back(resource.id());
+  }
+  return causes;
 }
 
 }  // namespace duet

@@ -14,4 +14,7 @@ namespace duet {
 /// The `fences` of that plan alone. Next to no time while nothing has failed.
 [[nodiscard]] std::vector<FenceDemand> fence_demands(const PolicyInput& input);
 
+/// The resources whose failures on the node call for its fencing, even if the node has been lost since (S23).
+[[nodiscard]] std::vector<ObjectId> causes_of_fencing(const PolicyInput& input, NodeId node);
+
 }  // namespace duet

@@ -45,6 +45,13 @@ void judge_node(NodeInfo& node) {
   }
 }
 
+/// Why fencing would repair nothing about this failed stop; empty if it would.
+std::string why_fencing_is_useless(const Resource& resource, const NodeInfo& node, const ResourceOnNode& place) {
+  if (place.caused_fencing) return fmt::format("{} has already been fenced once because of it", node.name);
+  if (is_misconfigured(*resource.state, place)) return "no node is fenced for a resource that has never run";
+  return {};
+}
+
 class Assessor {
  public:
   explicit Assessor(Picture& picture) : picture_{picture} {}
@@ -117,6 +124,7 @@ class Assessor {
     const OnFail rule = on_fail(picture_.input.config, *resource.primitive, "stop", Duration{0});
     std::string obstacle = fencing_obstacle(n);
     if (rule != OnFail::fence && picture_.options.stonith_enabled) obstacle = "on-fail is block";
+    if (obstacle.empty()) obstacle = why_fencing_is_useless(resource, node, *resource.on[n]);
     if (obstacle.empty()) {
       fence(n, CauseKind::stop_failed, resource, record);
     } else {
@@ -134,6 +142,21 @@ class Assessor {
     if (place.stop_failed) failed_stop(resource, n);
     if (place.failures.empty() || picture_.hands_off(resource, n)) return;
     const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
+    const auto stop = std::ranges::find(place.failures, Action::stop, &FailureRecord::action);
+    if (stop != place.failures.end() && !place.stop_failed && place.activity == Activity::failed &&
+        stop->last.status == OpStatus::not_installed) {
+      return block(
+          resource, "not_executed",
+          fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
+    }
+    if (place.caused_fencing) {
+      // It was not started there, so this is a probe. Its stop would fail as before, and would take the copy that
+      // serves on the other node down with it.
+      if (place.activity != Activity::failed) return;
+      return block(resource, "caused_fencing",
+                   fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then '{}'",
+                               describe(place.failures.back(), node.name), node.name, cleanup));
+    }
     for (const FailureRecord& failure : place.failures) {
       if (failure.action == Action::stop) continue;
       const FailureEffect effect =
@@ -240,6 +263,7 @@ class Assessor {
 std::string describe(const FailureRecord& failure, std::string_view node) {
   std::string name{to_string(failure.action)};
   if (failure.action == Action::monitor) name = fmt::format("{}-interval monitor", format_duration(failure.interval));
+  const bool is_refusal = failure.last.exit_code == 2 || failure.last.exit_code == 4;
   std::string text;
   switch (failure.last.status) {
     case OpStatus::done:
@@ -250,7 +274,7 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
       text = fmt::format("{} timed out", name);
       break;
     case OpStatus::not_installed:
-      text = fmt::format("{} failed: not installed", name);
+      text = fmt::format("{} failed: {}", name, is_refusal ? "the agent cannot be executed" : "not installed");
       break;
     case OpStatus::not_supported:
       text = fmt::format("{} failed: not supported", name);
@@ -264,6 +288,20 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
   if (!node.empty()) text += fmt::format(" on {}", node);
   if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", escape_line(failure.last.reason, 200));
   return text;
+}
+
+bool calls_for_fencing(const Picture& picture, const Resource& resource, std::size_t node) {
+  const ResourceOnNode& place = *resource.on[node];
+  const ClusterConfig& config = picture.input.config;
+  if (picture.hands_off(resource, node)) return false;
+  if (place.stop_failed && on_fail(config, *resource.primitive, "stop", Duration{0}) == OnFail::fence &&
+      why_fencing_is_useless(resource, picture.nodes[node], place).empty()) {
+    return true;
+  }
+  return std::ranges::any_of(place.failures, [&](const FailureRecord& failure) {
+    const FailureEffect effect = classify(config, *resource.primitive, failure.action, failure.interval, failure.last);
+    return failure.action != Action::stop && effect.failure && effect.on_fail == OnFail::fence;
+  });
 }
 
 std::vector<FenceDemand> assess(Picture& picture) {

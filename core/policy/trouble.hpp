@@ -17,4 +17,7 @@ namespace duet::policy {
 /// For display: `start failed with 1 (error) on NODE: "the agent's reason"`; without a node if none is given.
 [[nodiscard]] std::string describe(const FailureRecord& failure, std::string_view node = {});
 
+/// By its failures there and by its configuration, whether or not the node can be fenced at the moment.
+[[nodiscard]] bool calls_for_fencing(const Picture& picture, const Resource& resource, std::size_t node);
+
 }  // namespace duet::policy

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/trouble.hpp"
 
@@ -51,6 +52,25 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   }
 }
 
+/// Bans that hold without a failure on record.
+void lasting_bans(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
+  const ResourceOnNode& place = *resource.on[node];
+  const std::string& name = picture.nodes[node].name;
+  const auto cleanup = [&] { return fmt::format("duet resource cleanup {}", resource.id()); };
+  if (place.unavailable) {
+    forbid(verdict, {"unavailable", describe({Action::probe, Duration{0}, 0, *place.unavailable}, name)}, cleanup());
+  }
+  if (place.caused_fencing) {
+    forbid(verdict, {"caused_fencing", fmt::format("{} was fenced because of this resource", name)}, cleanup());
+  }
+  if (should_leave_crash_loop(picture, resource, node)) {
+    forbid(verdict,
+           {"crash_loop",
+            fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
+           cleanup());
+  }
+}
+
 std::string end_of_constraint(const LocationConstraint& constraint, const std::string& node) {
   const bool by_command = constraint.id.rfind("cli-ban-", 0) == 0 || constraint.id.rfind("cli-prefer-", 0) == 0;
   if (by_command) return fmt::format("duet resource clear {} {}", constraint.resource, node);
@@ -93,6 +113,11 @@ void forbid(NodeVerdict& verdict, Why why, std::string fix) {
   if (!fix.empty()) verdict.fix.push_back(std::move(fix));
 }
 
+bool should_leave_crash_loop(const Picture& picture, const Resource& resource, std::size_t node) {
+  return resource.on[node]->quick_failures >= quick_failures_to_move && resource.leaves_crash_loop &&
+         !resource.options.has_migration_threshold && !picture.hands_off(resource, node);
+}
+
 NodeVerdict own_verdict(const Picture& picture, const Resource& resource, std::size_t node) {
   const NodeInfo& info = picture.nodes[node];
   NodeVerdict verdict;
@@ -105,16 +130,21 @@ NodeVerdict own_verdict(const Picture& picture, const Resource& resource, std::s
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
   failures(picture, resource, node, verdict);
+  lasting_bans(picture, resource, node, verdict);
   if (verdict.allowed && picture.current(resource, node)) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);
   return verdict;
 }
 
 std::optional<std::size_t> pinned_node(const Picture& picture, const Resource& resource) {
+  std::optional<std::size_t> banned;  // a copy there must not draw the group away from the node that serves
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     const bool ours = picture.hands_off(resource, n) || resource.blocked.has_value();
-    if (ours && picture.active(resource, n) && !picture.nodes[n].fenced_soon) return n;
+    if (!ours || !picture.active(resource, n) || picture.nodes[n].fenced_soon) continue;
+    if (!resource.on[n]->caused_fencing) return n;
+    if (!banned) banned = n;
   }
+  if (banned) return banned;
   return resource.nowhere ? std::nullopt : picture.held(resource);
 }
 

@@ -17,4 +17,7 @@ void forbid(NodeVerdict& verdict, Why why, std::string fix = {});
 /// unmanaged, in maintenance or blocked), or the node is not joined and holds it.
 [[nodiscard]] std::optional<std::size_t> pinned_node(const Picture& picture, const Resource& resource);
 
+/// It keeps failing right after its start there, and is to try the other node.
+[[nodiscard]] bool should_leave_crash_loop(const Picture& picture, const Resource& resource, std::size_t node);
+
 }  // namespace duet::policy

@@ -65,11 +65,7 @@ void give_up_moves(ClusterState& state, NodeId target) {
 
 /// Nothing is known any more, and nothing runs: a boot ended.
 void forget_boot(ClusterState& state, NodeId node) {
-  for (auto& [id, resource] : state.resources) {
-    resource.forget_failures(node);
-    resource.on[node] = ResourceOnNode{};
-    resource.on[node].activity = Activity::stopped;
-  }
+  for (auto& [id, resource] : state.resources) resource.forget_boot(node);
 }
 
 }  // namespace
@@ -261,6 +257,11 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     ResourceOnNode& on = found->second.on[id];
     on.stop_failed = true;
     if (!on.may_run) on.may_run = MayRun{node.incarnation.boot, on.highest_op};
+  }
+  for (const ObjectId& resource : report.caused_fencing) {
+    const auto found = state.resources.find(resource);
+    if (found == state.resources.end()) continue;
+    for (auto& [other, on] : found->second.on) on.caused_fencing = on.caused_fencing || other != id;
   }
   for (const ReportedFailures& reported : report.failures) {
     const auto found = state.resources.find(reported.resource);

@@ -40,6 +40,7 @@ Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings
       settings_{settings},
       starts_{starts},
       hint_{std::move(hint)},
+      returns_{hint_, [] { return net::read_network(); }},
       open_again_{loop, [this] { open_address_watch_again(); }} {
   if (units_ == nullptr) return;
   observer_ = units_->observe({.job_removed = [](const std::string&, const std::string&) {},
@@ -104,6 +105,7 @@ std::optional<Watches::Lifeline> Watches::lifeline(const ObjectId& resource) con
 }
 
 void Watches::operation_began(const RunAgent& order) {
+  returns_.operation_began(order);
   if (order.action != Action::start && order.action != Action::stop) return;
   changing_.insert(order.resource);
   const auto found = entries_.find(order.resource);
@@ -113,6 +115,9 @@ void Watches::operation_began(const RunAgent& order) {
 }
 
 void Watches::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
+  returns_.operation_ended(order, outcome);
+  if (returns_.is_waiting() && !addresses_ && !open_again_.armed()) open_address_watch();
+  returns_.look();
   if (order.action == Action::start || order.action == Action::stop) changing_.erase(order.resource);
   const auto found = entries_.find(order.resource);
   const bool runs = order.action != Action::stop && outcome.status == OpStatus::done && outcome.exit_code == 0;
@@ -249,6 +254,7 @@ void Watches::open_address_watch_again() {
 
 /// What happened meanwhile went unseen.
 void Watches::refresh_addresses() {
+  returns_.look();
   for (const auto& [resource, entry] : entries_) {
     if (std::holds_alternative<AddressOfResource>(entry.target)) refresh_address(resource);
   }
@@ -279,6 +285,7 @@ void Watches::read_address_events() {
     return open_address_watch_again();
   }
   for (const net::NetEvent& event : *events) take_address_event(event);
+  returns_.look();
 }
 
 void Watches::take_address_event(const net::NetEvent& event) {

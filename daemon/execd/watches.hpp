@@ -14,6 +14,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/last_starts.hpp"
+#include "daemon/execd/network_returns.hpp"
 #include "daemon/execd/process_watch.hpp"
 #include "daemon/execd/settings.hpp"
 #include "platform/loop/loop.hpp"
@@ -91,6 +92,7 @@ class Watches {
   const Settings& settings_;
   const LastStarts& starts_;
   Hint hint_;
+  NetworkReturns returns_;
   std::map<ObjectId, Entry> entries_;
   std::set<ObjectId> changing_;  ///< a start or stop of ours runs: nothing that changes is worth a hint
   std::uint64_t next_generation_ = 1;

@@ -95,6 +95,11 @@ class RecordWriter {
     return record.verified ? put(Table::marks, key) : rows_.erase(Table::marks, key);
   }
 
+  Result<void> operator()(const StoreCausedFencing& record) {
+    const std::string key = fmt::format("{}{}/{}", mark::caused_fencing, record.node.get(), record.resource);
+    return record.set ? put(Table::marks, key) : rows_.erase(Table::marks, key);
+  }
+
   Result<void> operator()(const StoreFork& record) {
     return record.text ? put(Table::marks, mark::fork) : rows_.erase(Table::marks, mark::fork);
   }

@@ -92,6 +92,10 @@ Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
       if (const auto found = reader.one<StoreDevice>(Table::marks, row, RecordType::device)) {
         image.verified_devices.push_back(found->device);
       }
+    } else if (row.key.starts_with(mark::caused_fencing)) {
+      if (const auto found = reader.one<StoreCausedFencing>(Table::marks, row, RecordType::caused_fencing)) {
+        image.caused_fencing.push_back(*found);
+      }
     } else if (row.key == mark::damaged) {
       loaded.known.assign(row.body.begin(), row.body.end());
     }
@@ -150,6 +154,7 @@ std::vector<StoreRecord> records_of(const StoreImage& image) {
   for (const AdminRequest& request : image.overrides) records.emplace_back(StoreOverride{request});
   for (const FenceEvent& event : image.fencing) records.emplace_back(StoreFenceEvent{event});
   for (const ObjectId& device : image.verified_devices) records.emplace_back(StoreDevice{device, true});
+  for (const StoreCausedFencing& one : image.caused_fencing) records.emplace_back(one);
   if (image.fork) records.emplace_back(StoreFork{image.fork});
   return records;
 }

@@ -96,6 +96,13 @@ void StoreReducer::apply_one(const StoreFork& record) {
   image_.fork = record.text;
 }
 
+void StoreReducer::apply_one(const StoreCausedFencing& record) {
+  std::erase_if(image_.caused_fencing, [&](const StoreCausedFencing& one) {
+    return one.resource == record.resource && one.node == record.node;
+  });
+  if (record.set) image_.caused_fencing.push_back(record);
+}
+
 bool has_all_of(const StoreImage& one, const StoreImage& other) {
   const auto newest = [&](const ConfigEntry& entry) { return entry.position == other.committed; };
   const auto last = std::find_if(other.entries.begin(), other.entries.end(), newest);

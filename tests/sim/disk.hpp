@@ -30,6 +30,7 @@ class StoreReducer {
   void apply_one(const StoreFenceEvent& record);
   void apply_one(const StoreDevice& record);
   void apply_one(const StoreFork& record);
+  void apply_one(const StoreCausedFencing& record);
   StoreImage image_;
 };
 

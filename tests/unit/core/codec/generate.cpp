@@ -217,6 +217,9 @@ ResourceOnNode Generator::on_node() {
   out.hard_ban = flip();
   out.needs_stop = flip();
   out.failures = failure_records();
+  out.unavailable = maybe<OpOutcome>([this] { return outcome(); });
+  out.caused_fencing = flip();
+  out.quick_failures = u32();
   return out;
 }
 
@@ -284,11 +287,13 @@ ClusterState Generator::state() {
   out.stream_epoch = u32();
   out.join_counter = u64();
   out.solo = flip();
+  out.first_release_rules = flip();
   for (std::uint64_t n = below(3); n > 0; --n) out.nodes[node()] = node_state();
   for (std::uint64_t n = below(4); n > 0; --n) {
     ResourceState& resource = out.resources[id()];
     for (std::uint64_t m = below(3); m > 0; --m) resource.on[node()] = on_node();
     resource.fatal = flip();
+    resource.unproven = flip();
     resource.preferred = maybe<NodeId>([this] { return node(); });
     resource.last_node = maybe<NodeId>([this] { return node(); });
   }
@@ -461,7 +466,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = Tick{u64(), node(), u64(), next(), u32()};
       break;
     case 3:
-      out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures)};
+      out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};
       break;
     case 4:
       out.body = JoinRecorded{node(), incarnation()};
@@ -470,7 +475,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = Order{op_id(), id(), node(), pick<Action>(), position(), text()};
       break;
     case 6:
-      out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome()};
+      out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip()};
       break;
     case 7:
       out.body = Propose{u64(), request()};
@@ -482,7 +487,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = FenceReport{fence_event()};
       break;
     case 10:
-      out.body = FailureExpired{id(), node()};
+      out.body = FailureExpired{id(), node(), static_cast<FailureExpired::Cause>(below(3))};
       break;
     case 11:
       out.body = LeaveWanted{};
@@ -536,8 +541,10 @@ StoreRecord Generator::record(std::size_t index) {
       return StoreFenceEvent{fence_event()};
     case 10:
       return StoreDevice{id(), flip()};
-    default:
+    case 11:
       return StoreFork{maybe<std::string>([this] { return text(); })};
+    default:
+      return StoreCausedFencing{id(), node(), flip()};
   }
 }
 
@@ -607,7 +614,7 @@ ExecReply Generator::exec_reply(std::size_t index) {
     case 2:
       return RunEnded{1 + (u64() >> 1), outcome(), std::string{"raw \xFF\x00 bytes", 11}};
     default:
-      return ResourceHint{id(), text()};
+      return ResourceHint{id(), text(), flip()};
   }
 }
 

@@ -197,7 +197,8 @@ Named<StoreRecord> sample_records() {
           {"clear-overrides", StoreClearOverrides{}},
           {"fence-event", StoreFenceEvent{fence_event()}},
           {"device", StoreDevice{"vmfence", true}},
-          {"fork", StoreFork{"2.41 here, 3.41 there"}}};
+          {"fork", StoreFork{"2.41 here, 3.41 there"}},
+          {"caused-fencing", StoreCausedFencing{"haproxy", NodeId{4}, true}}};
 }
 
 Named<ExecRequest> sample_exec_requests() {

@@ -107,6 +107,10 @@ TEST_CASE("digest: every field that decides changes it", "[model][S16]") {
          s.resources["R"].on[one].may_run = MayRun{BootId{"b"}, {}};
        }},
       {"stop failed", [](ClusterState& s) { s.resources["R"].on[one].stop_failed = true; }},
+      {"unavailable", [](ClusterState& s) { s.resources["R"].on[one].unavailable.emplace(); }},
+      {"caused fencing", [](ClusterState& s) { s.resources["R"].on[one].caused_fencing = true; }},
+      {"quick failures", [](ClusterState& s) { s.resources["R"].on[one].quick_failures = 1; }},
+      {"unproven", [](ClusterState& s) { s.resources["R"].unproven = true; }},
       {"hard ban", [](ClusterState& s) { s.resources["R"].on[one].hard_ban = true; }},
       {"needs stop", [](ClusterState& s) { s.resources["R"].on[one].needs_stop = true; }},
       {"count", [](ClusterState& s) { ++s.resources["R"].on[one].failures[0].count; }},

@@ -180,6 +180,11 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
     disk.fencing.push_back(fencing->event);
   } else if (const auto* fork = std::get_if<StoreFork>(&record)) {
     disk.fork = fork->text;
+  } else if (const auto* cause = std::get_if<StoreCausedFencing>(&record)) {
+    std::erase_if(disk.caused_fencing, [&](const StoreCausedFencing& one) {
+      return one.resource == cause->resource && one.node == cause->node;
+    });
+    if (cause->set) disk.caused_fencing.push_back(*cause);
   } else if (const auto* device = std::get_if<StoreDevice>(&record)) {
     std::erase(disk.verified_devices, device->device);
     if (device->verified) disk.verified_devices.push_back(device->device);
@@ -202,6 +207,8 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   }
   OpOutcome outcome;
   outcome.unix_ms = now.since_origin() / 1ms;
+  if (const auto lasting = node.always_exit.find(key); lasting != node.always_exit.end())
+    node.next_exit.insert(*lasting);
   if (const auto forced = node.next_exit.find(key); forced != node.next_exit.end()) {
     const bool no_agent = forced->second < 0;
     if (no_agent) outcome.status = OpStatus::not_installed;

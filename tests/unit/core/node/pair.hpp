@@ -29,8 +29,9 @@ struct PairNode {
   std::vector<StoreRecord> written;
   std::map<ObjectId, bool> running;  ///< truth
   std::map<ObjectId, Attributes> started_with;
-  std::map<std::string, std::int32_t> next_exit;  ///< "VIP stop" -> exit code of the next one; -1: no agent
-  std::set<std::string> hanging;                  ///< "VIP start": does not answer before let_go()
+  std::map<std::string, std::int32_t> next_exit;    ///< "VIP stop" -> exit code of the next one; -1: no agent
+  std::map<std::string, std::int32_t> always_exit;  ///< the same for every call, in every boot
+  std::set<std::string> hanging;                    ///< "VIP start": does not answer before let_go()
   std::optional<RunAgent> last_hanging;
   std::vector<std::string> operations;   ///< "start VIP", in order
   std::set<ObjectId> watched;            ///< by its duet-execd

@@ -245,6 +245,12 @@ class Reader {
         item.needs_stop = true;
       } else if (word == "stop-failed") {
         item.stop_failed = true;
+      } else if (word == "unavailable") {
+        item.unavailable.emplace().exit_code = 5;
+      } else if (word == "caused-fencing") {
+        item.caused_fencing = true;
+      } else if (word.starts_with("quick=")) {
+        item.quick_failures = static_cast<std::uint32_t>(score(word.substr(6)).value());
       } else if (word == "hard-ban") {
         item.hard_ban = true;
       } else if (word.rfind("pending=", 0) == 0) {

@@ -105,7 +105,9 @@ TEST_CASE("results: every row of the table", "[policy][S2]") {
       {Action::stop, 0, OpStatus::timed_out, bad, true, inf, false, false, true, true},
       {Action::stop, 0, OpStatus::error, bad, true, inf, false, false, true, true},
       {Action::stop, 0, OpStatus::cancelled, bad, true, inf, false, false, true, true},
-      {Action::stop, 0, OpStatus::not_installed, bad, true, inf, true, false, true, true},
+      {Action::stop, 0, OpStatus::not_installed, bad, true, inf, true, false, false, true},  // never executed
+      {Action::monitor, 3, done, bad, true, 1, true, false, false, true},
+      {Action::monitor, 0, OpStatus::not_supported, bad, true, 1, true, false, false, true},
       // recurring monitors
       {Action::monitor, 0, done, run, false, 0, false, false, false, false},
       {Action::monitor, 191, done, run, false, 0, false, false, false, false},
@@ -140,13 +142,29 @@ TEST_CASE("results: what says nothing changes nothing", "[policy]") {
   CHECK_FALSE(effect_of(config, Action::monitor, 0, OpStatus::cancelled).applies);
   CHECK_FALSE(effect_of(config, Action::probe, 0, OpStatus::cancelled).applies);
   CHECK_FALSE(effect_of(config, Action::start, 0, OpStatus::cancelled).applies);  // a probe tells
-  CHECK_FALSE(effect_of(config, Action::monitor, 3).applies);
-  CHECK_FALSE(effect_of(config, Action::monitor, 0, OpStatus::not_supported).applies);
   ResourceState state;
   state.on[node_one].activity = Activity::running;
   const ResourceState before = state;
-  apply_effect(state, node_one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 3));
+  apply_effect(state, node_one, Action::monitor, 10s, {}, effect_of(config, Action::monitor, 0, OpStatus::cancelled));
   CHECK(state == before);
+}
+
+TEST_CASE("results: the rules of the first release are kept for a node that runs beside it", "[policy][S17]") {
+  ClusterConfig config = config_with();
+  const auto effect = [&](Action action, std::int32_t code, OpStatus status = OpStatus::done) {
+    OpOutcome outcome;
+    outcome.exit_code = code;
+    outcome.status = status;
+    const Duration interval = action == Action::monitor ? Duration{10s} : Duration{0};
+    return classify(config, config.primitives[0], action, interval, outcome, {false, false, true, true});
+  };
+  CHECK_FALSE(effect(Action::monitor, 3).applies);
+  CHECK_FALSE(effect(Action::monitor, 0, OpStatus::not_supported).applies);
+  CHECK_FALSE(effect(Action::probe, 5).unavailable);
+  CHECK(effect(Action::monitor, 7).failure);
+  CHECK(effect(Action::stop, 5, OpStatus::not_installed).stop_failed);
+  config.operation_defaults["on-fail"] = "ignore";
+  CHECK(effect(Action::monitor, 5).activity == Activity::failed);
 }
 
 TEST_CASE("results: degraded is a success that is shown", "[policy]") {
@@ -187,8 +205,9 @@ TEST_CASE("results: on-fail=ignore is shown and not counted, but not for everyth
   CHECK(ignored.activity == Activity::running);
   CHECK_FALSE(ignored.needs_stop);
   CHECK(effect_of(config, Action::start, 1).activity == Activity::running);
-  // What is missing cannot be ignored, nor a stop that failed, nor a probe that knows nothing.
-  CHECK(effect_of(config, Action::monitor, 5).activity == Activity::failed);
+  CHECK(effect_of(config, Action::monitor, 5).activity == Activity::running);
+  // A missing agent cannot be ignored, nor a stop that failed, nor a probe that knows nothing.
+  CHECK(effect_of(config, Action::monitor, 5, OpStatus::not_installed).activity == Activity::failed);
   CHECK(effect_of(config, Action::stop, 1).stop_failed);
   CHECK(effect_of(config, Action::stop, 1).on_fail == OnFail::block);
   CHECK(effect_of(config, Action::probe, 1).activity == Activity::failed);

@@ -45,6 +45,8 @@ TEST_CASE("store: every kind of record comes back as it was written", "[store]")
   CHECK(image.fencing[0].id == "F-1-1");
   CHECK(image.verified_devices == std::vector<ObjectId>{"vmfence"});
   CHECK(image.fork == "two branches");
+  REQUIRE(image.caused_fencing.size() == 1);
+  CHECK(image.caused_fencing[0].node == NodeId{2});
 }
 
 TEST_CASE("store: later records replace, clear and abandon earlier ones", "[store]") {
@@ -53,13 +55,15 @@ TEST_CASE("store: later records replace, clear and abandon earlier ones", "[stor
     StoreFile store = open_store(directory.path());
     REQUIRE(store.write(every_record()));
     REQUIRE(store.write({StoreJoin{NodeId{2}, {boot('c'), 1}}, StoreStopFailed{"web", boot('b'), false},
-                         StoreClearOverrides{}, StoreFork{}, StoreAbandon{{1, 2}}}));
+                         StoreClearOverrides{}, StoreFork{}, StoreCausedFencing{"web", NodeId{2}, false},
+                         StoreAbandon{{1, 2}}}));
   }
   const StoreImage image = open_store(directory.path()).take_image();
   CHECK(image.damaged.empty());
   CHECK(image.entries.size() == 2);
   CHECK(image.joins.back().incarnation.boot == boot('c'));
   CHECK(image.stop_failed.empty());
+  CHECK(image.caused_fencing.empty());
   CHECK(image.overrides.empty());
   CHECK_FALSE(image.fork);
 }

@@ -96,6 +96,7 @@ inline std::vector<StoreRecord> every_record() {
   records.emplace_back(StoreDevice{"vmfence", true});
   records.emplace_back(StoreDevice{"deleted", true});
   records.emplace_back(StoreDevice{"deleted", false});
+  records.emplace_back(StoreCausedFencing{"web", NodeId{2}, true});
   records.emplace_back(StoreFork{"two branches"});
   return records;
 }
@@ -113,6 +114,7 @@ inline Bytes bytes_of(const StoreImage& image) {
   for (const auto& one : image.overrides) add(StoreOverride{one});
   for (const auto& one : image.fencing) add(StoreFenceEvent{one});
   for (const auto& one : image.verified_devices) add(StoreDevice{one, true});
+  for (const auto& one : image.caused_fencing) add(one);
   add(StoreFork{image.fork});
   return writer.take();
 }

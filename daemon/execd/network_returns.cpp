@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// See network_returns.hpp.
+#include "daemon/execd/network_returns.hpp"
+
+#include <algorithm>
+
+#include "core/agentapi/ocf_agent.hpp"
+
+namespace duet::execd {
+
+bool can_carry(const net::Network& network, const net::IpAddress& address, const std::string& nic) {
+  if (!nic.empty()) {
+    const net::Link* link = network.find_link(std::string_view{nic});
+    return link != nullptr && link->usable();
+  }
+  const auto connection = net::find_connection(network, address);
+  return connection && connection->link->usable();
+}
+
+std::optional<NetworkReturns::Needed> NetworkReturns::needed_by(const RunAgent& order) {
+  const auto ip = order.parameters.find("ip");
+  if (ip == order.parameters.end() || order.action == Action::stop) return std::nullopt;
+  const auto address = net::IpAddress::parse(ip->second);
+  if (!address) return std::nullopt;
+  const auto nic = order.parameters.find("nic");
+  return Needed{*address, nic == order.parameters.end() ? "" : nic->second};
+}
+
+bool NetworkReturns::is_missing(const Needed& needed) const {
+  const auto network = read_();
+  return network && !can_carry(*network, needed.address, needed.nic);
+}
+
+void NetworkReturns::operation_began(const RunAgent& order) {
+  const auto needed = needed_by(order);
+  if (needed && is_missing(*needed)) missing_at_begin_.insert(order.resource);
+}
+
+void NetworkReturns::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
+  const bool was_missing = missing_at_begin_.erase(order.resource) > 0;
+  const auto needed = needed_by(order);
+  if (!needed || outcome.status != OpStatus::done) return;
+  const auto code = static_cast<OcfExit>(outcome.exit_code);
+  if (code == OcfExit::success) {
+    awaited_.erase(order.resource);
+  } else if (code != OcfExit::not_running || order.action == Action::start) {
+    // Without the netmask, an interface that `nic` names is of no use until it has an address again.
+    const bool not_found = code == OcfExit::installed || code == OcfExit::configured;
+    const Needed connected{needed->address, ""};
+    if (was_missing || is_missing(*needed)) {
+      awaited_.insert_or_assign(order.resource, *needed);
+    } else if (not_found && is_missing(connected)) {
+      awaited_.insert_or_assign(order.resource, connected);
+    }
+  }
+}
+
+void NetworkReturns::look() {
+  if (awaited_.empty()) return;
+  const auto network = read_();
+  std::erase_if(awaited_, [&](const auto& item) {
+    const auto& [resource, needed] = item;
+    if (!network || !can_carry(*network, needed.address, needed.nic)) return false;
+    hint_(ResourceHint{resource, "the network of " + needed.address.to_string() + " is back", true});
+    return true;
+  });
+}
+
+}  // namespace duet::execd

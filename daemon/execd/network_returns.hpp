@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// NetworkReturns: tells when the network is back for an address resource that has failed while it was missing.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "core/message/exec.hpp"
+#include "platform/net/network.hpp"
+
+namespace duet::execd {
+
+/// An interface that could carry `address` is up, has a carrier and, unless `nic` names it, an address in its network.
+[[nodiscard]] bool can_carry(const net::Network& network, const net::IpAddress& address, const std::string& nic);
+
+class NetworkReturns {
+ public:
+  using Hint = std::function<void(const ResourceHint&)>;
+  using Reader = std::function<Result<net::Network>()>;
+  NetworkReturns(Hint hint, Reader read) : hint_{std::move(hint)}, read_{std::move(read)} {}
+
+  void operation_began(const RunAgent& order);
+  void operation_ended(const RunAgent& order, const OpOutcome& outcome);
+  /// Links or addresses have changed.
+  void look();
+  /// The caller must watch the network while this is true.
+  [[nodiscard]] bool is_waiting() const { return !awaited_.empty(); }
+
+ private:
+  struct Needed {
+    net::IpAddress address;
+    std::string nic;
+  };
+  [[nodiscard]] static std::optional<Needed> needed_by(const RunAgent& order);
+  [[nodiscard]] bool is_missing(const Needed& needed) const;
+
+  Hint hint_;
+  Reader read_;
+  std::set<ObjectId> missing_at_begin_;  ///< it may be back before the agent has ended
+  std::map<ObjectId, Needed> awaited_;
+};
+
+}  // namespace duet::execd

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Results whose meaning differs from the first release, beside an upgraded node and beside one of that release.
+#include <algorithm>
+
+#include "core/policy/plan.hpp"
+#include "pair.hpp"
+#include "tests/catch.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+namespace {
+
+Primitive with_stopped_monitor() {
+  Primitive twin = primitive("twin");
+  twin.operations.push_back(twin.operations.front());
+  twin.operations.back().interval = 3s;
+  twin.operations.back().extra["role"] = "Stopped";
+  return twin;
+}
+
+}  // namespace
+
+TEST_CASE("results: a monitor that ends with 3 is a failure", "[node]") {
+  Serving pair;
+  pair.node(pair.active).always_exit["haproxy monitor"] = 3;
+  pair.advance(11s);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+}
+
+TEST_CASE("results: a monitor with role=Stopped finds a copy that was started by hand", "[node]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{with_stopped_monitor(), std::nullopt}}).error);
+  pair.advance(20s);
+  const NodeId idle = pair.runs_on("twin") == n1 ? n4 : n1;
+  CHECK(pair.state(n1).find("twin", idle)->failures.empty());
+  pair.node(idle).running["twin"] = true;
+  pair.advance(4s);
+  CHECK(pair.runs_on("twin"));  // fails if it runs on both
+}
+
+TEST_CASE("results: what a probe missed is looked for again when an earlier member has started", "[node]") {
+  Serving pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).next_exit["db probe"] = 5;
+  REQUIRE_FALSE(
+      pair.edit(n1, {CreateResource{primitive("disk"), std::nullopt}, CreateResource{primitive("db"), std::nullopt},
+                     GroupAdd{GroupPlace{"data", {}, {}}, {"disk", "db"}}})
+          .error);
+  pair.advance(1s);
+  REQUIRE(pair.runs_on("disk"));
+  CHECK(pair.runs_on("db") == pair.runs_on("disk"));
+}
+
+TEST_CASE("results: beside a node of the first release, its rules and its digest apply", "[node][S16][S17]") {
+  Pair pair;
+  pair.stream_minor = 1;
+  pair.meet();
+  pair.tutorial();
+  std::set<std::uint32_t> forms;
+  pair.spy = [&](const StreamMessage& message) {
+    if (const auto* tick = std::get_if<Tick>(&message.body)) forms.insert(tick->digest_form);
+  };
+  const NodeId active = *pair.runs_on("haproxy");
+  pair.node(active).always_exit["haproxy monitor"] = 3;
+  for (const NodeId id : {n1, n4}) pair.node(id).next_exit["twin probe"] = 5;
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{with_stopped_monitor(), std::nullopt}}).error);
+  pair.advance(30s);
+  CHECK(pair.runs_on("haproxy") == active);
+  CHECK(pair.runs_on("twin"));
+  for (const NodeId id : {n1, n4}) CHECK(pair.state(n1).find("twin", id)->failures.empty());
+  CHECK(forms == std::set<std::uint32_t>{2});
+
+  // The other node is upgraded.
+  pair.stream_minor = stream_minor;
+  pair.lose(active == n1 ? n4 : n1, LeaveReason::process_down);
+  pair.restart(active == n1 ? n4 : n1);
+  pair.meet();
+  for (const NodeId id : {n1, n4}) CHECK_FALSE(pair.state(id).first_release_rules);
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Crash loops, and addresses whose network was away for a moment.
+#include <algorithm>
+
+#include "core/policy/plan.hpp"
+#include "pair.hpp"
+#include "tests/catch.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+namespace {
+
+/// For `length`, haproxy dies on these nodes within 100 ms of each start. Returns how often it was started there.
+std::ptrdiff_t crash_for(Pair& pair, const std::vector<NodeId>& nodes, Duration length) {
+  for (const NodeId id : nodes) pair.node(id).operations.clear();
+  for (Duration spent{0}; spent < length; spent += 100ms) {
+    for (const NodeId id : nodes) {
+      if (!std::exchange(pair.node(id).running["haproxy"], false)) continue;
+      pair.step(id, ExecReplied{ResourceHint{"haproxy", "unit failed"}});
+    }
+    pair.advance(100ms);
+  }
+  std::ptrdiff_t starts = 0;
+  for (const NodeId id : nodes) starts += std::ranges::count(pair.node(id).operations, "start haproxy");
+  return starts;
+}
+
+}  // namespace
+
+TEST_CASE("retries: a resource that dies after each start moves after five failures", "[node]") {
+  Serving pair;
+  CHECK(crash_for(pair, {pair.active}, 10s) == 4);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+  CHECK(pair.runs_on("VIP") == pair.other);
+}
+
+TEST_CASE("retries: with a migration-threshold, or no other node, it stays and is delayed", "[node]") {
+  Serving pair;
+  const bool has_threshold = GENERATE(true, false);
+  const ConfigEdit threshold = UpdateResource{"haproxy", {}, {{"migration-threshold", "INFINITY"}}, {}};
+  const ConfigEdit standby = SetNodeAttributes{{pair.other}, {{"standby", "on"}}};
+  REQUIRE_FALSE(pair.edit(n1, {has_threshold ? threshold : standby}).error);
+  CHECK(crash_for(pair, {pair.active}, 100s) == 9);  // two at once, then after 1, 2, 4, 8, 16, 30 and 30 s
+  CHECK(pair.runs_on("VIP") == pair.active);
+  pair.advance(40s);
+  CHECK(pair.runs_on("haproxy") == pair.active);
+  CHECK(pair.state(pair.other).find("haproxy", pair.active)->quick_failures == 0);
+}
+
+TEST_CASE("retries: a crash loop on both nodes does not leave the resource stopped for good", "[node]") {
+  Serving pair;
+  CHECK(crash_for(pair, {n1, n4}, 100s) < 20);
+  pair.advance(40s);
+  CHECK(pair.runs_on("haproxy"));
+}
+
+TEST_CASE("retries: failures that are far apart are restarted at once and in place", "[node]") {
+  Serving pair;
+  for (int i = 0; i < 10; ++i) {
+    pair.advance(6s);
+    CHECK(crash_for(pair, {pair.active}, 100ms) == 1);
+  }
+  CHECK(pair.runs_on("haproxy") == pair.active);
+}
+
+TEST_CASE("retries: a start that failed for want of its network is repeated when that is back", "[node]") {
+  Serving pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).next_exit["front start"] = GENERATE(1, 5);
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{primitive("front"), std::nullopt}}).error);
+  pair.advance(30s);
+  REQUIRE_FALSE(pair.runs_on("front"));
+  pair.step(n4, ExecReplied{ResourceHint{"front", "the network is back", true}});
+  pair.run();
+  CHECK(pair.runs_on("front") == n4);
+  CHECK(pair.state(n4).find("front", n1)->fail_count() > 0);
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// When an address that has failed is worth another try.
+#include "daemon/execd/network_returns.hpp"
+
+#include <vector>
+
+#include "tests/catch.hpp"
+
+using namespace duet;
+
+namespace {
+
+struct ServiceNetwork {
+  ServiceNetwork() {
+    network.links.push_back({.index = 2, .name = "pub0", .up = true, .carrier = true});
+    start.resource = "front";
+    start.action = Action::start;
+    start.parameters = {{"ip", "10.78.0.100"}};
+  }
+  void configure() { network.addresses.push_back({2, *net::IpAddress::parse("10.78.0.1"), 24}); }
+  void end_with(int code) {
+    OpOutcome outcome;
+    outcome.exit_code = code;
+    returns.operation_ended(start, outcome);
+    returns.look();
+  }
+
+  net::Network network;
+  RunAgent start;
+  std::vector<ResourceHint> hints;
+  execd::NetworkReturns returns{[this](const ResourceHint& hint) { hints.push_back(hint); },
+                                [this]() -> Result<net::Network> { return network; }};
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(ServiceNetwork, "network returns: one hint when the missing network is back", "[execd]") {
+  if (GENERATE(false, true)) start.parameters["nic"] = "pub0";
+  returns.operation_began(start);
+  end_with(5);
+  CHECK(hints.empty());
+  CHECK(returns.is_waiting());
+  configure();
+  returns.look();
+  returns.look();
+  REQUIRE(hints.size() == 1);
+  CHECK(hints[0].resource == "front");
+  CHECK(hints[0].network_back);
+}
+
+TEST_CASE_METHOD(ServiceNetwork, "network returns: it may be back before the agent has ended", "[execd]") {
+  returns.operation_began(start);
+  configure();
+  end_with(1);
+  CHECK(hints.size() == 1);
+}
+
+TEST_CASE_METHOD(ServiceNetwork, "network returns: a link without carrier is not back", "[execd]") {
+  configure();
+  network.links[0].carrier = false;
+  returns.operation_began(start);
+  end_with(1);
+  CHECK(hints.empty());
+  network.links[0].carrier = true;
+  returns.look();
+  CHECK(hints.size() == 1);
+}
+
+TEST_CASE_METHOD(ServiceNetwork, "network returns: a failure on a working network is not retried", "[execd]") {
+  configure();
+  returns.operation_began(start);
+  end_with(GENERATE(1, 5, 6));
+  CHECK(hints.empty());
+  CHECK_FALSE(returns.is_waiting());
+}
