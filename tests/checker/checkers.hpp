@@ -18,6 +18,8 @@ void add_activity_checkers(Checkers& all, const ClusterModel& model);
 void add_commit_checkers(Checkers& all, const ClusterModel& model);
 /// L2: no fence loop.
 void add_loop_checkers(Checkers& all);
+/// S23: one fencing of each node for a resource.
+void add_cause_checker(Checkers& all);
 /// S22: nothing grows.
 void add_bounded_checker(Checkers& all);
 /// S4, S5, S7, S8: fencing.

@@ -67,9 +67,9 @@ class OnePerFault final : public Checker {
   }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
-    static const std::set<std::string_view> kinds{"flap",       "packet-loss",  "stop-fail",
-                                                  "agent-fail", "agent-hang",   "probe-fail",
-                                                  "kill-agent", "memory-short", "no-processes"};
+    static const std::set<std::string_view> kinds{"flap",         "packet-loss", "stop-fail",  "agent-fail",
+                                                  "agent-hang",   "probe-fail",  "kill-agent", "memory-short",
+                                                  "no-processes", "agent-broken"};
     return kinds.contains(kind);
   }
 

@@ -22,6 +22,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_refusal_checkers(all);
   add_liveness_checkers(all, model);
   add_key_checker(all);
+  add_cause_checker(all);
   return all;
 }
 

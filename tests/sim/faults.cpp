@@ -70,6 +70,8 @@ void World::apply(const Fault& fault) {
     apply_link_fault(fault, rng);
   } else if (fault.target.starts_with("d")) {
     apply_device_fault(fault);
+  } else if (fault.kind == "agent-broken") {
+    break_agent(fault, rng);
   } else if (fault.target == "both") {
     for (int i = 0; i < 2; ++i) apply_node_fault(fault, node(i), rng);
   } else {
@@ -237,6 +239,21 @@ void World::apply_agent_fault(const Fault& fault, SimNode& one, Rng& rng) {
   }
   std::erase_if(one.agent_faults, [&](const AgentFault& old) { return old.until <= scheduler.now(); });
   one.agent_faults.push_back(std::move(agent));
+}
+
+/// One agent fails in the same way on both nodes and in every boot: its stop, and its monitor, start or probe.
+void World::break_agent(const Fault& fault, Rng& rng) {
+  AgentFault agent;
+  agent.kind = AgentFault::Kind::fails;
+  agent.until = scheduler.now() + fault.length;
+  agent.resource = fmt::format("r{}", 1 + rng.below(static_cast<std::uint64_t>(plan.option("resources"))));
+  std::vector<Action> actions{Action::stop, Action::monitor};
+  if (rng.chance(1, 2)) actions.push_back(Action::start);
+  if (rng.chance(1, 2)) actions.push_back(Action::probe);
+  for (const Action action : actions) {
+    agent.action = action;
+    for (int i = 0; i < 2; ++i) node(i).agent_faults.push_back(agent);
+  }
 }
 
 void World::apply_link_fault(const Fault& fault, Rng& rng) {

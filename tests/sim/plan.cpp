@@ -368,6 +368,7 @@ const std::vector<FaultKind>& fault_kinds() {
       {"busy", "F50", "node", 10s, 600s, 0, 0, 8},
       {"conflict", "F53", "link", 5s, 60s, 0, 0, 8},
       {"next-version", "F54", "node", 2s, 120s, 0, 0, 12},
+      {"agent-broken", "F24", "both", 60s, 600s, 0, 0, 6},
       {"false-notice", "F39", "node", 0ms, 0ms, 0},
       {"rotate-key", "F55", "node", 0ms, 0ms, 0},
       {"by-hand", "F52", "node", 2s, 30s, 0},

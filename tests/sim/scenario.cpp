@@ -156,7 +156,7 @@ void Scenario::converge(bool clean) {
   if (maintenance_ended &&
       world_.fence.switched_off() != fenced_before) {  // for a stop that failed before a maintenance
     heal_for_good();
-    return converge(false);
+    return converge(true);  // S23
   }
   expect_converged("L3");
   // Earlier than L13 wants it, but within two turns of duet-admind's timer.
@@ -233,15 +233,18 @@ void Scenario::liveness() {
       &Scenario::duetd_dies,     &Scenario::execd_dies,    &Scenario::handle_breaks, &Scenario::both_lose_power,
       &Scenario::leaves_cleanly, &Scenario::resource_dies, &Scenario::short_freeze};
   while (!over()) {
+    Experiment experiment = nullptr;
     if (further_.chance(1, 6)) {
       further_.chance(1, 2) ? change_on_trial() : disk_is_full();
     } else {
-      (this->*experiments[rng_.below(experiments.size())])();
+      experiment = experiments[rng_.below(experiments.size())];
+      (this->*experiment)();
     }
     if (world_.scheduler.stopped()) return;
     heal_for_good();
-    // What a rule has put aside (block, stop, standby) stays so until somebody cleans up.
-    converge(world_.plan.option("on_fail") != 0);
+    // What a rule has put aside (block, stop, standby) stays so until somebody cleans up, and so does the ban of a
+    // resource that had a node fenced (S23).
+    converge(world_.plan.option("on_fail") != 0 || experiment == &Scenario::stop_fails);
   }
 }
 

@@ -57,6 +57,7 @@ class World final : public PowerGrid {
  private:
   void apply_node_fault(const Fault& fault, SimNode& node, Rng& rng);
   void apply_agent_fault(const Fault& fault, SimNode& node, Rng& rng);
+  void break_agent(const Fault& fault, Rng& rng);
   void apply_link_fault(const Fault& fault, Rng& rng);
   void apply_device_fault(const Fault& fault);
   void flap(Duration until, Rng rng);

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// S23: between two cleanups, a resource whose stop has failed has each node fenced at most once, and is not started on
+// that node again. Exempt: the fencing node has lost its duetd, or its store, before the ledger had the cause.
+#include <fmt/format.h>
+
+#include <map>
+#include <set>
+
+#include "tests/checker/checkers.hpp"
+
+namespace duet::checker {
+
+namespace {
+
+/// A request is answered within 30 s (L8), so one of that age may still take effect.
+constexpr Duration request_lasts = 31s;
+
+class OneFencingPerResource final : public Checker {
+ public:
+  OneFencingPerResource() : Checker{"S23"} {}
+
+  /// A short run may see no stop fail.
+  [[nodiscard]] bool needs_whole_runs() const override { return true; }
+
+  void on(Duration now, const TraceEvent& event) override {
+    const Place place{std::string{event.get("resource")}, event.node};
+    switch (event.kind) {
+      case TraceKind::op_end:
+        if (says_stopped(event)) {
+          failed_stops_[event.boot].erase(place.first);
+        } else if (event.get("action") == "stop" && event.get("status") != "voided") {
+          failed_stops_[event.boot].insert(place.first);
+        }
+        return;
+      case TraceKind::op_begin:
+        return before_operation(now, event, place);
+      case TraceKind::fence_done:
+        return after_fencing(now, event);
+      case TraceKind::admin_req:
+        return forgive(now, event);
+      default:
+        return follow_ledger(event);
+    }
+  }
+
+ private:
+  struct Charge {
+    NodeNumber fencer = 0;
+    bool durable = false;
+  };
+
+  void before_operation(Duration now, const TraceEvent& event, const Place& place) {
+    const auto charge = charged_.find(place);
+    if (charge == charged_.end()) return;
+    evaluated();
+    // A node that has not met the other one since cannot know.
+    if (event.get("action") == "start" && event.get("mode") == "normal" && informed_.contains(event.node)) {
+      violated(now, fmt::format("n{} starts {}, which had it fenced", event.node, place.first));
+    }
+  }
+
+  void after_fencing(Duration now, const TraceEvent& event) {
+    if (event.get("result") != "ok" || event.get("cause_kind") != "stop_failed") return;
+    evaluated();
+    const auto target = static_cast<NodeNumber>(number(event, "target"));
+    const std::set<std::string>& failed = failed_stops_[std::string{event.get("target_boot")}];
+    std::set<std::string> fresh;
+    for (const std::string& resource : failed) {
+      if (!charged_.contains({resource, target})) fresh.insert(resource);
+    }
+    if (fresh.empty() && !failed.empty()) {
+      violated(now, fmt::format("n{} is fenced a second time for {}", target, *failed.begin()));
+    }
+    // Of several the fencing node may have known only one.
+    if (fresh.size() == 1 && now > forgiven_until_) charged_[{*fresh.begin(), target}] = {event.node, false};
+    informed_.erase(target);
+  }
+
+  /// A cleanup, or a change that may delete the resource or take it out of the cluster's hands.
+  void forgive(Duration now, const TraceEvent& request) {
+    if (request.get("what") == "fence") return;
+    charged_.clear();
+    forgiven_until_ = now + request_lasts;
+  }
+
+  void follow_ledger(const TraceEvent& event) {
+    if (event.kind == TraceKind::commit_durable && event.get("step") == "caused_fencing") {
+      const auto target = static_cast<NodeNumber>(number(event, "target"));
+      const auto charge = charged_.find({std::string{event.get("resource")}, target});
+      if (charge != charged_.end() && charge->second.fencer == event.node) charge->second.durable = true;
+    }
+    if (event.kind == TraceKind::join && event.get("step") == "joined" && number(event, "member") != event.node) {
+      informed_.insert(1);
+      informed_.insert(2);
+    }
+    if (event.kind != TraceKind::store_load) return;
+    informed_.erase(event.node);
+    const bool damaged = event.text.contains("damaged");
+    std::erase_if(charged_, [&](const auto& item) {
+      return item.second.fencer == event.node && (damaged || !item.second.durable);
+    });
+  }
+
+  std::map<std::string, std::set<std::string>> failed_stops_;  ///< by boot
+  std::map<Place, Charge> charged_;
+  std::set<NodeNumber> informed_;
+  Duration forgiven_until_{-1};
+};
+
+}  // namespace
+
+void add_cause_checker(Checkers& all) {
+  all.push_back(std::make_unique<OneFencingPerResource>());
+}
+
+}  // namespace duet::checker
