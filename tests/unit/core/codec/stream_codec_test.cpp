@@ -3,6 +3,7 @@
 #include "core/codec/stream_codec.hpp"
 
 #include <ctime>
+#include <fstream>
 
 #include "core/base/crc32c.hpp"
 #include "tests/unit/core/codec/exchange.hpp"
@@ -77,6 +78,25 @@ TEST_CASE("stream codec: one flipped bit anywhere is noticed", "[codec]") {
 TEST_CASE("stream codec: the bytes are those of the vectors", "[codec]") {
   for (const auto& [name, message] : sample_stream())
     check_vector("stream.hex", name, round_trip(message, decode_stream));
+}
+
+TEST_CASE("stream codec: the messages of the first release are understood, and have the same bodies", "[codec][S17]") {
+  constexpr std::size_t header_digits = 160;
+  std::ifstream file{std::string{DUET_VECTORS} + "/stream-first-release.hex"};
+  std::size_t messages = 0;
+  for (std::string line; std::getline(file, line);) {
+    if (line.starts_with('#')) continue;
+    const std::string hex = line.substr(line.find(' ') + 1);
+    Bytes bytes;
+    for (std::size_t i = 0; i < hex.size(); i += 2) {
+      bytes.push_back(static_cast<std::uint8_t>(std::stoul(hex.substr(i, 2), nullptr, 16)));
+    }
+    const auto message = decode_stream(bytes);
+    REQUIRE(message);
+    CHECK(to_hex(encode(*message)).substr(header_digits) == hex.substr(header_digits));
+    ++messages;
+  }
+  CHECK(messages == 19);
 }
 
 TEST_CASE("stream codec: an unknown major version is refused with its number, an unknown minor one accepted",
