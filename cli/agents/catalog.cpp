@@ -16,6 +16,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/escape.hpp"
+#include "platform/process/agent_file.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
 

@@ -44,7 +44,7 @@ class Environment {
 }  // namespace
 
 std::vector<std::string> plain_environment() {
-  return {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
+  return {"PATH=" + std::string{agent_search_path}, "LC_ALL=C"};
 }
 
 Result<std::vector<std::string>> ocf_environment(const OcfCall& call) {

@@ -14,6 +14,9 @@
 
 namespace duet {
 
+/// PATH of every agent.
+inline constexpr std::string_view agent_search_path = "/usr/sbin:/usr/bin:/sbin:/bin";
+
 /// One call of an OCF agent.
 struct OcfCall {
   std::string resource;

@@ -18,7 +18,10 @@ duet-execd - daemon that runs agents, units and other privileged operations for 
 *duet-execd* is the only part of Duet that runs as root on a node. It receives typed requests from *duetd*(8) over a
 local socket and makes no decisions. It runs resource agents, init scripts and fence agents, starts and stops units
 through systemd, and reports immediately when something that should be running has exited or disappeared. It opens no
-network socket and runs no program outside the directories listed under *FILES*.
+network socket and looks for agents only in the directories listed under *FILES*.
+
+An agent may be a symbolic link. Its file and every directory on the way to it must belong to root and be writable only
+by root or the group root. A script must begin with a *#!* line that names an installed interpreter.
 
 Each agent runs under its own supervisor, *duet-run*, in its own session, process group and cgroup, with a clean
 environment. On timeout, all of its processes are killed. Up to 64 KiB of its output is kept, or 1 MiB for meta-data and

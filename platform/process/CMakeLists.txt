@@ -2,4 +2,4 @@
 # platform/process: starting programs, holding on to them, their cgroups, and which of them may be started.
 duet_library(process LAYER 3
   SOURCES agent_file.cpp cgroup.cpp child.cpp durable_directory.cpp read_file.cpp session.cpp unit_files.cpp
-  DEPENDS base loop)
+  DEPENDS agentapi base loop)

@@ -5,17 +5,28 @@
 #include "platform/process/agent_file.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
+#include <sys/statvfs.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
+#include <deque>
+#include <filesystem>
+#include <string_view>
+
+#include "core/agentapi/ocf_call.hpp"
 
 namespace duet {
 
 namespace {
+
+constexpr int links_max = 40;           // as the kernel
+constexpr std::size_t head_size = 256;  // what the kernel reads of a "#!" line
+constexpr mode_t any_execute = S_IXUSR | S_IXGRP | S_IXOTH;
 
 Error opening_error(const std::string& path, int error) {
   const std::string text = path + ": " + std::strerror(error);
@@ -23,11 +34,11 @@ Error opening_error(const std::string& path, int error) {
     case ENOENT:
     case ENOTDIR:
       return Error{Errc::not_found, text};
-    case EXDEV:
     case ELOOP:
-      return Error{Errc::not_permitted, path + " is a link that leads out of its directory"};
-    case EACCES:
+    case ENAMETOOLONG:
       return Error{Errc::not_permitted, text};
+    case EACCES:
+      return Error{geteuid() == 0 ? Errc::not_permitted : Errc::backend, text};
     default:
       return Error{Errc::backend, text};
   }
@@ -35,17 +46,91 @@ Error opening_error(const std::string& path, int error) {
 
 Result<void> check_owner(const std::string& path, const struct stat& found) {
   if (found.st_uid != 0) return fail(Errc::not_permitted, path + " does not belong to root");
-  if ((found.st_mode & (S_IWGRP | S_IWOTH)) != 0) return fail(Errc::not_permitted, path + " can be written by others");
+  if ((found.st_mode & S_IWOTH) != 0) return fail(Errc::not_permitted, path + " can be written by others");
+  if ((found.st_mode & S_IWGRP) == 0) return {};
+  if (found.st_gid != 0) return fail(Errc::not_permitted, path + " can be written by a group other than root");
+  // With an access control list the group's bits are the most that any of its entries grants.
+  if (getxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0) {
+    return fail(Errc::not_permitted, path + " has an access control list that may let others write it");
+  }
   return {};
 }
 
-/// Every directory from the root to `directory` and on to the file.
-Result<void> check_way(const std::string& path) {
-  for (std::size_t slash = 0; slash != std::string::npos; slash = path.find('/', slash + 1)) {
-    const std::string part = slash == 0 ? "/" : path.substr(0, slash);
-    struct stat found {};
-    if (stat(part.c_str(), &found) != 0) return tl::unexpected{opening_error(part, errno)};
-    if (auto checked = check_owner(part, found); !checked) return checked;
+std::deque<std::string> words_between(std::string_view text, std::string_view separators) {
+  std::deque<std::string> words;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t end = std::min(text.find_first_of(separators, at), text.size());
+    if (end > at) words.emplace_back(text.substr(at, end - at));
+    at = end + 1;
+  }
+  return words;
+}
+
+/// Resolves a path as the kernel does and checks all that it passes. The owner of a link does not matter: only those
+/// who may write its directory can replace it. `found` describes the end.
+Result<void> check_way(const std::string& path, struct stat& found) {
+  std::error_code error;
+  std::deque<std::string> ahead = words_between(std::filesystem::absolute(path, error).string(), "/");
+  ahead.emplace_front(".");
+  std::filesystem::path reached{"/"};  // holds no links
+  for (int links = 0; !ahead.empty();) {
+    const std::string part = std::move(ahead.front());
+    ahead.pop_front();
+    const auto next = part == "." ? reached : (part == ".." ? reached.parent_path() : reached / part);
+    if (lstat(next.c_str(), &found) != 0) return tl::unexpected{opening_error(path, errno)};
+    if (!S_ISLNK(found.st_mode)) {
+      if (auto checked = check_owner(next, found); !checked) return checked;
+      reached = next;
+      continue;
+    }
+    if (++links > links_max) return tl::unexpected{opening_error(path, ELOOP)};
+    const auto target = std::filesystem::read_symlink(next, error);
+    if (error) return tl::unexpected{opening_error(path, error.value())};
+    const auto parts = words_between(target.string(), "/");
+    ahead.insert(ahead.begin(), parts.begin(), parts.end());
+    if (target.is_absolute()) reached = "/";
+  }
+  return {};
+}
+
+bool is_absent(const std::string& program) {
+  return access(program.c_str(), F_OK) != 0 && (errno == ENOENT || errno == ENOTDIR);
+}
+
+/// Where env(1) finds no interpreter it exits with 127, which would pass for a failure of an agent that ran.
+Result<void> take_interpreter(std::string_view line, AgentFile& file) {
+  const auto words = words_between(line, " \t");
+  if (words.empty()) return fail(Errc::not_permitted, file.path + " names no interpreter after #!");
+  if (line.ends_with('\r')) return fail(Errc::not_permitted, file.path + " has DOS line endings");
+  const auto missing = [&](const std::string& program) {
+    return fail(Errc::not_permitted, file.path + " needs the interpreter " + program + ", which is not installed");
+  };
+  if (is_absent(words[0])) return missing(words[0]);
+  file.interpreter = std::filesystem::path{words[0]}.filename();
+  if (file.interpreter != "env" || words.size() != 2 || words[1].find_first_of("/=") != std::string::npos ||
+      words[1].starts_with('-')) {
+    return {};
+  }
+  file.interpreter = words[1];
+  const auto directories = words_between(agent_search_path, ":");
+  const bool nowhere = std::all_of(directories.begin(), directories.end(), [&](const std::string& directory) {
+    return is_absent(directory + '/' + file.interpreter);
+  });
+  if (nowhere) return missing(file.interpreter);
+  return {};
+}
+
+Result<void> take_format(AgentFile& file) {
+  std::array<char, head_size> bytes{};
+  const ssize_t got = pread(file.fd.get(), bytes.data(), bytes.size(), 0);
+  if (got < 0) return tl::unexpected{opening_error(file.path, errno)};
+  if (got == 0) return fail(Errc::not_permitted, file.path + " is empty");
+  const std::string_view head{bytes.data(), static_cast<std::size_t>(got)};
+  file.script = head.starts_with("#!");
+  if (file.script) return take_interpreter(head.substr(0, head.find('\n')).substr(2), file);
+  // execvp(3) would hand such a text to a shell; Duet starts none by itself.
+  if (!head.starts_with("\177ELF") && head.find('\0') == std::string_view::npos) {
+    return fail(Errc::not_permitted, file.path + " is a script whose first line does not name its interpreter (#!)");
   }
   return {};
 }
@@ -55,22 +140,23 @@ Result<void> check_way(const std::string& path) {
 Result<AgentFile> open_agent(const std::string& directory, const std::string& name) {
   AgentFile file;
   file.path = directory + '/' + name;
-  const UniqueFd base{open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC)};
-  if (!base) return tl::unexpected{opening_error(directory, errno)};
-  open_how how{};
-  how.flags = O_RDONLY | O_CLOEXEC;
-  how.resolve = RESOLVE_BENEATH | RESOLVE_NO_MAGICLINKS;
-  file.fd = UniqueFd{static_cast<int>(syscall(SYS_openat2, base.get(), name.c_str(), &how, sizeof how))};
-  if (!file.fd) return tl::unexpected{opening_error(file.path, errno)};
+  if (('/' + name + '/').find("/../") != std::string::npos) {
+    return fail(Errc::not_permitted, file.path + " leads out of its directory");
+  }
   struct stat found {};
-  if (fstat(file.fd.get(), &found) != 0) return tl::unexpected{opening_error(file.path, errno)};
-  if (!S_ISREG(found.st_mode) || (found.st_mode & S_IXUSR) == 0) {
+  // First, so that what is missing is reported as missing, whoever may write the directory.
+  if (stat(file.path.c_str(), &found) != 0) return tl::unexpected{opening_error(file.path, errno)};
+  if (auto checked = check_way(file.path, found); !checked) return tl::unexpected{checked.error()};
+  if (!S_ISREG(found.st_mode) || (found.st_mode & any_execute) == 0) {
     return fail(Errc::not_permitted, file.path + " is not an executable file");
   }
-  if (auto checked = check_owner(file.path, found); !checked) return tl::unexpected{checked.error()};
-  if (auto checked = check_way(file.path); !checked) return tl::unexpected{checked.error()};
-  char begin[2] = {};
-  file.script = pread(file.fd.get(), begin, sizeof begin, 0) == 2 && begin[0] == '#' && begin[1] == '!';
+  struct statvfs mounted {};
+  if (statvfs(file.path.c_str(), &mounted) == 0 && (mounted.f_flag & ST_NOEXEC) != 0) {
+    return fail(Errc::not_permitted, file.path + " is on a file system that is mounted with noexec");
+  }
+  file.fd = UniqueFd{open(file.path.c_str(), O_RDONLY | O_CLOEXEC)};
+  if (!file.fd) return tl::unexpected{opening_error(file.path, errno)};
+  if (auto taken = take_format(file); !taken) return tl::unexpected{taken.error()};
   return file;
 }
 

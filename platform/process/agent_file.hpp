@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Opening of the programs that may run as root: only beneath the directories that the administrator installed them in.
+// Opening of the programs that may run as root: only those that nobody but root can have changed.
 #pragma once
 
 #include <string>
@@ -12,12 +12,13 @@ namespace duet {
 struct AgentFile {
   UniqueFd fd;
   std::string path;
-  bool script = false;  ///< begins with "#!": its interpreter needs the path, see docs in agent_file.cpp
+  bool script = false;      ///< begins with "#!": its interpreter needs the path, see docs in agent_file.cpp
+  std::string interpreter;  ///< of a script, without its directory; for "#!/usr/bin/env NAME" it is NAME
 };
 
-/// Opens `name` (no slash beyond those in it, relative) beneath `directory`, without following links out of it, and
-/// checks that file and directories on the way belong to root and cannot be written by others (SEC-AGENT 1). Errors:
-/// not_found, not_permitted (owner, mode, not executable, a link that leads out), backend.
+/// Opens `name` (relative, without "..") in `directory`. Links are followed. The file and every directory that is
+/// passed must belong to root and be writable only by root and the group root (SEC-AGENT 1). Errors: not_found,
+/// not_permitted (owner, mode, or it cannot be executed), backend (also: a caller other than root may not look).
 [[nodiscard]] Result<AgentFile> open_agent(const std::string& directory, const std::string& name);
 
 }  // namespace duet

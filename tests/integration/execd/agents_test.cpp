@@ -102,7 +102,7 @@ TEST_CASE("execd: what is missing, foreign or writable for others is not run", "
   REQUIRE(chmod((executor.directory() + "/ocf/test/open").c_str(), 0777) == 0);
   executor.install("ocf/test", "foreign", "touch " + executor.scratch("ran"));
   REQUIRE(chown((executor.directory() + "/ocf/test/foreign").c_str(), 65534, 0) == 0);
-  REQUIRE(symlink("/bin/true", (executor.directory() + "/ocf/test/link").c_str()) == 0);
+  REQUIRE(symlink("open", (executor.directory() + "/ocf/test/link").c_str()) == 0);
   executor.install("ocf/test", "plain", "touch " + executor.scratch("ran"));
   REQUIRE(chmod((executor.directory() + "/ocf/test/plain").c_str(), 0644) == 0);
   executor.start();
@@ -123,6 +123,22 @@ TEST_CASE("execd: what is missing, foreign or writable for others is not run", "
     CHECK_FALSE(ended.outcome.reason.empty());
   }
   CHECK(access(executor.scratch("ran").c_str(), F_OK) != 0);
+}
+
+TEST_CASE("execd: what only root can change is run, as under Pacemaker", "[execd][SEC-AGENT]") {
+  Executor executor;
+  const std::string agents = executor.directory() + "/ocf/test/";
+  executor.install("ocf/test", "group", "exit 7");
+  REQUIRE(chmod((agents + "group").c_str(), 0775) == 0);
+  executor.install("own", "ctl", "[ ${0##*/} = linked ] && exit 7");
+  REQUIRE(symlink((executor.directory() + "/own/ctl").c_str(), (agents + "linked").c_str()) == 0);
+  executor.start();
+  Client client{executor};
+  std::uint64_t run = 0;
+  for (const char* type : {"group", "linked"}) {
+    CAPTURE(type);
+    CHECK(client.run(order(++run, type, Action::probe)).outcome.exit_code == 7);
+  }
 }
 
 TEST_CASE("execd: an agent that hangs and ignores every signal is killed at its time-out, with all it forked",

@@ -184,6 +184,18 @@ TEST_CASE("agent file: only what root alone can write", "[process][SEC-AGENT]") 
   make("plain", 0644, "#!/bin/sh\n");
   make("open", 0757, "#!/bin/sh\n");
   make("group", 0775, "#!/bin/sh\n");
+  make("staff", 0775, "#!/bin/sh\n");
+  REQUIRE(chown((directory + "/staff").c_str(), 0, 50) == 0);
+  make("bare", 0755, "exit 0\n");
+  make("empty", 0755, "");
+  make("dos", 0755, "#!/bin/sh\r\n");
+  make("lost", 0755, "#!/no/such/shell\n");
+  make("env", 0755, "#!/usr/bin/env sh\n");
+  make("lost-env", 0755, "#!/usr/bin/env no-such-shell\n");
+  REQUIRE(symlink("wide/script", (directory + "/to-wide").c_str()) == 0);
+  REQUIRE(symlink("wide/../script", (directory + "/through-wide").c_str()) == 0);
+  REQUIRE(symlink("circle", (directory + "/circle").c_str()) == 0);
+  REQUIRE(symlink("missing", (directory + "/dangling").c_str()) == 0);
   REQUIRE(symlink("script", (directory + "/inside").c_str()) == 0);
   REQUIRE(symlink("/bin/sh", (directory + "/outside").c_str()) == 0);
   REQUIRE(symlink("../../bin/sh", (directory + "/upwards").c_str()) == 0);
@@ -197,8 +209,15 @@ TEST_CASE("agent file: only what root alone can write", "[process][SEC-AGENT]") 
   const auto binary = open_agent(directory, "binary");
   REQUIRE(binary);
   CHECK_FALSE(binary->script);
-  CHECK(open_agent(directory, "inside"));
-  for (const char* bad : {"plain", "open", "group", "outside", "upwards", "wide/script", ".", "../../bin/sh"}) {
+  for (const char* good : {"inside", "group", "outside", "upwards", "env"}) {
+    CAPTURE(good);
+    REQUIRE(open_agent(directory, good));
+  }
+  CHECK(open_agent(directory, "outside")->path == directory + "/outside");  // scripts take their name from $0
+  CHECK(open_agent(directory, "env")->interpreter == "sh");
+  CHECK(open_agent(directory, "dangling").error().code == Errc::not_found);
+  for (const char* bad : {"plain", "open", "staff", "wide/script", "to-wide", "through-wide", "circle", "bare", "empty",
+                          "dos", "lost", "lost-env", ".", "../../bin/sh"}) {
     CAPTURE(bad);
     const auto refused = open_agent(directory, bad);
     REQUIRE_FALSE(refused);
