@@ -123,7 +123,12 @@ int exec_failure_code(int error) {
     case EISDIR:
     case EINVAL:
     case ENOEXEC:
+    case ELOOP:
+    case ELIBBAD:
+    case ENAMETOOLONG:
       return static_cast<int>(OcfExit::installed);
+    case E2BIG:
+      return static_cast<int>(OcfExit::args);
     case EACCES:
     case EPERM:
       return static_cast<int>(OcfExit::permission);

@@ -162,6 +162,13 @@ OpOutcome refusal(const Error& error) {
   return outcome;
 }
 
+OpOutcome resource_refusal(const Error& error) {
+  OpOutcome outcome = refusal(error);
+  if (error.code == Errc::invalid_argument) outcome.exit_code = code(OcfExit::args);
+  if (outcome.exit_code != code(OcfExit::generic)) outcome.status = OpStatus::not_installed;
+  return outcome;
+}
+
 Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings) {
   AgentCommand command;
   const std::string action{agent_action(order.action)};
@@ -176,7 +183,7 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
     auto file = open_ocf_agent(order.agent, settings);
     if (!file) return tl::unexpected{file.error()};
     auto parameters = with_secrets(order.parameters, settings);
-    if (!parameters) return tl::unexpected{parameters.error()};
+    if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
     auto environment = ocf_environment(ocf_call(order, std::move(*parameters)));
     if (!environment) return tl::unexpected{environment.error()};
     command.file = std::move(*file);
@@ -192,7 +199,13 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
 
 OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult& result) {
   const std::string action{agent_action(order.action)};
-  if (result.how != How::exited) return forced_outcome(result, "Resource agent", action, order.timeout);
+  if (result.how != How::exited) {
+    OpOutcome forced = forced_outcome(result, "Resource agent", action, order.timeout);
+    if (result.how == How::not_executed && forced.exit_code != code(OcfExit::generic)) {
+      forced.status = OpStatus::not_installed;
+    }
+    return forced;
+  }
   OpOutcome outcome = base_outcome(result);
   if (carrier == Carrier::init_script) {
     outcome.exit_code = lsb_exit_code(action == "monitor" ? "status" : action, result.code);

@@ -33,8 +33,13 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 /// The outcome of an order that could not even be begun.
 [[nodiscard]] OpOutcome refusal(const Error& error);
 
+/// The same for a resource. If only an administrator can remove the cause, the status is not_installed, which says
+/// that the agent was never executed: a stop could not be executed either, and a reboot would not help. The exit code
+/// is 5 for what is missing, 4 for what is refused, and 2 for what cannot be passed to the agent.
+[[nodiscard]] OpOutcome resource_refusal(const Error& error);
+
 /// Program and environment of an order for an agent or an init script. Errors: not_found, not_permitted,
-/// invalid_argument, backend; see refusal().
+/// invalid_argument, backend; see resource_refusal().
 [[nodiscard]] Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings);
 [[nodiscard]] OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult& result);
 

@@ -159,7 +159,7 @@ void Operations::begin(Operation& operation) {
              title(operation.order) + " begins");
   hooks_.reply(RunBegun{operation.order.run});
   if (operation.carrier == Carrier::unit) return begin_unit(operation);
-  if (auto begun = begin_agent(operation); !begun) conclude(operation, refusal(begun.error()));
+  if (auto begun = begin_agent(operation); !begun) conclude(operation, resource_refusal(begun.error()));
 }
 
 Result<void> Operations::begin_agent(Operation& operation) {

@@ -129,7 +129,7 @@ UnitOperation::UnitOperation(Loop& loop, units::UnitManager& units, const Settin
 void UnitOperation::step() {
   if (unit_.empty()) {
     auto name = unit_name(order_.agent.type);
-    if (!name) return finish(OpStatus::error, code(OcfExit::configured), name.error().what);
+    if (!name) return finish(OpStatus::not_installed, code(OcfExit::args), name.error().what);
     unit_ = std::move(*name);
   }
   units_.query(unit_, guarded([this](const Result<units::UnitState>& state) { take_state(state); }));

@@ -76,7 +76,7 @@ TEST_CASE("execd: an agent gets a clean environment and nothing else", "[execd][
   Client client{executor};
   RunAgent job = order(1, "look", Action::probe);
   job.parameters = {{"ip", "10.0.0.1"}, {"odd value", "x"}};
-  CHECK(client.run(job).outcome.exit_code == 6);  // a name that an environment cannot carry
+  CHECK(client.run(job).outcome.exit_code == 2);  // a name that an environment cannot carry
   job.run = 2;
   job.parameters = {{"ip", "10.0.0.1"}, {"text", "a b\n$c"}};
   job.meta = {{"migration-threshold", "3"}};
@@ -110,19 +110,41 @@ TEST_CASE("execd: what is missing, foreign or writable for others is not run", "
   struct Row {
     const char* type;
     int code;
-    OpStatus status;
   };
   std::uint64_t run = 0;
-  for (const Row& row :
-       {Row{"nothing", 5, OpStatus::not_installed}, Row{"open", 4, OpStatus::error}, Row{"foreign", 4, OpStatus::error},
-        Row{"link", 4, OpStatus::error}, Row{"plain", 4, OpStatus::error}}) {
+  for (const Row& row : {Row{"nothing", 5}, Row{"open", 4}, Row{"foreign", 4}, Row{"link", 4}, Row{"plain", 4}}) {
     CAPTURE(row.type);
     const RunEnded ended = client.run(order(++run, row.type, Action::start));
     CHECK(ended.outcome.exit_code == row.code);
-    CHECK(ended.outcome.status == row.status);
+    CHECK(ended.outcome.status == OpStatus::not_installed);
     CHECK_FALSE(ended.outcome.reason.empty());
   }
   CHECK(access(executor.scratch("ran").c_str(), F_OK) != 0);
+}
+
+TEST_CASE("execd: an agent that is refused while its resource runs never reports it as stopped", "[execd][S1]") {
+  Executor executor;
+  executor.install("ocf/test", "app", "exit 0");
+  executor.start();
+  Client client{executor};
+  REQUIRE(client.run(order(1, "app", Action::start)).outcome.exit_code == 0);
+  REQUIRE(chmod((executor.directory() + "/ocf/test/app").c_str(), 0777) == 0);
+  const OpOutcome stop = client.run(order(2, "app", Action::stop)).outcome;
+  CHECK(stop.status == OpStatus::not_installed);
+  CHECK(stop.exit_code == 4);
+  CHECK(client.run(order(3, "app", Action::probe)).outcome.status == OpStatus::error);
+}
+
+TEST_CASE("execd: an agent whose secret is not on this node was never executed", "[execd]") {
+  Executor executor;
+  executor.install("ocf/test", "app", "exit 0");
+  executor.start();
+  Client client{executor};
+  RunAgent job = order(1, "app", Action::probe);
+  job.parameters["passwd"] = "secret:" + std::string(32, 'a');
+  const OpOutcome outcome = client.run(job).outcome;
+  CHECK(outcome.status == OpStatus::not_installed);
+  CHECK_THAT(outcome.reason, Catch::Contains("duet cluster sync"));
 }
 
 TEST_CASE("execd: what only root can change is run, as under Pacemaker", "[execd][SEC-AGENT]") {

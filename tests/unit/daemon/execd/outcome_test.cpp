@@ -77,8 +77,9 @@ TEST_CASE("outcome: each way to end has its status, code and reason", "[execd]")
   CHECK(missing.status == OpStatus::not_installed);
   CHECK(missing.exit_code == 5);
   const OpOutcome forbidden = agent_outcome(start, Carrier::agent, ended(How::not_executed, EACCES));
-  CHECK(forbidden.status == OpStatus::error);
+  CHECK(forbidden.status == OpStatus::not_installed);
   CHECK(forbidden.exit_code == 4);
+  CHECK(agent_outcome(start, Carrier::agent, ended(How::not_executed, ENOMEM)).status == OpStatus::error);
   RunResult stuck = ended(How::timed_out, 0);
   stuck.survivors = true;
   CHECK_THAT(agent_outcome(start, Carrier::agent, stuck).reason, Catch::Contains("cannot be killed"));
@@ -174,6 +175,16 @@ TEST_CASE("refusal: tells missing, forbidden, malformed and broken apart", "[exe
   CHECK(refusal({Errc::invalid_argument, "x"}).exit_code == 6);
   CHECK(refusal({Errc::storage, "x"}).exit_code == 1);
   CHECK(refusal({Errc::storage, "x"}).status == OpStatus::error);
+}
+
+TEST_CASE("refusal: a resource agent that needs repair was never executed, unlike one on a failing machine",
+          "[execd]") {
+  for (const auto& [cause, exit_code] :
+       {std::pair{Errc::not_found, 5}, {Errc::not_permitted, 4}, {Errc::invalid_argument, 2}}) {
+    CHECK(resource_refusal({cause, "x"}).status == OpStatus::not_installed);
+    CHECK(resource_refusal({cause, "x"}).exit_code == exit_code);
+  }
+  CHECK(resource_refusal({Errc::backend, "fork"}).status == OpStatus::error);
 }
 
 }  // namespace duet::execd
