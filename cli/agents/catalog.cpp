@@ -123,6 +123,14 @@ class DirectoryCatalog final : public AgentCatalog {
     return false;
   }
 
+  std::string refusal(const AgentRef& agent) override {
+    const bool ocf = agent.standard == "ocf";
+    if (!ocf && (agent.standard == "systemd" || !is_program(paths_.init_d + "/" + agent.type))) return {};
+    const auto file =
+        ocf ? open_agent(paths_.ocf, agent.provider + "/" + agent.type) : open_agent(paths_.init_d, agent.type);
+    return !file && file.error().code == Errc::not_permitted ? file.error().what : std::string{};
+  }
+
   Outcome<AgentMetadata> metadata(const AgentRef& agent) override {
     if (agent.standard == "systemd") return unit_metadata(agent.type);
     if (agent.standard == "lsb") return script_metadata(agent.type);

@@ -21,7 +21,7 @@ struct AgentOutput {
   std::string text;
 };
 
-/// Asks this node only: an agent that is missing on the other node is found by its probe there.
+/// Asks this node only; cli/commands/machine_check.hpp asks both.
 class AgentCatalog {
  public:
   AgentCatalog() = default;
@@ -32,6 +32,8 @@ class AgentCatalog {
   /// Everything installed, sorted by text. Fence agents have the standard "stonith" and no provider.
   [[nodiscard]] virtual std::vector<AgentRef> list() = 0;
   [[nodiscard]] virtual bool installed(const AgentRef& agent) = 0;
+  /// Why duet-execd would not run this installed resource agent; empty if it would, or if only root can tell.
+  [[nodiscard]] virtual std::string refusal(const AgentRef& /*agent*/) { return {}; }
   /// Runs the agent's meta-data (as the caller, with a time-out). systemd units get the fixed actions of
   /// cluster-semantics 2.1. Errors: it cannot be run, or what it prints is no metadata.
   [[nodiscard]] virtual Outcome<AgentMetadata> metadata(const AgentRef& agent) = 0;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/agents/catalog.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
 
@@ -19,12 +20,15 @@ constexpr std::string_view tested_unit = "haproxy.service";  // the only one wit
 struct Questions {
   std::optional<xvm::Address> address;
   bool service = false;
+  bool agent = false;
 };
 
 Questions questions_for(const Shell& shell, const Invocation& call, const Primitive& wanted, const Primitive* before) {
-  if (shell.force || call.has("file") || call.has("disabled")) return {};
+  if (shell.force || call.has("file")) return {};
   const std::string skipped = call.value("skip-check").value_or("");
   Questions questions;
+  questions.agent = skipped != "agent" && (before == nullptr || before->agent != wanted.agent);
+  if (call.has("disabled")) return questions;
   if (skipped != "address") questions.address = doctor::floating_address(wanted);
   if (before != nullptr && doctor::floating_address(*before) == questions.address) questions.address.reset();
   questions.service = skipped != "service" && before == nullptr && doctor::unit_of(wanted) == tested_unit;
@@ -32,7 +36,8 @@ Questions questions_for(const Shell& shell, const Invocation& call, const Primit
 }
 
 /// Facts of the machines that are in the cluster now: one that is off would only take the time.
-std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view, const Questions& questions) {
+std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view, const Primitive& primitive,
+                                          const Questions& questions) {
   DescribeNodes wanted;
   for (const auto& [id, node] : view.state.nodes) {
     if (node.in_corosync) wanted.names.push_back(view.effective.node_name(id));
@@ -41,6 +46,7 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view,
   wanted.examine.emplace();
   if (questions.address) wanted.examine->vacant.push_back(xvm::to_text(*questions.address));
   if (questions.service) wanted.examine->units.emplace_back(tested_unit);
+  if (questions.agent) wanted.examine->agents.push_back(primitive.agent.text());
   SetupWaiting waiting;
   waiting.progress = [](const SetupProgress&) {};
   waiting.limit = patience;
@@ -51,6 +57,29 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view,
     if (node.facts) machines.push_back({node.node, std::move(*node.facts)});
   }
   return machines;
+}
+
+tl::unexpected<Failure> cannot_run(const Primitive& wanted, const std::string& node, const std::string& refusal) {
+  return failure(
+      {.what = fmt::format("{} cannot be run on {}", wanted.agent.text(), node),
+       .why = escape_line(refusal, 400),
+       .fix = fmt::format("correct that on {} ({}); to skip this check: --skip-check=agent", node, doctor::agent_rule),
+       .subject = wanted.id});
+}
+
+/// A missing agent is only a warning: the resource may be meant for one node, or the package may follow.
+Outcome<void> check_agent_files(Shell& shell, const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
+  for (const doctor::Machine& machine : machines) {
+    if (!machine.facts->examined) continue;
+    for (const AgentFact& fact : machine.facts->examined->agents) {
+      if (!fact.refusal.empty()) return cannot_run(wanted, machine.name, fact.refusal);
+      if (fact.installed) continue;
+      shell.warn(fmt::format("agent {} is not installed on {}: {} cannot run there", wanted.agent.text(), machine.name,
+                             wanted.id),
+                 fmt::format("install it, then: duet resource refresh {}", wanted.id));
+    }
+  }
+  return {};
 }
 
 /// E21
@@ -119,9 +148,14 @@ Outcome<void> check_service(const std::vector<doctor::Machine>& machines, const 
 Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const ClusterView& view, const Primitive& wanted,
                                 const Primitive* before) {
   const Questions questions = questions_for(shell, call, wanted, before);
-  if (!questions.address && !questions.service) return {};
-  const auto machines = ask_machines(shell, view, questions);
+  if (!questions.address && !questions.service && !questions.agent) return {};
+  // This node's answer does not depend on duet-admind.
+  const std::string refusal = questions.agent ? shell.agents().refusal(wanted.agent) : std::string{};
+  if (!refusal.empty()) return cannot_run(wanted, view.node_name, refusal);
+  const auto machines = ask_machines(shell, view, wanted, questions);
+  if (auto good = check_agent_files(shell, machines, wanted); !good) return good;
   if (questions.service) return check_service(machines, wanted);
+  if (!questions.address) return {};
   if (auto good = check_fit(machines, wanted, *questions.address); !good) return good;
   return check_free(machines, wanted, xvm::to_text(*questions.address));
 }

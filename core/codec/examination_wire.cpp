@@ -10,8 +10,10 @@ namespace duet::v1 {
 
 namespace {
 
-constexpr std::size_t units_max = 256;  // of all resources that systemd runs, and a dozen of other cluster managers
-constexpr std::size_t vacant_max = 64;  // one for each address that is a resource
+constexpr std::size_t units_max = 256;   // of all resources that systemd runs, and a dozen of other cluster managers
+constexpr std::size_t vacant_max = 64;   // one for each address that is a resource
+constexpr std::size_t agents_max = 512;  // different ones, of resources and fence devices
+constexpr std::size_t agent_text_length = limits::unit_name_length + 16;  // with the standard in front
 
 }  // namespace
 
@@ -31,6 +33,18 @@ void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
   check.text("complaint", wire.complaint(), limits::reason_length, value.complaint);
 }
 
+void put(AgentFact& wire, const duet::AgentFact& value) {
+  wire.set_agent(value.agent);
+  wire.set_installed(value.installed);
+  wire.set_refusal(display_text(value.refusal, limits::reason_length));
+}
+
+void take(Check& check, const AgentFact& wire, duet::AgentFact& value) {
+  check.text("agent", wire.agent(), agent_text_length, value.agent);
+  value.installed = wire.installed();
+  check.text("refusal", wire.refusal(), limits::reason_length, value.refusal);
+}
+
 void put(OccupiedAddress& wire, const duet::OccupiedAddress& value) {
   wire.set_address(value.address);
   wire.set_hardware(value.hardware);
@@ -44,6 +58,7 @@ void take(Check& check, const OccupiedAddress& wire, duet::OccupiedAddress& valu
 void put(ExamineMachine& wire, const duet::ExamineMachine& value) {
   put_names(*wire.mutable_units(), value.units);
   put_names(*wire.mutable_vacant(), value.vacant);
+  put_names(*wire.mutable_agents(), value.agents);
 }
 
 void take(Check& check, const ExamineMachine& wire, duet::ExamineMachine& value) {
@@ -53,6 +68,7 @@ void take(Check& check, const ExamineMachine& wire, duet::ExamineMachine& value)
     take_unit_name(check, "", wire.units(i), value.units.emplace_back());
   }
   take_names(check, "vacant", wire.vacant(), vacant_max, value.vacant);
+  take_texts(check, "agents", wire.agents(), agents_max, agent_text_length, value.agents);
 }
 
 void put(Examination& wire, const duet::Examination& value) {
@@ -60,6 +76,7 @@ void put(Examination& wire, const duet::Examination& value) {
   put_list(*wire.mutable_occupied(), value.occupied);
   wire.set_fence_key_sha256(value.fence_key_sha256);
   wire.set_watchdog(value.watchdog);
+  put_list(*wire.mutable_agents(), value.agents);
 }
 
 void take(Check& check, const Examination& wire, duet::Examination& value) {
@@ -67,6 +84,7 @@ void take(Check& check, const Examination& wire, duet::Examination& value) {
   take_list(check, "occupied", wire.occupied(), vacant_max, value.occupied);
   check.digest_or_empty("fence_key_sha256", wire.fence_key_sha256(), value.fence_key_sha256);
   value.watchdog = wire.watchdog();
+  take_list(check, "agents", wire.agents(), agents_max, value.agents);
 }
 
 }  // namespace duet::v1

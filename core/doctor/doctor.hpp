@@ -42,6 +42,10 @@ inline constexpr std::array foreign_managers{
     ForeignManager{"keepalived.service", "it may bring up the same addresses"},
 };
 
+/// What to tell an administrator whose agent is refused.
+inline constexpr std::string_view agent_rule =
+    "an agent must be executable, and it and its directories must belong to root and be writable by no other user";
+
 /// Name of the unit that systemd starts for this resource; empty if it has another kind of agent.
 [[nodiscard]] std::string unit_of(const Primitive& primitive);
 

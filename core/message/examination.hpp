@@ -8,8 +8,17 @@
 namespace duet {
 
 struct ExamineMachine {
-  std::vector<std::string> units;   ///< of systemd, with their ending: haproxy.service
-  std::vector<std::string> vacant;  ///< numeric addresses that no machine should have now
+  std::vector<std::string> units;        ///< of systemd, with their ending: haproxy.service
+  std::vector<std::string> vacant;       ///< numeric addresses that no machine should have now
+  std::vector<std::string> agents = {};  ///< as AgentRef::text()
+};
+
+/// Of an agent that is a file. There is none for a unit, for a file that duet-admind may not look at, and from a node
+/// of the first release.
+struct AgentFact {
+  std::string agent;
+  bool installed = false;
+  std::string refusal;  ///< why duet-execd would not run it; empty: it would
 };
 
 struct UnitFact {
@@ -29,6 +38,7 @@ struct Examination {
   std::vector<OccupiedAddress> occupied;
   std::string fence_key_sha256;  ///< of /etc/cluster/fence_xvm.key; empty: there is none
   bool watchdog = false;         ///< the machine has one
+  std::vector<AgentFact> agents = {};
 };
 
 }  // namespace duet

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "daemon/admind/agent_facts.hpp"
 #include "daemon/admind/neighbours.hpp"
 #include "platform/process/unit_files.hpp"
 
@@ -33,6 +34,9 @@ Examination examine(const ExamineMachine& wanted, Machine& machine) {
   std::set<std::string> seen;
   for (const std::string& unit : wanted.units) {
     if (seen.insert(unit).second) found.units.push_back(describe_unit(unit, machine));
+  }
+  for (const std::string& agent : wanted.agents) {
+    if (auto fact = describe_agent(agent, {})) found.agents.push_back(std::move(*fact));
   }
   if (!wanted.vacant.empty()) found.occupied = find_occupied(wanted.vacant);
   if (const auto key = machine.order(ReadFile{FileKind::fence_key}, test_limit)) found.fence_key_sha256 = key->sha256;

@@ -14,6 +14,7 @@ struct Machines {
   FakeDaemon daemon;
   std::vector<OccupiedAddress> occupied;  ///< as server4 sees it
   std::string complaint;                  ///< of haproxy on server4
+  std::vector<AgentFact> agents;          ///< of server4
   std::string held;                       ///< one more address of server1
 
   Machines() {
@@ -29,6 +30,7 @@ struct Machines {
         facts.examined.emplace();
         if (name == "server4") {
           facts.examined->occupied = occupied;
+          facts.examined->agents = agents;
           facts.examined->units = {{"haproxy.service", true, false, false, complaint}};
         }
         result.nodes.push_back({name, {}, facts, {}});
@@ -74,14 +76,30 @@ TEST_CASE("machines: haproxy with a broken configuration is refused", "[cli][mes
   CHECK(machines.run("resource create web systemd:haproxy --skip-check=service").code == 0);
 }
 
+TEST_CASE("machines: an agent that the other node would not run is refused, a missing one is a warning",
+          "[cli][messages]") {
+  Machines machines;
+  machines.agents = {{"ocf:heartbeat:Dummy", true, "/opt/Dummy does not belong to root"}};
+  for (const auto* line : {"resource create D Dummy", "resource create D Dummy --disabled"}) {
+    const auto refused = machines.run(line);
+    CHECK(refused.code == 1);
+    CHECK_THAT(refused.err, Contains("ocf:heartbeat:Dummy cannot be run on server4") &&
+                                Contains("/opt/Dummy does not belong to root"));
+  }
+  CHECK(machines.daemon.requests.empty());
+  CHECK(setup_of<DescribeNodes>(machines.daemon).examine->agents == std::vector<std::string>{"ocf:heartbeat:Dummy"});
+  machines.agents = {{"ocf:heartbeat:Dummy", false, ""}};
+  const auto warned = machines.run("resource create D Dummy");
+  CHECK(warned.code == 0);
+  CHECK_THAT(warned.err, Contains("agent ocf:heartbeat:Dummy is not installed on server4: D cannot run there"));
+}
+
 TEST_CASE("machines: they are asked only when something new is to be known", "[cli][messages]") {
   Machines machines;
   machines.complaint = "broken";
   machines.occupied = {{"192.168.122.101", "52:54:00:ab:cd:ef"}};
-  for (const auto* line :
-       {"resource create D Dummy", "resource create N systemd:nginx", "resource update VIP cidr_netmask=25",
-        "resource update haproxy meta priority=1", "resource create a systemd:haproxy --disabled",
-        "resource create b IPaddr2 ip=192.168.122.101 --skip-check=address"}) {
+  for (const auto* line : {"resource create D Dummy --skip-check=agent", "resource create N systemd:nginx --force",
+                           "resource update VIP cidr_netmask=25", "resource update haproxy meta priority=1"}) {
     CAPTURE(line);
     CHECK(machines.run(line).code == 0);
   }
@@ -89,6 +107,10 @@ TEST_CASE("machines: they are asked only when something new is to be known", "[c
   machines.daemon.view.state.nodes[server4].in_corosync = false;  // a machine that is off is not waited for
   CHECK(machines.run("resource create c IPaddr2 ip=192.168.122.101").code == 0);
   CHECK(setup_of<DescribeNodes>(machines.daemon).names == std::vector<std::string>{"server1"});
+  CHECK(machines.run("resource create b IPaddr2 ip=192.168.122.101 --skip-check=address").code == 0);
+  CHECK(setup_of<DescribeNodes>(machines.daemon, 1).examine->vacant.empty());
+  machines.daemon.view.state.nodes[server4].in_corosync = true;
+  CHECK(machines.run("resource create a systemd:haproxy --disabled").code == 0);
 }
 
 TEST_CASE("machines: without duet-admind a resource is created in silence", "[cli][messages]") {

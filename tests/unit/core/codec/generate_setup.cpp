@@ -28,13 +28,15 @@ NodeFacts Generator::node_facts() {
                                              [this] {
                                                return OccupiedAddress{name(), name()};
                                              }),
-                       flip() ? digest() : std::string{}, flip()};
+                       flip() ? digest() : std::string{}, flip(), list<AgentFact>(2, [this] {
+                         return AgentFact{name(), flip(), text()};
+                       })};
   });
   return out;
 }
 
 ExamineMachine Generator::examine() {
-  return {list<std::string>(3, [] { return std::string{"haproxy.service"}; }), names()};
+  return {list<std::string>(3, [] { return std::string{"haproxy.service"}; }), names(), names()};
 }
 
 NodeRequest Generator::node_request(std::size_t index) {

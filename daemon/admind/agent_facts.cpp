@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// See agent_facts.hpp. The search order is that of daemon/execd/agent_command.cpp.
+#include "daemon/admind/agent_facts.hpp"
+
+#include <filesystem>
+
+#include "core/agentapi/agent_name.hpp"
+#include "core/model/config.hpp"
+#include "platform/process/agent_file.hpp"
+
+namespace duet::admind {
+
+namespace {
+
+bool is_missing_file(const Result<AgentFile>& file) {
+  return !file && file.error().code == Errc::not_found;
+}
+
+bool has_init_script(const std::string& name, const AgentDirectories& directories) {
+  using std::filesystem::perms;
+  std::error_code error;
+  const auto status = std::filesystem::status(directories.init + '/' + name, error);
+  return !error && (status.permissions() & (perms::owner_exec | perms::group_exec | perms::others_exec)) != perms::none;
+}
+
+Result<AgentFile> open_as_executor(const AgentRef& agent, const AgentDirectories& directories) {
+  if (agent.standard == "ocf") {
+    auto file = open_agent(directories.ocf, agent.provider + '/' + agent.type);
+    const bool have_native = agent.provider == "heartbeat" && agent.type == "IPaddr2";
+    return is_missing_file(file) && have_native ? open_agent(directories.ocf, "duet/IPaddr2") : std::move(file);
+  }
+  if (agent.standard == "stonith") {
+    auto file = open_agent(directories.own_fence, agent.type);
+    return is_missing_file(file) ? open_agent(directories.fence, agent.type) : std::move(file);
+  }
+  return open_agent(directories.init, agent.type);
+}
+
+}  // namespace
+
+std::optional<AgentFact> describe_agent(const std::string& agent, const AgentDirectories& directories) {
+  const auto parsed = AgentRef::parse(agent);
+  if (!parsed || parsed->standard == "systemd" || !is_agent_name(parsed->type)) return std::nullopt;
+  if (parsed->standard == "service" && !has_init_script(parsed->type, directories)) return std::nullopt;
+  const auto file = open_as_executor(*parsed, directories);
+  if (file) return AgentFact{agent, true, {}};
+  if (is_missing_file(file)) return AgentFact{agent, false, {}};
+  if (file.error().code == Errc::not_permitted) return AgentFact{agent, true, file.error().what};
+  return std::nullopt;
+}
+
+}  // namespace duet::admind

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Agents and units as sites write them."""
+
+from harness.runner import expect
+
+AGENTS = "/usr/lib/ocf/resource.d/site"
+METADATA = """<?xml version="1.0"?><resource-agent name="x"><version>1.0</version><parameters/><actions>
+<action name="start" timeout="20s"/><action name="stop" timeout="20s"/>
+<action name="monitor" timeout="20s" interval="1s"/></actions></resource-agent>"""
+
+
+def _agent(start=":", monitor=":"):
+    """An OCF agent that runs while its file in /run exists, and does these things besides."""
+    return f"""#!/bin/sh
+. "$OCF_ROOT/lib/heartbeat/ocf-shellfuncs"
+up=/run/$OCF_RESOURCE_INSTANCE.up
+case $1 in
+meta-data) echo '{METADATA}' ;;
+start) {start}; touch "$up" ;;
+stop) rm -f "$up" ;;
+monitor) [ -e "$up" ] || exit 7; {monitor} ;;
+esac
+"""
+
+
+def _install(c, path, content, mode=0o755):
+    for node in c.nodes.values():
+        node.write(path, content, mode)
+
+
+def _everywhere(c, script):
+    for name in c.nodes:
+        c.sh(name, script)
+
+
+def test_agents_that_only_root_can_change_run(c):
+    """An agent with mode 775 and an init script that is a link into /opt run, and no node is fenced."""
+    c.ready("server1")
+    boots = c.boots()
+    _install(c, f"{AGENTS}/Batch", _agent(), 0o775)
+    _install(c, "/opt/vendor/ctl", "#!/bin/sh\nup=/run/vendor.up\n"
+             "case $1 in start) touch $up;; stop) rm -f $up;; status) [ -e $up ] || exit 3;; esac\n")
+    _everywhere(c, "ln -sf /opt/vendor/ctl /etc/init.d/vendor")
+    for agent in ("ocf:site:Batch", "lsb:vendor"):
+        c.duet("server1", f"resource create site {agent} --wait=20")
+        c.duet("server1", "resource delete site")
+    _everywhere(c, "rm /etc/init.d/vendor")
+    expect(c.boots() == boots, "a node was fenced")
+
+
+def test_an_agent_that_one_node_refuses(c):
+    """It is refused at create, whichever node that is; created regardless, it has no node fenced."""
+    c.ready("server1")
+    c.pair()
+    boots = c.boots()
+    _install(c, f"{AGENTS}/Open", _agent())
+    c.sh("server4", f"chmod 777 {AGENTS}/Open")
+    for name in c.nodes:
+        done = c.duet(name, "resource create open ocf:site:Open", check=False)
+        expect(done.returncode == 1 and "cannot be run on server4" in done.stderr, done.stderr)
+    c.duet("server1", "resource create open ocf:site:Open --group hagroup --skip-check=agent --wait=20")
+    c.duet("server1", "resource delete open")
+    expect(c.boots() == boots, "a node was fenced")
