@@ -27,6 +27,9 @@ UDP port 1229 (the device's *ipport*), on the device's multicast group and on ev
 crashes, resources keep running, and the restarted duetd resumes managing them, usually within a second. If duetd hangs,
 the systemd watchdog restarts it after 10 s.
 
+While duetd runs, it vetoes *corosync-cfgtool -H*, because a node that loses only corosync is fenced. Use *duet cluster
+stop* or *systemctl stop corosync*, which both stop duetd first. *corosync-cfgtool -H --force* overrides the veto.
+
 # OPTIONS
 
 Set options for the service in *DUETD_OPTIONS* in _/etc/default/duetd_.

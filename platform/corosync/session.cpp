@@ -10,6 +10,7 @@
 #include <variant>
 
 #include "platform/corosync/cmap.hpp"
+#include "platform/log/log.hpp"
 
 namespace duet::corosync {
 namespace {
@@ -30,12 +31,16 @@ Result<Links> open_links(const std::string& group) {
   if (!map) return tl::unexpected{map.error()};
   auto quorum = Quorum::connect();
   if (!quorum) return tl::unexpected{quorum.error()};
+  // Before the join: a failure afterwards would show the peer a member that comes and goes.
+  auto veto = ShutdownVeto::open();
+  if (!veto) return tl::unexpected{veto.error()};
   auto cpg = Cpg::join(group);
   if (!cpg) return tl::unexpected{cpg.error()};
   auto info = read_cluster_info(**map, (*cpg)->self().node);
   if (!info) return tl::unexpected{info.error()};
   links.quorum = std::move(*quorum);
   links.cpg = std::move(*cpg);
+  links.veto = std::move(*veto);
   links.info = std::move(*info);
   return links;
 }
@@ -88,6 +93,12 @@ void Session::connected_to(Result<Links> links) {
   failure_.clear();
   unsent_.clear();
   links_ = std::move(*links);
+  links_->veto->on_refusal([&loop = loop_] {
+    loop.post([] {
+      log::write(log::Level::warning,
+                 "refused a request to shut corosync down: this node would be fenced; use 'duet cluster stop'");
+    });
+  });
   tracker_.emplace(links_->cpg->self());
   cpg_watch_ = std::move(*cpg_watch);
   quorum_watch_ = std::move(*quorum_watch);

@@ -18,6 +18,7 @@
 #include "platform/corosync/cpg.hpp"
 #include "platform/corosync/quorum.hpp"
 #include "platform/corosync/send_queue.hpp"
+#include "platform/corosync/shutdown_veto.hpp"
 #include "platform/corosync/view_tracker.hpp"
 #include "platform/loop/loop.hpp"
 
@@ -27,6 +28,7 @@ namespace duet::corosync {
 struct Links {
   std::unique_ptr<Cpg> cpg;
   std::unique_ptr<Quorum> quorum;
+  std::unique_ptr<ShutdownVeto> veto;
   ClusterInfo info;
 };
 /// Waits for corosync's answers without a limit.

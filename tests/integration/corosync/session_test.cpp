@@ -2,6 +2,7 @@
 // The session against a real corosync: what it reports, in which order, and what it does when corosync goes.
 #include "platform/corosync/session.hpp"
 
+#include <corosync/cfg.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -74,6 +75,30 @@ TEST_CASE("corosync: the session reports cluster, quorum and a view with itself 
   CHECK(recorder.until([&] { return recorder.quorum.back().quorate; }));
   CHECK(recorder.quorum.back().members == std::vector{NodeId{7}});
   CHECK(recorder.quorum.back().ring == view.ring);
+}
+
+/// As corosync-cfgtool -H.
+cs_error_t ask_for_shutdown(corosync_cfg_shutdown_flags_t flags) {
+  corosync_cfg_handle_t handle = 0;
+  REQUIRE(corosync_cfg_initialize(&handle, nullptr) == CS_OK);
+  const cs_error_t answer = corosync_cfg_try_shutdown(handle, flags);
+  static_cast<void>(corosync_cfg_finalize(handle));
+  return answer;
+}
+
+TEST_CASE("corosync: the session vetoes a shutdown unless it is forced, also after a restart", "[corosync]") {
+  if (!test::enter_sandbox()) return;
+  test::PrivateCorosync corosync;
+  Recorder recorder;
+  recorder.session.start();
+  REQUIRE(recorder.in_view());
+  CHECK(ask_for_shutdown(COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) == CS_ERR_BUSY);
+  corosync.kill();
+  corosync.start();
+  REQUIRE(recorder.until([&] { return recorder.infos.size() == 2; }));
+  CHECK(ask_for_shutdown(COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) == CS_ERR_BUSY);
+  CHECK(ask_for_shutdown(COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS) == CS_OK);
+  CHECK(recorder.until([&] { return !recorder.session.connected(); }));
 }
 
 TEST_CASE("corosync: messages come back complete and in order, also when more are sent than it takes", "[corosync]") {
