@@ -5,13 +5,13 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <set>
 #include <system_error>
 
 #include "cli/agents/by_hand.hpp"
 #include "cli/grammar/words.hpp"
+#include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
@@ -25,8 +25,6 @@ namespace duet::cli {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr std::array<std::string_view, 5> unit_suffixes{".service", ".socket", ".mount", ".timer", ".path"};
 
 /// Names in a directory; empty if it cannot be read. Hidden files and files for inclusion are left out.
 std::vector<std::string> names_in(const std::string& directory) {
@@ -110,6 +108,11 @@ class DirectoryCatalog final : public AgentCatalog {
       if (name != "README" && is_program(paths_.init_d + "/" + name)) found.insert({"lsb", "", name});
     }
     for (const auto& directory : paths_.units) add_units(directory, found);
+    std::set<AgentRef> generated;
+    for (const auto& directory : paths_.generated_units) add_units(directory, generated);
+    // The unit that systemd makes of an init script cannot tell whether the service runs; the script can.
+    std::erase_if(generated, [&](const AgentRef& unit) { return found.contains({"lsb", "", unit.type}); });
+    found.merge(generated);
     return {found.begin(), found.end()};
   }
 
@@ -240,8 +243,22 @@ class DirectoryCatalog final : public AgentCatalog {
     return name.starts_with("fence_") && name != "fence_virtd" && is_program(fence_path(name));
   }
 
+  /// Only systemd knows what its generators and aliases provide. Through systemctl, as in by_hand.cpp.
   [[nodiscard]] bool has_unit(const std::string& type) const {
-    const std::string name = unit_file_name(type);
+    std::string name = unit_file_name(type);
+    if (const auto at = name.find("@."); at != std::string::npos)
+      name.insert(at + 1, "any");  // a template has no state
+    if (!unit_name(name)) return false;
+    const auto shown = runner_({.command = {"/usr/bin/systemctl", "show", "--property=LoadState", "--", name},
+                                .environment = plain_environment(),
+                                .input = {},
+                                .timeout = 5s});
+    if (shown && shown->text.starts_with("LoadState=")) return !shown->text.starts_with("LoadState=not-found");
+    return has_unit_file(name);
+  }
+
+  /// Where systemd does not run, as when a configuration file is prepared in a chroot.
+  [[nodiscard]] bool has_unit_file(const std::string& name) const {
     std::string instance_of = name;
     if (const auto at = name.find('@'); at != std::string::npos) {
       instance_of = name.substr(0, at + 1) + name.substr(name.rfind('.'));
@@ -296,12 +313,6 @@ std::string guess_agent(const AgentRef& agent, const std::string& shown, const s
 
 /// E02
 tl::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& agent, std::string_view node) {
-  if (agent.standard == "systemd" && agent.type.ends_with(".target")) {
-    return failure({.code = Exit::failed,
-                    .id = "E02",
-                    .what = fmt::format("{} is a target unit; target units are not supported", cited(agent.text())),
-                    .fix = "use a service, socket, mount, timer or path unit"});
-  }
   const bool fence = agent.standard == "stonith";
   const std::string shown = fence ? agent.type : agent.text();
   const std::string guess = guess_agent(agent, shown, catalog.list());
@@ -317,10 +328,7 @@ tl::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& age
 }  // namespace
 
 std::string unit_file_name(std::string_view type) {
-  for (const auto suffix : unit_suffixes) {
-    if (type.ends_with(suffix)) return std::string{type};
-  }
-  return fmt::format("{}.service", type);
+  return full_unit_name(type);
 }
 
 bool unit_enabled_at_boot(const std::vector<std::string>& unit_directories, std::string_view unit) {

@@ -68,6 +68,8 @@ struct AgentPaths {
   std::vector<std::string> fence{"/usr/libexec/duet", "/usr/sbin"};
   std::vector<std::string> units{"/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system",
                                  "/usr/lib/systemd/system", "/lib/systemd/system"};
+  std::vector<std::string> generated_units{"/run/systemd/generator.early", "/run/systemd/generator",
+                                           "/run/systemd/generator.late"};
   std::string init_d = "/etc/init.d";
   std::string secrets = "/etc/cluster/duet-secrets";  ///< see core/agentapi/kept_secrets.hpp
 };

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
 
@@ -45,7 +46,8 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view,
   if (wanted.names.empty()) return {};
   wanted.examine.emplace();
   if (questions.address) wanted.examine->vacant.push_back(xvm::to_text(*questions.address));
-  if (questions.service) wanted.examine->units.emplace_back(tested_unit);
+  const std::string unit = doctor::unit_of(primitive);
+  if (questions.service || (questions.agent && unit_name(unit))) wanted.examine->units.push_back(unit);
   if (questions.agent) wanted.examine->agents.push_back(primitive.agent.text());
   SetupWaiting waiting;
   waiting.progress = [](const SetupProgress&) {};
@@ -80,6 +82,24 @@ Outcome<void> check_agent_files(Shell& shell, const std::vector<doctor::Machine>
     }
   }
   return {};
+}
+
+/// What doctor would say about the unit afterwards. That it is enabled is W02, and a bad configuration E23.
+void warn_of_unit(Shell& shell, const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
+  doctor::Report report;
+  std::vector<std::string> names;
+  for (const doctor::Machine& machine : machines) {
+    names.push_back(machine.name);
+    if (!machine.facts->examined) continue;
+    for (const UnitFact& unit : machine.facts->examined->units) {
+      if (unit.name == doctor::unit_of(wanted)) doctor::check_unit(wanted, machine, unit, report);
+    }
+  }
+  for (const doctor::Check& check : report.checks(names)) {
+    if (check.grade == doctor::Grade::passed || check.safe || check.area != doctor::Area::services) continue;
+    shell.warn(fmt::format("on {}: {}", check.node == "both" ? "both nodes" : check.node, escape_line(check.text, 400)),
+               escape_line(check.fix, 400));
+  }
 }
 
 /// E21
@@ -154,6 +174,7 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
   if (!refusal.empty()) return cannot_run(wanted, view.node_name, refusal);
   const auto machines = ask_machines(shell, view, wanted, questions);
   if (auto good = check_agent_files(shell, machines, wanted); !good) return good;
+  if (questions.agent) warn_of_unit(shell, machines, wanted);
   if (questions.service) return check_service(machines, wanted);
   if (!questions.address) return {};
   if (auto good = check_fit(machines, wanted, *questions.address); !good) return good;

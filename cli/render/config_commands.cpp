@@ -84,7 +84,7 @@ class CommandWriter {
   }
 
   void primitive(const Primitive& item) {
-    std::string text = fmt::format("resource create {} {}{}{}", item.id, item.agent.text(),
+    std::string text = fmt::format("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
                                    pair_words(item.parameters, secrets_), operation_words(item.operations));
     if (!item.meta.empty()) text += " meta" + pair_words(item.meta);
     add(text + " --no-default-ops");

@@ -19,7 +19,8 @@ bool consists_of(std::string_view name, std::string_view others, std::size_t lim
   });
 }
 
-constexpr std::array<std::string_view, 5> unit_suffixes{".service", ".socket", ".mount", ".timer", ".path"};
+constexpr std::array<std::string_view, 8> unit_suffixes{".service", ".socket", ".mount",     ".timer",
+                                                        ".path",    ".target", ".automount", ".swap"};
 
 }  // namespace
 
@@ -31,6 +32,12 @@ bool is_attribute_name(std::string_view name) {
   return consists_of(name, "_.:-", 128);
 }
 
+std::string full_unit_name(std::string_view type) {
+  const bool complete = std::any_of(unit_suffixes.begin(), unit_suffixes.end(),
+                                    [&](std::string_view suffix) { return type.ends_with(suffix); });
+  return std::string{type} + (complete ? "" : ".service");
+}
+
 Result<std::string> unit_name(std::string_view type) {
   const auto refused = [&](const char* why) {
     return fail(Errc::invalid_argument, "'" + std::string{type.substr(0, 64)} + "' is not a valid unit name", why);
@@ -39,10 +46,7 @@ Result<std::string> unit_name(std::string_view type) {
   if (type.front() == '.' || type.front() == '-' || type.front() == '@') {
     return refused("it must not begin with '.', '-' or '@'");
   }
-  std::string name{type};
-  const bool complete = std::any_of(unit_suffixes.begin(), unit_suffixes.end(),
-                                    [&](std::string_view suffix) { return type.ends_with(suffix); });
-  if (!complete) name += ".service";
+  std::string name = full_unit_name(type);
   if (name.size() > 255) return refused("it is longer than 255 bytes");
   if (name.find("@.") != std::string::npos) {
     return refused("it is a template; name an instance after the @, such as NAME@main");

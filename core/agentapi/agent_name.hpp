@@ -15,7 +15,10 @@ namespace duet {
 /// Name of a parameter or meta attribute that may become part of an environment variable: [A-Za-z0-9_.:-]{1,128}.
 [[nodiscard]] bool is_attribute_name(std::string_view name);
 
-/// The unit of `systemd:TYPE`: `.service` is added unless the name has one of the suffixes of cluster-semantics 2.1.
+/// The unit of `systemd:TYPE`: `.service` is added unless the name ends in a kind of unit that can be a resource.
+[[nodiscard]] std::string full_unit_name(std::string_view type);
+
+/// The same, checked.
 /// Error: invalid_argument for what can be no unit name (characters, 1 .. 255 bytes, a template without instance).
 [[nodiscard]] Result<std::string> unit_name(std::string_view type);
 

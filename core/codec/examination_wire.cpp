@@ -23,6 +23,8 @@ void put(UnitFact& wire, const duet::UnitFact& value) {
   wire.set_active(value.active);
   wire.set_enabled(value.enabled);
   wire.set_complaint(display_text(value.complaint, limits::reason_length));
+  wire.set_masked(value.masked);
+  wire.set_boot_cause(display_text(value.boot_cause, limits::reason_length));
 }
 
 void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
@@ -31,6 +33,8 @@ void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
   value.active = wire.active();
   value.enabled = wire.enabled();
   check.text("complaint", wire.complaint(), limits::reason_length, value.complaint);
+  value.masked = wire.masked();
+  check.text("boot_cause", wire.boot_cause(), limits::reason_length, value.boot_cause);
 }
 
 void put(AgentFact& wire, const duet::AgentFact& value) {

@@ -2,4 +2,4 @@
 # core/doctor: the checks of `duet doctor`.
 duet_library(doctor LAYER 4
   SOURCES cluster.cpp machines.cpp network.cpp report.cpp services.cpp
-  DEPENDS setup message model xvm base)
+  DEPENDS agentapi setup message model xvm base)

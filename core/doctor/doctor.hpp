@@ -62,6 +62,9 @@ struct Fit {
 /// What every machine must be asked for these checks; a view that is not there gives no resources.
 [[nodiscard]] ExamineMachine examination_for(const std::optional<ClusterView>& view);
 
+/// What check_services() finds of one resource's unit on a machine that was examined.
+void check_unit(const Primitive& primitive, const Machine& machine, const UnitFact& unit, Report& report);
+
 // one for each file
 void check_machines(const Facts& facts, Report& report);
 void check_network(const Facts& facts, Report& report);

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
 #include "core/doctor/doctor.hpp"
 
@@ -88,11 +89,14 @@ ExamineMachine examination_for(const std::optional<ClusterView>& view) {
   ExamineMachine wanted;
   for (const ForeignManager& other : foreign_managers) wanted.units.emplace_back(other.unit);
   if (!view) return wanted;
+  std::set<std::string> agents;
   for (const Primitive& primitive : view->effective.primitives) {
+    agents.insert(primitive.agent.text());
     if (const std::string unit = unit_of(primitive); !unit.empty()) wanted.units.push_back(unit);
     const auto ip = floating_address(primitive);
     if (ip && runs_nowhere(*view, primitive)) wanted.vacant.push_back(xvm::to_text(*ip));
   }
+  wanted.agents.assign(agents.begin(), agents.end());
   return wanted;
 }
 

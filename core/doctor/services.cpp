@@ -4,29 +4,36 @@
 
 #include <algorithm>
 
+#include "core/agentapi/agent_name.hpp"
 #include "core/doctor/doctor.hpp"
 
 namespace duet::doctor {
 
 namespace {
 
-void check_managed(const Machine& machine, const UnitFact& unit, Report& report) {
-  if (!unit.installed) {
-    report.error(Area::services, machine.name, fmt::format("{} is not installed: it cannot start here", unit.name),
-                 "install it");
-    return;
+/// An init script needs no unit. systemd makes one of it, which only tells whether it is started at boot.
+bool runs_as_script(const Machine& machine, const Primitive& primitive) {
+  if (primitive.agent.standard == "lsb") return true;
+  const std::vector<AgentFact>& files = machine.facts->examined->agents;
+  return std::any_of(files.begin(), files.end(),
+                     [&](const AgentFact& file) { return file.agent == primitive.agent.text(); });
+}
+
+void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
+  if (!unit.enabled) {
+    return report.passed(Area::services, machine.name, fmt::format("{} is started only by the cluster", unit.name));
   }
-  if (unit.enabled) {
-    report.mendable(Grade::warning, Area::services, machine.name,
-                    fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
-                    fmt::format("systemctl disable {}", unit.name));
-  } else {
-    report.passed(Area::services, machine.name, fmt::format("{} is started only by the cluster", unit.name));
+  if (!unit.boot_cause.empty()) {
+    return report.warning(Area::services, machine.name,
+                          fmt::format("{} is started at boot by {}: systemd will start it outside the cluster",
+                                      unit.name, unit.boot_cause),
+                          unit.boot_cause == "/etc/fstab"
+                              ? "add the option noauto to its line, then: systemctl daemon-reload"
+                              : fmt::format("keep {} from starting it", unit.boot_cause));
   }
-  if (!unit.complaint.empty()) {
-    report.error(Area::config, machine.name, fmt::format("{} would not start: {}", unit.name, unit.complaint),
-                 "correct its configuration");
-  }
+  report.mendable(Grade::warning, Area::services, machine.name,
+                  fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
+                  fmt::format("systemctl disable {}", unit.name));
 }
 
 void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignManager& known, Report& report) {
@@ -44,9 +51,25 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
 
 std::string unit_of(const Primitive& primitive) {
   const std::string& standard = primitive.agent.standard;
-  if (standard != "systemd" && standard != "service" && standard != "lsb") return {};
-  const std::string& name = primitive.agent.type;
-  return name.find('.') == std::string::npos ? name + ".service" : name;
+  if (standard == "lsb") return primitive.agent.type + ".service";
+  return standard == "systemd" || standard == "service" ? full_unit_name(primitive.agent.type) : std::string{};
+}
+
+void check_unit(const Primitive& primitive, const Machine& machine, const UnitFact& unit, Report& report) {
+  if (runs_as_script(machine, primitive)) return check_boot(machine, unit, report);
+  if (!unit.installed) {
+    return report.error(Area::services, machine.name,
+                        fmt::format("{} is not installed: it cannot start here", unit.name), "install it");
+  }
+  if (unit.masked) {
+    return report.error(Area::services, machine.name, fmt::format("{} is masked: it cannot start here", unit.name),
+                        "systemctl unmask " + unit.name);
+  }
+  check_boot(machine, unit, report);
+  if (!unit.complaint.empty()) {
+    report.error(Area::config, machine.name, fmt::format("{} would not start: {}", unit.name, unit.complaint),
+                 "correct its configuration");
+  }
 }
 
 void check_services(const Facts& facts, Report& report) {
@@ -55,10 +78,12 @@ void check_services(const Facts& facts, Report& report) {
     for (const UnitFact& unit : machine.facts->examined->units) {
       const auto* const known = std::find_if(foreign_managers.begin(), foreign_managers.end(),
                                              [&](const ForeignManager& other) { return other.unit == unit.name; });
-      if (known == foreign_managers.end()) {
-        check_managed(machine, unit, report);
-      } else {
+      if (known != foreign_managers.end()) {
         check_foreign(machine, unit, *known, report);
+      } else if (facts.view) {
+        for (const Primitive& primitive : facts.view->effective.primitives) {
+          if (unit_of(primitive) == unit.name) check_unit(primitive, machine, unit, report);
+        }
       }
     }
   }

@@ -27,6 +27,8 @@ struct UnitFact {
   bool active = false;
   bool enabled = false;   ///< at boot
   std::string complaint;  ///< of the test of its configuration; empty: it passed, or there is none for this unit
+  bool masked = false;
+  std::string boot_cause = {};  ///< the file or unit that starts it at boot, where `systemctl disable` would not help
 };
 /// Somebody answered for an address that should be vacant.
 struct OccupiedAddress {

@@ -13,10 +13,10 @@ namespace duet {
 namespace {
 
 /// Part of an agent's name: becomes a file name or a unit name, so no slash and no leading dot or dash.
-bool plain_name(std::string_view text) {
-  const auto good = [](char c) {
+bool plain_name(std::string_view text, std::string_view also = {}) {
+  const auto good = [also](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '.' ||
-           c == '-' || c == '@' || c == '+';
+           c == '-' || c == '@' || c == '+' || also.find(c) != std::string_view::npos;
   };
   return !text.empty() && text.size() <= 255 && text.front() != '.' && text.front() != '-' &&
          std::all_of(text.begin(), text.end(), good);
@@ -57,7 +57,8 @@ Result<AgentRef> AgentRef::parse(std::string_view text) {
     return bad("the standard is not known");
   }
   agent.type = std::string{rest};
-  if (!plain_name(agent.type)) return bad("the type is not a plain name");
+  const bool unit = agent.standard == "systemd" || agent.standard == "service";  // systemd-escape(1) writes \x2d
+  if (!plain_name(agent.type, unit ? "\\:" : "")) return bad("the type is not a plain name");
   return agent;
 }
 

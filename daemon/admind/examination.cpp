@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Files that everybody may read, and duet-execd for what only root may.
+// systemd, files that everybody may read, and duet-execd for what only root may.
 #include "daemon/admind/examination.hpp"
 
 #include <filesystem>
@@ -14,12 +14,19 @@ namespace {
 
 constexpr Duration test_limit{5s};  // all answers together have 10 s
 
-UnitFact describe_unit(const std::string& name, Machine& machine) {
+/// While systemd does not answer.
+UnitFact guess_from_files(const std::string& name) {
   UnitFact unit;
   unit.name = name;
   unit.installed = unit_installed(unit_directories(), name);
   unit.enabled = unit_enabled(unit_directories(), name);
   unit.active = unit_has_cgroup("/sys/fs/cgroup", name);
+  return unit;
+}
+
+UnitFact describe_unit(const std::string& name, Machine& machine, const UnitLookup& lookup) {
+  auto known = unit_fact(name, lookup);
+  UnitFact unit = known ? std::move(*known) : guess_from_files(name);
   if (!unit.installed || name != "haproxy.service") return unit;
   const auto tested = machine.order(TestHaproxy{}, test_limit);
   if (!tested && tested.error().code == Errc::invalid_config) unit.complaint = tested.error().what;
@@ -29,11 +36,16 @@ UnitFact describe_unit(const std::string& name, Machine& machine) {
 }  // namespace
 
 Examination examine(const ExamineMachine& wanted, Machine& machine) {
+  units::UnitInspector systemd;
+  return examine(wanted, machine, [&systemd](const std::string& unit) { return systemd.describe(unit); });
+}
+
+Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLookup& lookup) {
   Examination found;
   // Each once, however often another node names it: to test a configuration is work for root.
   std::set<std::string> seen;
   for (const std::string& unit : wanted.units) {
-    if (seen.insert(unit).second) found.units.push_back(describe_unit(unit, machine));
+    if (seen.insert(unit).second) found.units.push_back(describe_unit(unit, machine, lookup));
   }
   for (const std::string& agent : wanted.agents) {
     if (auto fact = describe_agent(agent, {})) found.agents.push_back(std::move(*fact));

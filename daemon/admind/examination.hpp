@@ -4,10 +4,13 @@
 
 #include "core/message/examination.hpp"
 #include "daemon/admind/machine.hpp"
+#include "daemon/admind/unit_facts.hpp"
 
 namespace duet::admind {
 
 /// Blocks for some seconds at most. What cannot be found out is left as if there were nothing.
 [[nodiscard]] Examination examine(const ExamineMachine& wanted, Machine& machine);
+/// The same with another source than this machine's systemd.
+[[nodiscard]] Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLookup& lookup);
 
 }  // namespace duet::admind

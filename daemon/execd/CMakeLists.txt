@@ -6,7 +6,8 @@ duet_library(execd LAYER 7
   SOURCES agent_command.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
-          watches.cpp network_returns.cpp
+          unit_parts.cpp watches.cpp
+          network_returns.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process service setup trace units xvm
   LINKS fmt::fmt)
 

@@ -150,6 +150,7 @@ void UnitOperation::take_error(const Error& error) {
 void UnitOperation::take_state(const Result<units::UnitState>& state) {
   if (!state) return take_error(state.error());
   path_ = state->path;
+  parts_ = state->parts;
   switch (order_.action) {
     case Action::probe:
     case Action::monitor:
@@ -170,7 +171,11 @@ void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
   if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
   // To a probe what has a job is not down: the start of an executor that was killed may be waiting for its turn.
   if (is_on_its_way(state) || (order_.action == Action::probe && state.has_job)) return look_again_later(state);
-  if (order_.action == Action::probe) return finish_when_gone(code(OcfExit::not_running), state.active_state);
+  if (order_.action == Action::probe) {
+    const bool masked = state.load_state == "masked";
+    if (masked) return finish_when_gone(OpStatus::not_installed, code(OcfExit::installed), unit_ + " is masked");
+    return finish_when_gone(OpStatus::done, code(OcfExit::not_running), state.active_state);
+  }
   finish(OpStatus::done, code(OcfExit::not_running), state.active_state);
 }
 
@@ -206,7 +211,8 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
 /// until duetd has ended, and duetd waits for this very stop. Only then the order is set aside.
 void UnitOperation::begin_stop() {
   units_.query(duetd_unit, guarded([this](const Result<units::UnitState>& manager) {
-                 begin_job(manager && manager->has_job ? units::JobKind::stop_now : units::JobKind::stop);
+                 stop_kind_ = manager && manager->has_job ? units::JobKind::stop_now : units::JobKind::stop;
+                 begin_job(stop_kind_);
                }));
 }
 
@@ -227,7 +233,7 @@ void UnitOperation::take_end_of_job(const std::string& result) {
     started_ = true;
     return step();
   }
-  if (result == "done") return finish_when_gone(code(OcfExit::success), "");
+  if (result == "done") return finish_when_gone(OpStatus::done, code(OcfExit::success), "");
   // Somebody else's job took its place: the stop is asked for again until the time-out.
   if (order_.action == Action::stop && result != "timeout") return again_.arm_in(retry_pause);
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
@@ -238,8 +244,9 @@ void UnitOperation::take_end_of_job(const std::string& result) {
 void UnitOperation::time_out() {
   if (!job_.empty()) units_.cancel_job(job_);
   finish(OpStatus::timed_out, code(OcfExit::generic),
-         fmt::format("systemd unit {} did not complete within {}{}", unit_, format_duration(order_.timeout),
-                     remains_ ? "; some of its processes cannot be killed" : ""));
+         fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(order_.timeout),
+                     remains_ ? "; some of its processes cannot be killed" : "",
+                     live_part_.empty() ? "" : "; its part " + live_part_ + " has not stopped"));
 }
 
 void UnitOperation::cancel() {
@@ -249,13 +256,34 @@ void UnitOperation::cancel() {
 
 /// What a stop and a probe say of a unit that is down lets it start elsewhere: a process that hangs in a system call
 /// may still write.
-void UnitOperation::finish_when_gone(int exit_code, const std::string& reason) {
-  units_.has_remains(unit_, path_, guarded([this, exit_code, reason](const Result<bool>& remains) {
-                       remains_ = remains.value_or(false);
-                       const bool passing = !remains && remains.error().code == Errc::try_again;
-                       if (remains_ || passing) return again_.arm_in(retry_pause);
-                       finish(OpStatus::done, exit_code, reason);
-                     }));
+void UnitOperation::finish_when_gone(OpStatus status, int exit_code, const std::string& reason) {
+  const auto take_remains = guarded([this, status, exit_code, reason](const Result<bool>& remains) {
+    remains_ = remains.value_or(false);
+    const bool passing = !remains && remains.error().code == Errc::try_again;
+    if (remains_ || passing) return again_.arm_in(retry_pause);
+    finish(status, exit_code, reason);
+  });
+  find_live_parts(units_, parts_, guarded([this, take_remains](const Result<UnitParts>& live) {
+                    if (waits_for_parts(live)) return again_.arm_in(retry_pause);
+                    units_.has_remains(unit_, path_, take_remains);
+                  }));
+}
+
+/// A stop that sets the order aside does not reach the parts, so they get jobs of their own. A probe waits only for
+/// those that are stopping: a part may run for its own sake, as a socket or as another resource.
+bool UnitOperation::waits_for_parts(const Result<UnitParts>& live) {
+  if (!live) return true;
+  const bool stop = order_.action == Action::stop;
+  const auto awaited = std::find_if(live->begin(), live->end(), [stop](const UnitPart& part) {
+    return stop || part.state.active_state == "deactivating";
+  });
+  live_part_ = awaited == live->end() ? std::string{} : awaited->name;
+  if (stop) {
+    for (const std::string& part : parts_to_stop(*live)) {
+      units_.begin_job(stop_kind_, part, [](const Result<std::string>&) {});
+    }
+  }
+  return !live_part_.empty();
 }
 
 void UnitOperation::finish(OpStatus status, int exit_code, const std::string& reason) {

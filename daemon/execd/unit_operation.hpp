@@ -8,6 +8,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/settings.hpp"
+#include "daemon/execd/unit_parts.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/units/unit_manager.hpp"
 
@@ -44,7 +45,8 @@ class UnitOperation {
   void take_error(const Error& error);
   void time_out();
   void finish(OpStatus status, int code, const std::string& reason);
-  void finish_when_gone(int code, const std::string& reason);
+  void finish_when_gone(OpStatus status, int code, const std::string& reason);
+  [[nodiscard]] bool waits_for_parts(const Result<UnitParts>& live);
   /// Wraps a callback so that it does nothing once this operation has ended.
   template <class Function>
   auto guarded(Function function) {
@@ -61,6 +63,9 @@ class UnitOperation {
   std::string path_;          ///< of the unit, once known
   std::string job_;           ///< path of the job that is waited for
   std::string pending_path_;  ///< path of the unit whose next change is waited for
+  std::vector<std::string> parts_;
+  std::string live_part_;  ///< the unit is down, and this part of it is not
+  units::JobKind stop_kind_ = units::JobKind::stop;
   bool ended_ = false;
   bool reloaded_ = false;
   bool owes_reload_ = false;  ///< a probe has written the drop-in

@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/digest.hpp"
+#include "platform/units/bus_values.hpp"
 
 namespace duet::units {
 
@@ -37,13 +38,6 @@ struct Properties {
   bool saw_invocation = false;
 };
 
-int read_text(sd_bus_message* message, std::string& out) {
-  const char* text = nullptr;
-  const int rc = sd_bus_message_read(message, "v", "s", &text);
-  if (rc >= 0 && text != nullptr) out = text;
-  return rc;
-}
-
 int read_invocation(sd_bus_message* message, std::string& out) {
   int rc = sd_bus_message_enter_container(message, 'v', "ay");
   if (rc < 0) return rc;
@@ -60,6 +54,8 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
   if (name == "ActiveState") return read_text(message, into.state.active_state);
   if (name == "SubState") return read_text(message, into.state.sub_state);
   if (name == "Description") return read_text(message, into.state.description);
+  if (names_parts(name)) return read_names(message, into.state.parts);
+  if (name == "After") return read_names(message, into.state.after);
   if (name == "InvocationID") {
     into.saw_invocation = true;
     return read_invocation(message, into.state.invocation);
@@ -78,21 +74,6 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
     return rc;
   }
   return sd_bus_message_skip(message, "v");
-}
-
-/// a{sv}; `take` reads or skips the value of the name that it gets.
-template <class Take>
-bool read_dictionary(sd_bus_message* message, Take take) {
-  if (sd_bus_message_enter_container(message, 'a', "{sv}") < 0) return false;
-  int rc = 0;
-  while ((rc = sd_bus_message_enter_container(message, 'e', "sv")) > 0) {
-    const char* name = nullptr;
-    if (sd_bus_message_read(message, "s", &name) < 0 || take(message, name) < 0 ||
-        sd_bus_message_exit_container(message) < 0) {
-      return false;
-    }
-  }
-  return rc >= 0 && sd_bus_message_exit_container(message) >= 0;
 }
 
 bool read_properties(sd_bus_message* message, Properties& into) {

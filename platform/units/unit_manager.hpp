@@ -25,7 +25,9 @@ struct UnitState {
   std::string description;
   std::string invocation;  ///< hexadecimal; empty: never started
   bool needs_reload = false;
-  bool has_job = false;  ///< a job for it is waiting or runs
+  bool has_job = false;                 ///< a job for it is waiting or runs
+  std::vector<std::string> parts = {};  ///< units that are stopped together with it (PartOf=, BindsTo=)
+  std::vector<std::string> after = {};  ///< units that start before it and stop after it
   [[nodiscard]] bool has_file() const { return load_state == "loaded" || load_state == "masked"; }
 };
 

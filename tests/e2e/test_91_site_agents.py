@@ -4,6 +4,7 @@
 from harness.runner import expect
 
 AGENTS = "/usr/lib/ocf/resource.d/site"
+SLEEPER = "[Service]\nExecStart=/bin/sleep infinity\n"
 METADATA = """<?xml version="1.0"?><resource-agent name="x"><version>1.0</version><parameters/><actions>
 <action name="start" timeout="20s"/><action name="stop" timeout="20s"/>
 <action name="monitor" timeout="20s" interval="1s"/></actions></resource-agent>"""
@@ -61,3 +62,44 @@ def test_an_agent_that_one_node_refuses(c):
     c.duet("server1", "resource create open ocf:site:Open --group hagroup --skip-check=agent --wait=20")
     c.duet("server1", "resource delete open")
     expect(c.boots() == boots, "a node was fenced")
+
+
+def _units(c, files):
+    for name, content in files.items():
+        _install(c, f"/etc/systemd/system/{name}", content, 0o644)
+    _everywhere(c, "systemctl daemon-reload")
+
+
+def _is_active(c, node, unit):
+    return c.sh(node, f"systemctl is-active '{unit}'", check=False) not in ("inactive", "failed")
+
+
+def test_unit_names(c):
+    """Instances, dotted and escaped names and generated units become resources, and doctor finds them on both nodes."""
+    c.ready("server1")
+    c.pair()
+    _install(c, "/etc/fstab", "tmpfs /srv/app-data tmpfs noauto 0 0\n", 0o644)
+    _units(c, {"worker@.service": SLEEPER, "php8.2-demo.service": SLEEPER})
+    for unit in ("worker@15-main", "php8.2-demo", "srv-app\\x2ddata.mount"):
+        c.duet("server1", ["resource", "create", "named", f"systemd:{unit}", "--group", "hagroup", "--wait=20"])
+        expect(_is_active(c, "server1", unit), f"{unit} does not run")
+        c.duet("server1", "doctor service")
+        c.duet("server1", "resource delete named")
+        expect(not _is_active(c, "server1", unit), f"{unit} still runs")
+    _install(c, "/etc/fstab", "", 0o644)
+
+
+def test_a_target_moves_after_its_services_have_stopped(c):
+    """A target's own stop job ends at once. Its slow service is down before it starts on the other node."""
+    c.ready("server1")
+    _units(c, {"app.target": "[Unit]\nWants=app-db.service\n",
+               "app-db.service": "[Unit]\nPartOf=app.target\n" + SLEEPER + "ExecStop=/bin/sleep 2\n"})
+    c.duet("server1", "resource create app systemd:app.target --group hagroup --wait=20")
+    # The second way stops duetd, when systemd is told to ignore the order of units.
+    for source, command in (("server1", "duet resource move hagroup server4"), ("server4", "systemctl stop duetd")):
+        target = c.other(source)
+        c.sh(source, command)
+        c.wait(lambda target=target: _is_active(c, target, "app-db"), 30, f"the service runs on {target}")
+        stopped = c.sh(source, "systemctl show -p InactiveEnterTimestampMonotonic --value app-db")
+        started = c.sh(target, "systemctl show -p InactiveExitTimestampMonotonic --value app-db")
+        expect(not _is_active(c, source, "app-db") and int(stopped) < int(started), "the service ran on both nodes")

@@ -31,7 +31,8 @@ struct Machines {
         if (name == "server4") {
           facts.examined->occupied = occupied;
           facts.examined->agents = agents;
-          facts.examined->units = {{"haproxy.service", true, false, false, complaint}};
+          facts.examined->units = {{"haproxy.service", true, false, false, complaint},
+                                   {"nginx.service", false, false, false, ""}};
         }
         result.nodes.push_back({name, {}, facts, {}});
       }
@@ -92,6 +93,13 @@ TEST_CASE("machines: an agent that the other node would not run is refused, a mi
   const auto warned = machines.run("resource create D Dummy");
   CHECK(warned.code == 0);
   CHECK_THAT(warned.err, Contains("agent ocf:heartbeat:Dummy is not installed on server4: D cannot run there"));
+}
+
+TEST_CASE("machines: a unit that the other node lacks is a warning", "[cli][messages]") {
+  Machines machines;
+  const auto warned = machines.run("resource create N systemd:nginx");
+  CHECK(warned.code == 0);
+  CHECK_THAT(warned.err, Contains("on server4: nginx.service is not installed"));
 }
 
 TEST_CASE("machines: they are asked only when something new is to be known", "[cli][messages]") {

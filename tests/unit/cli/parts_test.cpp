@@ -121,15 +121,19 @@ TEST_CASE("catalogue: agents, units and scripts of directories, paths cannot be 
   dir.write("sbin/fence_virtd", "#!/bin/sh\n", true);
   dir.write("units/web.service", "[Unit]\n");
   dir.write("units/tmpl@.service", "[Unit]\n");
+  dir.write("generated/old.service", "[Unit]\n");
+  dir.write("generated/pod.service", "[Unit]\n");
   dir.write("init/old", "#!/bin/sh\n", true);
   const std::string top = dir.path().string();
   AgentPaths paths;
   paths.ocf = top + "/ocf";
   paths.fence = {top + "/own", top + "/sbin"};
   paths.units = {top + "/units"};
+  paths.generated_units = {top + "/generated"};
   paths.init_d = top + "/init";
   std::vector<AgentCall> calls;
   const auto catalog = directory_catalog(paths, [&](const AgentCall& call) -> Outcome<AgentOutput> {
+    if (call.command.front().ends_with("/systemctl")) return AgentOutput{1, ""};  // no systemd: the files count
     calls.push_back(call);
     return AgentOutput{0,
                        "<resource-agent name='x'><parameters><parameter name='p'><content type='string'/></parameter>"
@@ -138,7 +142,7 @@ TEST_CASE("catalogue: agents, units and scripts of directories, paths cannot be 
   std::vector<std::string> names;
   for (const auto& agent : catalog->list()) names.push_back(agent.text());
   CHECK(names == std::vector<std::string>{"lsb:old", "ocf:acme:thing", "ocf:duet:IPaddr2", "ocf:heartbeat:IPaddr2",
-                                          "stonith:fence_one", "stonith:fence_two", "systemd:web"});
+                                          "stonith:fence_one", "stonith:fence_two", "systemd:pod", "systemd:web"});
   CHECK(catalog->installed({"ocf", "heartbeat", "IPaddr2"}));
   CHECK(catalog->installed({"systemd", "", "tmpl@site"}));
   CHECK_FALSE(catalog->installed({"systemd", "", "nothere"}));
@@ -156,6 +160,23 @@ TEST_CASE("catalogue: agents, units and scripts of directories, paths cannot be 
   CHECK(resolve_agent(*catalog, "thing", "n")->agent.text() == "ocf:acme:thing");
   CHECK(resolve_agent(*catalog, "web", "n")->agent.text() == "systemd:web");
   CHECK(resolve_agent(*catalog, "systemd:tmpl@", "n"));  // `resource describe` takes a template
+}
+
+TEST_CASE("catalogue: systemd says which units exist", "[cli][agents]") {
+  const TemporaryDirectory dir;
+  dir.write("units/stale.service", "[Unit]\n");
+  AgentPaths paths;
+  paths.units = {(dir.path() / "units").string()};
+  const std::vector<std::string> known{"srv-a\\x2db.mount", "php8.2-fpm.service", "app.target", "db@any.service"};
+  const auto catalog = directory_catalog(paths, [&](const AgentCall& call) -> Outcome<AgentOutput> {
+    const bool loaded = std::find(known.begin(), known.end(), call.command.back()) != known.end();
+    return AgentOutput{0, loaded ? "LoadState=loaded\n" : "LoadState=not-found\n"};
+  });
+  for (const char* type : {"srv-a\\x2db.mount", "php8.2-fpm", "app.target", "db@any", "db@"}) {
+    CAPTURE(type);
+    CHECK(catalog->installed({"systemd", "", type}));
+  }
+  CHECK_FALSE(catalog->installed({"systemd", "", "stale"}));
 }
 
 TEST_CASE("catalogue: what prints no metadata is an error that names the agent", "[cli][agents]") {

@@ -35,8 +35,9 @@ TEST_CASE("agent name: unit names get their suffix", "[agentapi]") {
        {Row{"haproxy", "haproxy.service"}, Row{"haproxy.service", "haproxy.service"}, Row{"data.mount", "data.mount"},
         Row{"x.timer", "x.timer"}, Row{"x.socket", "x.socket"}, Row{"x.path", "x.path"},
         Row{"openvpn@site1", "openvpn@site1.service"}, Row{"dev-sda\\x2d1.mount", "dev-sda\\x2d1.mount"},
-        Row{"my.app", "my.app.service"}, Row{"openvpn@", nullptr}, Row{"", nullptr}, Row{"a/b", nullptr},
-        Row{"../x", nullptr}, Row{"-x", nullptr}, Row{"a b", nullptr}}) {
+        Row{"my.app", "my.app.service"}, Row{"app.target", "app.target"}, Row{"srv.automount", "srv.automount"},
+        Row{"openvpn@", nullptr}, Row{"", nullptr}, Row{"a/b", nullptr}, Row{"../x", nullptr}, Row{"-x", nullptr},
+        Row{"a b", nullptr}}) {
     CAPTURE(row.type);
     const auto unit = unit_name(row.type);
     CHECK(unit.has_value() == (row.unit != nullptr));

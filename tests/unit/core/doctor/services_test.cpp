@@ -19,6 +19,7 @@ UnitFact& unit(Facts& facts, std::size_t machine, const std::string& name) {
 TEST_CASE("services: nothing is said of a healthy pair", "[doctor]") {
   CHECK(findings(healthy_pair(), check_services).empty());
   CHECK(unit_of(resource("a", "systemd:x.socket")) == "x.socket");
+  CHECK(unit_of(resource("a", "systemd:php8.2-fpm")) == "php8.2-fpm.service");
   CHECK(unit_of(resource("a", "lsb:x")) == "x.service");
   CHECK(unit_of(resource("a", "ocf:heartbeat:IPaddr2")).empty());
 }
@@ -37,6 +38,25 @@ TEST_CASE("services: enabled, missing, misconfigured", "[doctor]") {
       Lines{"service server4 ERROR haproxy.service is not installed: it cannot start here / install it",
             "config server1 ERROR haproxy.service would not start: haproxy.cfg:31: unknown keyword 'blance' / correct "
             "its configuration"});
+}
+
+TEST_CASE("services: masked, and started at boot without being enabled", "[doctor]") {
+  Facts facts = healthy_pair();
+  unit(facts, 0, "haproxy.service").masked = true;
+  unit(facts, 1, "haproxy.service").enabled = true;
+  unit(facts, 1, "haproxy.service").boot_cause = "web.service";
+  CHECK(
+      findings(facts, check_services) ==
+      Lines{"service server1 ERROR haproxy.service is masked: it cannot start here / systemctl unmask haproxy.service",
+            "service server4 WARNING haproxy.service is started at boot by web.service: systemd will start it outside "
+            "the cluster / keep web.service from starting it"});
+}
+
+TEST_CASE("services: an init script needs no unit", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.view->effective.primitives.back() = resource("haproxy", "lsb:haproxy");
+  unit(facts, 1, "haproxy.service").installed = false;
+  CHECK(findings(facts, check_services).empty());
 }
 
 TEST_CASE("services: another cluster manager", "[doctor]") {

@@ -17,6 +17,8 @@ TEST_CASE("agent name: parsed and printed, the old double colon too", "[model]")
       {"ocf::heartbeat:IPaddr2", {"ocf", "heartbeat", "IPaddr2"}, "ocf:heartbeat:IPaddr2"},
       {"systemd:haproxy", {"systemd", "", "haproxy"}, "systemd:haproxy"},
       {"systemd:openvpn@site1", {"systemd", "", "openvpn@site1"}, "systemd:openvpn@site1"},
+      {"systemd:srv-a\\x2db.mount", {"systemd", "", "srv-a\\x2db.mount"}, "systemd:srv-a\\x2db.mount"},
+      {"systemd:ifup@eth0:1", {"systemd", "", "ifup@eth0:1"}, "systemd:ifup@eth0:1"},
       {"lsb:foo", {"lsb", "", "foo"}, "lsb:foo"},
       {"service:foo", {"service", "", "foo"}, "service:foo"},
       {"stonith:fence_xvm", {"stonith", "", "fence_xvm"}, "stonith:fence_xvm"},

@@ -44,7 +44,8 @@ TEST_CASE("neighbours: an old entry alone does not say that somebody has the add
 TEST_CASE("examination: units that are not there, and the digest of the key", "[admind]") {
   FakeExecd machine;
   // Named twice, as another node could do it, to have the same work done again and again.
-  const Examination found = examine({{"no-such-unit-at-all.service", "no-such-unit-at-all.service"}, {}}, machine);
+  const Examination found = examine({{"no-such-unit-at-all.service", "no-such-unit-at-all.service"}, {}}, machine,
+                                    [](const std::string&) { return std::optional<units::UnitDescription>{}; });
   REQUIRE(found.units.size() == 1);
   CHECK(found.units[0].name == "no-such-unit-at-all.service");
   CHECK_FALSE((found.units[0].installed || found.units[0].active || found.units[0].enabled));

@@ -31,6 +31,15 @@ void append_text(sd_bus_message* message, const char* name, const std::string& v
   REQUIRE(sd_bus_message_append(message, "{sv}", name, "s", value.c_str()) >= 0);
 }
 
+void append_names(sd_bus_message* message, const char* name, const std::vector<std::string>& values) {
+  REQUIRE(sd_bus_message_open_container(message, 'e', "sv") >= 0);
+  REQUIRE(sd_bus_message_append(message, "s", name) >= 0);
+  REQUIRE(sd_bus_message_open_container(message, 'v', "as") >= 0);
+  REQUIRE(sd_bus_message_open_container(message, 'a', "s") >= 0);
+  for (const std::string& value : values) REQUIRE(sd_bus_message_append(message, "s", value.c_str()) >= 0);
+  for (int open = 3; open > 0; --open) REQUIRE(sd_bus_message_close_container(message) >= 0);
+}
+
 }  // namespace
 
 FakeSystemd::FakeSystemd(Loop& loop) : loop_{loop} {
@@ -142,6 +151,8 @@ void FakeSystemd::answer_properties(sd_bus_message* call) {
   REQUIRE(sd_bus_message_open_container(reply, 'a', "{sv}") >= 0);
   append_text(reply, "LoadState", unit.load_state);
   append_text(reply, "ActiveState", unit.active_state);
+  append_names(reply, "ConsistsOf", unit.parts);
+  append_names(reply, "After", unit.after);
   append_text(reply, "Result", unit.end);
   append_text(reply, "StatusText", unit.status_text);
   REQUIRE(sd_bus_message_append(reply, "{sv}", "Job", "(uo)", unit.has_job ? 7U : 0U, "/") >= 0);

@@ -27,6 +27,8 @@ class FakeSystemd {
     std::string invocation = "00112233445566778899aabbccddeeff";
     std::vector<std::uint32_t> processes = {};  ///< in its cgroup, whatever its state
     std::string kill_mode = "control-group";
+    std::vector<std::string> parts = {};
+    std::vector<std::string> after = {};
   };
   /// Makes itself the system bus of this process.
   explicit FakeSystemd(Loop& loop);

@@ -218,4 +218,42 @@ TEST_CASE("unit operation: a stop that leaves processes has failed, unless they 
   }
 }
 
+TEST_CASE("unit operation: a stop ends when the parts of the unit are down, the later ones first", "[execd][S1]") {
+  UnitBench bench;
+  bench.unit() = {.active_state = "active", .parts = {"app.service", "db.service", "gone.service", "sda.device"}};
+  auto& units = bench.systemd.units;
+  units["app.service"] = {.active_state = "active", .parts = {"web.service"}, .after = {"db.service"}};
+  units["db.service"] = {.active_state = "active"};
+  units["sda.device"] = {.active_state = "active"};
+  SECTION("they stop") {
+    CHECK(is_success(bench.run(Action::stop)));
+    std::erase(bench.systemd.jobs, "StopUnit web.service");
+    CHECK(bench.systemd.jobs == std::vector<std::string>{"StopUnit app.service", "StopUnit db.service"});
+  }
+  SECTION("one does not") {
+    units["db.service"].job_result = "";
+    const OpOutcome outcome = bench.run(Action::stop, 1s);
+    CHECK(outcome.status == OpStatus::timed_out);
+    CHECK_THAT(outcome.reason, Catch::Contains("its part db.service has not stopped"));
+  }
+}
+
+TEST_CASE("unit operation: a probe waits for a part that is stopping, and stops none", "[execd][S1]") {
+  UnitBench bench;
+  bench.unit().parts = {"db.service"};
+  bench.systemd.units["db.service"].active_state = "deactivating";
+  CHECK(bench.run(Action::probe, 300ms).status == OpStatus::timed_out);
+  bench.systemd.units["db.service"].active_state = "active";
+  CHECK(bench.run(Action::probe).exit_code == 7);
+  CHECK(bench.systemd.jobs.empty());
+}
+
+TEST_CASE("unit operation: to a probe a masked unit is not installed, unless it runs", "[execd]") {
+  UnitBench bench;
+  bench.unit().load_state = "masked";
+  CHECK(bench.run(Action::probe).status == OpStatus::not_installed);
+  bench.unit().active_state = "active";
+  CHECK(is_success(bench.run(Action::probe)));
+}
+
 }  // namespace duet::execd

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reading the properties of systemd's objects from a message. Functions that return int give a negative errno on
+// failure.
+#pragma once
+
+#include <systemd/sd-bus.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace duet::units {
+
+inline int read_text(sd_bus_message* message, std::string& out) {
+  const char* text = nullptr;
+  const int rc = sd_bus_message_read(message, "v", "s", &text);
+  if (rc >= 0 && text != nullptr) out = text;
+  return rc;
+}
+
+/// Appends a list of texts.
+inline int read_names(sd_bus_message* message, std::vector<std::string>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "as");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "s");
+  if (rc < 0) return rc;
+  const char* name = nullptr;
+  while ((rc = sd_bus_message_read(message, "s", &name)) > 0) out.emplace_back(name);
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
+/// a{sv}; `take` reads or skips the value of the name that it gets.
+template <class Take>
+bool read_dictionary(sd_bus_message* message, Take take) {
+  if (sd_bus_message_enter_container(message, 'a', "{sv}") < 0) return false;
+  int rc = 0;
+  while ((rc = sd_bus_message_enter_container(message, 'e', "sv")) > 0) {
+    const char* name = nullptr;
+    if (sd_bus_message_read(message, "s", &name) < 0 || take(message, name) < 0 ||
+        sd_bus_message_exit_container(message) < 0) {
+      return false;
+    }
+  }
+  return rc >= 0 && sd_bus_message_exit_container(message) >= 0;
+}
+
+/// Whether this property lists units that are stopped together with the unit: its parts.
+inline bool names_parts(std::string_view property) {
+  return property == "ConsistsOf" || property == "BoundBy" || property == "PropagatesStopTo";
+}
+
+}  // namespace duet::units

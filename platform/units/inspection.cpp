@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// See inspection.hpp.
+#include "platform/units/inspection.hpp"
+
+#include <cerrno>
+#include <cstdint>
+#include <cstdlib>
+#include <memory>
+
+#include "platform/units/bus_values.hpp"
+
+namespace duet::units {
+
+namespace {
+
+constexpr std::uint64_t inspection_timeout = 2'000'000;  // microseconds
+
+int read_description(sd_bus_message* message, std::string_view name, UnitDescription& into) {
+  if (name == "LoadState") return read_text(message, into.load_state);
+  if (name == "ActiveState") return read_text(message, into.active_state);
+  if (name == "UnitFileState") return read_text(message, into.file_state);
+  if (name == "SourcePath") return read_text(message, into.source_path);
+  if (name == "WantedBy" || name == "RequiredBy") return read_names(message, into.wanted_by);
+  return sd_bus_message_skip(message, "v");
+}
+
+}  // namespace
+
+UnitInspector::~UnitInspector() {
+  sd_bus_close_unref(bus_);
+}
+
+std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) {
+  if (bus_ == nullptr && !unreachable_) {
+    unreachable_ = sd_bus_open_system(&bus_) < 0 || sd_bus_set_method_call_timeout(bus_, inspection_timeout) < 0;
+  }
+  char* encoded = nullptr;
+  if (unreachable_ || sd_bus_path_encode("/org/freedesktop/systemd1/unit", unit.c_str(), &encoded) < 0) {
+    return std::nullopt;
+  }
+  const std::unique_ptr<char, void (*)(void*)> path{encoded, std::free};
+  sd_bus_message* reply = nullptr;
+  // The empty interface stands for all: that of every unit, and that of its kind.
+  const int rc = sd_bus_call_method(bus_, "org.freedesktop.systemd1", path.get(), "org.freedesktop.DBus.Properties",
+                                    "GetAll", nullptr, &reply, "s", "");
+  const std::unique_ptr<sd_bus_message, sd_bus_message* (*)(sd_bus_message*)> answer{reply, sd_bus_message_unref};
+  unreachable_ = rc == -ETIMEDOUT;
+  UnitDescription description;
+  const auto take = [&description](sd_bus_message* message, std::string_view name) {
+    return read_description(message, name, description);
+  };
+  if (rc < 0 || !read_dictionary(answer.get(), take)) return std::nullopt;
+  return description;
+}
+
+}  // namespace duet::units

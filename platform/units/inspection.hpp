@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// UnitInspector: how systemd has understood a unit, whatever its origin: a file, a template or a generator. Needs no
+// privileges. Every call blocks, so it is not for a main loop's thread.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+struct sd_bus;
+
+namespace duet::units {
+
+struct UnitDescription {
+  std::string load_state = "not-found";  ///< loaded, masked, bad-setting, ...
+  std::string active_state = "inactive";
+  std::string file_state = {};              ///< as `systemctl is-enabled`
+  std::string source_path = {};             ///< what a generator made it from
+  std::vector<std::string> wanted_by = {};  ///< units whose start starts it
+};
+
+class UnitInspector {
+ public:
+  UnitInspector() = default;
+  UnitInspector(const UnitInspector&) = delete;
+  UnitInspector& operator=(const UnitInspector&) = delete;
+  ~UnitInspector();
+
+  /// Loads the unit if need be. Nothing if systemd does not answer within 2 s; it is not asked again then.
+  [[nodiscard]] std::optional<UnitDescription> describe(const std::string& unit);
+
+ private:
+  sd_bus* bus_ = nullptr;
+  bool unreachable_ = false;
+};
+
+}  // namespace duet::units

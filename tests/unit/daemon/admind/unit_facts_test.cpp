@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Facts about units, from descriptions as systemd gives them.
+#include "daemon/admind/unit_facts.hpp"
+
+#include <map>
+
+#include "tests/catch.hpp"
+
+namespace duet::admind {
+
+namespace {
+
+struct KnownUnits {
+  std::map<std::string, units::UnitDescription> all;
+
+  units::UnitDescription& add(const std::string& name) {
+    all[name].load_state = "loaded";
+    return all[name];
+  }
+  UnitFact fact(const std::string& name) {
+    return unit_fact(name, [this](const std::string& unit) { return std::optional{all[unit]}; }).value_or(UnitFact{});
+  }
+};
+
+}  // namespace
+
+TEST_CASE("unit facts: a unit is installed if systemd knows it", "[admind]") {
+  KnownUnits units;
+  units.add("worker@15-main.service").active_state = "active";
+  units.add("hidden.service").load_state = "masked";
+  units.add("broken.service").load_state = "bad-setting";
+  const UnitFact worker = units.fact("worker@15-main.service");
+  CHECK((worker.installed && worker.active && !worker.enabled));
+  CHECK_FALSE(units.fact("none.service").installed);
+  CHECK(units.fact("hidden.service").masked);
+  CHECK(units.fact("broken.service").complaint == "systemd cannot load it (bad-setting)");
+}
+
+TEST_CASE("unit facts: what starts a unit at boot is named unless it is simply enabled", "[admind]") {
+  KnownUnits units;
+  units.add("web.service").file_state = "enabled";
+  CHECK(units.fact("web.service").enabled);
+  CHECK(units.fact("web.service").boot_cause.empty());
+
+  units.add("srv.mount").source_path = "/etc/fstab";
+  CHECK_FALSE(units.fact("srv.mount").enabled);
+  units.add("srv.mount").wanted_by = {"local-fs.target"};
+  CHECK(units.fact("srv.mount").boot_cause == "/etc/fstab");
+
+  units.add("postgresql@15-main.service").wanted_by = {"postgresql.service"};
+  units.add("postgresql.service").wanted_by = {"postgresql@15-main.service"};
+  CHECK_FALSE(units.fact("postgresql@15-main.service").enabled);
+  units.add("postgresql.service").wanted_by.emplace_back("multi-user.target");
+  CHECK(units.fact("postgresql@15-main.service").boot_cause == "postgresql.service");
+}
+
+}  // namespace duet::admind
