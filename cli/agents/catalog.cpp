@@ -141,7 +141,7 @@ class DirectoryCatalog final : public AgentCatalog {
       return is_program(paths_.init_d + "/" + agent.type) ? script_metadata(agent.type) : unit_metadata(agent.type);
     }
     AgentCall call;
-    call.environment = {"PATH=/sbin:/bin:/usr/sbin:/usr/bin", "LC_ALL=C"};
+    call.environment = plain_environment();
     if (agent.standard == "stonith") {
       call.command = {fence_path(agent.type)};
       call.input = "action=metadata\n";

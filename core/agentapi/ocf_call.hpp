@@ -14,8 +14,8 @@
 
 namespace duet {
 
-/// PATH of every agent.
-inline constexpr std::string_view agent_search_path = "/usr/sbin:/usr/bin:/sbin:/bin";
+/// PATH of every agent: the one that systemd gives to services.
+inline constexpr std::string_view agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /// One call of an OCF agent.
 struct OcfCall {

@@ -192,7 +192,7 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   }
   command.timeout = order.timeout;
   command.output_limit = limits::agent_output;
-  command.keep_children = order.action == Action::start;
+  command.keep_children = true;  // also of a monitor or stop: SAPInstance starts sapstartsrv from any action
   command.bounded = order.action == Action::monitor || order.action == Action::probe;
   return command;
 }

@@ -319,7 +319,10 @@ int become_agent(const Options& options, bool joined, int out, int err, char** e
   sched_setscheduler(0, SCHED_OTHER, &normal);
   setpriority(PRIO_PROCESS, 0, 0);
   // Data, not address space: programs reserve far more than they use. Each process has its own; TASKS bounds the sum.
-  const rlimit data{options.memory, options.memory};
+  // Only the soft limit: raising a hard one again takes a capability that containers may lack.
+  rlimit data{};
+  if (getrlimit(RLIMIT_DATA, &data) != 0) return errno;
+  if (options.memory < data.rlim_cur) data.rlim_cur = options.memory;
   const rlimit none{0, 0};
   if (options.memory > 0 && (setrlimit(RLIMIT_DATA, &data) != 0 || setrlimit(RLIMIT_CORE, &none) != 0)) return errno;
   umask(options.mask);
@@ -488,6 +491,38 @@ bool has_too_many(const Options& options) {
   return lines > options.tasks;
 }
 
+/// Gives the processes in a list (numbers between blanks or newlines) our own limit of memory back. True if one
+/// of them still had the agent's.
+bool release_listed(int directory, const char* name, rlim_t memory) {
+  static char list[64 * 1024];
+  rlimit own{};
+  if (getrlimit(RLIMIT_DATA, &own) != 0 || own.rlim_cur <= memory || !read_small(directory, name, list, sizeof list)) {
+    return false;
+  }
+  bool released = false;
+  char* end = nullptr;
+  for (char* at = list;; at = end) {
+    const auto pid = static_cast<pid_t>(std::strtol(at, &end, 10));
+    if (end == at || *end == '\0') return released;
+    rlimit theirs{};
+    if (pid <= 1 || prlimit(pid, RLIMIT_DATA, nullptr, &theirs) != 0 || theirs.rlim_cur != memory) continue;
+    released = prlimit(pid, RLIMIT_DATA, &own, nullptr) == 0 || released;
+  }
+}
+
+/// A helper that a monitor leaves may later start the service itself, which must not inherit a monitor's limit.
+void release_helpers(const Options& options) {
+  if (options.memory == 0) return;
+  char children[64];
+  std::snprintf(children, sizeof children, "/proc/self/task/%d/children", static_cast<int>(getpid()));
+  const int cgroup = options.cgroup == nullptr ? -1 : open(options.cgroup, O_PATH | O_DIRECTORY | O_CLOEXEC);
+  // Several rounds: one of them may fork between the reading of the list and its release.
+  for (int round = 0; round < 8; ++round) {
+    if (!release_listed(cgroup, cgroup < 0 ? children : "cgroup.procs", options.memory)) break;
+  }
+  if (cgroup >= 0) close(cgroup);
+}
+
 void end_by_force(State& state, How how, int code = 0) {
   state.killed = true;
   state.how = how;
@@ -514,7 +549,9 @@ void watch_agent(State& state, std::int64_t began) {
   }
   reap(state);
   // What a start leaves is the service; also after a failure, when the stop that follows ends it in an orderly way.
-  if (!state.options.keep && !no_child_left()) kill_until_empty(state);
+  if (no_child_left()) return;
+  if (state.options.keep) return release_helpers(state.options);
+  kill_until_empty(state);
 }
 
 }  // namespace

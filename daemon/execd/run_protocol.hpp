@@ -8,7 +8,7 @@ namespace duet::run {
 // duet-run TIMEOUT_MS STDOUT_LIMIT KEEP UMASK MEMORY TASKS EXEC CGROUP PATH ARGUMENT...
 //   TIMEOUT_MS    SIGKILL to everything after that; counted on CLOCK_BOOTTIME
 //   STDOUT_LIMIT  bytes of stdout that are kept, the first ones
-//   KEEP          1: children that are left at the end of the agent go on (start); 0: they are killed
+//   KEEP          1: children that are left at the end of the agent go on, without MEMORY; 0: they are killed
 //   UMASK         octal
 //   MEMORY        bytes of data (heap, anonymous mappings) that each process of the agent may have; 0: no limit
 //   TASKS         processes of the agent at one time; more: SIGKILL to everything. 0: no limit

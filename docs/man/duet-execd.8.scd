@@ -57,6 +57,9 @@ process and 512 simultaneous processes. An operation that exceeds a limit fails,
 with the reason. Starts, stops and power actions have no such limits: a service would inherit them, and a limit that is
 too low must neither cause nor prevent fencing.
 
+A process that a resource agent leaves running when it exits lives on, whatever the action, and is released from the
+memory limit. What a fence agent or a meta-data call leaves is killed.
+
 At most 32 agent monitors and probes run at the same time. Further ones are queued, and their timeouts begin when they
 start to run. Starts, stops, fence agents and systemd units are never queued.
 

@@ -103,3 +103,20 @@ def test_a_target_moves_after_its_services_have_stopped(c):
         stopped = c.sh(source, "systemctl show -p InactiveEnterTimestampMonotonic --value app-db")
         started = c.sh(target, "systemctl show -p InactiveExitTimestampMonotonic --value app-db")
         expect(not _is_active(c, source, "app-db") and int(stopped) < int(started), "the service ran on both nodes")
+
+
+def test_agents_get_what_they_get_from_pacemaker(c):
+    """/usr/local/bin is in PATH, a helper of a monitor lives on, and duetd is ordered after what agents depend on."""
+    c.ready("server1")
+    _install(c, "/usr/local/bin/sitectl", "#!/bin/sh\n")
+    helper = ("echo >>/run/looks; kill -0 $(cat /run/helper.pid) 2>/dev/null && exit 0;"
+              " setsid sleep 60 >/dev/null 2>&1 & echo $! >/run/helper.pid; echo >>/run/starts")
+    _install(c, f"{AGENTS}/Helper", _agent(start="sitectl || exit 1", monitor=helper))
+    c.sh("server1", "rm -f /run/helper.pid /run/starts; : >/run/looks")
+    c.duet("server1", "resource create helper ocf:site:Helper --group hagroup --wait=20")
+    c.wait(lambda: int(c.sh("server1", "wc -l </run/looks")) >= 3, 15, "three monitors")
+    expect(c.sh("server1", "wc -l </run/starts") == "1", "the helper was started again")
+    c.duet("server1", "resource delete helper")
+    c.sh("server1", "kill $(cat /run/helper.pid)")
+    after = c.sh("server1", "systemctl show -p After --value duetd").split()
+    expect({"resource-agents-deps.target", "time-sync.target"} <= set(after), f"duetd comes after {after}")

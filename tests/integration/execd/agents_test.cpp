@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Agents as they are in the field, and worse (R25 - R28): under a real duet-execd and real duet-run processes.
 #include <fcntl.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -227,13 +228,33 @@ TEST_CASE("execd: a started service keeps running, even if it keeps the output o
   kill(service, SIGKILL);
 }
 
-TEST_CASE("execd: what a monitor leaves behind is killed", "[execd][R27]") {
+TEST_CASE("execd: a helper that a resource agent starts lives on, without a monitor's limit", "[execd][R27]") {
+  const Action action = GENERATE(Action::probe, Action::monitor, Action::stop);
   Executor executor;
   executor.install("ocf/test", "leaves",
                    "setsid sleep 1000 >/dev/null 2>&1 & echo $! > " + executor.scratch("left") + "; exit 0");
   executor.start();
   Client client{executor};
-  CHECK(client.run(order(1, "leaves", Action::monitor)).outcome.exit_code == 0);
+  CHECK(client.run(order(1, "leaves", action)).outcome.exit_code == 0);
+  const auto left = static_cast<pid_t>(number_in(executor.scratch("left")));
+  REQUIRE(left > 1);
+  client.send(AckResult{1});
+  CHECK(client.run(order(2, "nothing", Action::start)).outcome.exit_code == 5);  // orders are carried out in order
+  CHECK(is_alive(left));
+  rlimit data{};
+  REQUIRE(prlimit(left, RLIMIT_DATA, nullptr, &data) == 0);
+  CHECK(data.rlim_cur == RLIM_INFINITY);
+  kill(left, SIGKILL);
+}
+
+TEST_CASE("execd: what a fence agent leaves behind is killed", "[execd][R27]") {
+  Executor executor;
+  executor.install("sbin", "fence_leaves",
+                   "setsid sleep 1000 >/dev/null 2>&1 & echo $! > " + executor.scratch("left") + "; exit 0");
+  executor.start();
+  Client client{executor};
+  client.send(RunFenceAgent{1, "fence_leaves", "off", {}, long_timeout});
+  CHECK(client.wait_for_end(1).outcome.exit_code == 0);
   const auto left = static_cast<pid_t>(number_in(executor.scratch("left")));
   REQUIRE(left > 1);
   CHECK(eventually([&] { return !is_alive(left); }));

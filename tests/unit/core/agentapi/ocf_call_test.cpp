@@ -35,7 +35,7 @@ bool has(const std::vector<std::string>& entries, const std::string& entry) {
 TEST_CASE("ocf call: the environment is what the specification says, and no more", "[agentapi]") {
   auto environment = ocf_environment(sample_call());
   REQUIRE(environment);
-  std::vector<std::string> expected{"PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+  std::vector<std::string> expected{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                                     "LC_ALL=C",
                                     "OCF_RESKEY_ip=10.0.0.1",
                                     "OCF_RESKEY_text=two\nlines = \"x\"",
