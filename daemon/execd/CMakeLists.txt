@@ -3,7 +3,7 @@
 
 # A library, so that its parts can be tested; only programs and tests may use it.
 duet_library(execd LAYER 7
-  SOURCES agent_command.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
+  SOURCES agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
           unit_parts.cpp watches.cpp

@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/agentapi/agent_output.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
@@ -186,6 +187,8 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
     if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
     auto environment = ocf_environment(ocf_call(order, std::move(*parameters)));
     if (!environment) return tl::unexpected{environment.error()};
+    // The shell library falls back to standard error; the Python library logs nowhere unless it is told a file.
+    if (file->interpreter.starts_with("python")) environment->emplace_back("HA_LOGFILE=/dev/stderr");
     command.file = std::move(*file);
     command.arguments = {action};
     command.environment = std::move(*environment);
@@ -197,6 +200,13 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   return command;
 }
 
+bool has_failed(Action action, const OpOutcome& outcome) {
+  if (outcome.status == OpStatus::cancelled || outcome.status == OpStatus::voided) return false;
+  const bool good =
+      outcome.exit_code == 0 || (action == Action::probe && outcome.exit_code == code(OcfExit::not_running));
+  return outcome.status != OpStatus::done || !good;
+}
+
 OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult& result) {
   const std::string action{agent_action(order.action)};
   if (result.how != How::exited) {
@@ -204,6 +214,8 @@ OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult&
     if (result.how == How::not_executed && forced.exit_code != code(OcfExit::generic)) {
       forced.status = OpStatus::not_installed;
     }
+    const std::string error = result.how == How::cancelled ? std::string{} : last_error(result.err);
+    if (!error.empty()) forced.reason += "; its last error: " + error;
     return forced;
   }
   OpOutcome outcome = base_outcome(result);
@@ -213,6 +225,10 @@ OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult&
     outcome.exit_code = ocf_exit_code(result.code);
     outcome.reason = exit_reason(result.err);
   }
+  if (!has_failed(order.action, outcome)) return outcome;
+  if (outcome.reason.empty()) outcome.reason = last_error(result.err);
+  // Init scripts report on standard output, and so do simple agents.
+  if (outcome.reason.empty()) outcome.reason = last_error(result.out);
   return outcome;
 }
 

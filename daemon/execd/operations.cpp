@@ -61,9 +61,7 @@ std::string title(const RunAgent& order) {
 }
 
 void log_end(const RunAgent& order, const OpOutcome& outcome) {
-  const bool by_order = outcome.status == OpStatus::cancelled || outcome.status == OpStatus::voided;
-  const bool good = outcome.exit_code == 0 || (order.action == Action::probe && outcome.exit_code == 7);
-  const bool expected = by_order || (outcome.status == OpStatus::done && good);
+  const bool expected = !has_failed(order.action, outcome);
   const bool quiet = expected && order.interval > Duration{0};
   log::write(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
              fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), to_string(outcome.status), outcome.exit_code,
@@ -196,10 +194,20 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
   if (found == operations_.end()) return;
   Operation& operation = found->second;
   if (!result) return clear_up_lost(run);
-  result->err = hide_secrets(std::move(result->err), secrets_of(operation.order.parameters, settings_));
+  const RunAgent& order = operation.order;
+  // The agent got the parameters of its start, which may have been changed since.
+  for (const Attributes& parameters : {starts_.in_force(order).parameters, order.parameters}) {
+    if (result->err.empty() && result->out.empty()) break;
+    const auto secrets = secrets_of(parameters, settings_);
+    result->err = hide_secrets(std::move(result->err), secrets);
+    result->out = hide_secrets(std::move(result->out), secrets);
+  }
   if (result->survivors && operation.order.action == Action::start) starts_.note_undead(operation.order.resource);
-  if (!result->err.empty()) log::write(log::Level::debug, title(operation.order) + " output: " + result->err);
-  conclude(operation, agent_outcome(operation.order, operation.carrier, *result));
+  OpOutcome outcome = agent_outcome(order, operation.carrier, *result);
+  const bool failed = has_failed(order.action, outcome);
+  agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
+                   failed ? result->out + '\n' + result->err : result->err, boot_now());
+  conclude(operation, std::move(outcome));
 }
 
 void Operations::clear_up_lost(std::uint64_t run) {

@@ -12,6 +12,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/agent_command.hpp"
+#include "daemon/execd/agent_log.hpp"
 #include "daemon/execd/last_starts.hpp"
 #include "daemon/execd/places.hpp"
 #include "daemon/execd/supervised.hpp"
@@ -77,6 +78,7 @@ class Operations {
   LastStarts& starts_;
   units::UnitManager* units_;
   OperationHooks hooks_;
+  AgentLog agent_log_;
   std::map<std::uint64_t, Operation> operations_;
   std::deque<std::uint64_t> waiting_;  ///< not begun; at most one for each resource and interval, as duetd gives them
   std::size_t agents_ = 0;             ///< operations that have a process

@@ -117,8 +117,11 @@ void TransientRuns::run(const RunFenceAgent& order) {
   // Not the parameters: only its secrets are still needed, to take them out of what the agent says.
   RunFenceAgent kept = order;
   kept.parameters.clear();
-  Run* const run = start(order.run, fence_command(order, settings_), [kept](const RunResult& result) {
+  const std::vector<std::string> secrets = secrets_of(order.parameters, settings_);
+  Run* const run = start(order.run, fence_command(order, settings_), [this, kept, secrets](const RunResult& result) {
     OpOutcome outcome = fence_outcome(kept, result);
+    agent_log_.write({kept.agent, kept.action, kept.action == "monitor", !outcome.reason.empty()},
+                     hide_secrets(result.err, secrets), boot_now());
     log::write(log::Level::info,
                fmt::format("{} {}: {}, exit code {}, {} ms{}{}", kept.agent, kept.action, to_string(outcome.status),
                            outcome.exit_code, outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
@@ -126,7 +129,7 @@ void TransientRuns::run(const RunFenceAgent& order) {
   });
   if (run == nullptr) return;
   run->tells_errors = true;
-  run->secrets = secrets_of(order.parameters, settings_);
+  run->secrets = secrets;
 }
 
 void TransientRuns::query(const QueryMetadata& order) {

@@ -11,6 +11,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/agent_command.hpp"
+#include "daemon/execd/agent_log.hpp"
 #include "daemon/execd/places.hpp"
 #include "daemon/execd/supervised.hpp"
 #include "platform/loop/loop.hpp"
@@ -59,6 +60,7 @@ class TransientRuns {
   units::UnitManager* units_;
   std::function<void(const ExecReply&)> reply_;
   std::map<std::uint64_t, Run> runs_;  ///< by our own number: those of two connections may be equal
+  AgentLog agent_log_;
   std::uint64_t next_id_ = 1;
   std::shared_ptr<int> connection_ = std::make_shared<int>(0);  ///< replaced when it goes: late answers are dropped
 };

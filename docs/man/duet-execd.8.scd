@@ -33,6 +33,15 @@ results.
 For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
 automatically.
 
+# AGENT OUTPUT
+
+When an agent ends, what it wrote to standard error or with *ocf_log* is logged as _RESOURCE ACTION: text_; see
+*journalctl -u duet-execd*. The standard output of a resource agent or init script is logged only if it failed. The
+values of secret parameters are replaced by _<hidden>_.
+
+Of one call, the first 10 and the last 30 lines are logged. A resource or fence agent may log 100 lines a minute, and as
+many again for failed calls. A recurring monitor is logged only when its output changes.
+
 # NODE ADMINISTRATION
 
 On a second socket, *duet-execd* serves *duet-admind*(8), which communicates with other machines and has no privileges

@@ -120,3 +120,24 @@ def test_agents_get_what_they_get_from_pacemaker(c):
     c.sh("server1", "kill $(cat /run/helper.pid)")
     after = c.sh("server1", "systemctl show -p After --value duetd").split()
     expect({"resource-agents-deps.target", "time-sync.target"} <= set(after), f"duetd comes after {after}")
+
+
+def _shows(c, rid, words):
+    """Waits until status and `why` both show the words."""
+    for command in ("status", f"why {rid}"):
+        c.wait(lambda command=command: words in c.duet("server1", command, check=False).stdout, 20,
+               f"'{words}' in the output of {command}")
+
+
+def test_what_an_agent_logs_is_kept(c):
+    """ocf_log and standard error reach the journal, and the last error reaches status and `why`; a secret does not."""
+    c.ready("server1")
+    start = 'ocf_log err "licence expired"; echo "no spool for $OCF_RESKEY_passwd" >&2; exit 1'
+    _install(c, f"{AGENTS}/Talker", _agent(start=start))
+    c.pair()
+    c.duet("server1", "resource create talk ocf:site:Talker passwd=very-s3cret --skip-check=parameters")
+    _shows(c, "talk", "licence expired; no spool for <hidden>")
+    c.wait(lambda: "talk start: no spool for <hidden>" in c.sh("server1", "journalctl -b -u duet-execd"), 10,
+           "the agent's last line is in the journal")
+    journal = c.sh("server1", "journalctl -b")
+    expect("talk start: licence expired" in journal and "very-s3cret" not in journal, journal[-2000:])

@@ -67,6 +67,20 @@ TEST_CASE("execd: an agent's exit code and exit reason are the outcome", "[execd
   }
 }
 
+TEST_CASE("execd: an agent's last error holds no secret, not even one that was changed since the start",
+          "[execd][V1]") {
+  Executor executor;
+  executor.install("ocf/test", "loud", "[ $1 = start ] && exit 0; echo no login with $OCF_RESKEY_passwd; exit 1");
+  executor.start();
+  Client client{executor};
+  RunAgent job = order(1, "loud", Action::start);
+  job.parameters["passwd"] = "old-s3cret";
+  REQUIRE(client.run(job).outcome.exit_code == 0);
+  job = order(2, "loud", Action::stop);
+  job.parameters["passwd"] = "new-s3cret";
+  CHECK(client.run(job).outcome.reason == "no login with <hidden>");
+}
+
 TEST_CASE("execd: an agent gets a clean environment and nothing else", "[execd][SEC-AGENT]") {
   Executor executor;
   executor.install("ocf/test", "look",

@@ -3,6 +3,7 @@
 duet_test(agentapi_test LABEL unit
   SOURCES
     agent_name_test.cpp
+    agent_output_test.cpp
     kept_secrets_test.cpp
     metadata_test.cpp
     ocf_agent_test.cpp

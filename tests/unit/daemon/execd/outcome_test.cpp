@@ -187,4 +187,18 @@ TEST_CASE("refusal: a resource agent that needs repair was never executed, unlik
   CHECK(resource_refusal({Errc::backend, "fork"}).status == OpStatus::error);
 }
 
+TEST_CASE("outcome: an agent that fails without an exit reason is explained by its last error", "[execd]") {
+  RunResult result = ended(How::exited, 7);
+  result.out = "web is not running\n";
+  CHECK(agent_outcome(sample(Action::probe), Carrier::agent, result).reason.empty());
+  CHECK(agent_outcome(sample(Action::start), Carrier::init_script, result).reason == "web is not running");
+  result.err = "Dec 28 23:00:01 ERROR: no licence\n";
+  CHECK(agent_outcome(sample(Action::monitor), Carrier::agent, result).reason == "no licence");
+  result.code = 0;
+  CHECK(agent_outcome(sample(Action::monitor), Carrier::agent, result).reason.empty());
+  result.how = How::timed_out;
+  CHECK_THAT(agent_outcome(sample(Action::start), Carrier::agent, result).reason,
+             Catch::EndsWith("within 20s; its last error: no licence"));
+}
+
 }  // namespace duet::execd

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// See agent_output.hpp. The shell and Python libraries of resource-agents and fence-agents all write
+// "... HH:MM:SS[,mmm] SEVERITY: text".
+#include "core/agentapi/agent_output.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "core/base/escape.hpp"
+
+namespace duet {
+
+namespace {
+
+using LineSeverity = AgentLine::Severity;
+
+constexpr std::size_t error_line_limit = 176;  // two of them, and what the executor puts before, fit into a reason
+
+std::string_view without_blanks(std::string_view text) {
+  const auto begin = text.find_first_not_of(" \t\r");
+  return begin == std::string_view::npos ? "" : text.substr(begin, text.find_last_not_of(" \t\r") - begin + 1);
+}
+
+std::optional<AgentLine> with_severity(std::string_view text) {
+  constexpr std::array<std::pair<std::string_view, LineSeverity>, 9> tags{{{"ocf-exit-reason:", LineSeverity::error},
+                                                                           {"CRIT:", LineSeverity::error},
+                                                                           {"CRITICAL:", LineSeverity::error},
+                                                                           {"ERROR:", LineSeverity::error},
+                                                                           {"WARN:", LineSeverity::warning},
+                                                                           {"WARNING:", LineSeverity::warning},
+                                                                           {"NOTICE:", LineSeverity::info},
+                                                                           {"INFO:", LineSeverity::info},
+                                                                           {"DEBUG:", LineSeverity::debug}}};
+  for (const auto& [tag, severity] : tags) {
+    if (text.starts_with(tag)) return AgentLine{severity, without_blanks(text.substr(tag.size()))};
+  }
+  return std::nullopt;
+}
+
+/// What follows the first time of day; empty if there is none.
+std::string_view behind_time(std::string_view line) {
+  constexpr std::string_view pattern = "00:00:00";
+  const std::string_view::const_iterator time =
+      std::search(line.begin(), line.end(), pattern.begin(), pattern.end(),
+                  [](char c, char wanted) { return wanted == ':' ? c == ':' : c >= '0' && c <= '9'; });
+  const auto blank = line.find(' ', static_cast<std::size_t>(time - line.begin()));
+  return blank == std::string_view::npos ? "" : line.substr(blank + 1);
+}
+
+}  // namespace
+
+std::vector<AgentLine> agent_lines(std::string_view output) {
+  std::vector<AgentLine> lines;
+  for (std::size_t at = 0; at < output.size();) {
+    const std::size_t end = std::min(output.find('\n', at), output.size());
+    const std::string_view text = without_blanks(output.substr(at, end - at));
+    at = end + 1;
+    auto line = with_severity(text);
+    if (!line) line = with_severity(behind_time(text));
+    if (!line) line = AgentLine{LineSeverity::plain, text};
+    if (!line->text.empty()) lines.push_back(*line);
+  }
+  return lines;
+}
+
+std::string last_error(std::string_view output) {
+  std::string_view error;
+  std::string_view plain;
+  std::string_view warning;
+  for (const AgentLine& line : agent_lines(output)) {
+    if (line.severity == LineSeverity::warning) warning = line.text;
+    if (line.severity == LineSeverity::plain) plain = line.text;
+    if (line.severity != LineSeverity::error) continue;
+    error = line.text;
+    plain = {};
+  }
+  if (error.empty() && plain.empty()) return escape_line(warning, error_line_limit);
+  return escape_line(error, error_line_limit) + (error.empty() || plain.empty() ? "" : "; ") +
+         escape_line(plain, error_line_limit);
+}
+
+}  // namespace duet

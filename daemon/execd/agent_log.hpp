@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// AgentLog: copies what agents have written to the daemon's log, within bounds that a flooding agent cannot exceed.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "core/base/time.hpp"
+#include "platform/log/log.hpp"
+#include "platform/log/rate_limit.hpp"
+
+namespace duet::execd {
+
+class AgentLog {
+ public:
+  struct Call {
+    std::string subject;  ///< resource or fence agent
+    std::string action;
+    bool recurring = false;  ///< the same output as last time is not logged again
+    bool failed = false;     ///< has an allowance of its own, which a talkative monitor does not use up
+  };
+  using Sink = std::function<void(log::Level, std::string_view)>;
+  explicit AgentLog(Sink sink = log::write) : sink_{std::move(sink)} {}
+
+  /// `output` must be free of secrets. At most 40 lines of a call, and 100 a minute of a subject.
+  void write(const Call& call, std::string_view output, Instant now);
+
+ private:
+  Sink sink_;
+  log::RateLimit limit_{100, 1min, 1024};
+  std::map<std::string, std::size_t> last_;  ///< by subject: hash of its last call, if that was a recurring one
+};
+
+}  // namespace duet::execd
