@@ -16,7 +16,9 @@
 #include "daemon/execd/run_protocol.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
+#include "platform/loop/worker_pool.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/units/journal.hpp"
 
 namespace duet::execd {
 
@@ -54,6 +56,14 @@ std::optional<OpOutcome> read_outcome(const Place& place) {
   if (!reply) return std::nullopt;
   const RunEnded* ended = std::get_if<RunEnded>(&*reply);
   return ended == nullptr ? std::nullopt : std::optional{ended->outcome};
+}
+
+UnitOperation::Journal journal_reader(Loop& loop) {
+  static WorkerPool* const worker = new WorkerPool{2, 16};  // never taken down: a read may hang with the disk
+  return [&loop](const std::string& unit, WallTime since, const std::function<void(const std::string&)>& done) {
+    static_cast<void>(worker->run(
+        [&loop, unit, since, done] { loop.post([done, words = units::last_words_of(unit, since)] { done(words); }); }));
+  };
 }
 
 std::string title(const RunAgent& order) {
@@ -174,11 +184,13 @@ Result<void> Operations::begin_agent(Operation& operation) {
 
 void Operations::begin_unit(Operation& operation) {
   if (units_ == nullptr) return conclude(operation, refusal({Errc::backend, "systemd is not running on this node"}));
-  operation.unit = UnitOperation::begin(loop_, *units_, settings_, starts_.in_force(operation.order),
-                                        [this, run = operation.order.run](OpOutcome outcome) {
-                                          const auto found = operations_.find(run);
-                                          if (found != operations_.end()) conclude(found->second, std::move(outcome));
-                                        });
+  operation.unit = UnitOperation::begin(
+      loop_, *units_, settings_, starts_.in_force(operation.order),
+      [this, run = operation.order.run](OpOutcome outcome) {
+        const auto found = operations_.find(run);
+        if (found != operations_.end()) conclude(found->second, std::move(outcome));
+      },
+      journal_reader(loop_));
 }
 
 /// To look, to stop and to start again is the same as to wait for the end of what the last process had begun. Only a

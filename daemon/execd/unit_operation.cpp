@@ -28,6 +28,7 @@ namespace {
 
 constexpr const char* drop_in_name = "/50-duet.conf";
 constexpr Duration retry_pause{100ms};
+constexpr Duration journal_wait{300ms};  ///< a slow disk must not hold up the recovery
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
@@ -50,6 +51,13 @@ bool is_up(const units::UnitState& state) {
 
 bool is_on_its_way(const units::UnitState& state) {
   return state.active_state == "activating" || state.active_state == "deactivating";
+}
+
+/// What a unit logged long before it failed does not explain the failure.
+WallTime shortly_before_failure(const units::UnitState& state) {
+  constexpr std::int64_t relevant_ms = 10'000;
+  return WallTime{std::max(static_cast<std::int64_t>(state.started_us / 1000),
+                           static_cast<std::int64_t>(state.changed_us / 1000) - relevant_ms)};
 }
 
 Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) {
@@ -89,8 +97,9 @@ bool remove_drop_in(const Settings& settings, const std::string& unit) {
 }
 
 std::unique_ptr<UnitOperation> UnitOperation::begin(Loop& loop, units::UnitManager& units, const Settings& settings,
-                                                    const RunAgent& order, Done done) {
+                                                    const RunAgent& order, Done done, Journal journal) {
   std::unique_ptr<UnitOperation> made{new UnitOperation{loop, units, settings, order, std::move(done)}};
+  made->journal_ = std::move(journal);
   made->again_.arm(Instant{});
   return made;
 }
@@ -102,6 +111,7 @@ UnitOperation::UnitOperation(Loop& loop, units::UnitManager& units, const Settin
       order_{order},
       done_{std::move(done)},
       began_{boot_now()},
+      began_wall_{wall_now()},
       again_{loop, [this] { step(); }},
       deadline_{loop, [this] { time_out(); }} {
   observer_ = units_.observe({.job_removed =
@@ -176,6 +186,9 @@ void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
     if (masked) return finish_when_gone(OpStatus::not_installed, code(OcfExit::installed), unit_ + " is masked");
     return finish_when_gone(OpStatus::done, code(OcfExit::not_running), state.active_state);
   }
+  if (state.active_state == "failed") {
+    return finish_with_journal(code(OcfExit::not_running), shortly_before_failure(state), state.active_state, "");
+  }
   finish(OpStatus::done, code(OcfExit::not_running), state.active_state);
 }
 
@@ -204,6 +217,10 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
 void UnitOperation::take_state_after_start(const units::UnitState& state) {
   if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
   if (is_on_its_way(state)) return look_again_later(state);
+  if (state.active_state == "failed") {
+    return finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " is failed right after starting",
+                               "; see journalctl -u " + unit_);
+  }
   finish(OpStatus::done, code(OcfExit::generic), why_down_after_start(unit_, state));
 }
 
@@ -237,11 +254,27 @@ void UnitOperation::take_end_of_job(const std::string& result) {
   // Somebody else's job took its place: the stop is asked for again until the time-out.
   if (order_.action == Action::stop && result != "timeout") return again_.arm_in(retry_pause);
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
-  finish(OpStatus::done, code(OcfExit::generic),
-         fmt::format("{0} failed to start (systemd: {1}); see journalctl -u {0}", unit_, result));
+  finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " failed to start",
+                      fmt::format(" (systemd: {}); see journalctl -u {}", result, unit_));
+}
+
+/// The result is settled; only its reason is open. `advice` takes the place of what the journal does not say in time.
+void UnitOperation::finish_with_journal(int exit_code, WallTime since, const std::string& failure,
+                                        const std::string& advice) {
+  const auto conclude = [this, exit_code, failure, advice](const std::string& words) {
+    finish(OpStatus::done, exit_code, failure + (words.empty() ? advice : ": " + words));
+  };
+  if (!journal_) return conclude("");
+  observer_.reset();
+  again_.cancel();
+  life_ = std::make_shared<int>(0);  // drops the answers to earlier questions
+  finish_unexplained_ = [conclude] { conclude(""); };
+  deadline_.arm_in(journal_wait);
+  journal_(unit_, since, guarded(conclude));
 }
 
 void UnitOperation::time_out() {
+  if (finish_unexplained_) return finish_unexplained_();
   if (!job_.empty()) units_.cancel_job(job_);
   finish(OpStatus::timed_out, code(OcfExit::generic),
          fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(order_.timeout),

@@ -22,9 +22,11 @@ bool remove_drop_in(const Settings& settings, const std::string& unit);
 class UnitOperation {
  public:
   using Done = std::function<void(OpOutcome)>;
+  /// As units::last_words_of(). Answers from the loop, or never.
+  using Journal = std::function<void(const std::string& unit, WallTime since, std::function<void(const std::string&)>)>;
   /// `done` is called once, from the loop.
   static std::unique_ptr<UnitOperation> begin(Loop& loop, units::UnitManager& units, const Settings& settings,
-                                              const RunAgent& order, Done done);
+                                              const RunAgent& order, Done done, Journal journal = {});
   UnitOperation(const UnitOperation&) = delete;
   UnitOperation& operator=(const UnitOperation&) = delete;
   /// The wait ends, the job is cancelled.
@@ -45,6 +47,7 @@ class UnitOperation {
   void take_error(const Error& error);
   void time_out();
   void finish(OpStatus status, int code, const std::string& reason);
+  void finish_with_journal(int code, WallTime since, const std::string& failure, const std::string& advice);
   void finish_when_gone(OpStatus status, int code, const std::string& reason);
   [[nodiscard]] bool waits_for_parts(const Result<UnitParts>& live);
   /// Wraps a callback so that it does nothing once this operation has ended.
@@ -59,6 +62,8 @@ class UnitOperation {
   const Settings& settings_;
   RunAgent order_;
   Done done_;
+  Journal journal_;
+  std::function<void()> finish_unexplained_;  ///< set while the journal is read
   std::string unit_;
   std::string path_;          ///< of the unit, once known
   std::string job_;           ///< path of the job that is waited for
@@ -72,6 +77,7 @@ class UnitOperation {
   bool started_ = false;      ///< the start's job is done; what is left is to see whether it runs
   bool remains_ = false;      ///< it is down, and processes of it go on
   Instant began_;
+  WallTime began_wall_;
   Timer again_;
   Timer deadline_;
   std::shared_ptr<int> life_ = std::make_shared<int>(0);

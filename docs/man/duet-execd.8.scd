@@ -42,6 +42,9 @@ values of secret parameters are replaced by _<hidden>_.
 Of one call, the first 10 and the last 30 lines are logged. A resource or fence agent may log 100 lines a minute, and as
 many again for failed calls. A recurring monitor is logged only when its output changes.
 
+The reason of a failure, which *duet status* and *duet why* show, is the agent's exit reason or else its last error. For
+a failed unit it is the unit's last journal line, followed by what systemd saw.
+
 # NODE ADMINISTRATION
 
 On a second socket, *duet-execd* serves *duet-admind*(8), which communicates with other machines and has no privileges

@@ -8,6 +8,7 @@
 #include <deque>
 #include <memory>
 #include <string_view>
+#include <thread>
 
 namespace duet::units {
 
@@ -27,7 +28,53 @@ std::string field(sd_journal* journal, const std::string& name) {
   return std::string{std::string_view{static_cast<const char*>(data), size}.substr(name.size() + 1)};
 }
 
+struct UnitEnd {
+  std::string own_line;
+  std::string complaint;
+  bool failure_seen = false;
+};
+
+/// Backwards through the entries that match.
+UnitEnd read_unit_end(sd_journal* journal, const std::string& unit, WallTime since) {
+  constexpr std::string_view unit_failed = "d9b373ed55a64feb8242e02dbe79a49c";  // SD_MESSAGE_UNIT_FAILURE_RESULT
+  UnitEnd end;
+  if (sd_journal_seek_tail(journal) < 0) return end;
+  for (int i = 0; i < looked_at && sd_journal_previous(journal) > 0; ++i) {
+    std::uint64_t at = 0;
+    if (sd_journal_get_realtime_usec(journal, &at) < 0 || static_cast<std::int64_t>(at / 1000) < since.unix_ms) break;
+    if (field(journal, "UNIT") != unit) {
+      if (end.own_line.empty()) end.own_line = field(journal, "MESSAGE");
+      continue;
+    }
+    end.failure_seen = end.failure_seen || field(journal, "MESSAGE_ID") == unit_failed;
+    const std::string priority = field(journal, "PRIORITY");
+    if (!priority.empty() && priority <= "5") end.complaint = field(journal, "MESSAGE");  // 5 is a notice
+  }
+  if (end.complaint.starts_with(unit + ": ")) end.complaint.erase(0, unit.size() + 2);
+  return end;
+}
+
 }  // namespace
+
+std::string last_words_of(const std::string& unit, WallTime since) {
+  sd_journal* raw = nullptr;
+  if (sd_journal_open(&raw, SD_JOURNAL_LOCAL_ONLY | SD_JOURNAL_SYSTEM) < 0) return {};
+  const std::unique_ptr<sd_journal, Close> journal{raw};
+  const auto match = [raw](const std::string& text) {
+    return sd_journal_add_match(raw, text.data(), text.size()) >= 0;
+  };
+  // Any user can write an entry with UNIT=.
+  if (!match("_SYSTEMD_UNIT=" + unit) || sd_journal_add_disjunction(raw) < 0 || !match("UNIT=" + unit) ||
+      !match("_UID=0")) {
+    return {};
+  }
+  UnitEnd end = read_unit_end(raw, unit, since);
+  for (int round = 0; round < 10 && !end.failure_seen; ++round) {
+    std::this_thread::sleep_for(10ms);
+    end = read_unit_end(raw, unit, since);
+  }
+  return end.own_line + (end.own_line.empty() || end.complaint.empty() ? "" : "; ") + end.complaint;
+}
 
 std::string complaints_of(const std::string& service, WallTime since) {
   sd_journal* raw = nullptr;

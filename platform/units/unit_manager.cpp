@@ -56,6 +56,8 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
   if (name == "Description") return read_text(message, into.state.description);
   if (names_parts(name)) return read_names(message, into.state.parts);
   if (name == "After") return read_names(message, into.state.after);
+  if (name == "InactiveExitTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.started_us);
+  if (name == "StateChangeTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.changed_us);
   if (name == "InvocationID") {
     into.saw_invocation = true;
     return read_invocation(message, into.state.invocation);

@@ -28,6 +28,8 @@ struct UnitState {
   bool has_job = false;                 ///< a job for it is waiting or runs
   std::vector<std::string> parts = {};  ///< units that are stopped together with it (PartOf=, BindsTo=)
   std::vector<std::string> after = {};  ///< units that start before it and stop after it
+  std::uint64_t started_us = 0;         ///< wall clock: when it was last started
+  std::uint64_t changed_us = 0;         ///< when it reached its present state
   [[nodiscard]] bool has_file() const { return load_state == "loaded" || load_state == "masked"; }
 };
 

@@ -141,3 +141,14 @@ def test_what_an_agent_logs_is_kept(c):
            "the agent's last line is in the journal")
     journal = c.sh("server1", "journalctl -b")
     expect("talk start: licence expired" in journal and "very-s3cret" not in journal, journal[-2000:])
+
+
+def test_a_failed_unit_is_explained_by_its_journal(c):
+    """The last line of a unit that fails to start, or fails later, is in status and `why`."""
+    c.ready("server1")
+    _units(c, {"early.service": "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo one; echo bad spool; exit 3'\n",
+               "late.service": "[Service]\nExecStart=/bin/sh -c 'sleep 1; echo disk is full >&2; exit 4'\n"})
+    c.duet("server1", "resource create early systemd:early")
+    _shows(c, "early", "bad spool; Main process exited, code=exited, status=3")
+    c.duet("server1", "resource create late systemd:late meta migration-threshold=1")
+    _shows(c, "late", "disk is full")

@@ -23,10 +23,13 @@ struct UnitBench {
     order.action = action;
     order.timeout = timeout;
     std::optional<OpOutcome> outcome;
-    const auto operation = UnitOperation::begin(*loop, units, settings, order, [&](OpOutcome ended) {
-      outcome = std::move(ended);
-      loop->stop();
-    });
+    const auto operation = UnitOperation::begin(
+        *loop, units, settings, order,
+        [&](OpOutcome ended) {
+          outcome = std::move(ended);
+          loop->stop();
+        },
+        journal);
     loop->run_for(test::patience + 2s);
     REQUIRE(outcome);
     return *outcome;
@@ -36,6 +39,7 @@ struct UnitBench {
   std::unique_ptr<Loop> loop = std::move(*Loop::create());
   test::FakeSystemd systemd{*loop};
   Settings settings;
+  UnitOperation::Journal journal;
   units::UnitManager units{*loop};
 };
 
@@ -149,6 +153,25 @@ TEST_CASE("unit operation: a failed start job names the unit and its journal", "
   const OpOutcome outcome = bench.run(Action::start);
   CHECK(outcome.exit_code == 1);
   CHECK(outcome.reason == "web.service failed to start (systemd: failed); see journalctl -u web.service");
+}
+
+TEST_CASE("unit operation: a failure is explained by the journal, but does not wait long for it", "[execd]") {
+  UnitBench bench;
+  bench.unit() = {.active_state = "failed", .job_result = "failed"};
+  SECTION("it answers") {
+    bench.journal = [&](const std::string& unit, WallTime, const std::function<void(const std::string&)>& done) {
+      bench.loop->post([unit, done] { done("last line of " + unit); });
+    };
+    CHECK(bench.run(Action::start).reason == "web.service failed to start: last line of web.service");
+    CHECK(bench.run(Action::monitor).reason == "failed: last line of web.service");
+  }
+  SECTION("it hangs") {
+    bench.journal = [](const std::string&, WallTime, const std::function<void(const std::string&)>&) {};
+    const OpOutcome outcome = bench.run(Action::monitor);
+    CHECK(outcome.status == OpStatus::done);
+    CHECK(outcome.exit_code == 7);
+    CHECK(outcome.reason == "failed");
+  }
 }
 
 TEST_CASE("unit operation: to a probe a unit whose start waits is not down", "[execd][S1]") {
