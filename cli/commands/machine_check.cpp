@@ -85,14 +85,15 @@ Outcome<void> check_agent_files(Shell& shell, const std::vector<doctor::Machine>
 }
 
 /// What doctor would say about the unit afterwards. That it is enabled is W02, and a bad configuration E23.
-void warn_of_unit(Shell& shell, const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
+void warn_of_unit(Shell& shell, const ClusterConfig& config, const std::vector<doctor::Machine>& machines,
+                  const Primitive& wanted) {
   doctor::Report report;
   std::vector<std::string> names;
   for (const doctor::Machine& machine : machines) {
     names.push_back(machine.name);
     if (!machine.facts->examined) continue;
     for (const UnitFact& unit : machine.facts->examined->units) {
-      if (unit.name == doctor::unit_of(wanted)) doctor::check_unit(wanted, machine, unit, report);
+      if (unit.name == doctor::unit_of(wanted)) doctor::check_unit(config, wanted, machine, unit, report);
     }
   }
   for (const doctor::Check& check : report.checks(names)) {
@@ -174,7 +175,7 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
   if (!refusal.empty()) return cannot_run(wanted, view.node_name, refusal);
   const auto machines = ask_machines(shell, view, wanted, questions);
   if (auto good = check_agent_files(shell, machines, wanted); !good) return good;
-  if (questions.agent) warn_of_unit(shell, machines, wanted);
+  if (questions.agent) warn_of_unit(shell, view.effective, machines, wanted);
   if (questions.service) return check_service(machines, wanted);
   if (!questions.address) return {};
   if (auto good = check_fit(machines, wanted, *questions.address); !good) return good;

@@ -25,6 +25,12 @@ void put(UnitFact& wire, const duet::UnitFact& value) {
   wire.set_complaint(display_text(value.complaint, limits::reason_length));
   wire.set_masked(value.masked);
   wire.set_boot_cause(display_text(value.boot_cause, limits::reason_length));
+  wire.set_wrapper(value.wrapper);
+  put_names(*wire.mutable_members(), value.members);
+  put_names(*wire.mutable_strays(), value.strays);
+  put_names(*wire.mutable_activates(), value.activates);
+  put_names(*wire.mutable_activators(), value.activators);
+  wire.set_stop_timeout_ms(value.stop_timeout_ms);
 }
 
 void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
@@ -35,6 +41,12 @@ void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
   check.text("complaint", wire.complaint(), limits::reason_length, value.complaint);
   value.masked = wire.masked();
   check.text("boot_cause", wire.boot_cause(), limits::reason_length, value.boot_cause);
+  value.wrapper = wire.wrapper();
+  take_names(check, "members", wire.members(), related_units_max, value.members);
+  take_names(check, "strays", wire.strays(), related_units_max, value.strays);
+  take_names(check, "activates", wire.activates(), related_units_max, value.activates);
+  take_names(check, "activators", wire.activators(), related_units_max, value.activators);
+  check.milliseconds("stop_timeout_ms", wire.stop_timeout_ms(), value.stop_timeout_ms);
 }
 
 void put(AgentFact& wire, const duet::AgentFact& value) {

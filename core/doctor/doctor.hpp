@@ -63,7 +63,8 @@ struct Fit {
 [[nodiscard]] ExamineMachine examination_for(const std::optional<ClusterView>& view);
 
 /// What check_services() finds of one resource's unit on a machine that was examined.
-void check_unit(const Primitive& primitive, const Machine& machine, const UnitFact& unit, Report& report);
+void check_unit(const ClusterConfig& config, const Primitive& primitive, const Machine& machine, const UnitFact& unit,
+                Report& report);
 
 // one for each file
 void check_machines(const Facts& facts, Report& report);

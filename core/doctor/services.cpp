@@ -5,7 +5,10 @@
 #include <algorithm>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/base/limits.hpp"
 #include "core/doctor/doctor.hpp"
+#include "core/model/options.hpp"
 
 namespace duet::doctor {
 
@@ -36,6 +39,61 @@ void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
                   fmt::format("systemctl disable {}", unit.name));
 }
 
+bool is_resource(const ClusterConfig& config, const std::string& unit) {
+  return std::any_of(config.primitives.begin(), config.primitives.end(),
+                     [&](const Primitive& primitive) { return unit_of(primitive) == unit; });
+}
+
+void check_wrapper(const Machine& machine, const UnitFact& unit, Report& report) {
+  if (!unit.wrapper) return;
+  report.warning(
+      Area::services, machine.name,
+      fmt::format(
+          "{} is only a wrapper: it stays active when the service behind it dies, so that failure is not detected",
+          unit.name),
+      unit.members.empty()
+          ? "manage the service's own unit or init script instead"
+          : fmt::format("manage the units behind it instead, such as systemd:{}", unit.members.front()));
+}
+
+/// Units that systemd starts or keeps running behind the cluster's back. One that is a resource itself is looked after.
+void check_related(const ClusterConfig& config, const Machine& machine, const UnitFact& unit, Report& report) {
+  for (const auto* const started : {&unit.strays, &unit.activates}) {
+    for (const std::string& service : *started) {
+      if (is_resource(config, service)) continue;
+      report.warning(
+          Area::services, machine.name,
+          fmt::format("{0} starts {1}, but stopping it does not stop {1}: after a move it runs on both nodes",
+                      unit.name, service),
+          fmt::format("make {0} a resource too, or add PartOf={1} to {0}", service, unit.name));
+    }
+  }
+  for (const std::string& activator : unit.activators) {
+    if (is_resource(config, activator)) continue;
+    report.warning(
+        Area::services, machine.name, fmt::format("{} can start {} outside the cluster", activator, unit.name),
+        fmt::format("systemctl disable --now {0}; if the service needs it, make {0} a resource in the same group",
+                    activator));
+  }
+}
+
+/// systemd kills a service that is slow to stop, which is a success. A stop that times out first has the node fenced.
+void check_stop_timeout(const ClusterConfig& config, const Primitive& primitive, const Machine& machine,
+                        const UnitFact& unit, Report& report) {
+  const Duration ours = operation_timeout(config, primitive.operations, "stop", Duration{0});
+  const Duration systemds = std::chrono::milliseconds{unit.stop_timeout_ms};
+  if (ours > systemds) return;
+  const bool endless = systemds >= limits::duration_max;
+  report.warning(Area::services, machine.name,
+                 fmt::format("the stop timeout of {} is {}, but systemd {}: a slow stop has the node fenced",
+                             primitive.id, format_duration(ours),
+                             endless ? "waits for " + unit.name + " without limit"
+                                     : fmt::format("gives {} {}", unit.name, format_duration(systemds))),
+                 endless ? fmt::format("set TimeoutStopSec= below {} in the unit", format_duration(ours))
+                         : fmt::format("duet resource update {} op stop timeout={}", primitive.id,
+                                       format_duration(systemds + 10s)));
+}
+
 void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignManager& known, Report& report) {
   if (!unit.active && !unit.enabled) {
     report.passed(Area::foreign, machine.name, fmt::format("{} is not running", unit.name));
@@ -55,7 +113,8 @@ std::string unit_of(const Primitive& primitive) {
   return standard == "systemd" || standard == "service" ? full_unit_name(primitive.agent.type) : std::string{};
 }
 
-void check_unit(const Primitive& primitive, const Machine& machine, const UnitFact& unit, Report& report) {
+void check_unit(const ClusterConfig& config, const Primitive& primitive, const Machine& machine, const UnitFact& unit,
+                Report& report) {
   if (runs_as_script(machine, primitive)) return check_boot(machine, unit, report);
   if (!unit.installed) {
     return report.error(Area::services, machine.name,
@@ -66,6 +125,9 @@ void check_unit(const Primitive& primitive, const Machine& machine, const UnitFa
                         "systemctl unmask " + unit.name);
   }
   check_boot(machine, unit, report);
+  check_wrapper(machine, unit, report);
+  check_related(config, machine, unit, report);
+  check_stop_timeout(config, primitive, machine, unit, report);
   if (!unit.complaint.empty()) {
     report.error(Area::config, machine.name, fmt::format("{} would not start: {}", unit.name, unit.complaint),
                  "correct its configuration");
@@ -82,7 +144,7 @@ void check_services(const Facts& facts, Report& report) {
         check_foreign(machine, unit, *known, report);
       } else if (facts.view) {
         for (const Primitive& primitive : facts.view->effective.primitives) {
-          if (unit_of(primitive) == unit.name) check_unit(primitive, machine, unit, report);
+          if (unit_of(primitive) == unit.name) check_unit(facts.view->effective, primitive, machine, unit, report);
         }
       }
     }

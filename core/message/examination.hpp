@@ -2,6 +2,7 @@
 // What `duet doctor` wants to know of a machine beyond what every set-up asks, and what that machine found.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,9 @@ struct AgentFact {
   std::string refusal;  ///< why duet-execd would not run it; empty: it would
 };
 
+/// The most units that a list of a UnitFact names.
+inline constexpr std::size_t related_units_max = 32;
+
 struct UnitFact {
   std::string name;
   bool installed = false;
@@ -29,6 +33,12 @@ struct UnitFact {
   std::string complaint;  ///< of the test of its configuration; empty: it passed, or there is none for this unit
   bool masked = false;
   std::string boot_cause = {};  ///< the file or unit that starts it at boot, where `systemctl disable` would not help
+  bool wrapper = false;  ///< a target, or a service that only starts others: it is active whether they run or not
+  std::vector<std::string> members = {};     ///< of a wrapper: units that it starts and stops
+  std::vector<std::string> strays = {};      ///< of a wrapper: services that it starts and does not stop
+  std::vector<std::string> activates = {};   ///< of a socket: services that it starts and does not stop
+  std::vector<std::string> activators = {};  ///< sockets, timers and paths that can start it while it is stopped
+  std::int64_t stop_timeout_ms = 0;          ///< systemd's, or the longest of its members'; 0: unknown
 };
 /// Somebody answered for an address that should be vacant.
 struct OccupiedAddress {

@@ -7,11 +7,11 @@
 #include <set>
 #include <string_view>
 
+#include "core/base/limits.hpp"
+
 namespace duet::admind {
 
 namespace {
-
-constexpr std::size_t neighbours_max = 32;  // each costs a question to systemd
 
 /// The targets of bootup(7).
 bool is_boot_target(std::string_view unit) {
@@ -23,7 +23,7 @@ bool is_boot_target(std::string_view unit) {
 
 bool is_reached_at_boot(const std::string& name, const UnitLookup& lookup, std::set<std::string>& seen) {
   if (is_boot_target(name)) return true;
-  if (seen.size() >= neighbours_max || !seen.insert(name).second) return false;
+  if (seen.size() >= related_units_max || !seen.insert(name).second) return false;
   const auto unit = lookup(name);
   return unit && std::any_of(unit->wanted_by.begin(), unit->wanted_by.end(),
                              [&](const std::string& other) { return is_reached_at_boot(other, lookup, seen); });
@@ -51,6 +51,61 @@ void add_boot(const units::UnitDescription& unit, const UnitLookup& lookup, Unit
   fact.boot_cause = is_boot_target(starter) && !unit.source_path.empty() ? unit.source_path : starter;
 }
 
+bool names_unit(const std::vector<std::string>& names, const std::string& name) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+bool is_running(const units::UnitDescription& unit) {
+  return unit.active_state != "inactive" && unit.active_state != "failed";
+}
+
+void add_related(std::vector<std::string>& names, const std::string& name) {
+  if (names.size() < related_units_max && !names_unit(names, name)) names.push_back(name);
+}
+
+std::int64_t stop_timeout_of(const units::UnitDescription& unit) {
+  return static_cast<std::int64_t>(std::min<std::uint64_t>(unit.stop_timeout_us / 1000, limits::duration_max / 1ms));
+}
+
+/// A oneshot service that does work of its own, such as nfs-server, is no wrapper, although it has no process either.
+bool is_wrapper(const std::string& name, const units::UnitDescription& unit) {
+  if (name.ends_with(".target")) return true;
+  if (!unit.remains_after_exit) return false;
+  const auto delegates = [](const std::string& program) {
+    return program.ends_with("/true") || program.ends_with("/systemctl");
+  };
+  const auto is_part = [&](const std::string& other) { return names_unit(unit.parts, other); };
+  return is_init_script(unit) || std::all_of(unit.programs.begin(), unit.programs.end(), delegates) ||
+         std::any_of(unit.wants.begin(), unit.wants.end(), is_part);
+}
+
+void add_members(const units::UnitDescription& unit, const UnitLookup& lookup, UnitFact& fact) {
+  for (const std::string& part : unit.parts) add_related(fact.members, part);
+  for (const std::string& member : fact.members) {
+    if (const auto other = lookup(member))
+      fact.stop_timeout_ms = std::max(fact.stop_timeout_ms, stop_timeout_of(*other));
+  }
+  for (const std::string& wanted : unit.wants) {
+    if (!wanted.ends_with(".service") || names_unit(unit.parts, wanted)) continue;
+    // One that starts at boot is meant to run on both nodes.
+    const auto other = lookup(wanted);
+    if (other && other->load_state == "loaded" && starter_at_boot(*other, lookup).empty())
+      add_related(fact.strays, wanted);
+  }
+}
+
+void add_activation(const units::UnitDescription& unit, const UnitLookup& lookup, UnitFact& fact) {
+  for (const std::string& service : unit.triggers) {
+    if (fact.name.ends_with(".socket") && !names_unit(unit.parts, service)) add_related(fact.activates, service);
+  }
+  for (const std::string& trigger : unit.triggered_by) {
+    const auto other = lookup(trigger);
+    if (!other) continue;
+    const bool outlives = (is_running(*other) || names_unit(unit.wants, trigger)) && !names_unit(unit.parts, trigger);
+    if (outlives || other->file_state == "enabled") add_related(fact.activators, trigger);
+  }
+}
+
 }  // namespace
 
 std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& lookup) {
@@ -59,11 +114,15 @@ std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& loo
   UnitFact fact;
   fact.name = name;
   fact.installed = unit->load_state != "not-found";
-  fact.active = unit->active_state != "inactive" && unit->active_state != "failed";
+  fact.active = is_running(*unit);
   fact.masked = unit->load_state == "masked";
   if (!fact.installed || fact.masked) return fact;
   if (unit->load_state != "loaded") fact.complaint = "systemd cannot load it (" + unit->load_state + ")";
   add_boot(*unit, lookup, fact);
+  fact.stop_timeout_ms = stop_timeout_of(*unit);
+  fact.wrapper = is_wrapper(name, *unit);
+  if (fact.wrapper) add_members(*unit, lookup, fact);
+  add_activation(*unit, lookup, fact);
   return fact;
 }
 

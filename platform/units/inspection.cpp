@@ -15,12 +15,40 @@ namespace {
 
 constexpr std::uint64_t inspection_timeout = 2'000'000;  // microseconds
 
+int read_programs(sd_bus_message* message, std::vector<std::string>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(sasbttttuii)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sasbttttuii)");
+  while (rc >= 0 && (rc = sd_bus_message_enter_container(message, 'r', "sasbttttuii")) > 0) {
+    const char* program = nullptr;
+    rc = sd_bus_message_read(message, "s", &program);
+    if (rc > 0) out.emplace_back(program);
+    if (rc >= 0) rc = sd_bus_message_skip(message, "asbttttuii");
+    if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  }
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
 int read_description(sd_bus_message* message, std::string_view name, UnitDescription& into) {
   if (name == "LoadState") return read_text(message, into.load_state);
   if (name == "ActiveState") return read_text(message, into.active_state);
   if (name == "UnitFileState") return read_text(message, into.file_state);
   if (name == "SourcePath") return read_text(message, into.source_path);
   if (name == "WantedBy" || name == "RequiredBy") return read_names(message, into.wanted_by);
+  if (name == "Wants" || name == "Requires") return read_names(message, into.wants);
+  if (names_parts(name)) return read_names(message, into.parts);
+  if (name == "Triggers") return read_names(message, into.triggers);
+  if (name == "TriggeredBy") return read_names(message, into.triggered_by);
+  if (name == "ExecStart") return read_programs(message, into.programs);
+  // The second is that of mounts, sockets and swaps.
+  if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
+    return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
+  if (name == "RemainAfterExit") {
+    int value = 0;
+    const int rc = sd_bus_message_read(message, "v", "b", &value);
+    into.remains_after_exit = value != 0;
+    return rc;
+  }
   return sd_bus_message_skip(message, "v");
 }
 

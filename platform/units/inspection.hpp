@@ -3,6 +3,7 @@
 // privileges. Every call blocks, so it is not for a main loop's thread.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +18,13 @@ struct UnitDescription {
   std::string file_state = {};              ///< as `systemctl is-enabled`
   std::string source_path = {};             ///< what a generator made it from
   std::vector<std::string> wanted_by = {};  ///< units whose start starts it
+  std::vector<std::string> wants = {};      ///< units that its start starts
+  std::vector<std::string> parts = {};      ///< units that its stop stops
+  std::vector<std::string> triggers = {};   ///< units that this socket, timer or path activates
+  std::vector<std::string> triggered_by = {};
+  std::vector<std::string> programs = {};  ///< of ExecStart=
+  bool remains_after_exit = false;
+  std::uint64_t stop_timeout_us = 0;  ///< 0: its kind has none; UINT64_MAX: infinity
 };
 
 class UnitInspector {

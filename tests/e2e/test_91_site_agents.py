@@ -152,3 +152,23 @@ def test_a_failed_unit_is_explained_by_its_journal(c):
     _shows(c, "early", "bad spool; Main process exited, code=exited, status=3")
     c.duet("server1", "resource create late systemd:late meta migration-threshold=1")
     _shows(c, "late", "disk is full")
+
+
+def test_doctor_warns_of_units_that_mislead(c):
+    """A wrapper, a socket that is managed or that activates a managed service, and a stop timeout below systemd's."""
+    c.ready("server1")
+    c.pair()
+    _units(c, {"wrap.service": "[Service]\nType=oneshot\nExecStart=/bin/true\nRemainAfterExit=yes\n",
+               "knock.socket": "[Socket]\nListenStream=/run/knock.sock\n", "knock.service": SLEEPER,
+               "slow.service": SLEEPER + "TimeoutStopSec=300\n"})
+    c.sh("server4", "systemctl start knock.socket")
+    for unit, finding in (("wrap", "wrap.service is only a wrapper"),
+                          ("knock", "knock.socket can start knock.service outside the cluster"),
+                          ("knock.socket", "stopping it does not stop knock.service"),
+                          ("slow", "duet resource update odd op stop timeout=310s")):
+        created = c.duet("server1", f"resource create odd systemd:{unit} --disabled")
+        done = c.duet("server1", "doctor service", check=False)
+        expect(done.returncode == 1 and finding in done.stdout, done.stdout)
+        expect(finding in created.stderr, created.stderr)
+        c.duet("server1", "resource delete odd")
+    c.sh("server4", "systemctl stop knock.socket")

@@ -183,7 +183,7 @@ DUET_FIELDS(DuetdAnswer, 1);
 DUET_FIELDS(NodeRequest, 3);
 DUET_FIELDS(AddressFact, 3);
 DUET_FIELDS(NameFact, 3);
-DUET_FIELDS(UnitFact, 7);
+DUET_FIELDS(UnitFact, 13);
 DUET_FIELDS(OccupiedAddress, 2);
 DUET_FIELDS(AgentFact, 3);
 DUET_FIELDS(Examination, 5);

@@ -20,15 +20,19 @@ NodeFacts Generator::node_facts() {
   out.cluster_runs = flip();
   out.free_bytes = u64();
   out.examined = maybe<Examination>([this] {
-    return Examination{
-        list<UnitFact>(3, [this] { return UnitFact{"a@1.service", flip(), flip(), flip(), text(), flip(), text()}; }),
-        list<OccupiedAddress>(2,
-                              [this] {
-                                return OccupiedAddress{name(), name()};
-                              }),
-        flip() ? digest() : std::string{}, flip(), list<AgentFact>(2, [this] {
-          return AgentFact{name(), flip(), text()};
-        })};
+    return Examination{list<UnitFact>(3,
+                                      [this] {
+                                        return UnitFact{"a@1.service", flip(),  flip(), flip(),  text(),
+                                                        flip(),        text(),  flip(), names(), names(),
+                                                        names(),       names(), u32()};
+                                      }),
+                       list<OccupiedAddress>(2,
+                                             [this] {
+                                               return OccupiedAddress{name(), name()};
+                                             }),
+                       flip() ? digest() : std::string{}, flip(), list<AgentFact>(2, [this] {
+                         return AgentFact{name(), flip(), text()};
+                       })};
   });
   return out;
 }

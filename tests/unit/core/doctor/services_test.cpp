@@ -59,6 +59,33 @@ TEST_CASE("services: an init script needs no unit", "[doctor]") {
   CHECK(findings(facts, check_services).empty());
 }
 
+TEST_CASE("services: wrappers and sockets that escape the cluster", "[doctor]") {
+  Facts facts = healthy_pair();
+  UnitFact& fact = unit(facts, 0, "haproxy.service");
+  fact.wrapper = true;
+  fact.members = {"haproxy@a.service"};
+  fact.strays = {"logger.service"};
+  fact.activators = {"haproxy.socket"};
+  const Lines found = findings(facts, check_services);
+  REQUIRE(found.size() == 3);
+  CHECK_THAT(found[0], Catch::Contains("WARNING haproxy.service is only a wrapper") &&
+                           Catch::EndsWith("systemd:haproxy@a.service"));
+  CHECK_THAT(found[1], Catch::Contains("does not stop logger.service") && Catch::Contains("PartOf=haproxy.service"));
+  CHECK_THAT(found[2], Catch::Contains("haproxy.socket can start haproxy.service outside the cluster"));
+  facts.view->effective.primitives.push_back(resource("s", "systemd:haproxy.socket"));
+  facts.view->effective.primitives.push_back(resource("l", "systemd:logger"));
+  CHECK(findings(facts, check_services).size() == 1);
+}
+
+TEST_CASE("services: a stop timeout that ends before systemd's", "[doctor]") {
+  Facts facts = healthy_pair();
+  unit(facts, 0, "haproxy.service").stop_timeout_ms = 19'000;
+  unit(facts, 1, "haproxy.service").stop_timeout_ms = 40'000;
+  CHECK(findings(facts, check_services) ==
+        Lines{"service server4 WARNING the stop timeout of haproxy is 20s, but systemd gives haproxy.service 40s: a "
+              "slow stop has the node fenced / duet resource update haproxy op stop timeout=50s"});
+}
+
 TEST_CASE("services: another cluster manager", "[doctor]") {
   Facts facts = healthy_pair();
   unit(facts, 0, "pacemaker.service").active = true;

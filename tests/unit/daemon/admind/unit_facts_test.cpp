@@ -54,4 +54,38 @@ TEST_CASE("unit facts: what starts a unit at boot is named unless it is simply e
   CHECK(units.fact("postgresql@15-main.service").boot_cause == "postgresql.service");
 }
 
+TEST_CASE("unit facts: a wrapper has members, strays, and the stop timeout of its slowest member", "[admind]") {
+  KnownUnits units;
+  auto& wrapper = units.add("postgresql.service");
+  wrapper.remains_after_exit = true;
+  wrapper.programs = {"/usr/sbin/exportfs"};
+  wrapper.stop_timeout_us = 90'000'000;
+  CHECK_FALSE(units.fact("postgresql.service").wrapper);
+  wrapper.programs = {"/bin/true"};
+  wrapper.parts = {"postgresql@15-main.service"};
+  wrapper.wants = {"postgresql@15-main.service", "stray.service", "rpcbind.service", "none.service", "system.slice"};
+  units.add("postgresql@15-main.service").stop_timeout_us = 3'600'000'000;
+  units.add("stray.service");
+  units.add("rpcbind.service").wanted_by = {"multi-user.target"};
+  const UnitFact fact = units.fact("postgresql.service");
+  CHECK(fact.wrapper);
+  CHECK(fact.members == std::vector<std::string>{"postgresql@15-main.service"});
+  CHECK(fact.strays == std::vector<std::string>{"stray.service"});
+  CHECK(fact.stop_timeout_ms == 3'600'000);
+}
+
+TEST_CASE("unit facts: a socket counts if it can start its service behind the cluster's back", "[admind]") {
+  KnownUnits units;
+  units.add("web.socket").triggers = {"web.service"};
+  units.add("web.service").triggered_by = {"web.socket"};
+  CHECK(units.fact("web.socket").activates == std::vector<std::string>{"web.service"});
+  CHECK(units.fact("web.service").activators.empty());
+  units.add("web.socket").active_state = "active";
+  CHECK(units.fact("web.service").activators == std::vector<std::string>{"web.socket"});
+  units.add("web.service").parts = {"web.socket"};
+  CHECK(units.fact("web.service").activators.empty());
+  units.add("web.socket").file_state = "enabled";
+  CHECK(units.fact("web.service").activators.size() == 1);
+}
+
 }  // namespace duet::admind
