@@ -95,10 +95,18 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
   }
 }
 
-void check_agents(Shell& shell, const ClusterView& view, doctor::Report& report) {
+/// This node's agents, as far as its duet-admind has not reported on them.
+void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
+  const ClusterView& view = *facts.view;
   std::set<AgentRef> agents;
   for (const Primitive& primitive : view.effective.primitives) agents.insert(primitive.agent);
   for (const FenceDevice& device : view.effective.devices) agents.insert({"stonith", "", device.agent});
+  for (const doctor::Machine& machine : facts.machines) {
+    if (machine.name != view.node_name || !machine.facts || !machine.facts->examined) continue;
+    for (const AgentFact& file : machine.facts->examined->agents) {
+      std::erase_if(agents, [&](const AgentRef& agent) { return agent.text() == file.agent; });
+    }
+  }
   for (const AgentRef& agent : agents) {
     if (shell.agents().installed(agent)) {
       report.passed(Area::agents, view.node_name, fmt::format("{} is installed", agent.text()));
@@ -119,8 +127,9 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   check_network(facts, report);
   check_cluster(facts, report);
   check_services(facts, report);
+  check_agent_files(facts, report);
   if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
-  if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, *facts.view, report);
+  if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);
   std::vector<std::string> names;
   for (const doctor::Machine& machine : facts.machines) names.push_back(machine.name);
   std::vector<Check> checks = report.checks(names);

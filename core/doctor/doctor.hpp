@@ -71,5 +71,6 @@ void check_machines(const Facts& facts, Report& report);
 void check_network(const Facts& facts, Report& report);
 void check_cluster(const Facts& facts, Report& report);
 void check_services(const Facts& facts, Report& report);
+void check_agent_files(const Facts& facts, Report& report);  ///< in services.cpp
 
 }  // namespace duet::doctor

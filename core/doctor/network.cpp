@@ -96,6 +96,7 @@ ExamineMachine examination_for(const std::optional<ClusterView>& view) {
     const auto ip = floating_address(primitive);
     if (ip && runs_nowhere(*view, primitive)) wanted.vacant.push_back(xvm::to_text(*ip));
   }
+  for (const FenceDevice& device : view->effective.devices) agents.insert("stonith:" + device.agent);
   wanted.agents.assign(agents.begin(), agents.end());
   return wanted;
 }

@@ -134,6 +134,23 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
   }
 }
 
+void check_agent_files(const Facts& facts, Report& report) {
+  for (const Machine& machine : facts.machines) {
+    if (!machine.facts || !machine.facts->examined) continue;
+    for (const AgentFact& file : machine.facts->examined->agents) {
+      if (!file.installed) {
+        report.error(Area::agents, machine.name, fmt::format("agent {} is not installed", file.agent),
+                     "install its package");
+      } else if (!file.refusal.empty()) {
+        report.error(Area::agents, machine.name, fmt::format("agent {} cannot be run: {}", file.agent, file.refusal),
+                     std::string{agent_rule});
+      } else {
+        report.passed(Area::agents, machine.name, fmt::format("{} is installed", file.agent));
+      }
+    }
+  }
+}
+
 void check_services(const Facts& facts, Report& report) {
   for (const Machine& machine : facts.machines) {
     if (!machine.facts || !machine.facts->examined) continue;

@@ -172,3 +172,17 @@ def test_doctor_warns_of_units_that_mislead(c):
         expect(finding in created.stderr, created.stderr)
         c.duet("server1", "resource delete odd")
     c.sh("server4", "systemctl stop knock.socket")
+
+
+def test_doctor_finds_what_the_standby_node_lacks(c):
+    """An agent and a unit that only the active node has: create warns, and doctor names the other node."""
+    c.ready("server1")
+    c.pair()
+    c.server1.write(f"{AGENTS}/Lonely", _agent(), 0o755)
+    c.server1.write("/etc/systemd/system/lonely.service", SLEEPER)
+    for agent in ("ocf:site:Lonely", "systemd:lonely"):
+        created = c.duet("server1", f"resource create lonely {agent} --group hagroup --wait=20")
+        expect("server4" in created.stderr and "not installed" in created.stderr, created.stderr)
+        done = c.duet("server1", "doctor agents service --node=server4", check=False)
+        expect(done.returncode == 2 and "is not installed" in done.stdout, done.stdout)
+        c.duet("server1", "resource delete lonely")

@@ -86,6 +86,21 @@ TEST_CASE("doctor: a healthy pair passes, and what could be seen is what was ask
   CHECK_THAT(pair.run("doctor -v").out, Catch::Contains("vmfence answers and reports the power state of each node"));
 }
 
+TEST_CASE("doctor: an agent that the other node lacks or refuses is an error", "[cli][doctor]") {
+  Patients pair;
+  pair.ill = [](std::vector<NodeOutcome>& nodes) {
+    nodes[1].facts->examined->agents = {{"ocf:heartbeat:IPaddr2", false, ""},
+                                        {"stonith:fence_xvm", true, "it is empty"}};
+  };
+  const auto done = pair.run("doctor agents");
+  CHECK(done.code == 2);
+  CHECK_THAT(done.out, Catch::Contains("server4 agents ERROR") &&
+                           Catch::Contains("agent ocf:heartbeat:IPaddr2 is not installed") &&
+                           Catch::Contains("agent stonith:fence_xvm cannot be run: it is empty"));
+  CHECK(setup_of<DescribeNodes>(pair.daemon).examine->agents ==
+        std::vector<std::string>{"ocf:heartbeat:IPaddr2", "stonith:fence_xvm", "systemd:haproxy"});
+}
+
 TEST_CASE("doctor: exit codes, areas and nodes", "[cli][doctor]") {
   Patients pair;
   pair.ill = [](std::vector<NodeOutcome>& nodes) {
