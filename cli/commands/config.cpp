@@ -7,6 +7,7 @@
 #include "cli/commands/change.hpp"
 #include "cli/commands/declared.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/known_config.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/cib_xml.hpp"
@@ -53,7 +54,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) return usage_failure("'diff' compares commits or a file, not both", "duet diff -f FILE");
   auto file = read_config_input(*call.value("file"));
   if (!file) return tl::unexpected(file.error());
-  auto view = shell.view();
+  auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& now = (*view)->effective;
   auto asked = declared_config(now, std::move(*file), true);
@@ -64,7 +65,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
 }  // namespace
 
 Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
-  auto view = shell.view();
+  auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (shell.format == Format::json) {
@@ -97,7 +98,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("no scope {}", cited(scope)), fmt::format("{}", fmt::join(cib_scopes, ", ")));
   }
   if (shell.format != Format::text) return config_show(shell, call);
-  auto view = shell.view();
+  auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const std::string xml = cib_xml(**view, scope);
   if (file.empty()) {
@@ -110,7 +111,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return export_config(shell, call);
-  auto view = shell.view();
+  auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   if (auto written = write_named_file(call.args[0], config_json((*view)->effective)); !written) {
     return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});

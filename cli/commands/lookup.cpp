@@ -74,12 +74,6 @@ Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted want
   if (std::find(ids.begin(), ids.end(), id) != ids.end()) return {};
   Failure what{.code = Exit::not_found, .what = fmt::format("no {} {}", word(wanted), cited(id))};
   what.subject = std::string{id.substr(0, 64)};
-  if (config.nodes.empty()) {  // every configuration has nodes, so duetd has not loaded one
-    what.what = fmt::format("cannot look up {} {}: the configuration is not available", word(wanted), cited(id));
-    what.why = "duetd is waiting for corosync or duet-execd, or has not joined the cluster yet";
-    what.fix = "duet status";
-    return failure(std::move(what));
-  }
   what.fix = did_you_mean(id, ids);
   const bool resource = wanted == Wanted::resource || wanted == Wanted::primitive;
   if (resource && config.device(id) != nullptr) what.fix = fmt::format("{} is a fence device: duet stonith --help", id);

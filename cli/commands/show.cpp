@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/commands/known_config.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/render/config_text.hpp"
 
@@ -36,7 +37,7 @@ void print_commands(Shell& shell, const ClusterConfig& config) {
 }
 
 Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {
-  auto view = shell.view();
+  auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   for (const auto& id : ids) {

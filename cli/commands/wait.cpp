@@ -231,7 +231,8 @@ Outcome<Duration> wait_limit(const Invocation& call) {
 Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
   const Instant start = shell.machine().now();
   StepLog log{shell, goal, start, limit};
-  auto view = shell.refresh(Duration{0});
+  shell.forget_view();
+  auto view = shell.view();
   int hopeless = 0;
   while (true) {
     if (!view) {

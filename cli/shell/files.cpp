@@ -78,10 +78,16 @@ Result<void> write_named_file(const std::string& path, std::string_view content)
   if (!file) return failed(errno);
   const bool done =
       write_all(file.get(), content) && ::fsync(file.get()) == 0 && std::rename(fresh.c_str(), target.c_str()) == 0;
-  if (done) return {};
-  const int error = errno;
-  ::unlink(fresh.c_str());
-  return failed(error);
+  if (!done) {
+    const int error = errno;
+    ::unlink(fresh.c_str());
+    return failed(error);
+  }
+  // Makes the new name durable. The file is in place either way, and a directory need not be readable.
+  const std::filesystem::path parent = std::filesystem::path{target}.parent_path();
+  const UniqueFd directory{::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+  if (directory) static_cast<void>(::fsync(directory.get()));
+  return {};
 }
 
 }  // namespace duet::cli

@@ -108,8 +108,17 @@ Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& wai
 }
 
 Outcome<const ClusterView*> Shell::view() {
-  if (view_) return &*view_;
-  return refresh(Duration{0});
+  if (!view_) {
+    if (auto fresh = refresh(Duration{0}); !fresh) return fresh;
+  }
+  // A cluster's configuration always has nodes.
+  if (is_file_ || !view_->effective.nodes.empty()) return &*view_;
+  std::string why = "duetd has no stored configuration";
+  for (const std::string& warning : view_->warnings) why += "; " + warning;
+  return failure({.code = Exit::not_running,
+                  .what = fmt::format("the configuration is not available on {}", escape_line(view_->node_name, 80)),
+                  .why = escape_line(why, 400),
+                  .fix = "duet cluster start; if that fails: journalctl -u corosync -u duetd"});
 }
 
 Outcome<const ClusterView*> Shell::refresh(Duration wait) {
@@ -129,8 +138,12 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
 Outcome<HistoryReply> Shell::history(std::uint32_t count) {
   auto reply = call(GetHistory{count});
   if (!reply) return tl::unexpected(reply.error());
-  if (auto* items = std::get_if<HistoryReply>(&*reply)) return std::move(*items);
-  return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
+  auto* history = std::get_if<HistoryReply>(&*reply);
+  if (history == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
+  if (history->items.empty()) {  // a configuration has at least one commit
+    if (auto known = view(); !known) return tl::unexpected(known.error());
+  }
+  return std::move(*history);
 }
 
 Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {

@@ -107,6 +107,7 @@ class Shell {
   void fail(const Failure& failure);
 
   /// The view of the cluster, asked for once; `refresh` asks again and waits for something newer than the last one.
+  /// While duetd has no configuration at all, view() fails with 69; `refresh` does not, so that a start can be awaited.
   [[nodiscard]] Outcome<const ClusterView*> view();
   [[nodiscard]] Outcome<const ClusterView*> refresh(Duration wait);
   [[nodiscard]] Outcome<HistoryReply> history(std::uint32_t count);
@@ -119,6 +120,7 @@ class Shell {
   void forget_view() { view_.reset(); }
   /// From now on another one answers, as a configuration file; what was asked before is forgotten.
   void connect_to(std::unique_ptr<Connection> connection);
+  [[nodiscard]] bool is_file() const { return is_file_; }
   /// From now on the duetd of that node answers; it is asked through duet-admind, and takes no changes.
   void look_from(const std::string& node);
   [[nodiscard]] Machine& machine() { return machine_; }

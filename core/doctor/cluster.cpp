@@ -127,7 +127,8 @@ void check_cluster(const Facts& facts, Report& report) {
   if (!facts.view) {
     const auto conf = setup::read_conf(facts.corosync_conf);
     if (conf && setup::cluster_of(*conf).empty()) return;  // said already, and nothing here could be started
-    report.warning(Area::corosync, "", "duetd is not running here: resources, fencing and quorum are not checked",
+    report.warning(Area::corosync, "",
+                   "duetd is not running here or has no configuration: resources, fencing and quorum are not checked",
                    "duet cluster start");
     return;
   }

@@ -15,6 +15,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "daemon/duetd/cluster_check.hpp"
+#include "daemon/duetd/stored_view.hpp"
 #include "daemon/duetd/version.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
@@ -113,6 +114,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
 
 void Driver::start(std::unique_ptr<Store> store) {
   store_ = std::move(store);
+  stored_ = store_->take_image();
   exec_ = std::make_unique<ipc::Channel>(
       loop_, ipc::ChannelOptions{.path = options_.exec_socket},
       ipc::ChannelHandlers{[this] {
@@ -157,9 +159,8 @@ void Driver::opened(const corosync::ClusterInfo& info, const corosync::VoteSetti
   votes_ = votes;
   refused_.clear();
   if (!core_) {
-    StoreImage image = store_->take_image();
-    if (const std::string why = cluster_mismatch(info, image); !why.empty()) return handlers_.ended(why, EX_CONFIG);
-    make_core(info, std::move(image));
+    if (const std::string why = cluster_mismatch(info, stored_); !why.empty()) return handlers_.ended(why, EX_CONFIG);
+    make_core(info, std::exchange(stored_, {}));
   } else if (!same_cluster(info)) {
     return handlers_.ended("corosync restarted with a different node id, cluster name or node list", EXIT_FAILURE);
   }
@@ -316,11 +317,11 @@ ClusterView Driver::view() const {
   if (core_) {
     view = core_->view(boot_now(), wall_now());
   } else {
-    view.node_name = node_name_;
+    view = stored_view(stored_, node_name_);
     view.version = version_text;
     view.now_unix_ms = wall_now().unix_ms;
     view.executor_connected = exec_welcomed_;
-    view.warnings.push_back(waits_for());
+    view.warnings.insert(view.warnings.begin(), waits_for());
   }
   for (const auto& [key, text] : warnings_) view.warnings.push_back(text);
   view.links_down = links_down_;
@@ -334,7 +335,7 @@ std::uint64_t Driver::generation() const {
 }
 
 std::vector<HistoryItem> Driver::history(std::uint32_t count) const {
-  return core_ ? core_->history(count) : std::vector<HistoryItem>{};
+  return core_ ? core_->history(count) : stored_history(stored_, count);
 }
 
 std::vector<ClusterEvent> Driver::events(std::uint64_t newer_than) const {

@@ -79,6 +79,7 @@ class Driver {
   std::optional<Tracer> trace_;
   Handlers handlers_;
   std::unique_ptr<Store> store_;
+  StoreImage stored_;  ///< answers questions until the core takes it over
   std::unique_ptr<NodeCore> core_;
   std::deque<Event> pending_;
   bool busy_ = false;

@@ -468,7 +468,8 @@ An _AGENT_ is one of these:
 	keep their values. A running resource is stopped before it is deleted.
 
 *duet config backup* [_FILE_]
-	Save the configuration, without its secrets.
+	Save the configuration, without its secrets. _FILE_ is replaced atomically. A node that is not in the cluster saves the
+	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
 
 *duet config restore* _FILE_
 	Restore a saved configuration. Same as *duet apply --prune*.

@@ -209,6 +209,33 @@ TEST_CASE("duetd: answers before corosync is there, and says what it waits for",
   CHECK(node.duetd->stop(SIGTERM) == 0);
 }
 
+TEST_CASE("duetd: before corosync is there it answers with the stored configuration", "[duetd]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  {
+    ipc::Client client = connect();
+    REQUIRE(is_joined(view_when(client, is_joined)));
+    AdminRequest request;
+    request.command = "stonith confirm eight";
+    request.body = ClusterAction{ConfirmFenced{NodeId{8}}};
+    REQUIRE_FALSE(std::get<AdminReply>(ask(client, encode(IpcRequest{2, request})).body).error);
+    REQUIRE(view_when(client, [](const ClusterView& now) { return now.state.solo; }).state.solo);
+    request.command = "resource defaults priority=7";
+    request.body = std::vector<ConfigEdit>{SetAttributes{AttributeScope::resource_defaults, {{"priority", "7"}}}};
+    REQUIRE_FALSE(std::get<AdminReply>(ask(client, encode(IpcRequest{3, request})).body).error);
+  }
+  REQUIRE(node.duetd->stop(SIGTERM) == 0);
+  node.corosync.kill();
+  node.restart_duetd();
+  ipc::Client client = connect();
+  const ClusterView waiting = view_when(client, waits_for("corosync"));
+  CHECK_FALSE(waiting.corosync_connected);
+  CHECK(waiting.effective.resource_defaults == Attributes{{"priority", "7"}});
+  const auto history = std::get<HistoryReply>(ask(client, encode(IpcRequest{4, GetHistory{}})).body);
+  REQUIRE_FALSE(history.items.empty());
+  CHECK(history.items.back().command == "resource defaults priority=7");
+}
+
 TEST_CASE("duetd: stays out of the group until duet-execd has answered", "[duetd][L14]") {
   if (!enter_sandbox()) return;
   Node node;

@@ -165,8 +165,8 @@ TEST_CASE("messages: without a configuration a resource is not reported as missi
   FakeDaemon daemon = furnished();
   daemon.view.effective = {};
   const auto done = duet(daemon, "resource disable VIP");
-  CHECK(done.code == 105);
-  CHECK_THAT(done.err, Catch::StartsWith("Error: cannot look up resource 'VIP': the configuration is not available"));
+  CHECK(done.code == 69);
+  CHECK_THAT(done.err, Catch::StartsWith("Error: the configuration is not available on server1"));
 }
 
 }  // namespace duet::cli::test

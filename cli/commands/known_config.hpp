@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// The view for commands that show or save the configuration, which must not pass a placeholder off as the cluster's.
+#pragma once
+
+#include "cli/shell/shell.hpp"
+
+namespace duet::cli {
+
+/// Like Shell::view(). Error 69 if this node has only the empty configuration that a new or lost store begins with,
+/// and has not compared it with the other node's yet. Warns if the other node may have a newer one.
+[[nodiscard]] Outcome<const ClusterView*> view_with_known_config(Shell& shell);
+
+}  // namespace duet::cli
