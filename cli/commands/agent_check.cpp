@@ -275,14 +275,17 @@ Outcome<std::vector<Operation>> with_default_operations(const std::vector<Operat
                                                         const AgentMetadata& metadata, bool monitors_only) {
   auto operations = typed_operations(typed);
   if (!operations) return operations;
-  const auto is_typed = [&](std::string_view action) {
-    return std::any_of(typed.begin(), typed.end(), [&](const OperationWords& words) { return words.action == action; });
+  // A monitor with role=Stopped does not watch the running resource, so it replaces no default.
+  const auto has = [](const std::vector<Operation>& list, std::string_view action) {
+    return std::ranges::any_of(list,
+                               [&](const Operation& item) { return item.action == action && !watches_stopped(item); });
   };
+  const std::vector<Operation> given = *operations;
   for (const auto& action : metadata.actions) {
     const bool monitor = action.name == "monitor";
     const bool wanted = monitor || (!monitors_only && (action.name == "start" || action.name == "stop"));
     const bool other_role = !action.role.empty() && action.role != "Started";
-    if (!wanted || other_role || is_typed(action.name)) continue;
+    if (!wanted || other_role || has(given, action.name)) continue;
     Operation operation;
     operation.action = action.name;
     operation.timeout = time_of(action.timeout);
@@ -291,9 +294,9 @@ Outcome<std::vector<Operation>> with_default_operations(const std::vector<Operat
     // Agents that offer two monitors of one interval mean different depths; the first is the one to have.
     if (auto added = add_operation(*operations, std::move(operation)); !added) continue;
   }
-  const bool any_monitor = std::any_of(operations->begin(), operations->end(),
-                                       [](const Operation& operation) { return operation.action == "monitor"; });
-  if (!any_monitor) operations->push_back(default_monitor());
+  for (Operation monitor = default_monitor(); !has(*operations, "monitor"); monitor.interval += 1s) {
+    static_cast<void>(add_operation(*operations, monitor));  // fails while a role=Stopped monitor has the interval
+  }
   return operations;
 }
 

@@ -160,6 +160,16 @@ tl::unexpected<Failure> bad_on_fail(const std::string& text) {
                        guess.empty() ? "one of: " + join(names, ", ") : guess);
 }
 
+Outcome<void> set_operation_role(Operation& operation, const std::string& value) {
+  const std::string role = ascii_lower(value);
+  if (contains({"master", "slave", "promoted", "unpromoted"}, role)) return no_clones("master");
+  if (role != "started" && role != "stopped") {
+    return usage_failure(fmt::format("{} is not a role", cited(value)), "Started or Stopped");
+  }
+  operation.extra["role"] = role == "started" ? "Started" : "Stopped";
+  return {};
+}
+
 Outcome<void> set_option(Operation& operation, const std::string& name, const std::string& value) {
   if (name == "interval" || name == "timeout" || name == "start-delay") {
     auto time = to_duration(name, value);
@@ -168,14 +178,17 @@ Outcome<void> set_option(Operation& operation, const std::string& name, const st
     if (name == "timeout") operation.timeout = *time;
     if (name == "start-delay") operation.start_delay = *time;
   } else if (name == "on-fail") {
-    operation.on_fail = enum_from_text<OnFail>(value == "migrate" ? "ban" : value);
+    operation.on_fail = enum_from_text<OnFail>(ascii_lower(value) == "migrate" ? "ban" : value);
     if (!operation.on_fail) return bad_on_fail(value);
   } else if (name == "enabled") {
     const auto parsed = parse_bool(value);
     if (!parsed) return usage_failure(fmt::format("enabled {} is neither true nor false", cited(value)));
     operation.enabled = *parsed;
-  } else if (name == "role" && value != "Started" && value != "Stopped") {
-    return no_clones("master");
+  } else if (name == "role") {
+    return set_operation_role(operation, value);
+  } else if (name == "name" && value != operation.action) {
+    return usage_failure(fmt::format("operation {} cannot have the name {}", operation.action, cited(value)),
+                         "omit name=; the word after 'op' names the operation");
   } else if (!contains(option_names(), name)) {
     const std::string guess = did_you_mean(name, option_names());
     return usage_failure(fmt::format("{} is not an option of an operation", cited(name)),
@@ -225,6 +238,11 @@ Outcome<Operation> to_operation(const OperationWords& words) {
                          "only monitor has an interval");
   }
   return operation;
+}
+
+bool watches_stopped(const Operation& operation) {
+  const auto role = operation.extra.find("role");
+  return role != operation.extra.end() && role->second == "Stopped";
 }
 
 std::string operation_time(Duration duration) {

@@ -45,6 +45,9 @@ void drop_empty(Attributes& attributes);
 /// Errors: not an operation, unknown option, bad time, bad on-fail; exit 64. `monitor` without interval gets 60 s.
 [[nodiscard]] Outcome<Operation> to_operation(const OperationWords& words);
 
+/// It has role=Stopped: it checks that the resource does not run where it should not.
+[[nodiscard]] bool watches_stopped(const Operation& operation);
+
 /// "60s", "500ms": as administrators write intervals and time-outs, never "1min".
 [[nodiscard]] std::string operation_time(Duration duration);
 

@@ -7,13 +7,13 @@
 
 #include <algorithm>
 
+#include "cli/commands/change_review.hpp"
 #include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/outage.hpp"
 #include "cli/render/result_json.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 
@@ -224,18 +224,19 @@ Outcome<Exit> unchanged(Shell& shell) {
 
 namespace {
 
-/// A misspelt meta attribute is stored, as pcs stores it, but not in silence.
-void warn_of_findings(Shell& shell, const std::vector<ConfigEdit>& edits) {
+/// Edits that cannot be applied are left to duetd, which knows better why not.
+Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
+  const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
+  if (edits == nullptr || change.reviewed) return {};
   auto view = shell.view();
-  if (!view) return;
-  const ClusterConfig& before = (*view)->effective;
-  const auto after = apply_edits(before, edits, true);
-  if (!after) return;
-  const std::vector<Finding> known = validate(before);
-  for (const Finding& finding : validate(*after)) {
-    const bool old = std::any_of(known.begin(), known.end(), [&](const Finding& f) { return f.text == finding.text; });
-    if (!old && !finding.error) shell.warn(escape_line(finding.text, 300), escape_line(finding.fix, 300));
-  }
+  if (!view) return tl::unexpected(view.error());
+  const auto after = apply_edits((*view)->effective, *edits, true);
+  return after ? review_change(shell, call, (*view)->effective, *after) : Outcome<void>{};
+}
+
+void warn_of_idle_options(Shell& shell, const Invocation& call) {
+  if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
+  if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
 }
 
 }  // namespace
@@ -244,11 +245,12 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
   if (shell.format == Format::cmd) return no_commands_of_change();  // of a command that can show, too
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
+  warn_of_idle_options(shell, call);
+  if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) return show_preview(shell, call, change);
   if (call.has("safe")) {
     if (auto safe = check_safe(shell, call, change); !safe) return tl::unexpected(safe.error());
   }
-  if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body)) warn_of_findings(shell, *edits);
   auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
   if (!reply) return tl::unexpected(reply.error());
   const auto tell = [&] {

@@ -28,6 +28,7 @@ struct Change {
   CallOptions waiting = {};  ///< for actions that are answered only when they are done
   /// The commit that the edits were worked out from: refused if somebody has made another one since.
   std::optional<ConfigPosition> based_on = {};
+  bool reviewed = false;  ///< the caller has run review_change() itself
 };
 
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.

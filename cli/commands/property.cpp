@@ -7,10 +7,12 @@
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/behind.hpp"
 #include "cli/commands/change.hpp"
+#include "cli/commands/change_review.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/show.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/simple_json.hpp"
+#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/options.hpp"
@@ -45,7 +47,7 @@ std::string wrong_property_value(const PropertyInfo& property, const std::string
   if (property.type == "boolean") return parse_bool(value) ? "" : "true or false";
   if (property.type == "duration") return parse_duration(value) ? "" : "a time: 30s, 2min, 500ms, 1h";
   for (const auto choice : split(property.type, '|')) {
-    if (choice == value) return {};
+    if (choice == ascii_lower(value)) return {};
   }
   std::vector<std::string> choices;
   for (const auto choice : split(property.type, '|')) choices.emplace_back(choice);
@@ -60,18 +62,6 @@ std::string value_of(const ClusterConfig& config, const PropertyInfo& property) 
   return {};
 }
 
-void warn_about_fencing(Shell& shell, const ClusterConfig& config, const Attributes& values) {
-  const auto off = values.find("stonith-enabled");
-  if (off == values.end() || parse_bool(off->second).value_or(true)) return;
-  std::string unit = "the same resource";
-  if (!config.groups.empty()) {
-    unit = config.groups.front().id;
-  } else if (!config.primitives.empty()) {
-    unit = config.primitives.front().id;
-  }
-  shell.warn(fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit), {}, "W01");
-}
-
 Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes values) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -79,7 +69,8 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
   const bool same = std::all_of(values.begin(), values.end(), [&](const auto& entry) {
     return value_of(config, *find_property(entry.first)) == entry.second;
   });
-  if (!call.has("dry-run")) warn_about_fencing(shell, config, values);
+  const auto fencing = values.find("stonith-enabled");
+  if (fencing != values.end() && !parse_bool(fencing->second).value_or(true)) warn_of_disabled_fencing(shell, config);
   if (same && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   std::vector<ConfigEdit> edits{SetAttributes{AttributeScope::properties, std::move(values)}};
   return submit(shell, call, {.body = std::move(edits)});

@@ -13,6 +13,7 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/shell/interrupt.hpp"
+#include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
@@ -38,6 +39,29 @@ Goal goal_of_all(const ClusterConfig& config, const std::vector<std::string>& id
   return goal;
 }
 
+/// enable, disable, manage and unmanage change only the named object; a member's own value, the group's or a default
+/// may still decide. `reached`: whether a resource with these options is as the command wants it.
+template <class Reached>
+void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                        const std::vector<ConfigEdit>& edits, const std::string& name, Reached reached) {
+  const auto edited = apply_edits(config, edits, true);
+  const ClusterConfig& after = edited ? *edited : config;
+  for (const ObjectId& id : goal_of_all(after, call.args).ids) {
+    const Primitive& primitive = *after.primitive(id);
+    const Group* group = after.group_of(id);
+    if (reached(resource_options(after, primitive))) continue;
+    if (name == "target-role" && group != nullptr && is_disabled(*group)) continue;  // resource_enable() says so
+    std::string source = "the resource defaults";
+    std::string command = "duet resource defaults update";
+    if (primitive.meta.contains(name) || (group != nullptr && group->meta.contains(name))) {
+      source = primitive.meta.contains(name) ? id : group->id;
+      command = "duet resource meta " + source;
+    }
+    shell.warn(fmt::format("this has no effect on {}: {} is set in {}", id, name, source),
+               fmt::format("{} {}=", command, name));
+  }
+}
+
 /// One meta attribute of several resources, in one commit. An empty value removes it.
 Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
   auto view = shell.view();
@@ -48,6 +72,8 @@ Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& 
   for (const auto& id : call.args) edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
   Goal goal = goal_of_all(config, call.args);
   goal.stopped = name == "target-role" && value == "Stopped";
+  warn_if_overridden(shell, call, config, edits, name,
+                     [&](const ResourceOptions& options) { return options.stopped == goal.stopped; });
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
 }
 
@@ -128,9 +154,9 @@ Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   for (const auto& id : call.args) {
     const Group* group = (*view)->effective.group_of(id);
-    if (group == nullptr || !group->meta.contains("target-role")) continue;
+    if (group == nullptr) continue;
     if (std::find(call.args.begin(), call.args.end(), group->id) != call.args.end()) continue;
-    if (group->meta.at("target-role") == "Stopped") {
+    if (is_disabled(*group)) {
       shell.warn(fmt::format("its group {} is disabled, so {} stays stopped", group->id, id),
                  fmt::format("duet resource enable {}", group->id));
     }
@@ -322,6 +348,8 @@ Outcome<Exit> set_managed(Shell& shell, const Invocation& call, bool managed) {
       if (!monitors.empty()) edits.emplace_back(UpdateResource{member, {}, {}, std::move(monitors)});
     }
   }
+  warn_if_overridden(shell, call, config, edits, "is-managed",
+                     [&](const ResourceOptions& options) { return options.managed == managed; });
   return submit(shell, call, {.body = std::move(edits)});
 }
 

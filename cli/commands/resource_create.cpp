@@ -141,8 +141,8 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
   return primitive;
 }
 
-/// As pcs: an operation of an action that is there with another interval only changes the first such one, whose other
-/// options it keeps. Completes `operations`; returns the removals that go before.
+/// As pcs: an operation whose action and role are there with another interval changes the first such one, whose
+/// other options it keeps. Completes `operations`; returns the removals that go before.
 std::vector<ConfigEdit> replace_first(const Primitive& primitive, const std::vector<OperationWords>& typed,
                                       std::vector<Operation>& operations) {
   std::vector<ConfigEdit> removals;
@@ -152,8 +152,9 @@ std::vector<ConfigEdit> replace_first(const Primitive& primitive, const std::vec
     const auto same = std::find_if(all.begin(), all.end(), [&](const Operation& known) {
       return known.action == wanted.action && known.interval == wanted.interval;
     });
-    const auto first =
-        std::find_if(all.begin(), all.end(), [&](const Operation& known) { return known.action == wanted.action; });
+    const auto first = std::find_if(all.begin(), all.end(), [&](const Operation& known) {
+      return known.action == wanted.action && watches_stopped(known) == watches_stopped(wanted);
+    });
     if (same != all.end() || first == all.end()) continue;
     if (!typed[i].options.contains("timeout")) wanted.timeout = first->timeout;
     if (!typed[i].options.contains("on-fail")) wanted.on_fail = first->on_fail;
@@ -275,6 +276,19 @@ Outcome<OperationChange> operation_change(Shell& shell, const Invocation& call) 
                          std::move(*options)};
 }
 
+/// `known` has the action of `wanted` and its value for each option that was typed.
+bool matches_options(const Operation& known, const Operation& wanted, const Attributes& typed) {
+  const auto value_of = [](const Operation& operation, const std::string& name) {
+    for (const auto& [option, value] : operation_options(operation)) {
+      if (option == name) return value;
+    }
+    return std::string{name == "role" ? "Started" : ""};
+  };
+  return known.action == wanted.action && std::ranges::all_of(typed, [&](const auto& option) {
+           return value_of(known, option.first) == value_of(wanted, option.first);
+         });
+}
+
 }  // namespace
 
 Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
@@ -302,13 +316,28 @@ Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
 Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
   auto change = operation_change(shell, call);
   if (!change) return tl::unexpected(change.error());
-  RemoveOperation edit{call.args[0], call.args[1], std::nullopt};
-  if (const auto interval = change->options.find("interval"); interval != change->options.end()) {
-    auto parsed = parse_duration(interval->second);
-    if (!parsed) return tl::unexpected(to_failure(parsed.error()));
-    edit.interval = *parsed;
+  if (change->options.contains("id")) {
+    return usage_failure("operations have no ids", "select the operation by its interval");
   }
-  std::vector<ConfigEdit> edits{std::move(edit)};
+  const std::string& id = call.args[0];
+  const std::string& action = call.args[1];
+  if (change->options.empty()) {
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{RemoveOperation{id, action, std::nullopt}}});
+  }
+  const auto wanted = to_operation({action, change->options});
+  if (!wanted) return tl::unexpected(wanted.error());
+  std::vector<ConfigEdit> edits;
+  for (const Operation& known : change->existing) {
+    if (!matches_options(known, *wanted, change->options)) continue;
+    edits.emplace_back(RemoveOperation{id, action, known.interval});
+  }
+  if (edits.empty()) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("{} has no operation {} with {}", id, action,
+                                        escape_line(join(call.args_from(2), " "), 200)),
+                    .fix = fmt::format("duet resource config {}", id),
+                    .subject = id});
+  }
   return submit(shell, call, {.body = std::move(edits)});
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/commands/change_review.hpp"
 #include "cli/commands/declared.hpp"
 #include "cli/commands/deleting.hpp"
 #include "cli/commands/handlers.hpp"
@@ -72,8 +73,13 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   } else {
     shell.note(text);
   }
+  // What will be refused is refused before anything was stopped.
+  if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
+  if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   const std::vector<std::string> stops = to_stop(**view, asked);
-  if (dry_run) return submit(shell, call, {.body = edits_with_stops(now, asked, stops, std::move(*edits))});
+  if (dry_run) {
+    return submit(shell, call, {.body = edits_with_stops(now, asked, stops, std::move(*edits)), .reviewed = true});
+  }
 
   if (ask) {
     if (auto yes = confirm_deletion(shell, plan, now); !yes) return tl::unexpected(yes.error());
@@ -84,13 +90,12 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
                       .what = fmt::format("this would stop {}", join(stops, ", ")),
                       .fix = "leave out --safe to proceed"});
     }
-    // What will be refused is refused before anything was stopped.
     const auto possible = apply_edits(now, *edits, shell.yes || shell.force);
     if (!possible) return failure(to_failure(possible.error()));
     auto stopped = stop_first(shell, call, stops, based_on);
     if (!stopped || *stopped != Exit::ok) return stopped;
   }
-  return submit(shell, call, {.body = std::move(*edits), .based_on = based_on});
+  return submit(shell, call, {.body = std::move(*edits), .based_on = based_on, .reviewed = true});
 }
 
 Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/duration_text.hpp"
 #include "core/base/invariant.hpp"
+#include "core/model/text.hpp"
 
 namespace duet {
 
@@ -100,6 +102,28 @@ std::string_view allowed_form(ValueKind kind) {
       return "text";
   }
   invariant_failed("ValueKind out of range", __FILE__, __LINE__);
+}
+
+bool is_valid_value(ValueKind kind, std::string_view value) {
+  switch (kind) {
+    case ValueKind::boolean:
+      return parse_bool(value).has_value();
+    case ValueKind::duration:
+      return parse_duration(value).has_value();
+    case ValueKind::number:
+      return Score::parse(value).has_value();
+    case ValueKind::role:
+      return ascii_lower(value) == "started" || ascii_lower(value) == "stopped";
+    case ValueKind::on_fail:
+      return enum_from_text<OnFail>(value).has_value();
+    case ValueKind::multiple:
+      return enum_from_text<MultipleActive>(value).has_value();
+    case ValueKind::needs:
+      return enum_from_text<Requires>(value).has_value() || ascii_lower(value) == "unfencing";  // check_requires()
+    case ValueKind::text:
+      return true;
+  }
+  return true;
 }
 
 std::span<const AttributeInfo> known_meta_attributes() {

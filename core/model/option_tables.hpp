@@ -14,6 +14,8 @@ enum class ValueKind : std::uint8_t { boolean, duration, number, role, on_fail, 
 
 /// The allowed form in words: "true or false".
 [[nodiscard]] std::string_view allowed_form(ValueKind kind);
+/// Words are compared without regard to case.
+[[nodiscard]] bool is_valid_value(ValueKind kind, std::string_view value);
 
 struct AttributeInfo {
   std::string_view name;

@@ -20,35 +20,9 @@ namespace duet::validation {
 
 namespace {
 
-bool good_role(std::string_view value) {
-  return value == "Started" || value == "Stopped" || value == "started" || value == "stopped";
-}
-
-bool good(ValueKind kind, std::string_view value) {
-  switch (kind) {
-    case ValueKind::boolean:
-      return parse_bool(value).has_value();
-    case ValueKind::duration:
-      return parse_duration(value).has_value();
-    case ValueKind::number:
-      return Score::parse(value).has_value();
-    case ValueKind::role:
-      return good_role(value);
-    case ValueKind::on_fail:
-      return enum_from_text<OnFail>(value).has_value();
-    case ValueKind::multiple:
-      return enum_from_text<MultipleActive>(value).has_value();
-    case ValueKind::needs:
-      return enum_from_text<Requires>(value).has_value() || ascii_lower(value) == "unfencing";  // check_requires()
-    case ValueKind::text:
-      return true;
-  }
-  return true;
-}
-
 /// What is allowed instead; empty if the value is good.
 std::string wrong(ValueKind kind, std::string_view value) {
-  return std::string{good(kind, value) ? "" : allowed_form(kind)};
+  return std::string{is_valid_value(kind, value) ? "" : allowed_form(kind)};
 }
 
 std::vector<std::string_view> names(std::span<const AttributeInfo> options) {

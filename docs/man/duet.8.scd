@@ -205,7 +205,7 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	Add an operation.
 
 *duet resource op delete* _ID_ _ACTION_ [interval=_T_]
-	Remove an operation.
+	Remove the operations of this action. With options, such as *interval* or *role*, only those that have these values.
 
 *duet resource op defaults* [name=value...]
 	Show or set the defaults for all operations.
@@ -665,7 +665,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--skip-check*=_ID_
 	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
-	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test) or _power-state_.
+	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test), _power-state_ or
+	_values_ (every meta attribute and operation option has a value that can be read).
 
 *--color*=*auto*|*always*|*never*
 	Whether to colour state words. _auto_: on a terminal, unless *NO_COLOR* is set or *TERM* is _dumb_.

@@ -684,7 +684,8 @@ TEST_CASE("json: every read has it or says that it has not", "[cli][json]") {
 TEST_CASE("what a change makes doubtful is told at once", "[cli][update]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  const auto misspelt = duet(daemon, "resource meta hagroup target-role=Stoped");
+  CHECK(duet(daemon, "resource meta hagroup target-role=Stoped").code == 64);
+  const auto misspelt = duet(daemon, "resource meta hagroup target-role=Stoped --force");
   CHECK(misspelt.code == 0);
   CHECK_THAT(misspelt.err, Catch::Contains("'Stoped' is not a value of target-role"));
   CHECK(duet(daemon, "resource meta hagroup priority=1").err.find("Stoped") == std::string::npos);  // not again

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// What every change of the configuration is checked for before it is sent, whichever command makes it.
+#pragma once
+
+#include <string_view>
+
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/shell.hpp"
+#include "core/model/config.hpp"
+
+namespace duet::cli {
+
+/// --force, or one of the --skip-check options names this check.
+[[nodiscard]] bool skips_check(const Shell& shell, const Invocation& call, std::string_view check);
+
+/// Refuses values that cannot be read (64) and warns of options without effect. Only what `after` adds counts: a flaw
+/// that is stored already blocks no other change.
+[[nodiscard]] Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
+                                          const ClusterConfig& after);
+
+/// W01
+void warn_of_disabled_fencing(Shell& shell, const ClusterConfig& config);
+
+}  // namespace duet::cli

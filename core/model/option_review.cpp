@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+// See option_review.hpp. What validate() warns of already is not repeated, except for unreadable values.
+#include "core/model/option_review.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/duration_text.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/option_tables.hpp"
+#include "core/model/similar.hpp"
+#include "core/model/text.hpp"
+
+namespace duet {
+
+namespace {
+
+template <class List>
+bool is_listed(const List& names, std::string_view name) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+const AttributeInfo* option_named(std::span<const AttributeInfo> options, std::string_view name) {
+  const auto found = std::ranges::find(options, name, &AttributeInfo::name);
+  return found == options.end() ? nullptr : &*found;
+}
+
+bool is_recurring_monitor(const Operation& operation) {
+  return operation.action == "monitor" && operation.interval > Duration{0};
+}
+
+bool is_zero_time(std::string_view value) {
+  const auto time = parse_duration(value);
+  return time && *time == Duration{0};
+}
+
+class OptionReview {
+ public:
+  explicit OptionReview(const ClusterConfig& config) : config_{config} {}
+
+  std::vector<Finding> run() {
+    properties();
+    operation_defaults();
+    resource_meta("resource defaults", config_.resource_defaults);
+    for (const Group& group : config_.groups) resource_meta(group.id, group.meta);
+    for (const Primitive& primitive : config_.primitives) {
+      resource_meta(primitive.id, primitive.meta);
+      for (const Operation& operation : primitive.operations) resource_operation(primitive, operation);
+    }
+    for (const FenceDevice& device : config_.devices) {
+      device_meta(device);
+      device_operations(device);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  /// `owner` is empty for what belongs to the whole cluster. The text begins as validate()'s for the same value does.
+  void unreadable(std::string_view owner, std::string_view name, std::string_view value, std::string_view allowed) {
+    found_.push_back(
+        {true, std::string{owner.empty() ? name : owner},
+         fmt::format("{}{}'{}' is not a value of {}", owner, owner.empty() ? "" : ": ", escape_line(value, 80), name),
+         std::string{allowed}});
+  }
+
+  void no_effect(std::string_view owner, std::string_view what, std::string_view why, std::string fix = {}) {
+    found_.push_back({false, std::string{owner},
+                      fmt::format("{}: {} has no effect: {}", owner, escape_line(what, 120), why), std::move(fix)});
+  }
+
+  void check_value(std::string_view owner, const AttributeInfo& option, std::string_view value) {
+    if (!is_valid_value(option.kind, value)) unreadable(owner, option.name, value, allowed_form(option.kind));
+  }
+
+  void properties() {
+    for (const PropertyInfo& property : known_properties()) {
+      const auto set = config_.properties.find(std::string{property.name});
+      if (set == config_.properties.end()) continue;
+      if (property.type == "boolean") check_value({}, {property.name, ValueKind::boolean, {}, {}}, set->second);
+      if (property.type == "duration") check_value({}, {property.name, ValueKind::duration, {}, {}}, set->second);
+      if (property.name == "stonith-timeout" && is_zero_time(set->second)) {
+        no_effect("properties", "stonith-timeout=0", "the default applies");
+      }
+    }
+  }
+
+  void operation_defaults() {
+    constexpr std::string_view owner = "op defaults";
+    for (const auto& [name, value] : config_.operation_defaults) {
+      if (!may_be_operation_default(name)) continue;
+      check_value({}, *option_named(known_operation_options(), name), value);
+      if (name == "timeout" && is_zero_time(value)) no_effect(owner, "timeout=0", "the built-in default applies");
+      if (name == "record-pending") record_pending(owner, value);
+      if (name == "on-fail") on_fail_fence(owner, "on-fail=fence", enum_from_text<OnFail>(value));
+    }
+  }
+
+  void record_pending(std::string_view owner, std::string_view value) {
+    if (parse_bool(value).value_or(true)) return;
+    no_effect(owner, "record-pending=false", "pending operations are always shown");
+  }
+
+  void on_fail_fence(std::string_view owner, std::string_view what, std::optional<OnFail> rule) {
+    if (rule != OnFail::fence || cluster_options(config_).stonith_enabled) return;
+    no_effect(owner, what, "stonith-enabled is false, so the resource is stopped or blocked instead");
+  }
+
+  /// Descriptions are for people, and `resource utilization` has its own warning.
+  static bool is_note(std::string_view name) { return name == "description" || name.starts_with("utilization."); }
+
+  void unknown_meta(std::string_view owner, const std::string& name) {
+    std::vector<std::string_view> known;
+    for (const AttributeInfo& option : known_meta_attributes()) known.push_back(option.name);
+    if (is_note(name) || !nearest(name, known).empty()) return;  // validate() reports a misspelling
+    const bool of_operation = option_named(known_operation_options(), name) != nullptr;
+    no_effect(owner, fmt::format("meta attribute '{}'", name), "duet does not know it and only passes it to OCF agents",
+              of_operation ? fmt::format("it is an option of operations: op ACTION {}=...", name)
+                           : "the known ones: man duet-options");
+  }
+
+  void resource_meta(std::string_view owner, const Attributes& meta) {
+    for (const auto& [name, value] : meta) {
+      const AttributeInfo* option = option_named(known_meta_attributes(), name);
+      if (option == nullptr) {
+        unknown_meta(owner, name);
+      } else if (name == "migration-threshold" && value.starts_with('-')) {
+        unreadable(owner, name, value, "0, a positive whole number or INFINITY");
+      } else {
+        check_value(owner, *option, value);
+      }
+    }
+  }
+
+  void device_meta(const FenceDevice& device) {
+    constexpr std::array<std::string_view, 3> effective{"target-role", "priority", "provides"};
+    for (const auto& [name, value] : device.meta) {
+      if (is_note(name)) continue;
+      if (!is_listed(effective, name)) {
+        no_effect(device.id, fmt::format("meta attribute '{}'", name),
+                  "a fence device is not started, stopped or placed like a resource");
+      } else if (const AttributeInfo* option = option_named(known_meta_attributes(), name)) {
+        check_value(device.id, *option, value);
+      }
+    }
+  }
+
+  void resource_operation(const Primitive& primitive, const Operation& operation) {
+    constexpr std::array<std::string_view, 3> called{"start", "stop", "monitor"};
+    const std::string& owner = primitive.id;
+    if (!is_listed(called, operation.action)) {
+      return no_effect(owner, "operation " + operation.action, "only start, stop and monitor are ever run");
+    }
+    const auto of = [&](std::string_view option) { return fmt::format("{} of {}", option, operation.action); };
+    constexpr std::string_view only_recurring = "it applies only to a recurring monitor";
+    const bool recurs = is_recurring_monitor(operation);
+    if (!operation.enabled && !recurs) no_effect(owner, of("enabled=false"), only_recurring);
+    on_fail_fence(owner, of("on-fail=fence"), operation.on_fail);
+    for (const auto& [name, value] : operation.extra) {
+      if (name == "role" && !recurs) no_effect(owner, of(name), only_recurring);
+      if (name == "interval-origin") no_effect(owner, of(name), "an interval counts from the end of the previous run");
+      if (name == "record-pending") {
+        check_value(owner, *option_named(known_operation_options(), name), value);
+        record_pending(owner, value);
+      }
+      if (name != "OCF_CHECK_LEVEL") continue;
+      if (value.empty() || value.size() > 9 || value.find_first_not_of("0123456789") != std::string::npos) {
+        unreadable(owner, name, value, "a whole number that the agent defines, such as 0, 10 or 20");
+      } else if (!recurs || primitive.agent.standard != "ocf") {
+        no_effect(owner, of(name), "it applies only to a recurring monitor of an OCF agent");
+      }
+    }
+  }
+
+  void device_operations(const FenceDevice& device) {
+    constexpr std::string_view why = "a fence device has one recurring monitor, with an interval and a timeout";
+    const auto used = std::find_if(device.operations.rbegin(), device.operations.rend(), is_recurring_monitor);
+    for (const Operation& operation : device.operations) {
+      if (used == device.operations.rend() || &operation != &*used) {
+        const std::string interval = " with interval " + format_duration(operation.interval);
+        no_effect(device.id, "operation " + operation.action + (operation.action == "monitor" ? interval : ""), why);
+        continue;
+      }
+      if (!operation.enabled) no_effect(device.id, "enabled=false of monitor", why);
+      if (operation.on_fail) no_effect(device.id, "on-fail of monitor", why);
+      for (const auto& [name, value] : operation.extra) {
+        if (!is_note(name)) no_effect(device.id, name + " of monitor", why);
+      }
+    }
+  }
+
+  const ClusterConfig& config_;
+  std::vector<Finding> found_;
+};
+
+}  // namespace
+
+std::vector<Finding> review_options(const ClusterConfig& config) {
+  return OptionReview{config}.run();
+}
+
+}  // namespace duet
