@@ -9,6 +9,7 @@
 #include <set>
 
 #include "cli/commands/arguments.hpp"
+#include "cli/commands/duplicates.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/option_review.hpp"
 
@@ -56,6 +57,9 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
                     .why = "the default would apply instead",
                     .fix = unreadable->fix + "; to store it anyway: --skip-check=values",
                     .subject = unreadable->subject});
+  }
+  if (!skips_check(shell, call, "unique")) {
+    if (auto good = check_duplicates(shell.agents(), before, after); !good) return good;
   }
   for (const Finding& finding : added_findings(validate(before), validate(after))) {
     if (finding.error) continue;

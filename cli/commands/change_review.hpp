@@ -13,8 +13,8 @@ namespace duet::cli {
 /// --force, or one of the --skip-check options names this check.
 [[nodiscard]] bool skips_check(const Shell& shell, const Invocation& call, std::string_view check);
 
-/// Refuses values that cannot be read (64) and warns of options without effect. Only what `after` adds counts: a flaw
-/// that is stored already blocks no other change.
+/// Refuses values that cannot be read (64) and two resources for one thing (E29), and warns of options without effect.
+/// Only what `after` adds counts: a flaw that is stored already blocks no other change.
 [[nodiscard]] Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                           const ClusterConfig& after);
 

@@ -85,7 +85,8 @@ AgentParameter read_parameter(const xmlNode* node) {
   parameter.name = attribute(node, "name");
   parameter.required = is_set(node, "required");
   parameter.deprecated = is_set(node, "deprecated");
-  parameter.unique = is_set(node, "unique") || !attribute(node, "unique-group").empty();
+  parameter.unique_group = attribute(node, "unique-group");
+  parameter.unique = is_set(node, "unique") || !parameter.unique_group.empty();
   parameter.reloadable = is_set(node, "reloadable");
   parameter.obsoletes = attribute(node, "obsoletes");
   each_child(node, [&](const xmlNode* child, std::string_view name) {

@@ -665,7 +665,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--skip-check*=_ID_
 	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
-	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test), _power-state_ or
+	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test), _power-state_,
+	_unique_ (no other resource has the same address, unit or unique parameter) or
 	_values_ (every meta attribute and operation option has a value that can be read).
 
 *--color*=*auto*|*always*|*never*

@@ -152,6 +152,12 @@ AgentMetadata metadata_of(const AgentRef& agent) {
     m.parameters = {parameter("ip", "string", true), parameter("cidr_netmask", "string"), parameter("nic", "string"),
                     parameter("arp_count", "integer", false, "5"), parameter("lvs_support", "boolean", false, "false")};
   }
+  if (agent.type == "twin") {
+    m.parameters = {parameter("config", "string", false, "/etc/twin.conf"), parameter("host", "string"),
+                    parameter("port", "integer")};
+    for (AgentParameter& each : m.parameters) each.unique = true;
+    m.parameters[1].unique_group = m.parameters[2].unique_group = "address";
+  }
   if (agent.standard == "stonith") {
     m.parameters = {parameter("plug", "string", true),
                     parameter("port", "string"),

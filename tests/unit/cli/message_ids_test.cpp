@@ -121,6 +121,7 @@ std::vector<IdRow> all_rows() {
       {"E25", "stonith sbd enable", "Error: 'stonith sbd' is not available in this version yet"},
       {"E26", "cluster setup X a b c", "Error: a cluster has exactly two nodes; 3 given"},
       {"E28", "stonith create v fence_xvm passwd=x", "Error: secrets are not taken from the command line"},
+      {"E29", "resource create V IPaddr2 ip=192.168.122.100 nic=eth0", "Error: V and VIP would both have the address"},
       {"W01", "property set stonith-enabled=false",
        "Warning: fencing is disabled: if the nodes lose contact, both may run hagroup"},
       {"W02", "resource create web systemd:nginx", "Warning: nginx.service is enabled at boot on server1"},
@@ -146,7 +147,7 @@ TEST_CASE("messages: every id, with the words of the reference", "[cli][messages
     seen.insert(row.id);
   }
   seen.insert({"E18", "E19", "E27"});  // of the connection: connection_test.cpp
-  for (int number = 1; number <= 28; ++number) CHECK(seen.contains(fmt::format("E{:02}", number)));
+  for (int number = 1; number <= 29; ++number) CHECK(seen.contains(fmt::format("E{:02}", number)));
 }
 
 TEST_CASE("messages: the id is the typed one; the text counts only for an older duet-admind", "[cli][messages]") {

@@ -52,6 +52,7 @@ TEST_CASE("metadata: parameters and actions are read", "[agentapi]") {
   REQUIRE(mode != nullptr);
   CHECK_FALSE(mode->required);
   CHECK(mode->unique);
+  CHECK(mode->unique_group == "m");
   CHECK(mode->reloadable);
   CHECK(mode->type == "select");
   CHECK(mode->default_value == "fast");
