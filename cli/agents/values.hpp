@@ -10,7 +10,7 @@
 namespace duet::cli {
 
 /// Empty if the value fits, else the allowed form: "a whole number", "one of: a, b". An empty value always fits: it
-/// removes the parameter.
+/// removes the parameter. So does the agent's default, and a choice in any case.
 [[nodiscard]] std::string wrong_value(const AgentParameter& parameter, std::string_view value);
 
 /// The name to use instead of a deprecated parameter; empty if the metadata names none.

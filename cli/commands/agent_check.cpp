@@ -13,6 +13,7 @@
 #include "cli/grammar/words.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
@@ -81,6 +82,12 @@ bool is_address(const std::string& text) {
 Outcome<void> check_one(const ParameterCheck& check, const std::string& name, const std::string& value,
                         std::vector<std::string>& warnings) {
   if (check.fence && name == "action") {
+    const AgentParameter* action = check.metadata.parameter(name);
+    if (value.empty()) return {};
+    if (action != nullptr && ascii_lower(value) == ascii_lower(action->default_value)) {
+      warnings.emplace_back("stonith option 'action' has no effect: the property stonith-action decides");
+      return {};
+    }
     return failure({.what = "stonith option 'action' is deprecated and should not be used",
                     .fix = "use 'pcmk_off_action', 'pcmk_reboot_action' instead",
                     .subject = check.id});
@@ -131,10 +138,16 @@ bool is_given(const AgentMetadata& metadata, const AgentParameter& wanted, const
 }
 
 /// E05
-Outcome<void> check_required(const ParameterCheck& check, const Attributes& parameters) {
+Outcome<void> check_required(const ParameterCheck& check, const Attributes& parameters,
+                             std::vector<std::string>& warnings) {
   for (const auto& wanted : check.metadata.parameters) {
     const bool needed = wanted.required && !wanted.deprecated && !(check.fence && given_by_manager(wanted.name));
     if (!needed || is_given(check.metadata, wanted, parameters)) continue;
+    if (!wanted.default_value.empty()) {
+      warnings.push_back(fmt::format("required parameter '{}' is not set: the agent's default {} applies",
+                                     escape_line(wanted.name, 80), cited(wanted.default_value)));
+      continue;
+    }
     std::string words = fmt::format("{}={}", wanted.name, wanted.name == "ip" ? "ADDRESS" : "VALUE");
     const std::string_view group = check.fence ? "stonith" : "resource";
     if (check.update) {
@@ -201,7 +214,7 @@ Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& pa
     return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),
                          "ip=192.168.122.100, ip=2001:db8::10");
   }
-  return check.complete ? check_required(check, parameters) : Outcome<void>{};
+  return check.complete ? check_required(check, parameters, warnings) : Outcome<void>{};
 }
 
 Outcome<void> check_host_map(const ClusterConfig& config, const Attributes& parameters,

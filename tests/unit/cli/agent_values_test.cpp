@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Values against an agent's metadata, with declarations as Debian's agents have them.
+#include "cli/agents/values.hpp"
+#include "cli/commands/agent_check.hpp"
+#include "tests/catch.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+AgentParameter declared_as(std::string name, std::string type, std::string default_value) {
+  AgentParameter declared;
+  declared.name = std::move(name);
+  declared.type = std::move(type);
+  declared.default_value = std::move(default_value);
+  return declared;
+}
+
+}  // namespace
+
+TEST_CASE("agent values: a choice may have any case", "[cli][values]") {
+  AgentParameter level = declared_as("privlvl", "select", "administrator");
+  level.options = {"user", "operator", "administrator"};
+  CHECK(wrong_value(level, "OPERATOR").empty());
+  CHECK(wrong_value(level, "root") == "one of: user, operator, administrator");
+  level.default_value = "auto";
+  CHECK(wrong_value(level, "auto").empty());
+  CHECK_FALSE(wrong_value(level, "root").empty());
+}
+
+TEST_CASE("agent values: a type that the agent's own default contradicts is not enforced", "[cli][values]") {
+  CHECK(wrong_value(declared_as("dampen", "integer", "5s"), "5s").empty());
+  CHECK(wrong_value(declared_as("dampen", "integer", "5s"), "10s").empty());
+  CHECK(wrong_value(declared_as("host_ip", "boolean", "127.0.0.1"), "10.0.0.7").empty());
+  CHECK_FALSE(wrong_value(declared_as("attempts", "integer", "3"), "10s").empty());
+  CHECK_FALSE(wrong_value(declared_as("attempts", "integer", ""), "10s").empty());
+}
+
+TEST_CASE("agent values: the default of a required parameter or of action passes with a warning", "[cli][values]") {
+  AgentMetadata metadata;
+  metadata.parameters = {declared_as("vmtype", "string", "qemu"), declared_as("action", "string", "reboot")};
+  metadata.parameters.front().required = true;
+  const ParameterCheck check{metadata, "fence_pve", "pve", true};
+  std::vector<std::string> warnings;
+  CHECK(check_parameters(check, {{"action", "reboot"}}, warnings));
+  CHECK(warnings.size() == 2);
+  CHECK_FALSE(check_parameters(check, {{"action", "off"}}, warnings));
+}
+
+}  // namespace duet::cli::test
