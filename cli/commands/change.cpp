@@ -73,35 +73,49 @@ PreviewSteps steps_in(std::string_view preview) {
   return steps;
 }
 
-/// --safe: what the daemon says would happen must not touch resources that were not named.
-Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change) {
-  auto reply = send_change(shell, call, change.body, true);
-  if (!reply) return tl::unexpected(reply.error());
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  std::vector<std::string> others;
-  const bool moving_is_fine = call.has("no-strict");
-  const PreviewSteps steps = steps_in(reply->preview);
-  for (const auto& primitive : (*view)->effective.primitives) {
-    const auto& own = change.goal.ids;
-    if (std::find(own.begin(), own.end(), primitive.id) != own.end()) continue;
-    const auto has = [&](const std::vector<OutageStep>& list, bool start) {
-      return std::any_of(list.begin(), list.end(),
-                         [&](const OutageStep& step) { return step.start == start && step.resource == primitive.id; });
-    };
-    const bool stops = has(steps.planned, false) || has(steps.waiting, false);
-    const bool starts = has(steps.planned, true);
-    if (stops && !(starts && moving_is_fine)) others.push_back(primitive.id);
+/// duetd previews one commit and does not ask for --yes.
+Outcome<void> complete_preview(Shell& shell, const Change& change, AdminReply& reply) {
+  const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
+  if (edits == nullptr) return {};
+  auto found = shell.view();
+  if (!found) return tl::unexpected(found.error());
+  const ClusterView& view = **found;
+  const auto first = apply_edits(view.effective, *edits, shell.yes || shell.force);
+  if (!first && first.error().code == Errc::dangerous) shell.warn("this needs --yes: " + first.error().what);
+  if (change.then) {
+    reply.preview =
+        preview_in_steps(view.effective, first.value_or(view.effective), *change.then, view.state, view.quorate);
   }
-  if (others.empty()) return {};
-  return failure({.code = Exit::dangerous,
-                  .what = fmt::format("this would also stop {}", join(others, ", ")),
-                  .fix = "omit --safe to proceed; --dry-run shows what would happen"});
+  return {};
+}
+
+/// Why duetd would refuse the action, as far as the view tells.
+std::optional<Error> action_obstacle(const ClusterView& view, const ClusterAction& action) {
+  const auto name = [&](NodeId node) { return view.effective.node_name(node); };
+  if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
+    if (view.state.solo || std::ranges::count(view.state.joined(), confirm->target) == 0) return std::nullopt;
+    return Error{Errc::refused,
+                 fmt::format("{} is in the cluster and responding, so it is not off", name(confirm->target))};
+  }
+  if (const auto* stop = std::get_if<StopFencing>(&action)) {
+    if (std::ranges::count(view.fencing, stop->target, &FencingProgress::target) > 0) return std::nullopt;
+    return Error{Errc::refused, fmt::format("{} is not being fenced", name(stop->target)), {}, "duet status"};
+  }
+  if (std::holds_alternative<GiveUpBranch>(action)) {
+    if (view.state.fork) return std::nullopt;
+    return Error{Errc::refused, "the configurations have not forked", {}, "duet status"};
+  }
+  if (!view.corosync_connected) {
+    return Error{Errc::no_quorum, "there is no connection to corosync", {}, "systemctl start corosync"};
+  }
+  const auto* move = std::get_if<MoveResource>(&action);
+  return move == nullptr ? std::nullopt : move_obstacle(view.effective, view.state, *move, view.quorate);
 }
 
 Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Change& change) {
-  auto reply = send_change(shell, call, change.body, true);
+  auto reply = send_change(shell, call, change.body, true, {}, change.based_on);
   if (!reply) return tl::unexpected(reply.error());
+  if (auto complete = complete_preview(shell, change, *reply); !complete) return tl::unexpected(complete.error());
   // Without a timeline, as of a file, there is just no estimate.
   if (const auto events = shell.events(0)) reply->preview += expected_outage(steps_in(reply->preview).planned, *events);
   if (shell.format == Format::json) {
@@ -146,6 +160,32 @@ void report(Shell& shell, const Invocation& call, const Change& change, const Ad
 
 }  // namespace
 
+Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change) {
+  if (!call.has("safe")) return {};
+  auto reply = send_change(shell, call, change.body, true);
+  if (!reply) return tl::unexpected(reply.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  std::vector<std::string> others;
+  const bool moving_is_fine = call.has("no-strict");
+  const PreviewSteps steps = steps_in(reply->preview);
+  for (const auto& primitive : (*view)->effective.primitives) {
+    const auto& own = change.goal.ids;
+    if (std::find(own.begin(), own.end(), primitive.id) != own.end()) continue;
+    const auto has = [&](const std::vector<OutageStep>& list, bool start) {
+      return std::any_of(list.begin(), list.end(),
+                         [&](const OutageStep& step) { return step.start == start && step.resource == primitive.id; });
+    };
+    const bool stops = has(steps.planned, false) || has(steps.waiting, false);
+    const bool starts = has(steps.planned, true);
+    if (stops && !(starts && moving_is_fine)) others.push_back(primitive.id);
+  }
+  if (others.empty()) return {};
+  return failure({.code = Exit::dangerous,
+                  .what = fmt::format("this would also stop {}", join(others, ", ")),
+                  .fix = "omit --safe to proceed; --dry-run shows what would happen"});
+}
+
 std::string action_preview(const ClusterView& view, const ClusterAction& action) {
   const auto name = [&](NodeId node) { return view.effective.node_name(node); };
   if (const auto* move = std::get_if<MoveResource>(&action)) {
@@ -184,6 +224,7 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
   if (const auto* action = std::get_if<ClusterAction>(&body); action != nullptr && dry_run) {
     auto view = shell.view();
     if (!view) return tl::unexpected(view.error());
+    if (const auto obstacle = action_obstacle(**view, *action)) return failure(to_failure(*obstacle));
     AdminReply reply;
     reply.position = (*view)->committed.position;
     reply.preview = action_preview(**view, *action);
@@ -247,10 +288,11 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
   if (!limit) return tl::unexpected(limit.error());
   warn_of_idle_options(shell, call);
   if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
-  if (call.has("dry-run")) return show_preview(shell, call, change);
-  if (call.has("safe")) {
-    if (auto safe = check_safe(shell, call, change); !safe) return tl::unexpected(safe.error());
+  if (auto safe = check_safe(shell, call, change); !safe) {
+    if (!call.has("dry-run") || safe.error().code != Exit::dangerous) return tl::unexpected(safe.error());
+    shell.warn("--safe would refuse this: " + safe.error().what);
   }
+  if (call.has("dry-run")) return show_preview(shell, call, change);
   auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
   if (!reply) return tl::unexpected(reply.error());
   const auto tell = [&] {

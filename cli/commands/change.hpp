@@ -28,13 +28,18 @@ struct Change {
   CallOptions waiting = {};  ///< for actions that are answered only when they are done
   /// The commit that the edits were worked out from: refused if somebody has made another one since.
   std::optional<ConfigPosition> based_on = {};
+  /// For --dry-run of a command whose `body` only stops resources: the configuration that it commits afterwards.
+  std::optional<ClusterConfig> then = {};
   bool reviewed = false;  ///< the caller has run review_change() itself
 };
 
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.
 [[nodiscard]] Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change);
 
-/// The same without options and texts: for commands that are made of several changes. The reply's notes are printed.
+/// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.
+[[nodiscard]] Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change);
+
+/// submit() without options and texts: for commands that are made of several changes. The reply's notes are printed.
 [[nodiscard]] Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
                                               std::variant<std::vector<ConfigEdit>, ClusterAction> body, bool dry_run,
                                               const CallOptions& waiting = {},

@@ -6,10 +6,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
+#include "core/admin/admin.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
@@ -130,11 +132,16 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   if (!ids) return tl::unexpected(ids.error());
   if (ids->empty()) return unchanged(shell);
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
-  if (call.has("dry-run")) {
-    auto stops = stop_edits(**view, *ids);
-    const bool stops_first = wanted != Wanted::device && !call.has("no-stop") && !stops.empty();
-    return submit(shell, call, {.body = stops_first ? std::move(stops) : std::move(edits)});
+  const std::vector<ConfigEdit> stops = stop_edits(**view, *ids);
+  if (wanted != Wanted::device && !call.has("no-stop") && !stops.empty()) {
+    auto rest = apply_edits(config, edits, true);
+    if (!rest) return failure(to_failure(rest.error()));
+    Change stopping{.body = stops, .based_on = (*view)->committed.position, .then = std::move(*rest)};
+    for (const auto& id : *ids) std::ranges::copy(primitives_of(config, id), std::back_inserter(stopping.goal.ids));
+    if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
+    if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
   }
+  if (call.has("dry-run")) return submit(shell, call, {.body = std::move(edits)});
   if (wanted == Wanted::device) {
     if (auto good = check_last_device(shell, config, *ids, "delete"); !good) return tl::unexpected(good.error());
     return submit(shell, call, {.body = std::move(edits)});

@@ -193,7 +193,12 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   Goal goal = goal_of_all(config, {id});
   goal.stopped = true;
   std::vector<ConfigEdit> stop{UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}}};
-  if (call.has("dry-run")) return submit(shell, call, {.body = std::move(stop), .goal = std::move(goal)});
+  if (call.has("dry-run")) {
+    return submit(
+        shell, call,
+        {.body = std::move(stop), .goal = std::move(goal), .based_on = (*view)->committed.position, .then = config});
+  }
+  if (auto safe = check_safe(shell, call, {.body = stop, .goal = goal}); !safe) return tl::unexpected(safe.error());
   std::optional<HeldInterrupt> held{std::in_place};
   // With its position no node takes it for an emergency: alone it could stop the service, and not start it again.
   auto stopped = send_change(shell, call, std::move(stop), false, {}, (*view)->committed.position);

@@ -7,6 +7,7 @@
 #include "cli/commands/suppose.hpp"
 #include "cli/render/outage.hpp"
 #include "cli/shell/config_file.hpp"
+#include "core/admin/admin.hpp"
 
 namespace duet::cli {
 
@@ -46,7 +47,7 @@ Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
     simulation.steps.push_back({"stop", item.id, place, "it is not in that configuration"});
     simulation.places.push_back({item.id, place, "", "it is not in that configuration"});
   }
-  ClusterState state = view.state;
+  ClusterState state = state_after_commit(view.effective, *config, view.state);
   auto not_fenced = suppose(shell, call, *config, state, simulation);
   if (!not_fenced) return tl::unexpected(not_fenced.error());
   add_outlook(view, *config, state, *not_fenced, simulation);

@@ -30,26 +30,24 @@ std::vector<std::string> to_stop(const ClusterView& view, const ClusterConfig& a
   return ids;
 }
 
-/// For a dry run: as asked, but what is to be stopped is still there, switched off.
-std::vector<ConfigEdit> edits_with_stops(const ClusterConfig& now, ClusterConfig asked,
-                                         const std::vector<std::string>& stops, std::vector<ConfigEdit> edits) {
-  for (const auto& id : stops) {
-    Primitive old = *now.primitive(id);
-    old.meta["target-role"] = "Stopped";
-    std::erase_if(asked.primitives, [&](const Primitive& item) { return item.id == id; });
-    asked.primitives.push_back(std::move(old));
-  }
-  auto stopping = edits_between(now, asked);
-  return stopping && !stops.empty() ? std::move(*stopping) : std::move(edits);
-}
-
-Outcome<void> confirm_deletion(Shell& shell, const std::vector<std::string>& plan, const ClusterConfig& now) {
+Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
+                               const ClusterConfig& now) {
   const auto gone = std::count_if(plan.begin(), plan.end(), [](const auto& line) { return line.starts_with('-'); });
   if (gone == 0) return {};
-  return confirm(
-      shell,
-      fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines"),
-      now.name);
+  const std::string what =
+      fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines");
+  if (!call.has("dry-run")) return confirm(shell, what, now.name);
+  if (!shell.yes && !shell.force) shell.warn("this needs --yes: " + what);
+  return {};
+}
+
+/// The dry run of a change that first stops `stops`.
+Outcome<Exit> preview_with_stops(Shell& shell, const Invocation& call, const std::vector<std::string>& stops,
+                                 const std::optional<ConfigPosition>& based_on, ClusterConfig asked) {
+  std::vector<ConfigEdit> edits;
+  edits.reserve(stops.size());
+  for (const std::string& id : stops) edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
+  return submit(shell, call, {.body = std::move(edits), .based_on = based_on, .then = std::move(asked)});
 }
 
 /// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
@@ -77,12 +75,8 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   const std::vector<std::string> stops = to_stop(**view, asked);
-  if (dry_run) {
-    return submit(shell, call, {.body = edits_with_stops(now, asked, stops, std::move(*edits)), .reviewed = true});
-  }
-
   if (ask) {
-    if (auto yes = confirm_deletion(shell, plan, now); !yes) return tl::unexpected(yes.error());
+    if (auto yes = confirm_deletion(shell, call, plan, now); !yes) return tl::unexpected(yes.error());
   }
   if (!stops.empty()) {
     if (call.has("safe")) {
@@ -91,6 +85,10 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
                       .fix = "leave out --safe to proceed"});
     }
     const auto possible = apply_edits(now, *edits, shell.yes || shell.force);
+    if (dry_run) {
+      if (!possible) shell.warn("this needs --yes: " + possible.error().what);
+      return preview_with_stops(shell, call, stops, based_on, std::move(asked));
+    }
     if (!possible) return failure(to_failure(possible.error()));
     auto stopped = stop_first(shell, call, stops, based_on);
     if (!stopped || *stopped != Exit::ok) return stopped;

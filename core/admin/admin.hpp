@@ -40,7 +40,20 @@ namespace duet {
 [[nodiscard]] std::string preview(const ClusterConfig& before, const ClusterConfig& after, const ClusterState& state,
                                   bool quorate = true);
 
-/// The same for `resource move`.
+/// The same for a command that first commits `stopping`, waits until the cluster is at rest, and then commits `after`.
+[[nodiscard]] std::string preview_in_steps(const ClusterConfig& before, const ClusterConfig& stopping,
+                                           const ClusterConfig& after, const ClusterState& state, bool quorate = true);
+
+/// The state right after `after` is committed: a resource with another agent or other parameters is to be restarted.
+[[nodiscard]] ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig& after,
+                                              ClusterState state);
+
+/// What keeps the resource from the target now: the move would take place when that ends, and nobody expects it any
+/// more. Colocated resources do not count, because they may be moved next.
+[[nodiscard]] std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterState& state,
+                                                 const MoveResource& move, bool quorate);
+
+/// The preview for `resource move`.
 [[nodiscard]] std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request,
                                   bool quorate = true);
 

@@ -8,6 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/model/members.hpp"
+#include "core/policy/failure.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 
@@ -74,7 +75,10 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
     if (!node || (now != is.end() && now->second == node)) continue;
     const std::string from = before.node_name(*node);
     if (now == is.end()) {
-      out += fmt::format("{} is deleted while it is active on {}\n", id, from);
+      const ResourceOnNode* on = result.end.find(id, *node);
+      const bool stopped = on != nullptr && on->activity == Activity::stopped;
+      out += stopped ? fmt::format("{} would be deleted\n", id)
+                     : fmt::format("{} is deleted while it is active on {}\n", id, from);
     } else if (!now->second) {
       out += fmt::format("{} would not run any more\n", id);
     } else {
@@ -90,7 +94,29 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
 }  // namespace
 
 std::string preview(const ClusterConfig& before, const ClusterConfig& after, const ClusterState& state, bool quorate) {
-  return describe(before, after, state, forecast({after, state, quorate, {}}), quorate);
+  const ClusterState committed = state_after_commit(before, after, state);
+  return describe(before, after, state, forecast({after, committed, quorate, {}}), quorate);
+}
+
+std::string preview_in_steps(const ClusterConfig& before, const ClusterConfig& stopping, const ClusterConfig& after,
+                             const ClusterState& state, bool quorate) {
+  const Forecast first = forecast({stopping, state, quorate, {}});
+  const ClusterState committed = state_after_commit(stopping, after, first.end);
+  Forecast both = forecast({after, committed, quorate, {}});
+  both.rounds.insert(both.rounds.begin(), first.rounds.begin(), first.rounds.end());
+  both.fences.insert(both.fences.begin(), first.fences.begin(), first.fences.end());
+  both.settled = both.settled && first.settled;
+  return describe(before, after, state, both, quorate);
+}
+
+ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig& after, ClusterState state) {
+  for (const Primitive& now : after.primitives) {
+    const Primitive* was = before.primitive(now.id);
+    const auto resource = state.resources.find(now.id);
+    if (was == nullptr || resource == state.resources.end()) continue;
+    if (was->agent != now.agent || was->parameters != now.parameters) forget_changed(resource->second);
+  }
+  return state;
 }
 
 std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request, bool quorate) {

@@ -67,6 +67,10 @@ bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& requ
   // Probes have to follow the end of a maintenance, and beside another node only the stream can ask for them (S11).
   const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
   if (maintained(effective_) && !maintained(edited) && present_nodes(state_).size() > 1) return false;
+  if (request.dry_run) {
+    dry_run(client, edits);
+    return true;
+  }
   // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
   AdminReply reply;
   reply.position = chain_.committed().position;

@@ -21,31 +21,6 @@ namespace {
 
 constexpr Duration answer_within = 30s;  ///< L8
 
-/// What keeps it from there now: the move would take place when that ends, and nobody expects it any more. Its company
-/// may be moved next.
-std::optional<Error> move_obstacle(const PolicyInput& input, const MoveResource& move) {
-  const Plan plan = make_plan(input);
-  const std::vector<ObjectId> members = primitives_of(input.config, move.id);
-  for (const ObjectId& id : members) {
-    const auto& verdicts = plan.placement.at(id).verdicts;
-    const auto there = verdicts.find(move.target);
-    if (there == verdicts.end() || there->second.allowed) continue;
-    // A later member draws its group away from there only if it can run elsewhere.
-    const bool elsewhere =
-        std::any_of(verdicts.begin(), verdicts.end(), [](const auto& item) { return item.second.allowed; });
-    if (id != members.front() && !elsewhere) continue;
-    for (const Why& why : there->second.why) {
-      if (why.rule == "colocation" || why.rule == "disabled") continue;
-      const auto& fixes = there->second.fix;
-      return Error{Errc::refused,
-                   fmt::format("{} cannot run on {}: {}", id, input.config.node_name(move.target), why.text),
-                   {},
-                   fixes.size() == 1 ? fixes.front() : fmt::format("duet why {}", id)};
-    }
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 void NodeCore::Impl::handle(const AdminAsked& event) {
@@ -61,18 +36,24 @@ void NodeCore::Impl::handle(const AdminAsked& event) {
 }
 
 void NodeCore::Impl::ask_edit(std::uint64_t client, const AdminRequest& request, const std::vector<ConfigEdit>& edits) {
-  if (request.dry_run) return dry_run(client, edits);
   auto obstacle = commit_obstacle();
   if (!obstacle && !can_send()) {
     obstacle = Error{Errc::no_quorum, "there is no connection to corosync", {}, "systemctl start corosync"};
   }
   // A mistake is told here already, even when no commit is possible. But the other node may have acknowledged what is
   // only prepared here, or more if this one was away: so "unchanged" goes the way of a change (S21).
-  const auto edited = changed_by(request, effective_, chain_.committed().unconfirmed);
+  // A dry run meets the same refusals, but shows a change that needs --yes instead of asking for it.
+  const auto edited = request.dry_run ? apply_edits(effective_, edits, true)
+                                      : changed_by(request, effective_, chain_.committed().unconfirmed);
+  if (request.dry_run && !edited) return answer_error(client, edited.error());
   const bool mistake = !edited && edited.error().code != Errc::unchanged;
   if (mistake && (obstacle || !state_.prepared)) return answer_error(client, edited.error());
   if (encode(StreamMessage{identity_.id, me_, 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return answer_error(client, {Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"});
+  }
+  if (!obstacle && request.dry_run) {
+    auto running = running_obstacle(*edited);
+    return running ? answer_error(client, std::move(*running)) : dry_run(client, edits);
   }
   if (!obstacle) return propose_for(client, request);
   if (!try_override(client, request, edited ? *edited : effective_)) answer_error(client, std::move(*obstacle));
@@ -227,7 +208,7 @@ void NodeCore::Impl::ask_action(std::uint64_t client, const AdminRequest& reques
   if (const auto* stop = std::get_if<StopFencing>(&action)) return stop_fencing(client, request, stop->target);
   if (std::holds_alternative<GiveUpBranch>(action)) return give_up_branch(client, request);
   if (const auto* move = std::get_if<MoveResource>(&action)) {
-    auto obstacle = move_obstacle(PolicyInput{effective_, state_, may_decide(), {}}, *move);
+    auto obstacle = move_obstacle(effective_, state_, *move, may_decide());
     if (obstacle) return answer_error(client, std::move(*obstacle));
   }
   if (const auto* fence = std::get_if<FenceNode>(&action)) {

@@ -640,7 +640,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	requested state cannot be reached, exit immediately and print the reason.
 
 *--dry-run*
-	Show what would happen without changing anything. With *--brief*, list only the ids of the affected resources.
+	Show what would happen, including restarts, without changing anything. A change that would be refused fails with the
+	same error; one that only needs *--yes* is shown with a warning. With *--brief*, list only the ids of the affected
+	resources.
 
 *--confirm-within*=_T_
 	Make the change provisional: after _T_ (5min, 30s) it is rolled back on both nodes unless you run *duet confirm*.

@@ -503,9 +503,8 @@ TEST_CASE("daemon status: duet-admind runs or not, apart from duetd", "[cli][sta
 TEST_CASE("dry run: shows the daemon's preview of edits and asks for nothing else", "[cli][dry-run]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  for (const auto* line :
-       {"node standby server1", "resource disable VIP", "resource delete VIP", "resource create V Dummy",
-        "stonith create v fence_xvm", "property set maintenance-mode=true"}) {
+  for (const auto* line : {"node standby server1", "resource disable VIP", "resource create V Dummy",
+                           "stonith create v fence_xvm", "property set maintenance-mode=true"}) {
     CAPTURE(line);
     daemon.requests.clear();
     const auto done = duet(daemon, std::string{line} + " --dry-run");
@@ -514,6 +513,11 @@ TEST_CASE("dry run: shows the daemon's preview of edits and asks for nothing els
     REQUIRE(daemon.requests.size() == 1);
     CHECK(daemon.requests[0].dry_run);
   }
+  daemon.requests.clear();
+  CHECK(duet(daemon, "resource delete VIP --dry-run").out ==
+        "Stop haproxy server1\nStop VIP server1\nStart haproxy server1\nVIP would be deleted\nNothing was changed.\n");
+  REQUIRE(daemon.requests.size() == 1);
+  CHECK(daemon.requests[0].dry_run);
   CHECK(duet(daemon, "node standby server1 --dry-run --brief").out == "VIP\n");
   CHECK(duet(daemon, "node standby server1 --dry-run --output-format=json")
             .out.find(R"("preview":["Stop VIP server1","Start VIP server4"])") != std::string::npos);
@@ -547,6 +551,9 @@ TEST_CASE("dry run: an action never reaches the daemon", "[cli][dry-run]") {
         "VIP would move from server1 to server4\nhaproxy would move from server1 to server4\n"
         "Nothing was changed.\n");
   CHECK(duet(daemon, "stonith fence server4 --off --dry-run").out == "Fence server4 (off)\nNothing was changed.\n");
+  daemon.view.state.nodes[server4].membership = Membership::absent;
+  daemon.view.fencing.emplace_back().target = server4;
+  daemon.view.state.fork = "two branches";
   CHECK(duet(daemon, "stonith confirm server4 --dry-run").code == 0);
   CHECK(duet(daemon, "stonith cancel server4 --dry-run").code == 0);
   CHECK(duet(daemon, "config adopt --dry-run").code == 0);

@@ -66,8 +66,8 @@ TEST_CASE("rollback: what runs and goes is stopped first", "[cli][rollback]") {
   run_on(daemon.view, "web", server1);
   CHECK(duet(daemon, "rollback 1 --safe").code == 107);
   CHECK(daemon.requests.empty());
-  CHECK(duet(daemon, "rollback 1 --dry-run").code == 0);
-  CHECK(edit_of<UpdateResource>(daemon, 0, 0).meta.empty());  // VIP; web is switched off, not deleted
+  CHECK_THAT(duet(daemon, "rollback 1 --dry-run").out,
+             Contains("Stop web server1\n") && Contains("web would be deleted\n") && Contains("Start VIP server1\n"));
   for (const auto& edit : std::get<std::vector<ConfigEdit>>(daemon.requests.at(0).body)) {
     CHECK_FALSE(std::holds_alternative<DeleteObjects>(edit));
   }

@@ -40,6 +40,22 @@ TEST_CASE("preview: nothing is said to happen when nothing would", "[admin]") {
   CHECK(preview(sample(), after, running_on_first()) == "Nothing would start, stop or move.\n");
 }
 
+TEST_CASE("preview: new parameters restart the resource and what depends on it", "[admin]") {
+  const ClusterConfig after = good(sample(), UpdateResource{"VIP", {{"nic", "eth7"}}, {}, {}});
+  const std::string text = preview(sample(), after, running_on_first());
+  CHECK(text.starts_with("Stop haproxy server1\nStop VIP server1\nStart VIP server"));
+  CHECK(text.find("Start haproxy server") != std::string::npos);
+  CHECK(text.find("solo") == std::string::npos);
+}
+
+TEST_CASE("preview: deleting the first member of a group restarts the others", "[admin]") {
+  const ClusterConfig stopping = good(sample(), UpdateResource{"VIP", {}, {{"target-role", "Stopped"}}, {}});
+  const ClusterConfig after = good(sample(), DeleteObjects{{"VIP"}, false});
+  const std::string text = preview_in_steps(sample(), stopping, after, running_on_first());
+  CHECK(text.starts_with("Stop haproxy server1\nStop VIP server1\nStart haproxy server"));
+  CHECK(text.find("VIP would be deleted\n") != std::string::npos);
+}
+
 TEST_CASE("preview: a service that would stay down, and why", "[admin][S18]") {
   const auto after = apply_edit(sample(), DeleteObjects{{"vmfence"}, false}, true);
   REQUIRE(after);

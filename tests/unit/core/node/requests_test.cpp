@@ -98,6 +98,34 @@ TEST_CASE("requests: a dry run tells what would happen and changes nothing", "[n
   CHECK(pair.node(n1).core->committed().position == before);
 }
 
+TEST_CASE("requests: a dry run meets the refusals of the real change", "[node]") {
+  Pair pair;
+  pair.meet();
+  pair.tutorial();
+  const auto dry_run = [&](ConfigEdit edit) {
+    AdminRequest request;
+    request.dry_run = true;
+    request.body = std::vector<ConfigEdit>{std::move(edit)};
+    const auto client = pair.ask(n1, request);
+    REQUIRE(pair.node(n1).answers.contains(client));
+    return pair.node(n1).answers[client];
+  };
+  const AdminReply running = dry_run(DeleteObjects{{"VIP"}, false});
+  REQUIRE(running.error);
+  CHECK(running.error->what.starts_with("'VIP' may be running"));
+
+  pair.fence_works = false;
+  pair.alone(n4);
+  pair.alone(n1);
+  const AdminReply alone = dry_run(UpdateResource{"VIP", {}, {{"priority", "7"}}, {}});
+  REQUIRE(alone.error);
+  CHECK(alone.error->code == Errc::no_quorum);
+  const AdminReply emergency = dry_run(UpdateResource{"VIP", {}, {{"target-role", "Stopped"}}, {}});
+  CHECK_FALSE(emergency.error);
+  CHECK_FALSE(emergency.preview.empty());
+  CHECK(pair.node(n1).disk.overrides.empty());
+}
+
 TEST_CASE("requests: a mistake is refused with its reason and changes nothing", "[node][S21]") {
   Pair pair;
   pair.meet();

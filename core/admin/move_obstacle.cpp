@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Why a move is refused: asked by duetd for the request, and by the command line for its dry run.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/admin/admin.hpp"
+#include "core/model/members.hpp"
+#include "core/policy/plan.hpp"
+
+namespace duet {
+
+std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterState& state, const MoveResource& move,
+                                   bool quorate) {
+  const Plan plan = make_plan({config, state, quorate, {}});
+  const std::vector<ObjectId> members = primitives_of(config, move.id);
+  for (const ObjectId& id : members) {
+    const auto& verdicts = plan.placement.at(id).verdicts;
+    const auto there = verdicts.find(move.target);
+    if (there == verdicts.end() || there->second.allowed) continue;
+    // A later member draws its group away from there only if it can run elsewhere.
+    const bool elsewhere =
+        std::any_of(verdicts.begin(), verdicts.end(), [](const auto& item) { return item.second.allowed; });
+    if (id != members.front() && !elsewhere) continue;
+    for (const Why& why : there->second.why) {
+      if (why.rule == "colocation" || why.rule == "disabled") continue;
+      const auto& fixes = there->second.fix;
+      return Error{Errc::refused,
+                   fmt::format("{} cannot run on {}: {}", id, config.node_name(move.target), why.text),
+                   {},
+                   fixes.size() == 1 ? fixes.front() : fmt::format("duet why {}", id)};
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace duet
