@@ -17,7 +17,7 @@ duet_library(cli LAYER 7
     commands/table_agents.cpp commands/table_cluster.cpp commands/table_constraint.cpp commands/table_general.cpp
     commands/table_node.cpp commands/table_placement.cpp commands/table_resource.cpp commands/table_status.cpp
     commands/table_stonith.cpp commands/topics.cpp commands/uidgid.cpp commands/utilization.cpp commands/wait.cpp
-    commands/change_review.cpp commands/duplicates.cpp commands/known_config.cpp
+    commands/change_review.cpp commands/duplicates.cpp commands/known_config.cpp commands/object_checks.cpp
     commands/whole_config.cpp grammar/help.cpp grammar/options.cpp grammar/parse.cpp grammar/words.cpp
     render/agent_json.cpp render/cib_xml.cpp render/config_commands.cpp render/config_json.cpp render/config_text.cpp
     render/constraint_json.cpp render/constraint_text.cpp render/corosync_text.cpp render/difference.cpp

@@ -7,9 +7,11 @@
 #include "cli/agents/catalog.hpp"
 #include "cli/commands/agent_check.hpp"
 #include "cli/commands/change.hpp"
+#include "cli/commands/change_review.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/commands/machine_check.hpp"
+#include "cli/commands/object_checks.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/difference.hpp"
 #include "core/base/duration_text.hpp"
@@ -20,10 +22,6 @@
 namespace duet::cli {
 
 namespace {
-
-bool checks_parameters(const Shell& shell, const Invocation& call) {
-  return !shell.force && call.value("skip-check") != "parameters";
-}
 
 /// The group and the place in it, from `--group` or the keyword.
 Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const ResourceWords& words) {
@@ -37,15 +35,6 @@ Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const Res
   if (before && after) return usage_failure("--before and --after cannot be used together");
   if (auto good = check_id(*group, "group"); !good) return tl::unexpected(good.error());
   return std::optional{GroupPlace{*group, before, after}};
-}
-
-/// W02
-void warn_if_enabled(Shell& shell, const AgentRef& agent, const std::string& node) {
-  if (agent.standard != "systemd" && agent.standard != "service") return;
-  const std::string unit = unit_file_name(agent.type);
-  if (!shell.machine().unit_enabled(unit)) return;
-  shell.warn(fmt::format("{} is enabled at boot on {}", unit, node), fmt::format("systemctl disable {}", agent.type),
-             "W02");
 }
 
 bool bound(const ClusterConfig& config, const std::string& a, const std::string& b) {
@@ -99,14 +88,8 @@ Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Pr
 /// Resource, its operations checked and completed, from what was typed.
 Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view,
                                    ResourceWords& words) {
-  auto resolved = resolve_agent(shell.agents(), call.args[1], view.node_name);
+  auto resolved = resolve_resource_agent(shell, call.args[1], view);
   if (!resolved) return tl::unexpected(resolved.error());
-  if (const auto at = unit_file_name(resolved->agent.type).find("@.");
-      resolved->agent.standard == "systemd" && at != std::string::npos) {
-    return usage_failure(
-        fmt::format("{} is a template unit", cited(resolved->agent.type)),
-        fmt::format("name an instance, such as systemd:{}", std::string{resolved->agent.type}.insert(at + 1, "main")));
-  }
   Primitive primitive;
   primitive.id = call.args[0];
   primitive.agent = resolved->agent;
@@ -121,7 +104,7 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
   }
   if (auto secrets = read_secrets(shell, words.parameters); !secrets) return tl::unexpected(secrets.error());
   std::vector<std::string> warnings;
-  if (checks_parameters(shell, call)) {
+  if (!skips_check(shell, call, "parameters")) {
     const ParameterCheck check{*metadata, primitive.agent.text(), primitive.id};
     if (auto good = check_parameters(check, words.parameters, warnings); !good) return tl::unexpected(good.error());
   }
@@ -216,7 +199,7 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
     return usage_failure(fmt::format("group {} has no parameters or operations", id), "only meta name=value");
   }
-  if (primitive != nullptr && !words.parameters.empty() && checks_parameters(shell, call)) {
+  if (primitive != nullptr && !words.parameters.empty() && !skips_check(shell, call, "parameters")) {
     auto metadata = shell.agents().metadata(primitive->agent);
     if (!metadata) return tl::unexpected(metadata.error());
     Attributes merged = primitive->parameters;

@@ -122,7 +122,7 @@ constexpr std::array node_table{
     Command{.words = "apply",
             .synopsis = "-f FILE|- [--prune]",
             .summary = "Apply a configuration file in one commit. Applying it again changes nothing.",
-            .options = "prune",
+            .options = "prune no-proof",
             .examples = "apply -f cluster.json --dry-run | what would be added (+), changed (~), deleted (-)\n"
                         "apply -f cluster.json\n"
                         "apply -f cluster.json --prune --yes | also delete objects that are not in the file",
@@ -150,7 +150,7 @@ constexpr std::array node_table{
     Command{.words = "config restore",
             .synopsis = "FILE",
             .summary = "Restore a saved configuration. Same as 'duet apply --prune'.",
-            .options = "local",
+            .options = "local no-proof",
             .examples = "config restore cluster.json --dry-run\nconfig restore cluster.json --yes",
             .exits = "0 done or unchanged   65 invalid file   107 objects would be deleted: needs --yes",
             .kind = Kind::change,
@@ -161,6 +161,7 @@ constexpr std::array node_table{
             .also = "config checkpoint restore",
             .synopsis = "N",
             .summary = "Restore the configuration of commit N as a new commit.",
+            .options = "no-proof",
             .examples = "rollback 12 --dry-run | what would change, start and stop\nrollback 12\n"
                         "rollback 12 --confirm-within=5min | undone after 5 minutes unless you run 'duet confirm'",
             .exits = "0 done or unchanged   105 no such commit",

@@ -9,6 +9,7 @@
 #include "cli/commands/declared.hpp"
 #include "cli/commands/deleting.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/object_checks.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
@@ -74,6 +75,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   // What will be refused is refused before anything was stopped.
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
+  if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
   const std::vector<std::string> stops = to_stop(**view, asked);
   if (ask) {
     if (auto yes = confirm_deletion(shell, call, plan, now); !yes) return tl::unexpected(yes.error());

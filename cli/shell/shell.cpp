@@ -97,7 +97,7 @@ tl::unexpected<Failure> cannot_be_taken_back() {
 }  // namespace
 
 Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& waiting) {
-  if (confirm_within) return cannot_be_taken_back();
+  if (confirm_within && !std::holds_alternative<DescribeNodes>(body)) return cannot_be_taken_back();
   const Instant begin = machine_.now();
   auto result = setup_->call(std::move(body), waiting);
   if (debug) {
@@ -163,8 +163,12 @@ Outcome<std::string> Shell::keep_secret(const std::string& value) {
 }
 
 Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& options) {
-  if (confirm_within && std::holds_alternative<ClusterAction>(request.body)) return cannot_be_taken_back();
-  request.confirm_within = confirm_within;
+  const auto* action = std::get_if<ClusterAction>(&request.body);
+  if (action == nullptr) {
+    request.confirm_within = confirm_within;
+  } else if (confirm_within && !std::holds_alternative<TryDevice>(*action)) {  // a trial changes nothing
+    return cannot_be_taken_back();
+  }
   if (!request.dry_run && !is_file_) {  // a preview goes no further than the duetd of this node
     auto replaced = replace_secrets(request, [this](const std::string& value) { return keep_secret(value); });
     if (!replaced) return tl::unexpected(replaced.error());

@@ -467,6 +467,9 @@ An _AGENT_ is one of these:
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values. A running resource is stopped before it is deleted.
 
+	New and changed resources and fence devices are checked, and the devices tested, as by *create* and *update*;
+	*--skip-check*, *--no-proof* and *--force* apply. The same holds for *config restore* and *rollback*.
+
 *duet config backup* [_FILE_]
 	Save the configuration, without its secrets. _FILE_ is replaced atomically. A node that is not in the cluster saves the
 	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
