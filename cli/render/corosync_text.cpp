@@ -85,6 +85,11 @@ CorosyncModel corosync_model(const setup::ConfEntry& conf) {
       if (entry.kind == setup::ConfEntry::Kind::section && entry.name == "interface") take_link(model, entry);
     }
   }
+  if (value_of(conf, "totem.secauth") == "on") {
+    OptionPairs& crypto = model.options[OptionGroup::crypto];
+    if (value_of(conf, "totem.crypto_cipher").empty()) crypto.emplace_back("cipher", "aes256");
+    if (value_of(conf, "totem.crypto_hash").empty()) crypto.emplace_back("hash", "sha256");
+  }
   for (const auto* section : setup::find_sections(conf, "quorum")) {
     for (const auto& entry : section->entries) {
       if (entry.kind == setup::ConfEntry::Kind::option) sort_in(model, entry, true);
@@ -145,8 +150,15 @@ std::string corosync_command(const CorosyncModel& model) {
     text += pairs_words(found->second);
   };
   add(OptionGroup::transport, false);
-  for (const auto& [number, pairs] : model.links)
-    text += fmt::format(" link linknumber={}{}", number, pairs_words(pairs));
+  for (const auto& [number, pairs] : model.links) {
+    // `cluster setup` numbers the links from 0 in the order of the addresses, whatever gaps this file has.
+    std::ptrdiff_t position = number;
+    if (!model.nodes.empty()) {
+      const auto& addresses = model.nodes.front().addresses;
+      position = std::distance(addresses.begin(), addresses.lower_bound(number));
+    }
+    text += fmt::format(" link linknumber={}{}", position, pairs_words(pairs));
+  }
   for (const auto group : shown_groups) {
     if (group != OptionGroup::transport) add(group, true);
   }

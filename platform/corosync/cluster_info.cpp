@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/base/limits.hpp"
 #include "platform/corosync/cmap.hpp"
 
 namespace duet::corosync {
@@ -15,6 +16,14 @@ namespace {
 constexpr unsigned max_positions = 32;
 
 constexpr const char* fix_nodelist = "give every node in the nodelist of corosync.conf its own nodeid and a name";
+
+/// Links may have any numbers; link 0 need not exist.
+std::optional<std::string> first_address(const Cmap& map, const std::string& node_prefix) {
+  for (std::size_t link = 0; link < limits::links; ++link) {
+    if (auto address = map.text(fmt::format("{}ring{}_addr", node_prefix, link))) return address;
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -34,13 +43,15 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   info.self = self;
   info.name = map.text("totem.cluster_name").value_or("");
   info.former_names = map.text("duet.former_names").value_or("");
-  info.cipher = map.text("totem.crypto_cipher").value_or("none");
-  info.hash = map.text("totem.crypto_hash").value_or("none");
+  // As corosync.conf(5) says: secauth chooses the defaults, and the crypto_* options override them.
+  const bool secauth = map.text("totem.secauth") == "on";
+  info.cipher = map.text("totem.crypto_cipher").value_or(secauth ? "aes256" : "none");
+  info.hash = map.text("totem.crypto_hash").value_or(secauth ? "sha256" : "none");
   info.token = std::chrono::milliseconds{map.number("runtime.config.totem.token").value_or(0)};
   info.consensus = std::chrono::milliseconds{map.number("runtime.config.totem.consensus").value_or(0)};
   for (unsigned position = 0; position < max_positions; ++position) {
     const std::string prefix = fmt::format("nodelist.node.{}.", position);
-    const auto address = map.text(prefix + "ring0_addr");
+    const auto address = first_address(map, prefix);
     if (!address) continue;
     const auto id = map.number(prefix + "nodeid");
     if (!id || *id == 0) return fail(Errc::invalid_config, "node " + *address, "has no nodeid", fix_nodelist);
