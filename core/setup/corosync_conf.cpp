@@ -36,7 +36,8 @@ CorosyncNode node_of(const ConfEntry& section) {
     const auto [end, code] = std::from_chars(value.data(), value.data() + value.size(), id);
     if (entry.name == "nodeid" && code == std::errc{} && end == value.data() + value.size()) node.id = id;
   }
-  if (node.name.empty() && !node.addresses.empty()) node.name = node.addresses.begin()->second;
+  node.named = !node.name.empty();
+  if (!node.named && !node.addresses.empty()) node.name = node.addresses.begin()->second;
   return node;
 }
 

@@ -23,9 +23,10 @@ inline constexpr std::size_t cluster_name_max = 64;  ///< as other names that ad
 inline constexpr std::string_view former_names = "duet.former_names";
 
 struct CorosyncNode {
-  std::string name;                           ///< without one in the file: the address of link 0
+  std::string name;                           ///< without one in the file: its first address
   std::uint32_t id = 0;                       ///< 0: not set, or no number
   std::map<unsigned, std::string> addresses;  ///< by link
+  bool named = false;                         ///< the file gives it a name
 };
 
 /// In the order of the file.

@@ -102,6 +102,11 @@ Result<void> check_links(const ConfEntry& conf) {
   std::set<std::string> seen;
   std::map<unsigned, xvm::Family> families;
   const auto nodes = nodes_of(conf);
+  if (links_of(conf).size() > 1 && !std::ranges::all_of(nodes, &CorosyncNode::named)) {
+    return fail(Errc::invalid_argument, "a node has no name in corosync.conf",
+                "corosync refuses more than one link unless every node has one",
+                "add name: to each node in /etc/corosync/corosync.conf, then: duet cluster sync");
+  }
   for (const unsigned link : links_of(conf)) {
     for (const CorosyncNode& node : nodes) {
       const auto found = node.addresses.find(link);

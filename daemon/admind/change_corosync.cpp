@@ -43,7 +43,7 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
         {Errc::refused, "corosync.conf was modified while this command was running", "", "run the command again"});
   }
   const std::string_view conf = wanted.conf.empty() ? file->content.view() : wanted.conf;
-  const auto names = names_in(conf);
+  const auto names = names_in(tools.nodes, conf);
   if (!names) return failed(names.error());
   // The key goes along each time: a node that is new, or was installed anew, has none yet.
   auto key =

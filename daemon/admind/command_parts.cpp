@@ -21,11 +21,12 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
   return fail(Errc::not_found, nodes.self() + " is not in a cluster", "", "duet cluster setup NAME NODE NODE");
 }
 
-Result<std::vector<std::string>> names_in(std::string_view text) {
+Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view text) {
   const auto conf = setup::read_conf(text);
   if (!conf) return tl::unexpected{conf.error()};
   std::vector<std::string> names;
-  for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) names.push_back(node.name);
+  for (const setup::CorosyncNode& node : setup::nodes_of(*conf))
+    names.push_back(node.named ? node.name : nodes.name_at(node.name));
   return names;
 }
 
@@ -34,7 +35,7 @@ Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vecto
   if (!all) return std::vector{nodes.self()};
   const auto file = own_corosync_conf(nodes);
   if (!file) return tl::unexpected{file.error()};
-  return names_in(file->content.view());
+  return names_in(nodes, file->content.view());
 }
 
 std::optional<Error> sum_up(const std::vector<NodeOutcome>& outcomes, const std::string& failure) {

@@ -53,7 +53,7 @@ struct Tools {
 /// corosync.conf of this machine. Error: not_found if it is in no cluster.
 [[nodiscard]] Result<FileState> own_corosync_conf(Nodes& nodes);
 /// Names in a corosync.conf.
-[[nodiscard]] Result<std::vector<std::string>> names_in(std::string_view conf);
+[[nodiscard]] Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view conf);
 /// `names`; with `all` those of this machine's corosync.conf; else this machine.
 [[nodiscard]] Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vector<std::string>& names,
                                                                 bool all);

@@ -7,6 +7,7 @@
 #include "daemon/admind/exchange.hpp"
 #include "daemon/admind/facts.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/corosync/cluster_info.hpp"
 #include "platform/tls/client.hpp"
 
 namespace duet::admind {
@@ -18,6 +19,15 @@ std::string ConnectedNodes::self() const {
 bool ConnectedNodes::is_self(const std::string& name) const {
   const auto node = memory_.find(name);
   return node ? node->fingerprint == identity_.fingerprint() : same_host(name, self());
+}
+
+std::string ConnectedNodes::name_at(const std::string& address) const {
+  if (memory_.find(address) || !corosync::node_name(std::nullopt, address).empty()) return address;
+  for (const KnownNode& node : memory_.nodes()) {
+    if (std::ranges::count(node.addresses, address) > 0) return node.name;
+  }
+  const std::string name = corosync::host_name_at(address);
+  return name.empty() ? address : name;
 }
 
 NodeAnswer ConnectedNodes::ask(const std::string& name, const NodeRequestBody& request, Duration limit) {

@@ -20,6 +20,7 @@ class ConnectedNodes final : public Nodes {
   NodeAnswer ask(const std::string& node, const NodeRequestBody& request, Duration limit) override;
   [[nodiscard]] std::string self() const override;
   [[nodiscard]] bool is_self(const std::string& node) const override;
+  [[nodiscard]] std::string name_at(const std::string& address) const override;
 
  private:
   NodeAnswer ask_other(const KnownNode& node, const NodeRequestBody& request, Duration limit) const;

@@ -23,6 +23,8 @@ class Nodes {
   /// The name of this machine, as hostname(1) says; an administrator may have given it another one.
   [[nodiscard]] virtual std::string self() const = 0;
   [[nodiscard]] virtual bool is_self(const std::string& node) const = 0;
+  /// What to call a node that corosync.conf gives only this address.
+  [[nodiscard]] virtual std::string name_at(const std::string& address) const { return address; }
 };
 
 class Progress {

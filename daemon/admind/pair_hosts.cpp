@@ -120,7 +120,8 @@ Result<std::vector<HostAddress>> hosts_of_cluster(Nodes& nodes) {
   if (!conf) return tl::unexpected{conf.error()};
   std::vector<HostAddress> hosts;
   for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
-    hosts.push_back({node.name, node.addresses.empty() ? std::string{} : node.addresses.begin()->second, 0});
+    const std::string name = node.named ? node.name : nodes.name_at(node.name);
+    hosts.push_back({name, node.addresses.empty() ? std::string{} : node.addresses.begin()->second, 0});
   }
   return hosts;
 }

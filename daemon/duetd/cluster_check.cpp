@@ -57,4 +57,25 @@ std::string names_differ(const corosync::ClusterInfo& info, const StoreImage& im
   return {};
 }
 
+std::vector<Node> stored_nodes(const StoreImage& image) {
+  const ClusterConfig* const config = committed(image);
+  return config == nullptr ? std::vector<Node>{} : config->nodes;
+}
+
+corosync::ClusterInfo with_node_names(corosync::ClusterInfo info, const std::vector<Node>& known,
+                                      const std::function<std::string(const std::string&)>& host_name_at) {
+  for (auto& node : info.nodes) {
+    if (!node.name.empty()) continue;
+    const auto stored = std::ranges::find(known, node.id, &Node::id);
+    const std::string name = stored != known.end() ? stored->name : host_name_at(node.address);
+    const bool taken = std::ranges::count(info.nodes, name, &corosync::ClusterInfo::Node::name) > 0;
+    if (!name.empty() && !taken) {
+      node.name = name;
+    } else {
+      node.name = node.address.find(':') == std::string::npos ? node.address : fmt::format("node{}", node.id.get());
+    }
+  }
+  return info;
+}
+
 }  // namespace duet

@@ -155,7 +155,10 @@ void Driver::feed(Event event) {
   handlers_.changed();
 }
 
-void Driver::opened(const corosync::ClusterInfo& info, const corosync::VoteSettings& votes) {
+void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes) {
+  std::vector<Node> known = stored_nodes(stored_);
+  for (const auto& node : info_.nodes) known.push_back({node.id, node.name, {}});  // when corosync has restarted
+  const corosync::ClusterInfo info = with_node_names(listed, known, corosync::host_name_at);
   votes_ = votes;
   refused_.clear();
   if (!core_) {

@@ -60,7 +60,7 @@ class Driver {
  private:
   struct Performer;
   void feed(Event event);
-  void opened(const corosync::ClusterInfo& info, const corosync::VoteSettings& votes);
+  void opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes);
   void make_core(const corosync::ClusterInfo& info, StoreImage image);
   [[nodiscard]] bool same_cluster(const corosync::ClusterInfo& info) const;
   void view_changed(const corosync::View& view);

@@ -3,8 +3,16 @@
 #include "platform/corosync/cluster_info.hpp"
 
 #include <fmt/format.h>
+#include <ifaddrs.h>
+#include <netdb.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <array>
+#include <climits>
+#include <future>
+#include <memory>
+#include <thread>
 
 #include "core/base/limits.hpp"
 #include "platform/corosync/cmap.hpp"
@@ -25,12 +33,54 @@ std::optional<std::string> first_address(const Cmap& map, const std::string& nod
   return std::nullopt;
 }
 
+using SocketAddress = std::shared_ptr<addrinfo>;
+
+/// Null if the text is not a numeric address.
+SocketAddress numeric_address(const std::string& text) {
+  addrinfo hints{};
+  hints.ai_flags = AI_NUMERICHOST;
+  addrinfo* found = nullptr;
+  if (getaddrinfo(text.c_str(), nullptr, &hints, &found) != 0) return nullptr;
+  return {found, &freeaddrinfo};
+}
+
+std::string name_of_socket(const sockaddr* address, int flags) {
+  const socklen_t size = address->sa_family == AF_INET ? sizeof(sockaddr_in) : sizeof(sockaddr_in6);
+  std::array<char, NI_MAXHOST> name{};
+  return getnameinfo(address, size, name.data(), name.size(), nullptr, 0, flags) == 0 ? name.data() : "";
+}
+
+bool is_own_address(const sockaddr* address) {
+  ifaddrs* all = nullptr;
+  if (getifaddrs(&all) != 0) return false;
+  const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> owner{all, &freeifaddrs};
+  const std::string wanted = name_of_socket(address, NI_NUMERICHOST);
+  for (const ifaddrs* own = all; own != nullptr; own = own->ifa_next) {
+    if (own->ifa_addr == nullptr || own->ifa_addr->sa_family != address->sa_family) continue;
+    if (name_of_socket(own->ifa_addr, NI_NUMERICHOST) == wanted) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
-Result<std::string> node_name(const std::optional<std::string>& name, const std::string& address) {
-  if (name) return *name;
-  if (address.find(':') == std::string::npos) return address;
-  return fail(Errc::invalid_config, "node " + address, "has no name, and an IPv6 address cannot be one", fix_nodelist);
+std::string node_name(const std::optional<std::string>& name, const std::string& address) {
+  return name.value_or(numeric_address(address) ? "" : address);
+}
+
+std::string host_name_at(const std::string& address) {
+  const SocketAddress socket = numeric_address(address);
+  std::array<char, HOST_NAME_MAX + 1> buffer{};
+  if (!socket || gethostname(buffer.data(), buffer.size() - 1) != 0) return {};
+  std::string own = buffer.data();
+  if (is_own_address(socket->ai_addr)) return own;
+  // The resolver has no time limit of its own that a caller could set, and the other node waits for this one's hello.
+  std::packaged_task<std::string()> lookup{[socket] { return name_of_socket(socket->ai_addr, NI_NAMEREQD); }};
+  auto answer = lookup.get_future();
+  std::thread{std::move(lookup)}.detach();
+  if (answer.wait_for(1s) != std::future_status::ready) return {};
+  const std::string name = answer.get();
+  return own.find('.') == std::string::npos ? name.substr(0, name.find('.')) : name;
 }
 
 const ClusterInfo::Node* ClusterInfo::node(NodeId id) const {
@@ -58,9 +108,7 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
     if (info.node(NodeId{*id}) != nullptr) {
       return fail(Errc::invalid_config, fmt::format("nodeid {}", *id), "is given to two nodes", fix_nodelist);
     }
-    auto name = node_name(map.text(prefix + "name"), *address);
-    if (!name) return tl::unexpected{name.error()};
-    info.nodes.push_back({NodeId{*id}, std::move(*name), *address});
+    info.nodes.push_back({NodeId{*id}, node_name(map.text(prefix + "name"), *address), *address});
   }
   std::sort(info.nodes.begin(), info.nodes.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   if (info.node(self) == nullptr) {

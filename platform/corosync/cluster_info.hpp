@@ -17,7 +17,7 @@ class Cmap;
 struct ClusterInfo {
   struct Node {
     NodeId id;
-    std::string name;  ///< nodelist's name, else its first address
+    std::string name;  ///< see node_name()
     std::string address;
     friend bool operator==(const Node&, const Node&) = default;
   };
@@ -37,7 +37,11 @@ struct ClusterInfo {
 /// Error: Errc::invalid_config if a node has no id, two have the same, or this node is not in the list (A10).
 [[nodiscard]] Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self);
 
-/// Name of a node of the nodelist: its own, else its first address if that can be one. Error: invalid_config.
-[[nodiscard]] Result<std::string> node_name(const std::optional<std::string>& name, const std::string& address);
+/// Name of a node of the nodelist: its own, else its first address if that is a host name, else empty.
+[[nodiscard]] std::string node_name(const std::optional<std::string>& name, const std::string& address);
+
+/// The host name of the machine with this numeric address: our own, or what the name service says, without the domain
+/// if our own has none. Empty if it has no answer within a second.
+[[nodiscard]] std::string host_name_at(const std::string& address);
 
 }  // namespace duet::corosync

@@ -65,6 +65,22 @@ TEST_CASE("cluster check: a cluster that was renamed knows its state again", "[d
   CHECK_FALSE(cluster_mismatch(info, stored()).empty());
 }
 
+TEST_CASE("cluster check: a node without a name keeps its stored one, or takes its host name", "[duetd]") {
+  corosync::ClusterInfo info = running();
+  for (auto& node : info.nodes) node.name.clear();
+  const auto names = [&](const StoreImage& image, const std::string& first, const std::string& second) {
+    const auto named = with_node_names(
+        info, stored_nodes(image), [&](const std::string& address) { return address == "10.0.0.1" ? first : second; });
+    return named.nodes[0].name + " " + named.nodes[1].name;
+  };
+  CHECK(names({}, "alpha", "beta") == "alpha beta");
+  CHECK(names(stored(), "alpha", "beta") == "server1 server4");
+  CHECK(names({}, "alpha", "") == "alpha 10.0.0.4");
+  CHECK(names({}, "debian", "debian") == "debian 10.0.0.4");
+  info.nodes[1].address = "fd00::4";
+  CHECK(names({}, "alpha", "") == "alpha node2");
+}
+
 TEST_CASE("cluster check: a node with another name is shown, and may join", "[duetd]") {
   corosync::ClusterInfo info = running();
   info.nodes[1].name = "renamed";
