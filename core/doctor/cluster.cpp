@@ -88,7 +88,11 @@ void check_corosync_conf(const Facts& facts, Report& report) {
   }
   check_names_in_conf(*conf, report);
   const std::string* two_node = setup::find_option(*conf, "quorum.two_node");
-  if (two_node == nullptr || *two_node != "1") {
+  if (const std::string* model = setup::find_option(*conf, "quorum.device.model");
+      model != nullptr && !model->empty()) {
+    // duetd warns while the device does not vote.
+    report.passed(Area::corosync, "", "a quorum device is configured in place of two_node");
+  } else if (two_node == nullptr || *two_node != "1") {
     report.error(Area::corosync, "", "two_node is not set: a single remaining node has no quorum and runs no resources",
                  "set two_node: 1 in the quorum section of corosync.conf, then: duet cluster sync");
   } else {

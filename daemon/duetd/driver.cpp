@@ -171,14 +171,15 @@ void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSet
   log::write(log::Level::notice,
              fmt::format("connected to corosync: cluster {}, node {} {}, token {} ms, consensus {} ms", info.name,
                          info.self.get(), node_name_, info.token / 1ms, info.consensus / 1ms));
-  warn("quorum",
-       votes.two_node ? "" : "two_node: 1 is not set in corosync.conf: if one node fails, the other loses quorum");
+  warn("quorum", votes.two_node || info.quorum_device
+                     ? ""
+                     : "two_node: 1 is not set in corosync.conf: if one node fails, the other loses quorum");
   std::vector<NodeId> others;
   for (const auto& node : info.nodes) {
     if (node.id != info.self) others.push_back(node.id);
   }
   health_.start(std::move(others));
-  // Without two_node a node alone is not quorate anyway.
+  // Without two_node a node alone is not quorate, or only with the one vote that a quorum device has for both.
   feed(StreamOpened{{.encrypted = info.encrypted(),
                      .waits_for_all = votes.wait_for_all || !votes.two_node,
                      .gives_up_after = info.token + info.consensus}});
@@ -236,6 +237,11 @@ void Driver::health_changed(const corosync::Health& health) {
       "is fenced; check the load of this machine and of its host",
       node_name_, std::chrono::duration<double>{health.stalled}.count(), format_duration(corosync::stall_told_for),
       format_duration(info_.token));
+  warn("quorum device", health.quorum_device_silent
+                            ? fmt::format("the quorum device does not vote for {}: without the other node it has no "
+                                          "quorum; check: corosync-qdevice-tool -s",
+                                          node_name_)
+                            : "");
   warn("stall", health.stalled == Duration{0} ? "" : stall);
   handlers_.changed();
 }

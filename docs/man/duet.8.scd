@@ -616,7 +616,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	confirmed to be off, before any resource starts.
 
 *duet quorum device*
-	Explain why quorum devices are not supported: Duet resolves a split by fencing, not by a third vote.
+	Explain why Duet does not set up quorum devices: it resolves a split by fencing, not by a third vote. A device that
+	corosync.conf already has keeps working.
 
 ## HELP
 

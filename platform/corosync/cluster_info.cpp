@@ -64,6 +64,10 @@ bool is_own_address(const sockaddr* address) {
 
 }  // namespace
 
+bool has_quorum_device(const Cmap& map) {
+  return !map.text("quorum.device.model").value_or("").empty();
+}
+
 std::string node_name(const std::optional<std::string>& name, const std::string& address) {
   return name.value_or(numeric_address(address) ? "" : address);
 }
@@ -97,6 +101,7 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   const bool secauth = map.text("totem.secauth") == "on";
   info.cipher = map.text("totem.crypto_cipher").value_or(secauth ? "aes256" : "none");
   info.hash = map.text("totem.crypto_hash").value_or(secauth ? "sha256" : "none");
+  info.quorum_device = has_quorum_device(map);
   info.token = std::chrono::milliseconds{map.number("runtime.config.totem.token").value_or(0)};
   info.consensus = std::chrono::milliseconds{map.number("runtime.config.totem.consensus").value_or(0)};
   for (unsigned position = 0; position < max_positions; ++position) {

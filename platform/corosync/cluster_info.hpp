@@ -29,6 +29,7 @@ struct ClusterInfo {
   std::string hash;
   Duration token{0};  ///< live values
   Duration consensus{0};
+  bool quorum_device = false;  ///< configured; corosync then refuses two_node
 
   [[nodiscard]] bool encrypted() const { return cipher != "none" && hash != "none"; }
   [[nodiscard]] const Node* node(NodeId id) const;
@@ -36,6 +37,8 @@ struct ClusterInfo {
 
 /// Error: Errc::invalid_config if a node has no id, two have the same, or this node is not in the list (A10).
 [[nodiscard]] Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self);
+
+[[nodiscard]] bool has_quorum_device(const Cmap& map);
 
 /// Name of a node of the nodelist: its own, else its first address if that is a host name, else empty.
 [[nodiscard]] std::string node_name(const std::optional<std::string>& name, const std::string& address);

@@ -10,8 +10,10 @@
 #include <utility>
 
 #include "platform/clock/clock.hpp"
+#include "platform/corosync/cluster_info.hpp"
 #include "platform/corosync/cmap.hpp"
 #include "platform/corosync/cs_error.hpp"
+#include "platform/corosync/quorum.hpp"
 
 namespace duet::corosync {
 
@@ -82,6 +84,7 @@ struct HealthWatch::Inquiry {
     if (statistics != nullptr) health.stalled = recent_stall(*statistics);
     if (settings == nullptr) settings = Cmap::connect().value_or(nullptr);
     if (settings != nullptr) health.gives_up_after = gives_up_after(*settings);
+    health.quorum_device_silent = settings != nullptr && has_quorum_device(*settings) && !quorum_device_votes();
     return health;
   }
 };

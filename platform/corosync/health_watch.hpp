@@ -33,7 +33,8 @@ struct Health {
   /// How long corosync was not scheduled, the last time within `stall_told_for`; 0: it was. corosync notes what is
   /// longer than 80 % of its token.
   Duration stalled{0};
-  Duration gives_up_after{0};  ///< token and consensus as they are now; 0: not known
+  Duration gives_up_after{0};         ///< token and consensus as they are now; 0: not known
+  bool quorum_device_silent = false;  ///< one is configured and does not vote for this node
   friend bool operator==(const Health&, const Health&) = default;
 };
 

@@ -13,6 +13,30 @@
 
 namespace duet::corosync {
 
+namespace {
+
+Result<votequorum_info> read_vote_info() {
+  votequorum_handle_t votes = 0;
+  votequorum_callbacks_t callbacks{};
+  if (auto done = check(votequorum_initialize(&votes, &callbacks), "votequorum_initialize"); !done)
+    return tl::unexpected{done.error()};
+  votequorum_info info{};
+  const cs_error_t code = votequorum_getinfo(votes, VOTEQUORUM_QDEVICE_NODEID, &info);
+  static_cast<void>(votequorum_finalize(votes));
+  // Node 0 means the quorum device in this call; without one the answer is about the asking node.
+  if (auto done = check(code, "votequorum_getinfo"); !done) return tl::unexpected{done.error()};
+  return info;
+}
+
+}  // namespace
+
+bool quorum_device_votes() {
+  constexpr unsigned voting =
+      VOTEQUORUM_INFO_QDEVICE_REGISTERED | VOTEQUORUM_INFO_QDEVICE_ALIVE | VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
+  const auto info = read_vote_info();
+  return info && (info->flags & voting) == voting && info->qdevice_votes > 0;
+}
+
 /// What corosync calls. They only queue. The list of nodes of the quorum call is the one that belongs to its verdict;
 /// that of the other call may be of a ring whose quorum is not decided yet, so it is not used.
 struct Quorum::Callbacks {
@@ -60,17 +84,11 @@ Result<void> Quorum::open() {
 }
 
 Result<void> Quorum::read_settings() {
-  votequorum_handle_t votes = 0;
-  votequorum_callbacks_t callbacks{};
-  if (auto done = check(votequorum_initialize(&votes, &callbacks), "votequorum_initialize"); !done) return done;
-  votequorum_info info{};
-  const cs_error_t code = votequorum_getinfo(votes, VOTEQUORUM_QDEVICE_NODEID, &info);
-  static_cast<void>(votequorum_finalize(votes));
-  // Node 0 means the quorum device in this call; without one the answer is about the asking node.
-  if (auto done = check(code, "votequorum_getinfo"); !done) return done;
-  settings_.two_node = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0;
-  settings_.wait_for_all = (info.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0;
-  settings_.expected_votes = info.highest_expected;
+  const auto info = read_vote_info();
+  if (!info) return tl::unexpected{info.error()};
+  settings_.two_node = (info->flags & VOTEQUORUM_INFO_TWONODE) != 0;
+  settings_.wait_for_all = (info->flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0;
+  settings_.expected_votes = info->highest_expected;
   return {};
 }
 

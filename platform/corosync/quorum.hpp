@@ -25,6 +25,9 @@ struct VoteSettings {
   std::uint32_t expected_votes = 0;
 };
 
+/// A quorum device gives this node its vote now. Waits for corosync's answer without a limit.
+[[nodiscard]] bool quorum_device_votes();
+
 class Quorum {
  public:
   /// Connects and asks for all changes. Waits for corosync's answer without a limit: not for the main loop's thread.

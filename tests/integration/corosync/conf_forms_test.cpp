@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forms of corosync.conf that other tools write, as a real corosync reports them.
+#include <corosync/votequorum.h>
 #include <sys/stat.h>
 
 #include <filesystem>
@@ -8,6 +9,8 @@
 
 #include "platform/corosync/cluster_info.hpp"
 #include "platform/corosync/cmap.hpp"
+#include "platform/corosync/health_watch.hpp"
+#include "platform/corosync/quorum.hpp"
 #include "platform/loop/loop.hpp"
 #include "tests/catch.hpp"
 #include "tests/integration/corosync/private_corosync.hpp"
@@ -55,6 +58,35 @@ TEST_CASE("corosync.conf: the nodes need no link 0", "[corosync][A10]") {
   REQUIRE(info.nodes.size() == 2);
   CHECK(info.nodes[1].name == "eight");
   CHECK(info.nodes[1].address == "127.0.0.8");
+}
+
+TEST_CASE("corosync.conf: a quorum device is reported only while it does not vote", "[corosync]") {
+  if (!test::enter_sandbox()) return;
+  const test::PrivateCorosync corosync{nodelist_on_link('0') +
+                                       "quorum {\ntwo_node: 0\ndevice {\nmodel: net\nvotes: 1\n}\n}\n"};
+  CHECK(info_of_running_corosync().quorum_device);
+  const auto loop = Loop::create().value();
+  Health health;
+  HealthWatch watch{*loop, [&](const Health& now) { health = now; }, 100ms};
+  watch.start({NodeId{8}});
+  REQUIRE(test::run_until(*loop, [&] { return health.quorum_device_silent; }));
+
+  // The test plays corosync-qdevice. A vote counts only for the current ring.
+  static votequorum_ring_id_t ring{};
+  votequorum_callbacks_t callbacks{};
+  callbacks.votequorum_nodelist_notify_fn = [](votequorum_handle_t, std::uint64_t, votequorum_ring_id_t now,
+                                               std::uint32_t, std::uint32_t*) { ring = now; };
+  votequorum_handle_t device = 0;
+  REQUIRE(votequorum_initialize(&device, &callbacks) == CS_OK);
+  REQUIRE(votequorum_trackstart(device, 0, CS_TRACK_CHANGES | CS_TRACK_CURRENT) == CS_OK);
+  REQUIRE(votequorum_qdevice_register(device, "Qdevice") == CS_OK);
+  CHECK(test::run_until(*loop, [&] {
+    static_cast<void>(votequorum_dispatch(device, CS_DISPATCH_ALL));
+    static_cast<void>(votequorum_qdevice_poll(device, "Qdevice", 1, ring));
+    return !health.quorum_device_silent;
+  }));
+  CHECK(quorum_device_votes());
+  static_cast<void>(votequorum_finalize(device));
 }
 
 }  // namespace

@@ -52,6 +52,8 @@ TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[do
   REQUIRE(lines.size() == 2);
   CHECK_THAT(lines[0], Catch::StartsWith("corosync  ERROR two_node is not set"));
   CHECK_THAT(lines[1], Catch::StartsWith("corosync  WARNING duetd is not running here"));
+  facts.corosync_conf += "quorum {\ndevice {\nmodel: net\n}\n}\n";  // excludes two_node
+  CHECK(findings(facts, check_cluster) == Lines{lines[1]});
   facts.corosync_conf.clear();
   CHECK(findings(facts, check_cluster) ==
         Lines{"corosync  WARNING this machine is not in a cluster / duet cluster setup NAME NODE NODE"});
