@@ -12,10 +12,10 @@ namespace duet::fencehost {
 namespace {
 
 bool is_space(char c) {
-  return c == ' ' || c == '\t' || c == '\n';
+  return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-/// Carriage returns, dots, '#' after the first byte: everything else is part of an identifier.
+/// Dots, '#' after the first byte: everything else is part of an identifier.
 bool is_identifier(char c) {
   return !is_space(c) && c != '{' && c != '}' && c != ';' && c != '=' && c != '"';
 }
@@ -109,7 +109,7 @@ class Reader {
   void skip() {
     while (!at_end()) {
       if (text_[pos_] == '#') {
-        while (!at_end() && text_[pos_] != '\n') ++pos_;
+        while (!at_end() && text_[pos_] != '\n' && text_[pos_] != '\r') ++pos_;
       } else if (is_space(text_[pos_])) {
         if (text_[pos_] == '\n') ++line_;
         ++pos_;
@@ -126,9 +126,7 @@ class Reader {
   [[nodiscard]] Result<void> unexpected(const std::string& wanted) const {
     if (at_end()) return fail(Errc::malformed, place(), wanted + " expected, but the file ends");
     const std::string found = escape_line(text_.substr(pos_, 16), 48);
-    const bool windows = text_.find('\r') != std::string_view::npos;
-    return fail(Errc::malformed, place(), wanted + " expected before '" + found + "'",
-                windows ? "the file has carriage returns (Windows line endings), which are not allowed" : "");
+    return fail(Errc::malformed, place(), wanted + " expected before '" + found + "'");
   }
 
   std::string_view text_;
@@ -215,9 +213,10 @@ Result<ConfNode> parse_conf(std::string_view text) {
     return fail(Errc::limit, "the configuration is too large",
                 std::to_string(text.size()) + " bytes, at most " + std::to_string(conf_size_max));
   }
-  // Taken for the beginning of the first name, it would make an unknown section of "groups": everything is allowed.
-  if (text.substr(0, 3) == "\xEF\xBB\xBF") {
-    return fail(Errc::malformed, "configuration", "it begins with a byte order mark", "save it without one");
+  // As part of the first name, a byte order mark would make an unknown section of "groups" and so allow everything.
+  if (text.substr(0, 3) == "\xEF\xBB\xBF") text.remove_prefix(3);
+  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
+    return fail(Errc::malformed, "the configuration is UTF-16 text", "", "save it as UTF-8");
   }
   return Reader{text}.file();
 }

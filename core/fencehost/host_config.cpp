@@ -78,7 +78,9 @@ Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
                                         (v6 ? "" : " (for IPv6 also set family = \"ipv6\")"))};
   }
   config.group = *group;
-  if (const std::string* interface = from.find_value("interface")) config.interface = *interface;
+  // "none" is what `fence_virtd -c` offers for no particular interface, and people copy it into the file.
+  const std::string* interface = from.find_value("interface");
+  if (interface != nullptr && !same_word(*interface, "none")) config.interface = *interface;
   return read_port(from, config.port);
 }
 

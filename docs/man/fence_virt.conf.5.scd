@@ -43,8 +43,8 @@ groups {
 
 A section is a name followed by braces. A setting is a name, =, a string in quotation marks, and a semicolon. A section
 may have a value: *group = "web" { ... }*. A comment runs from # to the end of the line. Names are case-insensitive. A
-string must not be empty, has no escape sequences, and may span several lines. Lines must end with a newline alone,
-without a carriage return.
+string must not be empty, has no escape sequences, and may span several lines. Windows line endings and a UTF-8 byte
+order mark are accepted.
 
 If a setting or section is repeated, the last one applies, except for *group*, *ip* and *uuid*. Unknown names are
 ignored. *duet-virtd --check* shows how the file is interpreted.
@@ -68,8 +68,8 @@ ignored. *duet-virtd --check* shows how the file is interpreted.
 *interface*
 	The bridge that the virtual machines are attached to. Requests that arrive on other interfaces, or are sent to their
 	addresses, are not received: an agent that contacts this host by unicast (*multicast_address*) must use an address
-	of this interface. If the interface does not exist yet, the daemon starts listening as soon as it appears. Default:
-	the interface of the route to the multicast group.
+	of this interface. If the interface does not exist yet, the daemon starts listening as soon as it appears. Default,
+	or _none_: the interface of the route to the multicast group.
 
 *address*, *family*, *port*
 	Default: 225.0.0.12, ipv4, 1229; with *family = "ipv6"* ff05::3:1.

@@ -62,7 +62,7 @@ TEST_CASE("conf_tree: what the language allows and what not", "[fencehost]") {
       {"a { };\n", "name of a value", 1},
       {"}\n", "name of a value", 1},
       {"a = \"x\n\n\";\n= \"y\";", "name of a value", 4},
-      {"a {\r\n b = \"x\";\r\n}\r\n", "= or {", 2},
+      {"a {\r\n b \"x\";\r\n}\r\n", "= or {", 2},
   }));
   CAPTURE(row.text);
   const auto root = parse_conf(row.text);
@@ -111,7 +111,15 @@ TEST_CASE("conf_tree: values are changed where they are found, added and removed
 
 TEST_CASE("conf_tree: a byte order mark does not hide the first section", "[fencehost][V37]") {
   CHECK(parse_conf("groups { }\n"));
-  CHECK(parse_conf("\xEF\xBB\xBFgroups { }\n").error().code == Errc::malformed);
+  CHECK(parse_conf("\xEF\xBB\xBFgroups { }\n").value().find_node("groups") != nullptr);
+}
+
+TEST_CASE("conf_tree: lines may end with CRLF or CR, also after a comment", "[fencehost]") {
+  for (const char* text : {"# a\r\ngroups\r\n{\r\n ip = \"x\";\r\n}\r\n", "# a\rgroups\r{\r ip = \"x\";\r}\r"}) {
+    const ConfNode root = parse_conf(text).value();
+    REQUIRE(root.find_node("groups") != nullptr);
+    CHECK(*root.find_node("groups")->find_value("ip") == "x");
+  }
 }
 
 }  // namespace duet::fencehost

@@ -39,6 +39,7 @@ TEST_CASE("host_config: defaults are those of the original", "[fencehost]") {
   CHECK(xvm::to_text(config->group) == "225.0.0.12");
   CHECK(config->port == 1229);
   CHECK(config->interface.empty());
+  CHECK(read(file(R"(interface = "none";)"))->interface.empty());
   CHECK(config->uris == std::vector<std::string>{"test:///default"});
   CHECK_FALSE(config->groups);
   CHECK_FALSE(config->foreground);
