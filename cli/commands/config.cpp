@@ -14,7 +14,6 @@
 #include "cli/render/config_text.hpp"
 #include "cli/render/history_json.hpp"
 #include "cli/render/time_text.hpp"
-#include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
 
@@ -52,12 +51,10 @@ Outcome<Exit> print(Shell& shell, const ClusterConfig& before, const ClusterConf
 /// What `apply --prune` of the file would change.
 Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) return usage_failure("'diff' compares commits or a file, not both", "duet diff -f FILE");
-  auto file = read_config_input(*call.value("file"));
-  if (!file) return tl::unexpected(file.error());
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& now = (*view)->effective;
-  auto asked = declared_config(now, std::move(*file), true);
+  auto asked = declared_config(shell, now, *call.value("file"), true);
   if (!asked) return tl::unexpected(asked.error());
   return print(shell, now, *asked);
 }

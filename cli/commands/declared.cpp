@@ -8,6 +8,7 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/render/config_text.hpp"
+#include "cli/shell/config_file.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/options.hpp"
@@ -104,7 +105,11 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
 
 }  // namespace
 
-Outcome<ClusterConfig> declared_config(const ClusterConfig& now, ClusterConfig file, bool prune) {
+Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
+  auto read = read_config_file(path == "-" ? "/dev/stdin" : path,
+                               {now.nodes, [&shell](const std::string& warning) { shell.warn(warning); }});
+  if (!read) return read;
+  ClusterConfig file = std::move(*read);
   for (const Node& node : file.nodes) {
     const Node* known = now.node(node.name);
     if (known != nullptr && known->id == node.id) continue;
@@ -114,9 +119,6 @@ Outcome<ClusterConfig> declared_config(const ClusterConfig& now, ClusterConfig f
                              escape_line(node.name, 80), node.id.get())});
   }
   file.name = now.name;
-  for (const Node& node : now.nodes) {
-    if (file.node(node.id) == nullptr) file.nodes.push_back(node);
-  }
   std::sort(file.nodes.begin(), file.nodes.end(), [](const Node& a, const Node& b) { return a.id < b.id; });
 
   Secretary secretary;

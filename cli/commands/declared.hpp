@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a configuration file asks for, seen from the configuration that is there. Pure.
+// What a configuration file asks for, seen from the configuration that is there.
 #pragma once
 
-#include "cli/shell/failure.hpp"
+#include "cli/shell/shell.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {
@@ -10,7 +10,8 @@ namespace duet::cli {
 /// The configuration that `apply` makes of `now`. An object of the file replaces the one with its id; what the file
 /// does not have stays, unless `prune`. The cluster's name and nodes are not the file's to change. A secret that is
 /// hidden in the file is the one that is there. Error 65: a node that is not in this cluster, a hidden secret that is
-/// not there.
-[[nodiscard]] Outcome<ClusterConfig> declared_config(const ClusterConfig& now, ClusterConfig file, bool prune);
+/// not there, and as read_config_file(). "-" is standard input.
+[[nodiscard]] Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path,
+                                                     bool prune);
 
 }  // namespace duet::cli

@@ -6,7 +6,6 @@
 #include "cli/commands/outlook.hpp"
 #include "cli/commands/suppose.hpp"
 #include "cli/render/outage.hpp"
-#include "cli/shell/config_file.hpp"
 #include "core/admin/admin.hpp"
 
 namespace duet::cli {
@@ -18,11 +17,7 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   const auto path = call.value("file");
   const auto number = call.value("at");
   if (path && number) return usage_failure("-f and --at cannot be given together", "give one of them");
-  if (path) {
-    auto file = read_config_input(*path);
-    if (!file) return tl::unexpected(file.error());
-    return declared_config(now, std::move(*file), false);
-  }
+  if (path) return declared_config(shell, now, *path, false);
   if (!number) return now;
   auto reply = shell.history(all_commits);
   if (!reply) return tl::unexpected(reply.error());

@@ -13,7 +13,6 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
-#include "cli/shell/config_file.hpp"
 #include "core/admin/admin.hpp"
 
 namespace duet::cli {
@@ -99,11 +98,9 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
 }
 
 Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {
-  auto file = read_config_input(path);
-  if (!file) return tl::unexpected(file.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  auto asked = declared_config((*view)->effective, std::move(*file), prune);
+  auto asked = declared_config(shell, (*view)->effective, path, prune);
   if (!asked) return tl::unexpected(asked.error());
   return change_to(shell, call, *asked, prune);
 }

@@ -67,23 +67,19 @@ class FileConnection final : public Connection {
 
 }  // namespace
 
-Outcome<ClusterConfig> read_config_file(const std::string& path) {
+Outcome<ClusterConfig> read_config_file(const std::string& path, const ConfigContext& context) {
   const auto text = read_file(path, largest_file);
   if (!text) {
     return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
                     .fix = "create the file: duet config --output-format=json > FILE"});
   }
-  auto config = parse_config_json(*text);
+  auto config = parse_config_json(*text, context);
   if (!config) {
     Failure what = config.error();
     what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
     return failure(std::move(what));
   }
   return std::move(*config);
-}
-
-Outcome<ClusterConfig> read_config_input(const std::string& path) {
-  return read_config_file(path == "-" ? "/dev/stdin" : path);
 }
 
 Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path) {

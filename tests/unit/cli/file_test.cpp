@@ -95,11 +95,11 @@ TEST_CASE("configuration file: what is no configuration is refused and says wher
                                          {"\"score\": \"50\"", "\"score\": \"much\"", "'much' is not a score"},
                                          {"\"node\": \"server1\"", "\"node\": \"server9\"", "'server9' is not a node"},
                                          {"\"interval\": \"10s\"", "\"interval\": \"soon\"", "interval 'soon'"},
-                                         {"\"symmetrical\": false", "\"symmetrical\": \"no\"", "'symmetrical'"},
+                                         {"\"symmetrical\": false", "\"symmetrical\": \"nay\"", "'symmetrical'"},
                                          {"\"level\": 2", "\"level\": -2", "'level'"},
                                          {"\"kind\": \"Optional\"", "\"kind\": \"Perhaps\"", "'Perhaps'"},
-                                         {"\"rack\": \"7\"", "\"rack\": 7", "'rack'"},
-                                         {"\"resources\":", "\"resource\":", "'resources' must be a list"}}));
+                                         {"\"rack\": \"7\"", "\"rack\": [7]", "'rack'"},
+                                         {"\"resources\":", "\"resource\":", "did you mean 'resources'?"}}));
   CAPTURE(row.to);
   std::string bad = good;
   const auto at = bad.find(row.from);
