@@ -2,17 +2,17 @@
 // Keys of the configuration map to the values that duetd needs.
 #include "platform/corosync/cluster_info.hpp"
 
+#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <ifaddrs.h>
-#include <netdb.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <climits>
-#include <future>
+#include <fstream>
 #include <memory>
-#include <thread>
+#include <sstream>
 
 #include "core/base/limits.hpp"
 #include "platform/corosync/cmap.hpp"
@@ -33,31 +33,28 @@ std::optional<std::string> first_address(const Cmap& map, const std::string& nod
   return std::nullopt;
 }
 
-using SocketAddress = std::shared_ptr<addrinfo>;
-
-/// Null if the text is not a numeric address.
-SocketAddress numeric_address(const std::string& text) {
-  addrinfo hints{};
-  hints.ai_flags = AI_NUMERICHOST;
-  addrinfo* found = nullptr;
-  if (getaddrinfo(text.c_str(), nullptr, &hints, &found) != 0) return nullptr;
-  return {found, &freeaddrinfo};
+std::string address_text(int family, const void* bytes) {
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  return inet_ntop(family, bytes, text.data(), text.size()) == nullptr ? "" : text.data();
 }
 
-std::string name_of_socket(const sockaddr* address, int flags) {
-  const socklen_t size = address->sa_family == AF_INET ? sizeof(sockaddr_in) : sizeof(sockaddr_in6);
-  std::array<char, NI_MAXHOST> name{};
-  return getnameinfo(address, size, name.data(), name.size(), nullptr, 0, flags) == 0 ? name.data() : "";
+/// One spelling for each address; empty if the text is not a numeric address.
+std::string canonical_address(const std::string& text) {
+  const int family = text.find(':') == std::string::npos ? AF_INET : AF_INET6;
+  in6_addr bytes{};
+  return inet_pton(family, text.c_str(), &bytes) == 1 ? address_text(family, &bytes) : "";
 }
 
-bool is_own_address(const sockaddr* address) {
+bool is_own_address(const std::string& canonical) {
   ifaddrs* all = nullptr;
   if (getifaddrs(&all) != 0) return false;
   const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> owner{all, &freeifaddrs};
-  const std::string wanted = name_of_socket(address, NI_NUMERICHOST);
   for (const ifaddrs* own = all; own != nullptr; own = own->ifa_next) {
-    if (own->ifa_addr == nullptr || own->ifa_addr->sa_family != address->sa_family) continue;
-    if (name_of_socket(own->ifa_addr, NI_NUMERICHOST) == wanted) return true;
+    const int family = own->ifa_addr == nullptr ? AF_UNSPEC : own->ifa_addr->sa_family;
+    const void* bytes = nullptr;
+    if (family == AF_INET) bytes = &reinterpret_cast<const sockaddr_in*>(own->ifa_addr)->sin_addr;
+    if (family == AF_INET6) bytes = &reinterpret_cast<const sockaddr_in6*>(own->ifa_addr)->sin6_addr;
+    if (bytes != nullptr && address_text(family, bytes) == canonical) return true;
   }
   return false;
 }
@@ -69,21 +66,27 @@ bool has_quorum_device(const Cmap& map) {
 }
 
 std::string node_name(const std::optional<std::string>& name, const std::string& address) {
-  return name.value_or(numeric_address(address) ? "" : address);
+  return name.value_or(canonical_address(address).empty() ? address : "");
+}
+
+std::string name_in_hosts(std::istream& hosts, const std::string& address) {
+  const std::string wanted = canonical_address(address);
+  for (std::string line; !wanted.empty() && std::getline(hosts, line);) {
+    std::istringstream words{line.substr(0, line.find('#'))};
+    std::string listed;
+    std::string name;
+    if (words >> listed >> name && canonical_address(listed) == wanted) return name;
+  }
+  return {};
 }
 
 std::string host_name_at(const std::string& address) {
-  const SocketAddress socket = numeric_address(address);
   std::array<char, HOST_NAME_MAX + 1> buffer{};
-  if (!socket || gethostname(buffer.data(), buffer.size() - 1) != 0) return {};
+  if (gethostname(buffer.data(), buffer.size() - 1) != 0) return {};
   std::string own = buffer.data();
-  if (is_own_address(socket->ai_addr)) return own;
-  // The resolver has no time limit of its own that a caller could set, and the other node waits for this one's hello.
-  std::packaged_task<std::string()> lookup{[socket] { return name_of_socket(socket->ai_addr, NI_NAMEREQD); }};
-  auto answer = lookup.get_future();
-  std::thread{std::move(lookup)}.detach();
-  if (answer.wait_for(1s) != std::future_status::ready) return {};
-  const std::string name = answer.get();
+  if (is_own_address(canonical_address(address))) return own;
+  std::ifstream hosts{"/etc/hosts"};
+  const std::string name = name_in_hosts(hosts, address);
   return own.find('.') == std::string::npos ? name.substr(0, name.find('.')) : name;
 }
 

@@ -2,6 +2,7 @@
 // What corosync's configuration says about the cluster: nodes, names, crypto (A9, A10), time-outs (A4).
 #pragma once
 
+#include <iosfwd>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,8 +44,11 @@ struct ClusterInfo {
 /// Name of a node of the nodelist: its own, else its first address if that is a host name, else empty.
 [[nodiscard]] std::string node_name(const std::optional<std::string>& name, const std::string& address);
 
-/// The host name of the machine with this numeric address: our own, or what the name service says, without the domain
-/// if our own has none. Empty if it has no answer within a second.
+/// The first name that a text in the form of /etc/hosts gives this numeric address; empty if there is none.
+[[nodiscard]] std::string name_in_hosts(std::istream& hosts, const std::string& address);
+
+/// The host name of the machine with this numeric address: our own, or that in /etc/hosts, without the domain if our
+/// own has none; else empty. DNS is not asked, because duetd must never wait for it (R24).
 [[nodiscard]] std::string host_name_at(const std::string& address);
 
 }  // namespace duet::corosync
