@@ -13,6 +13,7 @@
 #include "cli/grammar/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device.hpp"
+#include "core/fencing/device_check.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/xvm/request.hpp"
 
@@ -214,7 +215,38 @@ RunFenceAgent question(const DeviceStep& step, const Node& node) {
   return call;
 }
 
+std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice& device) {
+  const auto metadata = shell.agents().metadata({"stonith", "", device.agent});
+  if (!metadata) return std::nullopt;
+  FenceAgent agent;
+  for (const AgentParameter& parameter : metadata->parameters)
+    agent.parameters[parameter.name] = parameter.default_value;
+  for (const AgentAction& action : metadata->actions) {
+    agent.actions.insert(action.name);
+    if (action.name == "on") agent.unfences = action.automatic;
+  }
+  if (!agent.can_fence()) return std::nullopt;
+  return agent;
+}
+
 }  // namespace
+
+Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const FenceDevice& device) {
+  const auto installed = installed_fence_agent(shell, device);
+  const FenceAgent* agent = installed ? &*installed : nullptr;
+  const FenceDevice* before = config.device(device.id);
+  std::vector<Finding> known;
+  if (before != nullptr && before->agent == device.agent) known = check_fence_device(config, *before, agent);
+  for (const Finding& finding : check_fence_device(config, device, agent)) {
+    const std::string text = fmt::format("{}: {}", device.id, finding.text);
+    const bool is_new =
+        std::none_of(known.begin(), known.end(), [&](const Finding& old) { return old.text == finding.text; });
+    if (finding.error && is_new && !shell.force)
+      return failure({.what = text, .fix = finding.fix, .subject = device.id});
+    shell.warn(text, finding.fix);
+  }
+  return {};
+}
 
 Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call, const FenceDevice& device) {
   AdminRequest request;
@@ -248,6 +280,9 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
 
 Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device,
                          bool for_commit) {
+  if (for_commit) {
+    if (auto good = check_device_use(shell, config, device); !good) return good;
+  }
   const auto findings = ask_nodes(shell, call, device);
   if (!findings) return tl::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {

@@ -21,10 +21,15 @@ namespace duet::cli {
 [[nodiscard]] std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const ClusterConfig& config,
                                               const FenceDevice& device, bool for_commit);
 
+/// The checks of core/fencing/device_check.hpp, for a device that is created or changed in `config`. Prints the
+/// warnings. An error is only a warning with --force, or if the device in `config` already has it.
+[[nodiscard]] Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const FenceDevice& device);
+
 /// Both nodes try the device as it would be (core/fencing/trial.hpp), each with the rights of its own daemons, so that
 /// the caller needs no more than for the change itself. Changes nothing. A node that cannot be asked is told as a
 /// warning. Errors: what a node found to be wrong (E02 no agent there, E12 nobody answers, E13 another key, E14 no such
-/// machine, E16 the map names another machine), or no trial was possible.
+/// machine, E16 the map names another machine), or no trial was possible. With `for_commit`, check_device_use() comes
+/// first.
 [[nodiscard]] Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
                                        const FenceDevice& device, bool for_commit = true);
 

@@ -158,9 +158,9 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
     return exists_already(shell, config, *device);
   }
   const bool proof = device_enabled(*device) && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  if (proof && !shell.force) {
-    if (auto tried = try_device(shell, call, config, *device); !tried) return tl::unexpected(tried.error());
-  }
+  auto good =
+      proof && !shell.force ? try_device(shell, call, config, *device) : check_device_use(shell, config, *device);
+  if (!good) return tl::unexpected(good.error());
   std::vector<ConfigEdit> edits{CreateDevice{std::move(*device)}};
   auto done = submit(shell, call, {.body = std::move(edits)});
   if (done && *done == Exit::ok && proof) await_proof(shell, id);
@@ -180,17 +180,17 @@ Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   for (const auto& [name, value] : words.parameters) merged[name] = value;
   drop_empty(merged);
   const AgentRef agent{"stonith", "", config.device(id)->agent};
-  if (auto good = check_device(shell, call, config, agent, words.parameters, merged, Purpose::update); !good) {
-    return tl::unexpected(good.error());
+  if (auto valid = check_device(shell, call, config, agent, words.parameters, merged, Purpose::update); !valid) {
+    return tl::unexpected(valid.error());
   }
   FenceDevice changed = *config.device(id);
   const bool same = changed.parameters == merged;
   changed.parameters = std::move(merged);
   const bool proof =
       device_enabled(changed) && !same && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  if (proof && !shell.force) {
-    if (auto tried = try_device(shell, call, config, changed); !tried) return tl::unexpected(tried.error());
-  }
+  auto good =
+      proof && !shell.force ? try_device(shell, call, config, changed) : check_device_use(shell, config, changed);
+  if (!good) return tl::unexpected(good.error());
   std::vector<ConfigEdit> edits{UpdateResource{id, words.parameters, words.meta, std::move(update->operations)}};
   auto done = submit(shell, call, {.body = std::move(edits)});
   if (done && *done == Exit::ok && proof) await_proof(shell, id);

@@ -239,6 +239,15 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
   if (!target) return tl::unexpected(target.error());
   auto devices = device_ids(config, call.args, 2);
   if (!devices) return tl::unexpected(devices.error());
+  for (const ObjectId& id : *devices) {
+    FenceDevice device = *config.device(id);
+    device.meta.erase("target-role");
+    if (device_covers(device, *config.node(*target))) continue;
+    const std::string what = fmt::format("{} cannot fence {}, so this level would never be used", id, call.args[1]);
+    const std::string fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", call.args[1], id);
+    if (!shell.force) return failure({.what = what, .fix = fix, .subject = id});
+    shell.warn(what, fix);
+  }
   const FenceLevel wanted{*target, *level, std::move(*devices)};
   const bool known = std::find(config.levels.begin(), config.levels.end(), wanted) != config.levels.end();
   if (known) return unchanged(shell);

@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/score.hpp"
@@ -16,15 +17,8 @@ namespace {
 
 constexpr Duration monitor_interval_default{60s};
 
-/// A scan, as in core/model/options.cpp: while a node is being fenced all of them are read with each event.
-std::string_view parameter(const FenceDevice& device, std::string_view name, std::string_view fallback = {}) {
-  const auto found = std::find_if(device.parameters.begin(), device.parameters.end(),
-                                  [&](const auto& item) { return item.first == name; });
-  return found == device.parameters.end() || found->second.empty() ? fallback : found->second;
-}
-
 Duration duration_parameter(const FenceDevice& device, std::string_view name, Duration fallback) {
-  const std::string_view text = parameter(device, name);
+  const std::string_view text = device_parameter(device, name);
   if (text.empty()) return fallback;
   const auto parsed = parse_duration(text);
   return parsed ? *parsed : fallback;
@@ -32,7 +26,7 @@ Duration duration_parameter(const FenceDevice& device, std::string_view name, Du
 
 /// pcmk_delay_base may name targets: "n1:5s;n2:0s".
 Duration delay_base(const FenceDevice& device, const Node& target) {
-  const std::string_view text = parameter(device, "pcmk_delay_base");
+  const std::string_view text = device_parameter(device, "pcmk_delay_base");
   if (text.find(':') == std::string::npos) return duration_parameter(device, "pcmk_delay_base", Duration{0});
   const auto entries = parse_host_map(text);
   if (!entries) return Duration{0};
@@ -62,16 +56,6 @@ Duration configured_delay(const FenceDevice& device, const Node& target, std::st
   return base + Duration{1s} * static_cast<std::int64_t>(digest.value() % seconds);
 }
 
-/// The plugs by which the device knows the node: map, else the configured plug or port, else the node's name.
-std::vector<std::string> plugs_of(const FenceDevice& device, const Node& target) {
-  if (const auto map = parse_host_map(parameter(device, "pcmk_host_map")); map) {
-    for (const HostMapEntry& entry : *map) {
-      if (entry.node == target.name) return entry.plugs;
-    }
-  }
-  return {std::string{parameter(device, "plug", parameter(device, "port", target.name))}};
-}
-
 Attributes agent_parameters(const FenceDevice& device) {
   Attributes out;
   for (const auto& [name, value] : device.parameters) {
@@ -82,25 +66,26 @@ Attributes agent_parameters(const FenceDevice& device) {
   return out;
 }
 
-DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, const Node& target,
-                     const std::string& plug, std::string_view salt) {
+DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent,
+                     const Node& target, const std::string& plug, std::string_view salt) {
   const Duration stonith_timeout = cluster_options(config).stonith_timeout;
   DeviceStep step;
   step.device = device.id;
   step.agent = device.agent;
   step.plug = plug;
   step.parameters = agent_parameters(device);
-  const bool uses_port = step.parameters.contains("port") && !step.parameters.contains("plug");
-  const std::string argument{parameter(device, "pcmk_host_argument", uses_port ? "port" : "plug")};
+  const bool only_port_declared = agent != nullptr && agent->declares("port") && !agent->declares("plug");
+  const bool uses_port = only_port_declared || (step.parameters.contains("port") && !step.parameters.contains("plug"));
+  const std::string argument{device_parameter(device, "pcmk_host_argument", uses_port ? "port" : "plug")};
   if (argument != "none") {  // else what is configured stays as it is
     step.parameters.erase("plug");
     step.parameters.erase("port");
     step.parameters[argument] = plug;
   }
-  step.off_action = parameter(device, "pcmk_off_action", "off");
-  step.on_action = parameter(device, "pcmk_on_action", "on");
-  step.status_action = parameter(device, "pcmk_status_action", "status");
-  step.on_wanted = parameter(device, "pcmk_reboot_action", "reboot") != "off";
+  step.off_action = device_parameter(device, "pcmk_off_action", "off");
+  step.on_action = device_parameter(device, "pcmk_on_action", "on");
+  step.status_action = device_parameter(device, "pcmk_status_action", "status");
+  step.on_wanted = device_parameter(device, "pcmk_reboot_action", "reboot") != "off";
   // Who tells how long a reboot may take has the slow part of it in mind: the off.
   step.off_timeout = duration_parameter(device, "pcmk_off_timeout",
                                         duration_parameter(device, "pcmk_reboot_timeout", stonith_timeout));
@@ -110,10 +95,10 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   return step;
 }
 
-void append_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target, std::string_view salt,
-                  DeviceLevel& level) {
-  for (const std::string& plug : plugs_of(device, target)) {
-    level.steps.push_back(make_step(config, device, target, plug, salt));
+void append_steps(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent, const Node& target,
+                  std::string_view salt, DeviceLevel& level) {
+  for (const std::string& plug : device_plugs(device, target)) {
+    level.steps.push_back(make_step(config, device, agent, target, plug, salt));
   }
 }
 
@@ -133,7 +118,11 @@ std::vector<const FenceDevice*> by_priority(const ClusterConfig& config) {
 }  // namespace
 
 std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& target, std::string_view salt,
-                                       const ClusterState& state) {
+                                       const ClusterState& state, const FenceAgents& agents) {
+  const auto usable = [&](const FenceDevice& device) {
+    return usable_for(config, device, find_agent(agents, device.agent), target) &&
+           !lists_without(device, target, state);
+  };
   std::vector<DeviceLevel> levels;
   bool has_topology = false;
   for (const FenceLevel& configured : config.levels) {
@@ -143,8 +132,8 @@ std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& 
     bool complete = true;
     for (const ObjectId& id : configured.devices) {
       const FenceDevice* device = config.device(id);
-      complete = complete && device != nullptr && device_enabled(*device) && !lists_without(*device, target, state);
-      if (complete) append_steps(config, *device, target, salt, level);
+      complete = complete && device != nullptr && usable(*device);
+      if (complete) append_steps(config, *device, find_agent(agents, device->agent), target, salt, level);
     }
     // A level switches off all power supplies of a node: without one of its devices it proves nothing.
     if (complete && !level.steps.empty()) levels.push_back(std::move(level));
@@ -152,9 +141,9 @@ std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& 
   std::sort(levels.begin(), levels.end(), [](const auto& a, const auto& b) { return a.level < b.level; });
   if (has_topology) return levels;
   for (const FenceDevice* device : by_priority(config)) {
-    if (!device_covers(*device, target) || lists_without(*device, target, state)) continue;
+    if (!usable(*device)) continue;
     DeviceLevel level{static_cast<std::uint32_t>(levels.size() + 1), {}};
-    append_steps(config, *device, target, salt, level);
+    append_steps(config, *device, find_agent(agents, device->agent), target, salt, level);
     levels.push_back(std::move(level));
   }
   return levels;
@@ -173,9 +162,10 @@ Duration delay_spread(const ClusterConfig& config, const ClusterState& state) {
   return longest - std::min(shortest, longest);
 }
 
-std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target) {
+std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target,
+                                     const FenceAgent* agent) {
   DeviceLevel level;
-  append_steps(config, device, target, {}, level);
+  append_steps(config, device, agent, target, {}, level);
   return std::move(level.steps);
 }
 
@@ -193,14 +183,14 @@ RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name,
 
 RunFenceAgent monitor_call(const ClusterConfig& config, const FenceDevice& device, std::uint64_t run) {
   const Duration usual = operation_timeout(config, device.operations, "monitor", monitor_interval(device));
-  return {run, device.agent, std::string{parameter(device, "pcmk_monitor_action", "monitor")}, agent_parameters(device),
-          duration_parameter(device, "pcmk_monitor_timeout", usual)};
+  return {run, device.agent, std::string{device_parameter(device, "pcmk_monitor_action", "monitor")},
+          agent_parameters(device), duration_parameter(device, "pcmk_monitor_timeout", usual)};
 }
 
 RunFenceAgent list_call(const ClusterConfig& config, const FenceDevice& device, std::uint64_t run) {
   const Duration usual = cluster_options(config).stonith_timeout;
-  return {run, device.agent, std::string{parameter(device, "pcmk_list_action", "list")}, agent_parameters(device),
-          duration_parameter(device, "pcmk_list_timeout", usual)};
+  return {run, device.agent, std::string{device_parameter(device, "pcmk_list_action", "list")},
+          agent_parameters(device), duration_parameter(device, "pcmk_list_timeout", usual)};
 }
 
 Duration monitor_interval(const FenceDevice& device) {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/fencing/agent.hpp"
 #include "core/message/exec.hpp"
 #include "core/model/config.hpp"
 #include "core/model/state.hpp"
@@ -38,9 +39,10 @@ struct DeviceLevel {
 /// Configured levels for the target in ascending order; without any, each device that covers it is a level of its own,
 /// the one with the highest `priority` first, else in configuration order.
 /// `salt` spreads pcmk_delay_max (no chance in the core): the same salt gives the same delay. `state` tells which
-/// devices do not have the target in their list; those are left out.
+/// devices do not have the target in their list; those are left out, and so is each that is not usable_for() it.
 [[nodiscard]] std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& target,
-                                                     std::string_view salt, const ClusterState& state = {});
+                                                     std::string_view salt, const ClusterState& state = {},
+                                                     const FenceAgents& agents = {});
 
 /// By how much pcmk_delay_base and pcmk_delay_max of the devices that are tried first, against any node, can differ.
 [[nodiscard]] Duration delay_spread(const ClusterConfig& config, const ClusterState& state);
@@ -48,7 +50,7 @@ struct DeviceLevel {
 /// How this device alone would be used against the target, one step for each of its plugs: also while it is disabled
 /// or in no level, so that it can be tried.
 [[nodiscard]] std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device,
-                                                   const Node& target);
+                                                   const Node& target, const FenceAgent* agent = nullptr);
 
 /// A call of the agent for a step.
 [[nodiscard]] RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name,

@@ -35,13 +35,13 @@ bool at_once(const FenceRequest& request) {
 
 }  // namespace
 
-void Fencer::know_agent(const std::string& agent, std::set<std::string> actions) {
-  agents_[agent] = std::move(actions);
+void Fencer::know_agent(const std::string& agent, FenceAgent metadata) {
+  agents_[agent] = std::move(metadata);
 }
 
 bool Fencer::offers(const std::string& agent, const std::string& action) const {
   const auto known = agents_.find(agent);
-  return known == agents_.end() || known->second.contains(action);
+  return known == agents_.end() || known->second.offers(action);
 }
 
 const DeviceStep* Fencer::step() const {

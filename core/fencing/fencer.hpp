@@ -9,9 +9,7 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -51,7 +49,8 @@ struct FencerNote {
 class Fencer {
  public:
   /// What the agents offer, from their meta-data; an agent that is not listed is taken to offer everything.
-  void know_agent(const std::string& agent, std::set<std::string> actions);
+  void know_agent(const std::string& agent, FenceAgent metadata);
+  [[nodiscard]] const FenceAgents& agents() const { return agents_; }
   [[nodiscard]] bool offers(const std::string& agent, const std::string& action) const;
 
   /// The devices as they are configured now. Asked for only between two calls of an agent: one that runs goes on.
@@ -123,7 +122,7 @@ class Fencer {
   void note(FencerNote::Kind kind, const std::string& step, const std::string& text, bool ok,
             Duration took = Duration{0});
 
-  std::map<std::string, std::set<std::string>> agents_;
+  FenceAgents agents_;
   std::vector<DeviceLevel> levels_;
   std::optional<FenceRequest> request_;
   Phase phase_ = Phase::idle;

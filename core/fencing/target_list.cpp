@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "core/base/ascii.hpp"
-#include "core/base/concat.hpp"
 #include "core/base/uuid.hpp"
 
 namespace duet {
@@ -71,15 +70,6 @@ bool lists(const std::vector<ListedTarget>& targets, std::string_view word) {
     return ascii_lower(target.name) == wanted || (!target.alias.empty() && ascii_lower(target.alias) == wanted) ||
            (!target.uuid.empty() && target.uuid == wanted);
   });
-}
-
-std::set<std::string> offered_actions(std::string_view metadata) {
-  std::set<std::string> actions;
-  for (const char* action : {"on", "off", "status", "reboot", "list", "monitor"}) {
-    if (metadata.find(concat("<action name=\"", action, "\"")) != std::string_view::npos) actions.insert(action);
-  }
-  if (!actions.contains("off")) actions.clear();
-  return actions;
 }
 
 }  // namespace duet

@@ -2,7 +2,6 @@
 // What a fence agent prints for `list`: the machines that its device can switch (cluster-semantics 4.1).
 #pragma once
 
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,8 +21,5 @@ struct ListedTarget {
 
 /// Whether the device lists `word` as name, alias or UUID. Letters of any case: as administrators know it.
 [[nodiscard]] bool lists(const std::vector<ListedTarget>& targets, std::string_view word);
-
-/// The actions of a fence agent, from its meta-data; empty if that offers no `off` and so is none.
-[[nodiscard]] std::set<std::string> offered_actions(std::string_view metadata);
 
 }  // namespace duet

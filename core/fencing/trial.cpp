@@ -11,6 +11,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/uuid.hpp"
 #include "core/fencing/answer.hpp"
+#include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet {
@@ -68,12 +69,13 @@ std::vector<TrialStep> trial_steps(const TrialFinding& finding) {
 
 DeviceTrial::DeviceTrial(const ClusterConfig& config, FenceDevice device, Trier trier)
     : config_{config}, device_{std::move(device)}, trier_{std::move(trier)} {
+  device_.meta.erase("target-role");  // a disabled device is tested as it would be used
   asks_for_targets_ = std::none_of(config_.nodes.begin(), config_.nodes.end(),
                                    [this](const Node& node) { return device_names(device_, node); });
 }
 
 bool DeviceTrial::offers(const std::string& action) const {
-  return actions_.empty() || actions_.contains(action);
+  return !agent_ || agent_->offers(action);
 }
 
 RunFenceAgent DeviceTrial::bounded(RunFenceAgent call) const {
@@ -103,7 +105,7 @@ void DeviceTrial::ended(const OpOutcome& outcome, const std::string& output, con
   switch (phase_) {
     case Phase::metadata:
       if (outcome.status == OpStatus::not_installed) return found(TrialFault::no_agent, nullptr, outcome.reason);
-      actions_ = offered_actions(output);
+      agent_ = parse_fence_agent(output);
       phase_ = Phase::monitor;
       return;
     case Phase::monitor:
@@ -118,7 +120,7 @@ void DeviceTrial::ended(const OpOutcome& outcome, const std::string& output, con
 void DeviceTrial::monitor_ended(const OpOutcome& outcome, const std::string& output) {
   if (!exited_with(outcome, 0)) return found(TrialFault::no_answer, nullptr, words_of(outcome, output));
   steps_.push_back({.question = "monitor", .took_ms = outcome.took_ms});
-  if (asks_for_targets_ ? offers("list") : actions_.contains("list")) {
+  if (agent_ ? agent_->offers("list") : asks_for_targets_) {
     phase_ = Phase::list;
   } else {
     ask_status();
@@ -129,7 +131,7 @@ void DeviceTrial::list_ended(const OpOutcome& outcome, const std::string& output
   if (exited_with(outcome, 0)) {
     listed_ = parse_target_list(output);
     steps_.push_back({.question = "list", .took_ms = outcome.took_ms});
-  } else if (asks_for_targets_ && actions_.contains("list")) {
+  } else if (asks_for_targets_ && agent_) {
     return found(TrialFault::no_answer, nullptr, words_of(outcome, output));
   }
   ask_status();
@@ -137,10 +139,10 @@ void DeviceTrial::list_ended(const OpOutcome& outcome, const std::string& output
 
 void DeviceTrial::collect_plugs() {
   for (const Node& node : config_.nodes) {
-    if (!asks_for_targets_ && !device_names(device_, node)) continue;
-    for (DeviceStep& step : device_steps(config_, device_, node)) {
+    if (!usable_for(config_, device_, agent(), node)) continue;
+    for (DeviceStep& step : device_steps(config_, device_, node, agent())) {
       // Without a map the device is for those nodes that it lists (cluster-semantics 4.2, dynamic-list).
-      if (asks_for_targets_ && !listed_.empty() && !lists(listed_, step.plug)) continue;
+      if (!device_names(device_, node) && !listed_.empty() && !lists(listed_, step.plug)) continue;
       const std::string name = step.plug;
       plugs_.push_back({node.id, node.name, name, std::move(step)});
     }

@@ -64,6 +64,7 @@ class DeviceTrial {
   void check_identity();
   void proven();
   void found(TrialFault fault, const Plug* plug, std::string said);
+  [[nodiscard]] const FenceAgent* agent() const { return agent_ ? &*agent_ : nullptr; }
   [[nodiscard]] bool offers(const std::string& action) const;
   [[nodiscard]] RunFenceAgent bounded(RunFenceAgent call) const;
 
@@ -72,7 +73,7 @@ class DeviceTrial {
   Trier trier_;
   bool asks_for_targets_ = false;  ///< neither map nor list names a node
   Phase phase_ = Phase::metadata;
-  std::set<std::string> actions_;  ///< empty: not known
+  std::optional<FenceAgent> agent_;
   std::vector<ListedTarget> listed_;
   std::vector<Plug> plugs_;
   std::vector<TrialStep> steps_;

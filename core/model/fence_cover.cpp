@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/same_word.hpp"
 
 namespace duet {
 
@@ -38,11 +39,15 @@ bool is_stopped(std::string_view role) {
   return role == "Stopped" || role == "stopped" || role == "STOPPED";
 }
 
+bool can_fence_node(const ClusterConfig& config, const FenceDevice& device, const Node& node) {
+  return device_covers(device, node) && !shared_plug(config, device, node);
+}
+
 /// A device that covers the node, has it in its list if it was asked, and has answered at least once.
 bool has_verified_device(const ClusterConfig& config, const Node& node, const ClusterState& state) {
   return std::any_of(config.devices.begin(), config.devices.end(), [&](const FenceDevice& device) {
     const auto known = state.devices.find(device.id);
-    return known != state.devices.end() && known->second.verified && device_covers(device, node) &&
+    return known != state.devices.end() && known->second.verified && can_fence_node(config, device, node) &&
            !lists_without(device, node, state);
   });
 }
@@ -86,6 +91,13 @@ std::vector<std::string> parse_host_list(std::string_view text) {
   return {names.begin(), names.end()};
 }
 
+/// A scan, as in core/model/options.cpp: while a node is being fenced all of them are read with each event.
+std::string_view device_parameter(const FenceDevice& device, std::string_view name, std::string_view fallback) {
+  const auto found = std::find_if(device.parameters.begin(), device.parameters.end(),
+                                  [&](const auto& item) { return item.first == name; });
+  return found == device.parameters.end() || found->second.empty() ? fallback : found->second;
+}
+
 bool device_enabled(const FenceDevice& device) {
   const auto role = device.meta.find("target-role");
   return role == device.meta.end() || !is_stopped(role->second);
@@ -105,18 +117,50 @@ bool device_names(const FenceDevice& device, const Node& node) {
   return std::find(names.begin(), names.end(), node.name) != names.end();
 }
 
+bool has_host_names(const FenceDevice& device) {
+  return !device_parameter(device, "pcmk_host_map").empty() || !device_parameter(device, "pcmk_host_list").empty();
+}
+
+std::string_view fixed_plug(const FenceDevice& device) {
+  const std::string_view usual = device_parameter(device, "plug", device_parameter(device, "port"));
+  const std::string_view plug = device_parameter(device, device_parameter(device, "pcmk_host_argument", "plug"), usual);
+  return same_word(plug, "dynamic") ? std::string_view{} : plug;  // Pacemaker's placeholder for the target
+}
+
+std::vector<std::string> device_plugs(const FenceDevice& device, const Node& node) {
+  const std::string_view fixed = fixed_plug(device);
+  const bool map_reaches_agent = fixed.empty() || device_parameter(device, "pcmk_host_argument") != "none";
+  if (auto map = parse_host_map(device_parameter(device, "pcmk_host_map")); map && map_reaches_agent) {
+    for (HostMapEntry& entry : *map) {
+      if (entry.node == node.name) return std::move(entry.plugs);
+    }
+  }
+  return {fixed.empty() ? node.name : std::string{fixed}};
+}
+
 bool device_covers(const FenceDevice& device, const Node& node) {
   if (!device_enabled(device)) return false;
-  const std::string* check = parameter(device, "pcmk_host_check");
-  if (check != nullptr && *check != "static-list") return true;
-  if (parameter(device, "pcmk_host_map") == nullptr && parameter(device, "pcmk_host_list") == nullptr) return true;
-  return device_names(device, node);
+  if (device_names(device, node)) return true;
+  const std::string_view fixed = fixed_plug(device);
+  if (!has_host_names(device)) return fixed.empty() || fixed == node.name;
+  return fixed.empty() && device_parameter(device, "pcmk_host_argument") != "none" &&
+         same_word(device_parameter(device, "pcmk_host_check"), "dynamic-list");
+}
+
+std::optional<std::string> shared_plug(const ClusterConfig& config, const FenceDevice& device, const Node& node) {
+  const std::vector<std::string> own = device_plugs(device, node);
+  for (const Node& other : config.nodes) {
+    if (other.id == node.id) continue;
+    const std::vector<std::string> theirs = device_plugs(device, other);
+    const auto plug = std::find_first_of(own.begin(), own.end(), theirs.begin(), theirs.end());
+    if (plug != own.end() && device_covers(device, node) && device_covers(device, other)) return *plug;
+  }
+  return std::nullopt;
 }
 
 bool asks_for_targets(const FenceDevice& device) {
-  const std::string* check = parameter(device, "pcmk_host_check");
-  if (check != nullptr) return *check == "dynamic-list" || *check == "status";
-  return parameter(device, "pcmk_host_map") == nullptr && parameter(device, "pcmk_host_list") == nullptr;
+  const std::string_view check = device_parameter(device, "pcmk_host_check");
+  return check.empty() ? !has_host_names(device) : same_word(check, "dynamic-list") || same_word(check, "status");
 }
 
 bool lists_without(const FenceDevice& device, const Node& node, const ClusterState& state) {
@@ -133,12 +177,12 @@ bool lists_without(const FenceDevice& device, const Node& node, const ClusterSta
 
 bool node_covered(const ClusterConfig& config, const Node& node) {
   return std::any_of(config.devices.begin(), config.devices.end(),
-                     [&](const FenceDevice& device) { return device_covers(device, node); });
+                     [&](const FenceDevice& device) { return can_fence_node(config, device, node); });
 }
 
 bool node_covered(const ClusterConfig& config, const Node& node, const ClusterState& state) {
   return std::any_of(config.devices.begin(), config.devices.end(), [&](const FenceDevice& device) {
-    return device_covers(device, node) && !lists_without(device, node, state);
+    return can_fence_node(config, device, node) && !lists_without(device, node, state);
   });
 }
 

@@ -2,6 +2,7 @@
 // Which fence device can power off which node, as far as the configuration tells (cluster-semantics 4.2).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,15 +28,33 @@ struct HostMapEntry {
 /// Names in pcmk_host_list, separated by blanks, commas or semicolons.
 [[nodiscard]] std::vector<std::string> parse_host_list(std::string_view text);
 
+/// The value of a device's parameter; `fallback` if it is absent or empty.
+[[nodiscard]] std::string_view device_parameter(const FenceDevice& device, std::string_view name,
+                                                std::string_view fallback = {});
+
 /// False if target-role=Stopped.
 [[nodiscard]] bool device_enabled(const FenceDevice& device);
 
 /// Its map or its list names the node.
 [[nodiscard]] bool device_names(const FenceDevice& device, const Node& node);
 
-/// Enabled, and either its map or list names the node, or the agent is asked for its targets (neither is configured, or
-/// pcmk_host_check is dynamic-list, status or none).
+/// It has a host map or a host list.
+[[nodiscard]] bool has_host_names(const FenceDevice& device);
+
+/// The plug that is configured for the agent itself (plug, port, or what pcmk_host_argument names); empty if none is.
+[[nodiscard]] std::string_view fixed_plug(const FenceDevice& device);
+
+/// The plugs by which the device knows the node: from the host map, else the fixed plug, else the node's name.
+[[nodiscard]] std::vector<std::string> device_plugs(const FenceDevice& device, const Node& node);
+
+/// Enabled, and its map or list names the node. Any other node is covered only if the agent would get that node's own
+/// name, and if there is neither a map nor a list, or pcmk_host_check is dynamic-list.
 [[nodiscard]] bool device_covers(const FenceDevice& device, const Node& node);
+
+/// A plug through which the device would fence both this node and another. It can belong to only one of them, so the
+/// device is used for neither.
+[[nodiscard]] std::optional<std::string> shared_plug(const ClusterConfig& config, const FenceDevice& device,
+                                                     const Node& node);
 
 /// Only its agent can tell which machines the device switches: neither map nor list names a node, or pcmk_host_check is
 /// dynamic-list or status.

@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
+#include "core/fencing/device_use.hpp"
 #include "core/fencing/target_list.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/node/impl.hpp"
@@ -21,6 +23,9 @@ constexpr Duration metadata_again = 30s;
 /// A device that did not answer is asked again after 2, 4, 8 ... s until its own interval is reached: a host that was
 /// busy for a moment is not shown as unproven for a minute.
 constexpr Duration check_again_first = 2s;
+
+/// A check that ended before its result could be evaluated is repeated after this time.
+constexpr Duration check_repeated_after = 250ms;
 
 }  // namespace
 
@@ -38,6 +43,11 @@ void NodeCore::Impl::learn_agents() {
     metadata_runs_[call.run] = device.agent;
     execute(std::move(call));
   }
+}
+
+/// The first request for the agent's metadata has not ended yet.
+bool NodeCore::Impl::awaits_metadata(const std::string& agent) const {
+  return !fencer_.agents().contains(agent) && !metadata_retry_.contains(agent);
 }
 
 /// A device that was added or changed is checked at once; what the last check said of the old settings is void. The
@@ -86,9 +96,8 @@ void NodeCore::Impl::maintain_device_monitors() {
 void NodeCore::Impl::device_monitor_ended(std::uint64_t run, const RunEnded& ended) {
   if (trial_ended(run, ended) || notice_answered(run, ended)) return;
   if (const auto agent = metadata_runs_.find(run); agent != metadata_runs_.end()) {
-    std::set<std::string> actions = offered_actions(ended.output);
-    if (!actions.empty()) {
-      fencer_.know_agent(agent->second, std::move(actions));
+    if (auto metadata = parse_fence_agent(ended.output)) {
+      fencer_.know_agent(agent->second, std::move(*metadata));
     } else {
       asked_agents_.erase(agent->second);
       metadata_retry_[agent->second] = now_ + metadata_again;
@@ -101,26 +110,45 @@ void NodeCore::Impl::device_monitor_ended(std::uint64_t run, const RunEnded& end
     if (device.run != run || config == nullptr) continue;
     device.run = 0;
     if (std::exchange(device.listing, false)) return list_ended(*config, device, ended);
-    device.ended = now_;
-    const bool healthy = ended.outcome.status == OpStatus::done && ended.outcome.exit_code == 0;
-    device.again = healthy ? Duration{0} : std::max(2 * device.again, check_again_first);
-    const Duration interval = monitor_interval(*config);
-    device.due = now_ + (healthy ? interval : std::min(device.again, interval));
-    if (device.health.known && device.health.healthy != healthy) {
-      log(healthy ? Level::notice : Level::error,
-          fmt::format("fence device {} is {}", id, healthy ? "healthy again" : "not usable: " + ended.outcome.reason));
-    }
-    const bool changed = !device.health.known || device.health.healthy != healthy;
-    device.health = DeviceHealth{id, identity_.id, true, healthy, healthy ? "" : ended.outcome.reason, 0};
-    device.told = false;
-    if (changed) ++generation_;
-    if (healthy && changed) {
-      fencer_.retry_now(now_);
-      trace(TraceKind::decision,
-            {{"rule", "device_answered"}, {"action", "monitor"}, {"device", id}, {"run", std::to_string(run)}});
-    }
-    if (healthy) ask_for_list(*config, device);
+    return device_check_ended(*config, device, ended);
   }
+}
+
+/// Why the device counts as failing. A device that answers may still be unusable.
+std::optional<std::string> NodeCore::Impl::device_fault(const FenceDevice& config, const OpOutcome& monitor) const {
+  if (const auto flaw = device_flaw(effective_, config, find_agent(fencer_.agents(), config.agent))) {
+    return fmt::format("{}; {}", flaw->text, flaw->fix);
+  }
+  if (exited_with(monitor, 0)) return std::nullopt;
+  return monitor.reason;
+}
+
+void NodeCore::Impl::device_check_ended(const FenceDevice& config, Device& device, const RunEnded& ended) {
+  if (awaits_metadata(config.agent)) {
+    device.due = now_ + check_repeated_after;
+    return;
+  }
+  const ObjectId& id = config.id;
+  const auto fault = device_fault(config, ended.outcome);
+  const bool healthy = !fault;
+  device.ended = now_;
+  device.again = healthy ? Duration{0} : std::max(2 * device.again, check_again_first);
+  const Duration interval = monitor_interval(config);
+  device.due = now_ + (healthy ? interval : std::min(device.again, interval));
+  if (device.health.known && device.health.healthy != healthy) {
+    log(healthy ? Level::notice : Level::error,
+        fmt::format("fence device {} is {}", id, healthy ? "healthy again" : "not usable: " + *fault));
+  }
+  const bool changed = !device.health.known || device.health.healthy != healthy;
+  device.health = DeviceHealth{id, identity_.id, true, healthy, fault.value_or(""), 0};
+  device.told = false;
+  if (changed) ++generation_;
+  if (healthy && changed) {
+    fencer_.retry_now(now_);
+    trace(TraceKind::decision,
+          {{"rule", "device_answered"}, {"action", "monitor"}, {"device", id}, {"run", std::to_string(ended.run)}});
+  }
+  if (healthy) ask_for_list(config, device);
 }
 
 /// Until all nodes have been in a list: then there is nothing more to learn.

@@ -190,8 +190,9 @@ void NodeCore::Impl::maintain_fencing() {
   Fencer::Levels levels;
   if (cause) {
     levels = [&] {
-      return node == nullptr ? std::vector<DeviceLevel>{}
-                             : device_levels(effective_, *node, identity_.name + cause->boot.get(), state_);
+      return node == nullptr
+                 ? std::vector<DeviceLevel>{}
+                 : device_levels(effective_, *node, identity_.name + cause->boot.get(), state_, fencer_.agents());
     };
   }
   const Instant clock = mutant::active("M07") ? Instant{wall_.unix_ms * 1ms} : now_;

@@ -277,6 +277,9 @@ class NodeCore::Impl {
   void ask_for_list(const FenceDevice& config, Device& device);
   void list_ended(const FenceDevice& config, Device& device, const RunEnded& ended);
   void learn_agents();
+  [[nodiscard]] bool awaits_metadata(const std::string& agent) const;
+  void device_check_ended(const FenceDevice& config, Device& device, const RunEnded& ended);
+  [[nodiscard]] std::optional<std::string> device_fault(const FenceDevice& config, const OpOutcome& monitor) const;
   void maintain_device_reports();
   void drop_devices();
   void maintain_device_ledger();

@@ -46,7 +46,7 @@ std::vector<DeviceStep> NodeCore::Impl::noticed_steps(const Node& target, const 
     return device != nullptr && sends_notices(*device) &&
            (same_word(step.plug, notice.domain) || same_word(step.plug, notice.uuid));
   };
-  for (DeviceLevel& level : device_levels(effective_, target, {}, state_)) {
+  for (DeviceLevel& level : device_levels(effective_, target, {}, state_, fencer_.agents())) {
     if (std::any_of(level.steps.begin(), level.steps.end(), is_named)) return std::move(level.steps);
   }
   return {};

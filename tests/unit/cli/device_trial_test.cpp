@@ -32,4 +32,28 @@ TEST_CASE("stonith test: each step of each node with its time, what is wrong is 
   CHECK(duet(daemon, "stonith test").code == 1);
 }
 
+TEST_CASE("stonith: a device or level that would act on the wrong machine is refused, also without a test",
+          "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const std::string options : {"", " --no-proof", " --dry-run"}) {
+    const Printed done = duet(daemon, "stonith create one fence_xvm plug=Node1" + options);
+    CHECK(done.code == 1);
+    CHECK_THAT(done.err, Catch::Contains("which node the plug 'Node1' belongs to"));
+  }
+  CHECK(duet(daemon, "stonith update vmfence 'pcmk_host_map=server1:Node1;server4:Node1'").code == 1);
+  daemon.view.effective.devices[0].parameters["pcmk_host_map"] = "server1:Node1";
+  CHECK_THAT(duet(daemon, "stonith level add 1 server4 vmfence").err, Catch::Contains("vmfence cannot fence server4"));
+  CHECK(daemon.requests.empty());
+}
+
+TEST_CASE("stonith: a fault that a stored device already has does not block another change to it", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.devices[0].parameters = {{"plug", "Node1"}};
+  const Printed done = duet(daemon, "stonith update vmfence timeout=5 --no-proof");
+  CHECK(done.code == 0);
+  CHECK_THAT(done.err, Catch::Contains("Warning: vmfence: it is not configured which node"));
+}
+
 }  // namespace duet::cli::test

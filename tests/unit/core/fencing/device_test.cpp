@@ -30,13 +30,16 @@ TEST_CASE("device: exactly one of plug and port is sent, with the value of map, 
   };
   const auto row = GENERATE(values<Row>({
       {"map", {{"pcmk_host_map", "server1:Node1;server4:Node4"}}, {{"plug", "Node4"}}},
-      {"plug", {{"plug", "vm4"}}, {{"plug", "vm4"}}},
-      {"port", {{"port", "vm4"}}, {{"port", "vm4"}}},
+      {"plug", {{"plug", "vm4"}, {"pcmk_host_list", "server4"}}, {{"plug", "vm4"}}},
+      {"port", {{"port", "vm4"}, {"pcmk_host_list", "server4"}}, {{"port", "vm4"}}},
       {"map wins over port", {{"pcmk_host_map", "server4:Node4"}, {"port", "x"}}, {{"port", "Node4"}}},
       {"nothing", {}, {{"plug", "server4"}}},
       {"other argument", {{"pcmk_host_argument", "domain"}}, {{"domain", "server4"}}},
       {"no argument", {{"pcmk_host_argument", "none"}}, {}},
-      {"no argument, fixed plug", {{"pcmk_host_argument", "none"}, {"plug", "vm1"}}, {{"plug", "vm1"}}},
+      {"no argument, fixed plug",
+       {{"pcmk_host_argument", "none"}, {"plug", "vm4"}, {"pcmk_host_list", "server4"}},
+       {{"plug", "vm4"}}},
+      {"placeholder", {{"port", "dynamic"}}, {{"port", "server4"}}},
   }));
   CAPTURE(row.name);
   const ClusterConfig config = cluster_with(row.parameters);

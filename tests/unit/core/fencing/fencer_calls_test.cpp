@@ -54,7 +54,7 @@ TEST_CASE("fencer: a device that is repaired during the delay does not shorten i
 
 TEST_CASE("fencer: an agent without status is believed, an agent without on is not asked to", "[fencing][S7]") {
   FencerBench bench;
-  bench.fencer.know_agent("fence_xvm", {"off", "reboot"});
+  bench.fencer.know_agent("fence_xvm", {.actions = {"off", "reboot"}});
   bench.want();
   bench.end(bench.call(), 0);
   CHECK(bench.fencer.take_success());

@@ -47,9 +47,3 @@ TEST_CASE("uuid: the form, and the byte order of old firmware", "[fencing]") {
   CHECK_FALSE(same_machine("00112233-4455-6677-8899-aabbccddeeff", "33221100-5544-7766-8899-aabbccddeefe"));
   CHECK_FALSE(same_machine("", ""));
 }
-
-TEST_CASE("offered actions: from the meta-data, without off it is no fence agent", "[fencing]") {
-  CHECK(offered_actions("<action name=\"off\"/><action name=\"list\" timeout=\"5\"/>") ==
-        std::set<std::string>{"off", "list"});
-  CHECK(offered_actions("<action name=\"monitor\"/>").empty());
-}

@@ -258,3 +258,24 @@ TEST_CASE("devices: that one was deleted reaches a disk that refused it: the nex
   pair.restart(stays);
   CHECK(fencing_missing(pair.node(stays).core->committed().config, pair.state(stays)));
 }
+
+TEST_CASE("devices: one management controller that is configured for both nodes fails its check and is never used",
+          "[node][S18]") {
+  Serving pair;
+  int power_offs = 0;
+  pair.device_answers = [&](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.agent != "fence_ipmilan") return std::nullopt;
+    if (call.action == "off") ++power_offs;
+    return std::pair{0, std::string{"<parameter name='port_as_ip'/><action name='off'/>"}};
+  };
+  const FenceDevice board{"board", "fence_ipmilan", {{"ip", "192.0.2.1"}}, {}, {{"priority", "10"}}};
+  REQUIRE_FALSE(pair.edit(n1, {CreateDevice{board}}).error);
+  pair.advance(1s);
+  const DeviceSeen& seen = pair.state(n4).devices.at("board").seen.at(n1);
+  CHECK_FALSE(seen.healthy);
+  CHECK_THAT(seen.detail, Catch::Contains("controls one machine"));
+  pair.lose(pair.other);
+  pair.advance(1s);
+  CHECK(power_offs == 0);
+  CHECK(pair.powered_off.contains(pair.other));
+}

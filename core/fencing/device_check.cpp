@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the settings of a fence device that would fence the wrong machine, fail when needed, or have no effect.
+#include "core/fencing/device_check.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "core/base/escape.hpp"
+#include "core/base/same_word.hpp"
+#include "core/fencing/device_use.hpp"
+#include "core/model/fence_cover.hpp"
+
+namespace duet {
+
+namespace {
+
+class DeviceChecker {
+ public:
+  DeviceChecker(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent)
+      : config_{config}, device_{device}, agent_{agent} {}
+
+  std::vector<Finding> run() {
+    check_targets();
+    check_duplicates();
+    return std::move(findings_);
+  }
+
+ private:
+  void refuse(std::string text, std::string fix) {
+    findings_.push_back({true, device_.id, std::move(text), std::move(fix)});
+  }
+  void warn(std::string text, std::string fix = {}) {
+    findings_.push_back({false, device_.id, std::move(text), std::move(fix)});
+  }
+  [[nodiscard]] std::string_view value(std::string_view name) const { return device_parameter(device_, name); }
+  /// "NAME=VALUE", safe to print.
+  [[nodiscard]] std::string setting(std::string_view name) const {
+    return fmt::format("{}={}", name, escape_line(value(name), 80));
+  }
+
+  void check_targets() {
+    if (auto flaw = device_flaw(config_, device_, agent_)) return findings_.push_back(std::move(*flaw));
+    const std::string_view check = value("pcmk_host_check");
+    if (check.empty() || same_word(check, "static-list")) return;
+    for (const Node& node : config_.nodes) {
+      if (usable_for(config_, device_, agent_, node)) continue;
+      warn(fmt::format("despite {}, the device is not used for {}: nothing shows that it would act on that machine",
+                       setting("pcmk_host_check"), node.name));
+    }
+  }
+
+  /// What selects the machine when `device` fences `node`; empty if that cannot be told.
+  [[nodiscard]] Attributes machine_of(const FenceDevice& device, const Node& node) const {
+    Attributes machine;
+    if (!usable_for(config_, device, agent_, node)) return machine;
+    const bool by_plug = !controls_one_machine(device, agent_);
+    for (const auto& [name, text] : device.parameters) {
+      const bool irrelevant = name.starts_with("pcmk_") || name == "delay" || name == "plug" || name == "port";
+      if (!irrelevant) machine[name] = text;
+    }
+    machine["plug"] = by_plug ? device_plugs(device, node).front() : "";
+    return machine;
+  }
+
+  /// A device that was copied for the second node, with the first node's address or plug left in it.
+  void check_duplicates() {
+    for (const FenceDevice& other : config_.devices) {
+      if (other.id == device_.id || other.agent != device_.agent) continue;
+      for (const Node& node : config_.nodes) {
+        const Attributes machine = machine_of(device_, node);
+        for (const Node& peer : config_.nodes) {
+          if (peer.id == node.id || machine.empty() || machine != machine_of(other, peer)) continue;
+          refuse(fmt::format("it would fence {} through the same machine that {} fences for {}", node.name, other.id,
+                             peer.name),
+                 "correct the address or plug");
+        }
+      }
+    }
+  }
+
+  const ClusterConfig& config_;
+  const FenceDevice& device_;
+  const FenceAgent* agent_;
+  std::vector<Finding> findings_;
+};
+
+}  // namespace
+
+std::vector<Finding> check_fence_device(const ClusterConfig& config, FenceDevice device, const FenceAgent* agent) {
+  device.meta.erase("target-role");  // `stonith enable` does not check again
+  return DeviceChecker{config, device, agent}.run();
+}
+
+}  // namespace duet

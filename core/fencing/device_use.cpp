@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides for which nodes a fence device may be used.
+#include "core/fencing/device_use.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/escape.hpp"
+#include "core/model/fence_cover.hpp"
+
+namespace duet {
+
+namespace {
+
+std::ptrdiff_t named_node_count(const ClusterConfig& config, const FenceDevice& device) {
+  return std::count_if(config.nodes.begin(), config.nodes.end(),
+                       [&](const Node& node) { return device_names(device, node); });
+}
+
+}  // namespace
+
+std::string_view effective_parameter(const FenceDevice& device, const FenceAgent* agent, const std::string& name) {
+  const std::string_view configured = device_parameter(device, name);
+  if (!configured.empty() || agent == nullptr) return configured;
+  const auto declared = agent->parameters.find(name);
+  return declared == agent->parameters.end() ? std::string_view{} : std::string_view{declared->second};
+}
+
+bool controls_one_machine(const FenceDevice& device, const FenceAgent* agent) {
+  // fence_vmware declares port_as_ip although it selects a virtual machine by its plug.
+  if (agent == nullptr || device.agent == "fence_vmware") return false;
+  const std::string_view argument = device_parameter(device, "pcmk_host_argument", "plug");
+  if (argument != "plug" && argument != "port" && argument != "none") return false;
+  if (agent->declares("port_as_ip")) {
+    return argument == "none" || !parse_bool(device_parameter(device, "port_as_ip")).value_or(false);
+  }
+  const bool takes_target = agent->declares("plug") || agent->declares("port") || agent->declares("nodename");
+  return !takes_target && (agent->declares("ip") || agent->declares("ipaddr"));
+}
+
+bool usable_for(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent, const Node& node) {
+  if (!device_covers(device, node) || shared_plug(config, device, node)) return false;
+  if (controls_one_machine(device, agent)) return device_names(device, node) && named_node_count(config, device) == 1;
+  // Where the configuration names some nodes, only the device's own list can add another.
+  return device_names(device, node) || !has_host_names(device) || agent == nullptr || agent->offers("list");
+}
+
+std::optional<Finding> device_flaw(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent) {
+  const auto flaw = [&](const std::string& text) {
+    return Finding{true, device.id, text,
+                   "create one device for each node, with pcmk_host_list=NODE, or give each node its own plug in "
+                   "pcmk_host_map"};
+  };
+  if (controls_one_machine(device, agent) && (!has_host_names(device) || named_node_count(config, device) > 1)) {
+    return Finding{true, device.id,
+                   fmt::format("{} controls one machine, but the device is configured for both nodes", device.agent),
+                   "create one device for each node, and name that node in pcmk_host_list"};
+  }
+  for (const Node& node : config.nodes) {
+    const auto plug = shared_plug(config, device, node);
+    if (plug) return flaw(fmt::format("both nodes would be fenced through the plug '{}'", escape_line(*plug, 64)));
+  }
+  const std::string_view plug = fixed_plug(device);
+  if (!plug.empty() && !has_host_names(device) && config.node(plug) == nullptr) {
+    return flaw(fmt::format("it is not configured which node the plug '{}' belongs to", escape_line(plug, 64)));
+  }
+  return std::nullopt;
+}
+
+}  // namespace duet

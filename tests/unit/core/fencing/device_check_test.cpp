@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// What is refused, and what is warned of, when a fence device is configured.
+#include "core/fencing/device_check.hpp"
+
+#include "tests/catch.hpp"
+#include "tests/unit/core/fencing/agent_kinds.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+namespace {
+
+/// One line for each finding about the last device: "error: ..." or "warning: ...".
+std::string findings_of(const ClusterConfig& config) {
+  const FenceDevice& device = config.devices.back();
+  std::string lines;
+  for (const Finding& finding : check_fence_device(config, device, find_agent(agent_kinds(), device.agent))) {
+    lines += (finding.error ? "error: " : "warning: ") + finding.text + "\n";
+  }
+  return lines;
+}
+
+std::string findings_of(const std::string& agent, Attributes parameters) {
+  return findings_of(pair_with_device(agent, std::move(parameters)));
+}
+
+}  // namespace
+
+TEST_CASE("device check: a device that would act on the wrong machine is refused, also while disabled", "[fencing]") {
+  CHECK(findings_of("fence_ipmilan", {{"ip", "a"}, {"pcmk_host_list", "server1"}}).empty());
+  CHECK_THAT(findings_of("fence_ipmilan", {{"ip", "a"}}), Catch::StartsWith("error: fence_ipmilan controls one"));
+  CHECK_THAT(findings_of("fence_apc", {{"plug", "1"}, {"pcmk_host_list", "server1"}, {"pcmk_host_check", "status"}}),
+             Catch::StartsWith("warning: despite pcmk_host_check=status, the device is not used for server4"));
+  ClusterConfig config = pair_with_device("fence_apc", {{"pcmk_host_map", "server1:1;server4:1"}});
+  config.devices[0].meta["target-role"] = "Stopped";
+  CHECK_THAT(findings_of(config), Catch::StartsWith("error: both nodes would be fenced through the plug '1'"));
+}
+
+TEST_CASE("device check: two devices must not name one machine for different nodes", "[fencing]") {
+  const std::string agent = GENERATE("fence_ipmilan", "fence_apc");
+  const std::string selector = agent == "fence_apc" ? "plug" : "ip";
+  ClusterConfig config = pair_with_device(agent, {{selector, "a"}, {"pcmk_host_list", "server1"}});
+  config.devices.push_back({"copy", agent, {{selector, "a"}, {"pcmk_host_list", "server4"}, {"delay", "5"}}, {}, {}});
+  CHECK_THAT(findings_of(config), Catch::StartsWith("error: it would fence server4 through the same machine"));
+  config.devices[1].parameters[selector] = "b";
+  CHECK(findings_of(config).empty());
+}
