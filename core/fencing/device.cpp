@@ -41,8 +41,35 @@ Duration delay_base(const FenceDevice& device, const Node& target) {
 /// The shortest and the longest one.
 std::pair<Duration, Duration> delay_range(const FenceDevice& device, const Node& target) {
   const Duration base = delay_base(device, target);
-  const Duration max = std::max(duration_parameter(device, "pcmk_delay_max", base), Duration{0});
+  const Duration max = duration_parameter(device, "pcmk_delay_max", Duration{0});
+  if (max == Duration{0}) return {base, base};
   return {std::min(base, max), max};
+}
+
+Duration agent_pause(const FenceDevice& device, const FenceAgent* agent, const std::string& name) {
+  const std::string_view text = effective_parameter(device, agent, name);
+  return text.empty() ? Duration{0} : parse_duration(text).value_or(Duration{0});
+}
+
+/// The longest that the agent itself waits before it powers off. The agents' library adds up to a second to `delay`.
+Duration longest_agent_delay(const FenceDevice& device, const FenceAgent* agent) {
+  const Duration delay = agent_pause(device, agent, "delay");
+  return delay + (delay > Duration{0} ? 1s : 0s) + agent_pause(device, agent, "random_sleep_range");
+}
+
+/// The longest that configured pauses can add up to before the level has cut the last supply.
+Duration longest_level_delay(const ClusterConfig& config, const DeviceLevel& level, const Node& target,
+                             const FenceAgents& agents) {
+  Duration before{0};
+  Duration in_agents{0};
+  for (const DeviceStep& step : level.steps) {
+    const FenceDevice& device = *config.device(step.device);
+    const FenceAgent* agent = find_agent(agents, device.agent);
+    before = std::max(before, delay_range(device, target).second);
+    in_agents += longest_agent_delay(device, agent);
+    if (&step != &level.steps.back()) in_agents += agent_pause(device, agent, "power_wait");
+  }
+  return before + in_agents;
 }
 
 /// Fixed part plus a share of the rest up to pcmk_delay_max, in whole seconds as the field does
@@ -89,6 +116,7 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   // Who tells how long a reboot may take has the slow part of it in mind: the off.
   step.off_timeout = duration_parameter(device, "pcmk_off_timeout",
                                         duration_parameter(device, "pcmk_reboot_timeout", stonith_timeout));
+  step.off_timeout += longest_agent_delay(device, agent);
   step.on_timeout = duration_parameter(device, "pcmk_on_timeout", stonith_timeout);
   step.status_timeout = duration_parameter(device, "pcmk_status_timeout", step.status_timeout);
   step.delay_base = configured_delay(device, target, salt);
@@ -149,17 +177,28 @@ std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& 
   return levels;
 }
 
-Duration delay_spread(const ClusterConfig& config, const ClusterState& state) {
+Duration DeviceLevel::delay() const {
+  Duration longest{0};
+  for (const DeviceStep& step : steps) longest = std::max(longest, step.delay_base);
+  return longest;
+}
+
+DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state, const FenceAgents& agents) {
   Duration shortest = Duration::max();
   Duration longest{0};
+  Duration later{0};
   for (const Node& target : config.nodes) {
-    const std::vector<DeviceLevel> levels = device_levels(config, target, {}, state);
-    if (levels.empty() || levels[0].steps.empty()) continue;
-    const auto [base, max] = delay_range(*config.device(levels[0].steps[0].device), target);
-    shortest = std::min(shortest, base);
-    longest = std::max(longest, max);
+    const std::vector<DeviceLevel> levels = device_levels(config, target, {}, state, agents);
+    if (levels.empty()) continue;
+    const FenceDevice& first = *config.device(levels.front().steps.front().device);
+    const Duration agent_delay = agent_pause(first, find_agent(agents, first.agent), "delay");
+    shortest = std::min(shortest, delay_range(first, target).first + agent_delay);
+    longest = std::max(longest, longest_level_delay(config, levels.front(), target, agents));
+    Duration total{0};
+    for (std::size_t i = 1; i < levels.size(); ++i) total += longest_level_delay(config, levels[i], target, agents);
+    later = std::max(later, total);
   }
-  return longest - std::min(shortest, longest);
+  return {longest - std::min(shortest, longest), later};
 }
 
 std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target,

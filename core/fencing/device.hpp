@@ -34,6 +34,9 @@ struct DeviceStep {
 struct DeviceLevel {
   std::uint32_t level = 0;
   std::vector<DeviceStep> steps;
+
+  /// How long Duet waits before it uses the level: the longest delay_base of its steps.
+  [[nodiscard]] Duration delay() const;
 };
 
 /// Configured levels for the target in ascending order; without any, each device that covers it is a level of its own,
@@ -44,8 +47,14 @@ struct DeviceLevel {
                                                      std::string_view salt, const ClusterState& state = {},
                                                      const FenceAgents& agents = {});
 
-/// By how much pcmk_delay_base and pcmk_delay_max of the devices that are tried first, against any node, can differ.
-[[nodiscard]] Duration delay_spread(const ClusterConfig& config, const ClusterState& state);
+/// By how much the delays before a node is off can differ between the nodes: pcmk_delay_base, pcmk_delay_max, and the
+/// pauses of the agents themselves.
+struct DelaySpread {
+  Duration first{0};  ///< of the level that is tried first
+  Duration later{0};  ///< of all others together
+};
+[[nodiscard]] DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
+                                       const FenceAgents& agents);
 
 /// How this device alone would be used against the target, one step for each of its plugs: also while it is disabled
 /// or in no level, so that it can be tried.

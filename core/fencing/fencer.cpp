@@ -51,8 +51,7 @@ const DeviceStep* Fencer::step() const {
 
 /// Of the first dispatch, after the cause.
 Duration Fencer::delay() const {
-  const bool has_base = !levels_.empty() && !levels_[0].steps.empty();
-  const Duration base = has_base ? levels_[0].steps[0].delay_base : Duration{0};
+  const Duration base = levels_.empty() ? Duration{0} : levels_[0].delay();
   if (request_->delayed) return request_->wait + base;
   return at_once(*request_) ? Duration{0} : base;
 }
@@ -262,7 +261,11 @@ void Fencer::level_failed(const std::string& why, Instant now) {
   step_ = 0;
   if (level_ + 1 < levels_.size()) {
     ++level_;
-    phase_ = Phase::ready;
+    const Duration stagger = level_ == 1 ? request_->fallback_wait : Duration{0};
+    const Duration wait = attempts_ == 1 && !at_once(*request_) ? stagger + levels_[level_].delay() : Duration{0};
+    phase_ = wait > Duration{0} ? Phase::waiting : Phase::ready;
+    due_ = now + wait;
+    ask_again_.reset();
     return;
   }
   note(FencerNote::Kind::failed, "", why, false);

@@ -30,6 +30,7 @@ struct FenceRequest {
   bool delayed = false;  ///< not the first: ask the power state, wait, then check the cause again
   Duration wait{0};      ///< if delayed and the target runs
   std::string wait_why = "the other node is the preferred survivor";
+  Duration fallback_wait{0};  ///< if delayed: a further wait when the first level has failed
 };
 
 struct FencerNote {

@@ -138,6 +138,7 @@ std::optional<FencingProgress> Fencer::progress(Instant now) const {
     case Phase::asking_state:
     case Phase::waiting:
       progress.step = waiting ? "delayed because " + request_->wait_why : "querying the power state through " + device;
+      if (waiting && !request_->delayed) progress.step = "delayed by pcmk_delay_base or pcmk_delay_max";
       break;
     case Phase::backing_off:
       progress.step = "retry";

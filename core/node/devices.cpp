@@ -98,6 +98,7 @@ void NodeCore::Impl::device_monitor_ended(std::uint64_t run, const RunEnded& end
   if (const auto agent = metadata_runs_.find(run); agent != metadata_runs_.end()) {
     if (auto metadata = parse_fence_agent(ended.output)) {
       fencer_.know_agent(agent->second, std::move(*metadata));
+      spread_by_plan_.reset();
     } else {
       asked_agents_.erase(agent->second);
       metadata_retry_[agent->second] = now_ + metadata_again;

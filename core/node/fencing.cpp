@@ -160,6 +160,7 @@ std::optional<FenceRequest> NodeCore::Impl::current_cause() const {
   // until they do (S5).
   if (request && request->delayed && !begun && tick_is_overdue()) return std::nullopt;
   if (request) request->action = options_.stonith_action;
+  if (request) request->fallback_wait = fallback_wait(*request);
   return request;
 }
 

@@ -260,7 +260,9 @@ class NodeCore::Impl {
 
   // ---- turns.cpp
   [[nodiscard]] Duration fence_delay() const;
+  [[nodiscard]] DelaySpread device_delays() const;
   [[nodiscard]] Duration turn_length() const;
+  [[nodiscard]] Duration fallback_wait(const FenceRequest& request) const;
   [[nodiscard]] bool is_targeted() const;
   [[nodiscard]] NodeId favoured_now();
   void note_favoured();
@@ -382,8 +384,8 @@ class NodeCore::Impl {
   std::optional<Plan> plan_;  ///< made when somebody may act on it: by the coordinator, between two rounds of orders
   std::vector<FenceDemand> fence_demands_;  ///< the part of it that concerns both nodes
   bool plan_dirty_ = true;
-  std::optional<NodeId> favoured_by_plan_;          ///< each tick asks for it; it holds as long as the plan does
-  mutable std::optional<Duration> spread_by_plan_;  ///< and so does delay_spread(), which each step with a cause needs
+  std::optional<NodeId> favoured_by_plan_;             ///< each tick asks for it; it holds as long as the plan does
+  mutable std::optional<DelaySpread> spread_by_plan_;  ///< and so does delay_spread(), needed in each step with a cause
   bool plan_is_new_ = true;  ///< outdated in this round: what is watched here is derived anew, too
 
   // ---- moment

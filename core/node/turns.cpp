@@ -30,11 +30,23 @@ Duration NodeCore::Impl::fence_delay() const {
   return options_.priority_fencing_delay.value_or(limits::fence_delay_default);
 }
 
+DelaySpread NodeCore::Impl::device_delays() const {
+  if (plan_dirty_ || !spread_by_plan_) spread_by_plan_ = delay_spread(effective_, state_, fencer_.agents());
+  return *spread_by_plan_;
+}
+
 /// The delays of the devices come on top of each turn, and must not make up for it. Without turns they alone decide.
 Duration NodeCore::Impl::turn_length() const {
   if (fence_delay() == Duration{0}) return Duration{0};
-  if (plan_dirty_ || !spread_by_plan_) spread_by_plan_ = delay_spread(effective_, state_);
-  return fence_delay() + *spread_by_plan_;
+  return fence_delay() + device_delays().first;
+}
+
+/// If the first level fails on both nodes, as fence_kdump usually does, the delays of the later levels must not make up
+/// for the turns either. They cost nothing until then.
+Duration NodeCore::Impl::fallback_wait(const FenceRequest& request) const {
+  if (!request.delayed || fence_delay() == Duration{0}) return Duration{0};
+  const Duration turn = turn_length();
+  return ((request.wait + turn - Duration{1}) / turn) * device_delays().later;
 }
 
 /// For a failed operation here the other one's order may be in the device, also when that failure is cleaned up by now.

@@ -3,6 +3,7 @@
 #include "core/fencing/device.hpp"
 
 #include "tests/catch.hpp"
+#include "tests/unit/core/fencing/agent_kinds.hpp"
 
 using namespace duet;
 
@@ -190,4 +191,34 @@ TEST_CASE("device: its last check speaks for it until something changes that the
     device.meta["target-role"] = "Stopped";
   }
   CHECK(device_fingerprint(config, device) != before);
+}
+
+TEST_CASE("device: every configured pause counts towards the spread of the delays", "[fencing][S5]") {
+  struct Row {
+    const char* name;
+    const char* agent;
+    Attributes parameters;
+    Duration spread;
+  };
+  const auto row = GENERATE(values<Row>({
+      {"none", "fence_ipmilan", {}, 0s},
+      {"the agent's delay", "fence_ipmilan", {{"delay", "5"}}, 6s},
+      {"its default", "fence_powerman", {}, 4s},
+      {"with Duet's own", "fence_ipmilan", {{"delay", "5"}, {"pcmk_delay_max", "3s"}}, 9s},
+      {"pcmk_delay_max=0 is no limit", "fence_ipmilan", {{"pcmk_delay_base", "2s"}, {"pcmk_delay_max", "0"}}, 2s},
+      {"once for each supply", "fence_apc", {{"delay", "5"}, {"pcmk_host_map", "server4:1,2"}}, 12s},
+      {"the pause between two supplies", "fence_emerson", {{"pcmk_host_map", "server4:1,2"}}, 5s},
+  }));
+  CAPTURE(row.name);
+  ClusterConfig config = test::pair_with_device(row.agent, row.parameters);
+  config.devices[0].parameters["pcmk_host_list"] = "server4";
+  config.devices.push_back({"board1", "fence_ipmilan", {{"pcmk_host_list", "server1"}}, {}, {}});
+  CHECK(delay_spread(config, {}, test::agent_kinds()).first == row.spread);
+  config.devices.push_back({"first", "fence_apc", {}, {}, {{"priority", "1"}}});
+  CHECK(delay_spread(config, {}, test::agent_kinds()).first == 0s);
+  CHECK(delay_spread(config, {}, test::agent_kinds()).later == row.spread);
+}
+
+TEST_CASE("device: the agent's delay does not use up the timeout of the power-off", "[fencing]") {
+  CHECK(test::levels_against(cluster_with({{"delay", "90"}}), "server4").at(0).steps.at(0).off_timeout == 151s);
 }

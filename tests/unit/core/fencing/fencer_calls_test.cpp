@@ -173,3 +173,17 @@ TEST_CASE("fencer: whether it is off is asked for as long as the device is allow
   CHECK(verify.action == "status");
   CHECK(verify.timeout == 25s);
 }
+
+TEST_CASE("fencer: the delay of each device applies, whatever its place in the levels", "[fencing][S5]") {
+  FencerBench bench;
+  bench.levels.push_back(bench.levels[0]);
+  bench.levels[0].steps.push_back(bench.levels[0].steps[0]);
+  bench.levels[0].steps[1].delay_base = 2s;
+  bench.levels[1].steps[0].delay_base = 3s;
+  bench.want();
+  CHECK(bench.advance(1s).empty());
+  bench.end(bench.call(1s), 1);
+  CHECK(bench.advance(2s).empty());
+  bench.switch_off(1s);
+  CHECK(bench.fencer.take_success());
+}

@@ -125,6 +125,25 @@ TEST_CASE("turns: the delay of a device does not make up for that of the turns",
   CHECK(race.shoots(id) == turn);
 }
 
+TEST_CASE("turns: neither does the delay of an agent, also in a level that is reached later", "[node][S5]") {
+  const bool second_level = GENERATE(false, true);
+  Race race;
+  REQUIRE_FALSE(
+      race.edit(n1, {UpdateResource{"vmfence", {{"pcmk_host_map", "server1:vm1"}}, {}, {}},
+                     CreateDevice{{"board", "fence_xvm", {{"pcmk_host_map", "server4:vm4"}, {"delay", "5"}}, {}, {}}}})
+          .error);
+  race.device_answers = [](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.agent == "fence_kdump" && call.action == "off") return std::pair{1, std::string{}};
+    return std::nullopt;
+  };
+  if (second_level) {
+    REQUIRE_FALSE(race.edit(n1, {CreateDevice{{"kdump", "fence_kdump", {}, {}, {{"priority", "1"}}}}}).error);
+  }
+  race.advance(3s);
+  race.cut(n4);
+  CHECK(race.shoots(n4) == 11);
+}
+
 TEST_CASE("turns: the delay of a device that is not the first one costs nothing", "[node][L1]") {
   Race race;
   const FenceDevice spare{
