@@ -12,8 +12,10 @@
 #include "cli/agents/catalog.hpp"
 #include "cli/grammar/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/limits.hpp"
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
+#include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/xvm/request.hpp"
 
@@ -249,11 +251,15 @@ Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const 
 }
 
 Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call, const FenceDevice& device) {
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  CallOptions waiting;
+  waiting.timeout = trial_limit((*view)->effective, device) + limits::trial_answer;
   AdminRequest request;
   request.command = call.typed;
   request.body = ClusterAction{TryDevice{device}};
   shell.live(fmt::format("{}: querying the power state of each machine from both nodes", device.id));
-  auto reply = shell.change(std::move(request));
+  auto reply = shell.change(std::move(request), waiting);
   shell.end_live();
   if (!reply) return tl::unexpected(reply.error());
   if (reply->error) return tl::unexpected(to_failure(*reply->error));

@@ -18,6 +18,7 @@
 #include "cli/render/status_json.hpp"
 #include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/text.hpp"
 
@@ -25,7 +26,7 @@ namespace duet::cli {
 
 namespace {
 
-constexpr Duration fence_limit = 3min;  // two tries of a level with the default time-out of 60 s, and a delay
+constexpr Duration fence_margin = 1min;  // beyond the time for which duetd keeps the request
 
 /// Ids of the events about the target that were there before the request.
 std::set<std::string> known_events(const ClusterView& view, NodeId target) {
@@ -60,8 +61,8 @@ class StepNotes {
 
 /// What came of it, by the event in the history: duetd's answer says only that there is one.
 Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, const std::set<std::string>& before,
-                         Instant start) {
-  while (shell.machine().now() - start < fence_limit) {
+                         Instant start, Duration limit) {
+  while (shell.machine().now() - start < limit) {
     auto view = shell.refresh(1s);
     if (!view) return tl::unexpected(view.error());
     for (const auto& event : (*view)->state.fencing) {
@@ -116,11 +117,12 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   const Instant start = shell.machine().now();
   StepNotes notes{shell, *target, name};
   CallOptions waiting;
-  waiting.timeout = fence_limit;
+  const Duration limit = fence_request_limit((*view)->effective, *node) + fence_margin;
+  waiting.timeout = limit;
   waiting.progress = [&](const ClusterView& now) { notes(now); };
   auto reply = send_change(shell, call, request, false, waiting);
   if (!reply) return tl::unexpected(reply.error());
-  return outcome_of(shell, *target, name, before, start);
+  return outcome_of(shell, *target, name, before, start, limit);
 }
 
 Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {

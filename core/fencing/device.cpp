@@ -24,6 +24,12 @@ Duration duration_parameter(const FenceDevice& device, std::string_view name, Du
   return parsed ? *parsed : fallback;
 }
 
+/// No agent can answer within 0 s.
+Duration timeout_parameter(const FenceDevice& device, std::string_view name, Duration fallback) {
+  const Duration timeout = duration_parameter(device, name, fallback);
+  return timeout > Duration{0} ? timeout : fallback;
+}
+
 /// pcmk_delay_base may name targets: "n1:5s;n2:0s".
 Duration delay_base(const FenceDevice& device, const Node& target) {
   const std::string_view text = device_parameter(device, "pcmk_delay_base");
@@ -95,7 +101,9 @@ Attributes agent_parameters(const FenceDevice& device) {
 
 DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent,
                      const Node& target, const std::string& plug, std::string_view salt) {
-  const Duration stonith_timeout = cluster_options(config).stonith_timeout;
+  // Off, status and on together are the reboot, so each may take as long as a reboot may.
+  const Duration reboot_timeout =
+      timeout_parameter(device, "pcmk_reboot_timeout", cluster_options(config).stonith_timeout);
   DeviceStep step;
   step.device = device.id;
   step.agent = device.agent;
@@ -113,12 +121,9 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   step.on_action = device_parameter(device, "pcmk_on_action", "on");
   step.status_action = device_parameter(device, "pcmk_status_action", "status");
   step.on_wanted = device_parameter(device, "pcmk_reboot_action", "reboot") != "off";
-  // Who tells how long a reboot may take has the slow part of it in mind: the off.
-  step.off_timeout = duration_parameter(device, "pcmk_off_timeout",
-                                        duration_parameter(device, "pcmk_reboot_timeout", stonith_timeout));
-  step.off_timeout += longest_agent_delay(device, agent);
-  step.on_timeout = duration_parameter(device, "pcmk_on_timeout", stonith_timeout);
-  step.status_timeout = duration_parameter(device, "pcmk_status_timeout", step.status_timeout);
+  step.off_timeout = timeout_parameter(device, "pcmk_off_timeout", reboot_timeout) + longest_agent_delay(device, agent);
+  step.on_timeout = timeout_parameter(device, "pcmk_on_timeout", reboot_timeout);
+  step.status_timeout = timeout_parameter(device, "pcmk_status_timeout", reboot_timeout);
   step.delay_base = configured_delay(device, target, salt);
   return step;
 }
@@ -201,6 +206,14 @@ DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
   return {longest - std::min(shortest, longest), later};
 }
 
+Duration fence_request_limit(const ClusterConfig& config, const Node& target) {
+  Duration limit = 2 * cluster_options(config).stonith_timeout;
+  for (const DeviceLevel& level : device_levels(config, target, {})) {
+    for (const DeviceStep& step : level.steps) limit = std::max(limit, step.off_timeout + step.status_timeout);
+  }
+  return limit;
+}
+
 std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device, const Node& target,
                                      const FenceAgent* agent) {
   DeviceLevel level;
@@ -229,7 +242,7 @@ RunFenceAgent monitor_call(const ClusterConfig& config, const FenceDevice& devic
 RunFenceAgent list_call(const ClusterConfig& config, const FenceDevice& device, std::uint64_t run) {
   const Duration usual = cluster_options(config).stonith_timeout;
   return {run, device.agent, std::string{device_parameter(device, "pcmk_list_action", "list")},
-          agent_parameters(device), duration_parameter(device, "pcmk_list_timeout", usual)};
+          agent_parameters(device), timeout_parameter(device, "pcmk_list_timeout", usual)};
 }
 
 Duration monitor_interval(const FenceDevice& device) {

@@ -25,8 +25,8 @@ struct DeviceStep {
   std::string status_action = "status";
   bool on_wanted = true;         ///< false: pcmk_reboot_action=off
   Duration off_timeout{60s};     ///< pcmk_off_timeout, else pcmk_reboot_timeout, else stonith-timeout
-  Duration on_timeout{60s};      ///< pcmk_on_timeout, else stonith-timeout
-  Duration status_timeout{10s};  ///< pcmk_status_timeout; of the question whether it is off now
+  Duration on_timeout{60s};      ///< pcmk_on_timeout, else as above
+  Duration status_timeout{60s};  ///< pcmk_status_timeout, else as above
   Duration delay_base{0};        ///< pcmk_delay_base, and a share of pcmk_delay_max
 };
 
@@ -55,6 +55,10 @@ struct DelaySpread {
 };
 [[nodiscard]] DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
                                        const FenceAgents& agents);
+
+/// How long an administrator's request to fence `target` stays valid: at least twice stonith-timeout, and long enough
+/// for the slowest device to power off and verify.
+[[nodiscard]] Duration fence_request_limit(const ClusterConfig& config, const Node& target);
 
 /// How this device alone would be used against the target, one step for each of its plugs: also while it is disabled
 /// or in no level, so that it can be tried.

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
 #include "core/fencing/device_use.hpp"
@@ -25,6 +26,7 @@ class DeviceChecker {
   std::vector<Finding> run() {
     check_targets();
     check_duplicates();
+    check_timeouts();
     return std::move(findings_);
   }
 
@@ -78,6 +80,24 @@ class DeviceChecker {
                  "correct the address or plug");
         }
       }
+    }
+  }
+
+  void check_timeouts() {
+    for (const auto& [name, text] : device_.parameters) {
+      if (!name.starts_with("pcmk_") || !name.ends_with("_timeout")) continue;
+      const auto timeout = parse_duration(text);
+      if (!timeout || *timeout == Duration{0}) refuse(setting(name) + " is not a time above 0", "30s, 2min");
+    }
+    if (!value("stonith-timeout").empty()) {
+      warn("stonith-timeout has no effect on a device", "use pcmk_reboot_timeout, or the cluster property");
+    }
+    if (agent_ == nullptr || !agent_->declares("disable_timeout")) return;
+    if (!parse_bool(value("disable_timeout")).value_or(true)) return;
+    for (const char* name : {"power_timeout", "shell_timeout", "login_timeout"}) {
+      if (value(name).empty()) continue;
+      warn(fmt::format("{} has no effect: under a cluster manager the agent ignores its own timeouts", name),
+           "use pcmk_reboot_timeout, or set disable_timeout=false");
     }
   }
 

@@ -32,6 +32,11 @@ std::string words_of(const OpOutcome& outcome, const std::string& output) {
   return fmt::format("its agent exited with code {} and no message", outcome.exit_code);
 }
 
+RunFenceAgent with_short_xvm_timeout(RunFenceAgent call) {
+  if (call.agent == "fence_xvm") call.parameters.emplace("timeout", xvm_timeout);
+  return call;
+}
+
 std::string names_of(const std::vector<ListedTarget>& targets) {
   std::string names;
   for (std::size_t i = 0; i < targets.size() && i < names_shown; ++i) names += (i == 0 ? "" : ", ") + targets[i].name;
@@ -67,6 +72,14 @@ std::vector<TrialStep> trial_steps(const TrialFinding& finding) {
   return steps;
 }
 
+Duration trial_limit(const ClusterConfig& config, const FenceDevice& device) {
+  Duration limit = limits::trial_call + monitor_call(config, device, 0).timeout + list_call(config, device, 0).timeout;
+  for (const Node& node : config.nodes) {
+    for (const DeviceStep& step : device_steps(config, device, node)) limit += step.status_timeout;
+  }
+  return limit;
+}
+
 DeviceTrial::DeviceTrial(const ClusterConfig& config, FenceDevice device, Trier trier)
     : config_{config}, device_{std::move(device)}, trier_{std::move(trier)} {
   device_.meta.erase("target-role");  // a disabled device is tested as it would be used
@@ -78,26 +91,21 @@ bool DeviceTrial::offers(const std::string& action) const {
   return !agent_ || agent_->offers(action);
 }
 
-RunFenceAgent DeviceTrial::bounded(RunFenceAgent call) const {
-  call.timeout = std::min(call.timeout, limits::trial_call);
-  if (call.agent == "fence_xvm") call.parameters.emplace("timeout", xvm_timeout);
-  return call;
-}
-
 std::optional<RunFenceAgent> DeviceTrial::next() const {
   if (finding_) return std::nullopt;
   switch (phase_) {
     case Phase::metadata:
       return RunFenceAgent{0, device_.agent, "metadata", {}, limits::trial_call};
     case Phase::monitor:
-      return bounded(monitor_call(config_, device_, 0));
+      return with_short_xvm_timeout(monitor_call(config_, device_, 0));
     case Phase::list:
-      return bounded(list_call(config_, device_, 0));
+      return with_short_xvm_timeout(list_call(config_, device_, 0));
     case Phase::status:
       break;
   }
   const Plug& plug = plugs_[plug_];
-  return bounded(agent_call(plug.step, plug.node_name, plug.step.status_action, limits::trial_call, 0));
+  return with_short_xvm_timeout(
+      agent_call(plug.step, plug.node_name, plug.step.status_action, plug.step.status_timeout, 0));
 }
 
 void DeviceTrial::ended(const OpOutcome& outcome, const std::string& output, const std::set<NodeId>& alive) {

@@ -28,6 +28,9 @@ struct TrialStep {
 /// Those of a finding without fault, in their order: it has no other words. Empty from a node that does not tell them.
 [[nodiscard]] std::vector<TrialStep> trial_steps(const TrialFinding& finding);
 
+/// The longest that a node can need for a trial: the sum of the timeouts of its calls.
+[[nodiscard]] Duration trial_limit(const ClusterConfig& config, const FenceDevice& device);
+
 /// Who tries.
 struct Trier {
   NodeId self;
@@ -66,7 +69,6 @@ class DeviceTrial {
   void found(TrialFault fault, const Plug* plug, std::string said);
   [[nodiscard]] const FenceAgent* agent() const { return agent_ ? &*agent_ : nullptr; }
   [[nodiscard]] bool offers(const std::string& action) const;
-  [[nodiscard]] RunFenceAgent bounded(RunFenceAgent call) const;
 
   ClusterConfig config_;
   FenceDevice device_;

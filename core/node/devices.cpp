@@ -39,7 +39,7 @@ void NodeCore::Impl::learn_agents() {
       continue;
     }
     asked_agents_.insert(device.agent);
-    RunFenceAgent call{fence_run_++, device.agent, "metadata", {}, 5s};
+    RunFenceAgent call{fence_run_++, device.agent, "metadata", {}, limits::trial_call};
     metadata_runs_[call.run] = device.agent;
     execute(std::move(call));
   }

@@ -570,12 +570,15 @@ class NodeCore::Impl {
     NodeId origin;
     std::uint64_t request = 0;  ///< of origin
     std::uint64_t run = 0;      ///< 0: no agent runs
-    Instant until;
+    Instant began;
+    Duration limit{0};
   };
   std::vector<Trial> trials_;  ///< that go on here
   struct AskedTrial {
     std::uint64_t client = 0;
-    Instant until;
+    Instant began;
+    Duration limit{0};
+    std::uint32_t epoch = 0;  ///< of the stream; when it ends, request or report may be lost
     std::set<NodeId> awaited;
     std::map<NodeId, TrialFinding> findings;
   };

@@ -39,7 +39,8 @@ void NodeCore::Impl::ask_trial(std::uint64_t client, const TryDevice& request) {
   if (!executor_.is_connected()) {
     return answer_error(client, {Errc::busy, "duet-execd is not connected: no agent can be run here", {}, "try again"});
   }
-  AskedTrial asked{client, now_ + limits::trial_answer, {}, {}};
+  const Duration limit = trial_limit(effective_, request.device) + limits::trial_answer - limits::trial_total;
+  AskedTrial asked{client, now_, limit, state_.stream_epoch, {}, {}};
   const std::uint64_t number = ++request_number_;
   for (const Node& node : effective_.nodes) {
     if (node.id != identity_.id) {
@@ -60,7 +61,7 @@ void NodeCore::Impl::begin_trial(NodeId origin, std::uint64_t request, const Fen
   if (trials_.size() >= limits::trials)
     machine.give_up(TrialFault::not_tried, "too many device tests are running there");
   if (!executor_.is_connected()) machine.give_up(TrialFault::not_tried, "its duet-execd is not connected");
-  trials_.push_back({std::move(machine), origin, request, 0, now_ + limits::trial_total});
+  trials_.push_back({std::move(machine), origin, request, 0, now_, trial_limit(effective_, device)});
 }
 
 void NodeCore::Impl::apply(NodeId sender, const TrialWanted& body, const StreamMessage&) {
@@ -93,9 +94,10 @@ void NodeCore::Impl::maintain_trials() {
   for (auto item = trials_.begin(); item != trials_.end();) {
     Trial& trial = *item;
     if (begins) trial.machine.give_up(TrialFault::not_tried, "it has started fencing a node");
-    if (now_ >= trial.until) {
-      trial.machine.give_up(TrialFault::no_answer,
-                            fmt::format("its agents did not finish within {} s", limits::trial_total / 1s));
+    // A slow device gets all of its timeouts; a missing duet-execd does not.
+    const Duration limit = executor_.is_connected() ? trial.limit : std::min(trial.limit, limits::trial_total);
+    if (now_ >= trial.began + limit) {
+      trial.machine.give_up(TrialFault::no_answer, fmt::format("its agents did not finish within {} s", limit / 1s));
     }
     if (const auto& finding = trial.machine.finding(); finding) {
       if (trial.run != 0) execute(CancelRun{trial.run});
@@ -114,7 +116,7 @@ void NodeCore::Impl::maintain_trials() {
       call.run = trial.run = fence_run_++;
       execute(std::move(call));
     }
-    wake_at(trial.until);
+    wake_at(trial.began + limit);
     ++item;
   }
   answer_trials();
@@ -125,22 +127,21 @@ void NodeCore::Impl::answer_trials() {
   const std::set<NodeId> alive = alive_nodes();
   for (auto item = asked_trials_.begin(); item != asked_trials_.end();) {
     AskedTrial& asked = item->second;
+    const bool may_be_lost = asked.epoch != state_.stream_epoch && asked.findings.contains(identity_.id);
+    const Duration limit = may_be_lost ? std::min(asked.limit, limits::trial_answer) : asked.limit;
     for (const NodeId node : asked.awaited) {
       if (asked.findings.contains(node)) continue;
       if (!alive.contains(node)) {
         asked.findings[node] = TrialFinding{node, TrialFault::not_tried, {}, {}, "it has left the cluster"};
-      } else if (now_ >= asked.until) {
-        asked.findings[node] = TrialFinding{node,
-                                            TrialFault::no_answer,
-                                            {},
-                                            {},
-                                            fmt::format("it did not report within {} s", limits::trial_answer / 1s)};
+      } else if (now_ >= asked.began + limit) {
+        asked.findings[node] =
+            TrialFinding{node, TrialFault::no_answer, {}, {}, fmt::format("it did not report within {} s", limit / 1s)};
       }
     }
     const bool complete = std::all_of(asked.awaited.begin(), asked.awaited.end(),
                                       [&](NodeId node) { return asked.findings.contains(node); });
     if (!complete) {
-      wake_at(asked.until);
+      wake_at(asked.began + limit);
       ++item;
       continue;
     }

@@ -45,3 +45,11 @@ TEST_CASE("device check: two devices must not name one machine for different nod
   config.devices[1].parameters[selector] = "b";
   CHECK(findings_of(config).empty());
 }
+
+TEST_CASE("device check: a timeout that cannot work is refused, and one without effect is warned of", "[fencing]") {
+  CHECK(findings_of("fence_apc", {{"pcmk_monitor_timeout", "0"}}) ==
+        "error: pcmk_monitor_timeout=0 is not a time above 0\n");
+  CHECK_THAT(findings_of("fence_apc", {{"stonith-timeout", "90"}}), Catch::StartsWith("warning: stonith-timeout"));
+  CHECK_THAT(findings_of("fence_apc", {{"power_timeout", "90"}}), Catch::StartsWith("warning: power_timeout"));
+  CHECK(findings_of("fence_apc", {{"power_timeout", "90"}, {"disable_timeout", "false"}}).empty());
+}

@@ -115,7 +115,10 @@ TEST_CASE("device: its own time-outs are used, that of a reboot is meant for off
     return device_levels(config, server4_of(config), "")[0].steps[0];
   };
   CHECK(step({}).off_timeout == 60s);
-  CHECK(step({}).status_timeout == 10s);
+  CHECK(step({}).status_timeout == 60s);
+  CHECK(step({{"pcmk_reboot_timeout", "120s"}}).status_timeout == 120s);
+  CHECK(step({{"pcmk_reboot_timeout", "120s"}}).on_timeout == 120s);
+  CHECK(step({{"pcmk_off_timeout", "0"}}).off_timeout == 60s);
   CHECK(step({{"pcmk_reboot_timeout", "120s"}}).off_timeout == 120s);
   CHECK(step({{"pcmk_reboot_timeout", "120s"}, {"pcmk_off_timeout", "90s"}}).off_timeout == 90s);
   CHECK(step({{"pcmk_status_timeout", "25s"}}).status_timeout == 25s);
@@ -221,4 +224,11 @@ TEST_CASE("device: every configured pause counts towards the spread of the delay
 
 TEST_CASE("device: the agent's delay does not use up the timeout of the power-off", "[fencing]") {
   CHECK(test::levels_against(cluster_with({{"delay", "90"}}), "server4").at(0).steps.at(0).off_timeout == 151s);
+}
+
+TEST_CASE("device: an administrator's request lasts as long as the slowest device may need", "[fencing]") {
+  const ClusterConfig usual = cluster_with({});
+  CHECK(fence_request_limit(usual, server4_of(usual)) == 120s);
+  const ClusterConfig slow = cluster_with({{"pcmk_off_timeout", "300s"}});
+  CHECK(fence_request_limit(slow, server4_of(slow)) == 360s);
 }

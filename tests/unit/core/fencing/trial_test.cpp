@@ -28,7 +28,7 @@ struct Bench {
   TrialFinding run() {
     while (const auto call = trial.next()) {
       asked.push_back(call->action + (call->parameters.contains("plug") ? " " + call->parameters.at("plug") : ""));
-      CHECK(call->timeout <= 10s);
+      timeouts.push_back(call->timeout);
       REQUIRE(asked.size() < 10);
       const auto [code, output] = answer(*call);
       OpOutcome outcome;
@@ -54,6 +54,7 @@ struct Bench {
       "<action name=\"list\"/>";
   std::map<std::string, std::pair<int, std::string>> answers;
   std::vector<std::string> asked;
+  std::vector<Duration> timeouts;
   std::set<NodeId> alive{server1, server4};
   DeviceTrial trial;
 };
@@ -208,4 +209,13 @@ TEST_CASE("trial: one that is given up has that as its finding, and no later ans
   REQUIRE(bench.trial.finding());
   CHECK(bench.trial.finding()->fault == TrialFault::no_answer);
   CHECK(bench.trial.finding()->said == "duet-execd was lost");
+}
+
+TEST_CASE("trial: each call gets the timeout that it would have in use", "[fencing][trial]") {
+  Attributes parameters = good_map;
+  parameters.insert({{"pcmk_monitor_timeout", "90"}, {"pcmk_reboot_timeout", "120"}});
+  Bench bench{parameters};
+  CHECK(bench.run().fault == TrialFault::none);
+  CHECK(bench.timeouts == std::vector<Duration>{10s, 90s, 60s, 120s, 120s});
+  CHECK(trial_limit(cluster(), {"vmfence", "fence_xvm", parameters, {}, {}}) == 400s);
 }

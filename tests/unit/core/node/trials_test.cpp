@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Trials of fence devices: both nodes ask, nobody is changed, and the administrator is answered in bounded time.
+#include "core/fencing/trial.hpp"
 #include "pair.hpp"
 #include "tests/catch.hpp"
 
@@ -84,8 +85,17 @@ TEST_CASE("trials: an agent that hangs, a node that goes: the administrator is a
   pair.fence_is_slow = true;
   const auto client = pair.ask(n1, trial_request());
   CHECK_FALSE(pair.node(n1).answers.contains(client));
+  SECTION("a slow device has the time that is configured") {
+    for (int plug = 0; plug < 2; ++plug) {
+      pair.advance(50s);
+      pair.answer_fencing();
+    }
+    REQUIRE(pair.node(n1).answers.contains(client));
+    CHECK(fault_of(pair.node(n1).answers.at(client), n1) == TrialFault::none);
+    CHECK(fault_of(pair.node(n1).answers.at(client), n4) == TrialFault::none);
+  }
   SECTION("in time") {
-    pair.advance(29s);
+    pair.advance(trial_limit(pair.node(n1).core->committed().config, candidate().device) + 4s);
     REQUIRE(pair.node(n1).answers.contains(client));
     CHECK(fault_of(pair.node(n1).answers.at(client), n1) == TrialFault::no_answer);
     CHECK(fault_of(pair.node(n1).answers.at(client), n4) == TrialFault::no_answer);
@@ -105,7 +115,7 @@ TEST_CASE("trials: a flood of them from the other node is bounded", "[node][tria
   std::vector<std::uint64_t> clients;
   for (int i = 0; i < 10; ++i) clients.push_back(pair.ask(n4, trial_request()));
   CHECK(pair.node(n1).fence_calls.size() <= 4);
-  pair.advance(30s);
+  pair.advance(trial_limit(pair.node(n1).core->committed().config, candidate().device) + 4s);
   for (const auto client : clients) CHECK(pair.node(n4).answers.contains(client));
 }
 
