@@ -18,6 +18,7 @@
 #include "cli/render/status_json.hpp"
 #include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/text.hpp"
@@ -69,7 +70,8 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
       if (event.target != target || before.contains(event.id) || event.outcome == FenceOutcome::pending) continue;
       const auto took = seconds_text((shell.machine().now() - start) / 1ms);
       if (event.outcome == FenceOutcome::succeeded) {
-        shell.note(fmt::format("{}: off, verified{} after {}\n", name,
+        const bool verified = event.detail.starts_with(verified_off_text);
+        shell.note(fmt::format("{}: {}{} after {}\n", name, verified ? "off, verified" : "fenced, as reported",
                                event.device.empty() ? "" : " through " + escape_line(event.device, 80), took));
         const bool json = shell.format == Format::json;
         shell.out(json ? result_json({.changed = true, .dry_run = false, .reply = {}})

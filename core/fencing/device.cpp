@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/same_word.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -120,7 +121,10 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   step.off_action = device_parameter(device, "pcmk_off_action", "off");
   step.on_action = device_parameter(device, "pcmk_on_action", "on");
   step.status_action = device_parameter(device, "pcmk_status_action", "status");
-  step.on_wanted = device_parameter(device, "pcmk_reboot_action", "reboot") != "off";
+  step.on_wanted = !same_word(device_parameter(device, "pcmk_reboot_action"), "off");
+  step.resets = reboots_by_reset(device, agent);
+  step.heuristic = is_heuristic(device);
+  step.reboot_timeout = reboot_timeout + longest_agent_delay(device, agent);
   step.off_timeout = timeout_parameter(device, "pcmk_off_timeout", reboot_timeout) + longest_agent_delay(device, agent);
   step.on_timeout = timeout_parameter(device, "pcmk_on_timeout", reboot_timeout);
   step.status_timeout = timeout_parameter(device, "pcmk_status_timeout", reboot_timeout);
@@ -169,12 +173,12 @@ std::vector<DeviceLevel> device_levels(const ClusterConfig& config, const Node& 
       if (complete) append_steps(config, *device, find_agent(agents, device->agent), target, salt, level);
     }
     // A level switches off all power supplies of a node: without one of its devices it proves nothing.
-    if (complete && !level.steps.empty()) levels.push_back(std::move(level));
+    if (complete && level.fencing_steps() > 0) levels.push_back(std::move(level));
   }
   std::sort(levels.begin(), levels.end(), [](const auto& a, const auto& b) { return a.level < b.level; });
   if (has_topology) return levels;
   for (const FenceDevice* device : by_priority(config)) {
-    if (!usable(*device)) continue;
+    if (!usable(*device) || is_heuristic(*device)) continue;
     DeviceLevel level{static_cast<std::uint32_t>(levels.size() + 1), {}};
     append_steps(config, *device, find_agent(agents, device->agent), target, salt, level);
     levels.push_back(std::move(level));
@@ -186,6 +190,10 @@ Duration DeviceLevel::delay() const {
   Duration longest{0};
   for (const DeviceStep& step : steps) longest = std::max(longest, step.delay_base);
   return longest;
+}
+
+std::ptrdiff_t DeviceLevel::fencing_steps() const {
+  return std::count_if(steps.begin(), steps.end(), [](const DeviceStep& step) { return !step.heuristic; });
 }
 
 DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state, const FenceAgents& agents) {
@@ -209,7 +217,9 @@ DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
 Duration fence_request_limit(const ClusterConfig& config, const Node& target) {
   Duration limit = 2 * cluster_options(config).stonith_timeout;
   for (const DeviceLevel& level : device_levels(config, target, {})) {
-    for (const DeviceStep& step : level.steps) limit = std::max(limit, step.off_timeout + step.status_timeout);
+    for (const DeviceStep& step : level.steps) {
+      limit = std::max({limit, step.off_timeout + step.status_timeout, 2 * step.reboot_timeout});
+    }
   }
   return limit;
 }

@@ -28,6 +28,9 @@ struct DeviceStep {
   Duration on_timeout{60s};      ///< pcmk_on_timeout, else as above
   Duration status_timeout{60s};  ///< pcmk_status_timeout, else as above
   Duration delay_base{0};        ///< pcmk_delay_base, and a share of pcmk_delay_max
+  Duration reboot_timeout{60s};  ///< pcmk_reboot_timeout, else stonith-timeout
+  bool resets = false;           ///< its agent's reboot is a reset, which off and on cannot replace (fence_sbd)
+  bool heuristic = false;        ///< see is_heuristic()
 };
 
 /// Devices of one level, all of which must succeed.
@@ -37,6 +40,8 @@ struct DeviceLevel {
 
   /// How long Duet waits before it uses the level: the longest delay_base of its steps.
   [[nodiscard]] Duration delay() const;
+  /// The number of its steps that fence, rather than only decide.
+  [[nodiscard]] std::ptrdiff_t fencing_steps() const;
 };
 
 /// Configured levels for the target in ascending order; without any, each device that covers it is a level of its own,

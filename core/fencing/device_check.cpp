@@ -5,9 +5,11 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
+#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
@@ -24,6 +26,8 @@ class DeviceChecker {
       : config_{config}, device_{device}, agent_{agent} {}
 
   std::vector<Finding> run() {
+    check_agent_kind();
+    check_actions();
     check_targets();
     check_duplicates();
     check_timeouts();
@@ -41,6 +45,49 @@ class DeviceChecker {
   /// "NAME=VALUE", safe to print.
   [[nodiscard]] std::string setting(std::string_view name) const {
     return fmt::format("{}={}", name, escape_line(value(name), 80));
+  }
+
+  void check_agent_kind() {
+    const std::string& name = device_.agent;
+    if (name == "fence_compute" || name == "fence_evacuate") {
+      refuse(name + " only notifies OpenStack about a compute node and fences nothing", "use an agent that powers off");
+    } else if (name == "fence_dummy") {
+      warn("fence_dummy reports success without fencing: a resource can run on both nodes");
+    } else if (is_heuristic(device_)) {
+      warn(name + " fences nothing; it is used only in a level, to decide whether the devices after it are used",
+           "duet stonith level add 1 NODE " + device_.id + " DEVICE");
+    } else if (name == "fence_kdump") {
+      warn("fence_kdump succeeds only while a node writes a crash dump", "add a second level that powers the node off");
+    }
+    if (agent_ == nullptr) return;
+    if (!agent_->offers("off")) {
+      refuse(name + " can neither power a node off nor show that it was reset", "use an agent with the action off");
+    } else if (same_word(value("method"), "cycle") && !reboots_by_reset(device_, agent_) && !is_heuristic(device_)) {
+      refuse(fmt::format("with method=cycle, {} can report success before the node is off", name),
+             "omit method: Duet powers the node off, verifies that, and powers it on");
+    }
+  }
+
+  /// A replacement must mean what the original means, because Duet relies on its result.
+  void check_actions() {
+    const std::string reboot = ascii_lower(value("pcmk_reboot_action"));
+    if (!reboot.empty() && reboot != "reboot" && reboot != "off") {
+      refuse(setting("pcmk_reboot_action") + " is not supported: Duet cannot know that it ends the node",
+             "use reboot or off; pcmk_off_action replaces the power-off itself");
+    }
+    const std::set<std::string> switching{"off", "on", "reboot", "diag"};
+    const std::set<std::string> asking{"status", "monitor", "list", "list-status", "metadata", "validate-all"};
+    for (const std::string original : {"off", "on", "status", "monitor", "list"}) {
+      const std::string name = "pcmk_" + original + "_action";
+      const std::string action = ascii_lower(value(name));
+      if (action.empty() || action == original) continue;
+      const bool any_question_will_do = original == "monitor" || (original == "list" && action == "list-status");
+      if (switching.contains(action) || (asking.contains(action) && !any_question_will_do)) {
+        refuse(fmt::format("{}: that action cannot stand in for {}", setting(name), original), "omit " + name);
+      } else if (agent_ != nullptr && !agent_->offers(action) && !agent_->offers(std::string{value(name)})) {
+        refuse(fmt::format("{}: {} has no such action", setting(name), device_.agent), "omit " + name);
+      }
+    }
   }
 
   void check_targets() {

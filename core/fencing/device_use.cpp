@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet {
@@ -37,6 +38,12 @@ bool controls_one_machine(const FenceDevice& device, const FenceAgent* agent) {
   }
   const bool takes_target = agent->declares("plug") || agent->declares("port") || agent->declares("nodename");
   return !takes_target && (agent->declares("ip") || agent->declares("ipaddr"));
+}
+
+bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent) {
+  if (agent == nullptr || !agent->offers("reboot") || is_heuristic(device)) return false;
+  return same_word(effective_parameter({}, agent, "method"), "cycle") &&
+         same_word(effective_parameter(device, agent, "method"), "cycle");
 }
 
 bool usable_for(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent, const Node& node) {

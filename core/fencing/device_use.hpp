@@ -20,6 +20,9 @@ namespace duet {
 /// The device is the management controller of one machine, and its agent ignores the plug (fence_ipmilan).
 [[nodiscard]] bool controls_one_machine(const FenceDevice& device, const FenceAgent* agent);
 
+/// The agent reboots by a reset unless it is told otherwise (`method` defaults to cycle), and it is not told otherwise.
+[[nodiscard]] bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent);
+
 /// The device covers the node, and nothing suggests that it would act on another machine.
 [[nodiscard]] bool usable_for(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent,
                               const Node& node);

@@ -49,6 +49,19 @@ const DeviceStep* Fencer::step() const {
   return &levels_[level_].steps[step_];
 }
 
+/// Several supplies must all be off at one moment, which resets cannot do.
+bool Fencer::resets(const DeviceStep& step) const {
+  return step.resets && step.on_wanted && request_->action == FenceAction::reboot &&
+         levels_[level_].fencing_steps() == 1;
+}
+
+/// Whether `on` may follow `off`. Not for an agent without `reboot`, as in Pacemaker, nor for an unknown one: its `on`
+/// might reconnect a machine that is still running.
+bool Fencer::restores_power(const DeviceStep& step) const {
+  const FenceAgent* agent = find_agent(agents_, step.agent);
+  return agent != nullptr && agent->offers("on") && agent->offers("reboot") && !agent->unfences && !step.heuristic;
+}
+
 /// Of the first dispatch, after the cause.
 Duration Fencer::delay() const {
   const Duration base = levels_.empty() ? Duration{0} : levels_[0].delay();
@@ -112,7 +125,7 @@ void Fencer::cancel(const std::string& why) {
   if (call_) to_cancel_.push_back(call_->run);
   call_.reset();
   note(FencerNote::Kind::cancelled, "", why, true);
-  std::erase_if(supplies_, [this](const DeviceStep& supply) { return !offers(supply.agent, "on"); });
+  std::erase_if(supplies_, [this](const DeviceStep& supply) { return !restores_power(supply); });
   if (!supplies_.empty()) switch_on_ = SwitchOn{*request_, std::exchange(supplies_, {}), 0, 0, {}, true};
   request_.reset();
   phase_ = Phase::idle;
@@ -201,14 +214,21 @@ void Fencer::off_ended(const OpOutcome& outcome, Instant now) {
     level_failed(describe(outcome), now);
     return;
   }
+  if (reset_sent_ && request_->action == FenceAction::off) {  // requested while the reset was under way
+    step_ = 0;
+    phase_ = Phase::ready;
+    return;
+  }
   verify_step(now);
 }
 
-/// An agent that cannot tell is believed.
+/// An agent that cannot tell is believed. After a reset the power state tells nothing.
 void Fencer::verify_step(Instant now) {
-  if (offers(step()->agent, "status") && !mutant::active("M02")) {
+  const bool can_tell = offers(step()->agent, "status") && !step()->heuristic && !(reset_sent_ && step()->resets);
+  if (can_tell && !mutant::active("M02")) {
     phase_ = Phase::verify;
   } else {
+    unverified_ = unverified_ || !step()->heuristic;
     step_is_off(now);
   }
 }
@@ -276,16 +296,24 @@ void Fencer::level_failed(const std::string& why, Instant now) {
   backoff_ = std::min(backoff_ * 2, limits::fence_backoff_max);
 }
 
+std::string Fencer::success_text() const {
+  if (!unverified_) return verified_off_text;
+  return reset_sent_ ? "reset according to the agent, which cannot be confirmed"
+                     : "off according to the agent, which has no status action";
+}
+
 void Fencer::succeed(Instant now) {
-  note(FencerNote::Kind::done, "", "verified off", true, now - raised_);
+  note(FencerNote::Kind::done, "", success_text(), true, now - raised_);
+  notes_.back().verified = !unverified_;
   success_ = request_;
   // Those of a level that failed may be off, too: a machine with several supplies is whole again when all are on.
   std::vector<DeviceStep> on_steps = levels_[level_].steps;
   for (const DeviceStep& step : on_steps) forget_supply(step);
+  if (reset_sent_) on_steps.clear();
   std::move(supplies_.begin(), supplies_.end(), std::back_inserter(on_steps));
   supplies_.clear();
   std::erase_if(on_steps, [this](const DeviceStep& step) {
-    return request_->action != FenceAction::reboot || !step.on_wanted || !offers(step.agent, "on");
+    return request_->action != FenceAction::reboot || !step.on_wanted || !restores_power(step);
   });
   const bool several = on_steps.size() > 1;
   if (!on_steps.empty()) switch_on_ = SwitchOn{*request_, std::move(on_steps), 0, 0, now, several};

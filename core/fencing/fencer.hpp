@@ -42,9 +42,10 @@ struct FencerNote {
   std::string text;
   bool ok = false;
   std::uint32_t attempt = 0;
-  Duration delay{0};     ///< from the cause to the dispatch at the latest
-  std::size_t asked{0};  ///< so many devices are asked for the power state first; all say off: dispatched at once
-  Duration took{0};      ///< device_result, switched_on: the agent; done: since the cause arose
+  Duration delay{0};      ///< from the cause to the dispatch at the latest
+  std::size_t asked{0};   ///< so many devices are asked for the power state first; all say off: dispatched at once
+  Duration took{0};       ///< device_result, switched_on: the agent; done: since the cause arose
+  bool verified = false;  ///< done: every device has confirmed it when asked; otherwise an agent was believed
 };
 
 class Fencer {
@@ -117,6 +118,9 @@ class Fencer {
   void stop_switching_on(Instant now, std::vector<ExecRequest>& out);
   void advance_switch_on(Instant now, std::uint64_t& next_run, std::vector<ExecRequest>& out);
   void switch_on_ended(const OpOutcome& outcome, Instant now);
+  [[nodiscard]] bool resets(const DeviceStep& step) const;
+  [[nodiscard]] bool restores_power(const DeviceStep& step) const;
+  [[nodiscard]] std::string success_text() const;
   [[nodiscard]] bool may_ask(Instant now) const;
   [[nodiscard]] const DeviceStep* step() const;
   [[nodiscard]] Duration delay() const;
@@ -139,6 +143,8 @@ class Fencer {
   std::optional<Call> call_;           ///< the agent that runs for the request
   bool heard_since_dispatch_ = false;  ///< a message of the target's boot came after the first off of this level
   bool asks_again_ = false;            ///< all of the level have said off: do they still, all at the same moment?
+  bool unverified_ = false;            ///< a device of this level was believed without a question
+  bool reset_sent_ = false;            ///< the last order was the agent's own reboot
   Instant on_doubted_until_;           ///< an `on` was killed: so long its device may still carry it out
   std::vector<DeviceStep> supplies_;   ///< switched off, or tried to: a machine with several may go on with the others
   std::string last_error_;

@@ -48,15 +48,20 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
       break;
     case Phase::ready:
       if (level_ == 0 && step_ == 0) ++attempts_;
-      if (step_ == 0) heard_since_dispatch_ = asks_again_ = false;
+      if (step_ == 0) heard_since_dispatch_ = asks_again_ = unverified_ = reset_sent_ = false;
       phase_ = Phase::off;
       stop_switching_on(now, out);
-      if (levels_[level_].steps.size() > 1) {
+      if (!next->heuristic) reset_sent_ = resets(*next);
+      if (levels_[level_].fencing_steps() > 1) {
         forget_supply(*next);  // its parameters may have changed
         supplies_.push_back(*next);
       }
       note(FencerNote::Kind::dispatch, "off", request_->why, true);
-      dispatch(*next, next->off_action, next->off_timeout, now, next_run, out);
+      if (resets(*next)) {
+        dispatch(*next, "reboot", next->reboot_timeout, now, next_run, out);
+      } else {
+        dispatch(*next, next->off_action, next->off_timeout, now, next_run, out);
+      }
       break;
     case Phase::idle:
     case Phase::waiting:

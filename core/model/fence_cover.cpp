@@ -40,7 +40,7 @@ bool is_stopped(std::string_view role) {
 }
 
 bool can_fence_node(const ClusterConfig& config, const FenceDevice& device, const Node& node) {
-  return device_covers(device, node) && !shared_plug(config, device, node);
+  return device_covers(device, node) && !is_heuristic(device) && !shared_plug(config, device, node);
 }
 
 /// A device that covers the node, has it in its list if it was asked, and has answered at least once.
@@ -115,6 +115,10 @@ bool device_names(const FenceDevice& device, const Node& node) {
   if (list == nullptr) return false;
   const auto names = parse_host_list(*list);
   return std::find(names.begin(), names.end(), node.name) != names.end();
+}
+
+bool is_heuristic(const FenceDevice& device) {
+  return device.agent.starts_with("fence_heuristics_");
 }
 
 bool has_host_names(const FenceDevice& device) {

@@ -38,6 +38,9 @@ struct HostMapEntry {
 /// Its map or its list names the node.
 [[nodiscard]] bool device_names(const FenceDevice& device, const Node& node);
 
+/// Its agent (fence_heuristics_ping) fences nothing: it only decides whether the rest of its level is used.
+[[nodiscard]] bool is_heuristic(const FenceDevice& device);
+
 /// It has a host map or a host list.
 [[nodiscard]] bool has_host_names(const FenceDevice& device);
 

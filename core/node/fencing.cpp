@@ -261,7 +261,7 @@ void NodeCore::Impl::fencer_notes() {
         break;
       case FencerNote::Kind::done:
         text["result"] = "ok";
-        text["verified"] = "yes";
+        text["verified"] = note.verified ? "yes" : "no";
         trace(TraceKind::fence_done, text);
         event.outcome = FenceOutcome::succeeded;
         fenced_event_ = event;  // told when the evidence is durable

@@ -53,7 +53,7 @@ std::string fencing_text(const FencerNote& note) {
       if (note.step == "status") return "power state: " + note.text;
       return note.ok ? "powered off" : "not powered off: " + note.text;
     case FencerNote::Kind::done:
-      return fenced_event_text;
+      return note.verified ? fenced_event_text : "fenced: " + note.text;
     case FencerNote::Kind::failed:
       return fmt::format("fencing failed: {}; retrying", note.text);
     case FencerNote::Kind::cancelled:

@@ -53,3 +53,33 @@ TEST_CASE("device check: a timeout that cannot work is refused, and one without 
   CHECK_THAT(findings_of("fence_apc", {{"power_timeout", "90"}}), Catch::StartsWith("warning: power_timeout"));
   CHECK(findings_of("fence_apc", {{"power_timeout", "90"}, {"disable_timeout", "false"}}).empty());
 }
+
+TEST_CASE("device check: an action or method is honoured or refused", "[fencing]") {
+  const auto row = GENERATE(values<std::pair<Attributes, bool>>({
+      {{{"pcmk_reboot_action", "OFF"}}, true},
+      {{{"pcmk_reboot_action", "reboot"}}, true},
+      {{{"pcmk_monitor_action", "status"}}, true},
+      {{{"method", "onoff"}}, true},
+      {{{"method", "cycle"}}, false},
+      {{{"pcmk_reboot_action", "diag"}}, false},
+      {{{"pcmk_off_action", "reboot"}}, false},
+      {{{"pcmk_off_action", "status"}}, false},
+      {{{"pcmk_off_action", "of"}}, false},
+      {{{"pcmk_status_action", "monitor"}}, false},
+      {{{"pcmk_monitor_action", "Off"}}, false},
+  }));
+  Attributes parameters = row.first;
+  CAPTURE(parameters.begin()->first, parameters.begin()->second);
+  parameters["pcmk_host_list"] = "server1";
+  CHECK_THAT(findings_of("fence_ipmilan", parameters) + "good", Catch::StartsWith(row.second ? "good" : "error: "));
+}
+
+TEST_CASE("device check: an agent that does not fence by itself is refused or warned of", "[fencing]") {
+  CHECK(findings_of("fence_sbd", {{"method", "cycle"}}).empty());
+  for (const char* agent : {"fence_rcd_serial", "fence_compute", "fence_evacuate"}) {
+    CHECK_THAT(findings_of(agent, {}), Catch::StartsWith("error: "));
+  }
+  for (const char* agent : {"fence_dummy", "fence_heuristics_ping", "fence_kdump"}) {
+    CHECK_THAT(findings_of(agent, {}), Catch::StartsWith("warning: "));
+  }
+}

@@ -15,6 +15,12 @@ struct FencerBench {
       {1, {DeviceStep{.device = "vmfence", .agent = "fence_xvm", .plug = {}, .parameters = {}}}}};
   FenceRequest request{NodeId{4}, "server4", BootId{"b4"}, CauseKind::lost, "it left", FenceAction::reboot, false, {}};
 
+  FencerBench() {
+    for (const char* agent : {"fence_xvm", "fence_apc"}) {
+      fencer.know_agent(agent, {.actions = {"on", "off", "reboot", "status"}});
+    }
+  }
+
   void want() {
     fencer.want(
         request, [this] { return levels; }, now);

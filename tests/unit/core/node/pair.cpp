@@ -256,6 +256,13 @@ void Pair::fence_now(NodeId id, const RunFenceAgent& call) {
   }
   const auto plug = call.parameters.find("plug");
   const auto target = plug == call.parameters.end() ? plugs.end() : plugs.find(plug->second);
+  if (call.action == "metadata") {
+    std::string actions;
+    for (const char* action : {"on", "off", "reboot", "status", "monitor", "list"}) {
+      actions += std::string{"<action name='"} + action + "'/>";
+    }
+    return finish(id, call.run, outcome, actions);
+  }
   if (!fence_works) {
     outcome.exit_code = 1;
   } else if (target != plugs.end() && call.action == "off") {
