@@ -11,6 +11,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/grammar/words.hpp"
+#include "core/agentapi/fence_error.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/device.hpp"
@@ -160,8 +161,10 @@ Failure no_agent(const Trouble& trouble) {
 Failure no_answer(const Trouble& trouble) {
   const TrialFinding& finding = trouble.finding;
   auto lines = lines_of(finding.said);
-  std::string why = lines.empty() ? "its agent printed no error message" : lines[0];
-  if (!lines.empty()) lines.erase(lines.begin());
+  const bool error_comes_first = trouble.device.agent == "fence_xvm" && !lines.empty();  // hints or options follow
+  std::string why = error_comes_first ? lines[0] : escape_line(fence_agent_error(finding.said), line_shown);
+  if (why.empty()) why = "its agent printed no error message";
+  std::erase_if(lines, [&](const std::string& line) { return line.ends_with(why); });
   const std::string what = finding.target.empty()
                                ? "no answer"
                                : fmt::format("no power state of {} ({})", finding.target, shown(finding.plug));

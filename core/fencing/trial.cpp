@@ -25,7 +25,9 @@ constexpr std::size_t names_shown = 20;
 
 std::string words_of(const OpOutcome& outcome, const std::string& output) {
   const bool printed = output.find_first_not_of(" \t\r\n") != std::string::npos;
-  if (outcome.status == OpStatus::done && printed) return output.substr(0, limits::text_length);
+  if (outcome.status == OpStatus::done && printed) {  // the error is at the end of a long output
+    return output.substr(output.size() - std::min(output.size(), limits::text_length));
+  }
   if (!outcome.reason.empty()) return outcome.reason;
   if (outcome.status == OpStatus::timed_out) return "its agent timed out";
   if (outcome.status != OpStatus::done) return fmt::format("its agent was {}", to_string(outcome.status));

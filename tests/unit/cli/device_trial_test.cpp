@@ -56,4 +56,21 @@ TEST_CASE("stonith: a fault that a stored device already has does not block anot
   CHECK_THAT(done.err, Catch::Contains("Warning: vmfence: it is not configured which node"));
 }
 
+TEST_CASE("stonith test: the cause is the agent's error, not its first or its last line", "[cli][stonith]") {
+  const auto row = GENERATE(values<std::pair<std::string, std::string>>({
+      {"2026-01-02 03:04:05,678 WARNING: Parse error: Ignoring unknown option 'x=1'\n\n"
+       "2026-01-02 03:04:05,679 ERROR: Failed: You have to enter fence address\n\n"
+       "2026-01-02 03:04:05,680 ERROR: Please use '-h' for usage\n\n",
+       "Failed: You have to enter fence address"},
+      {"Traceback (most recent call last):\n  File \"fence_x\", line 3\nKeyError: 'token'\n", "KeyError: 'token'"},
+      {"\n \n", "its agent printed no error message"},
+  }));
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.devices[0].agent = "fence_apc";
+  daemon.trial[0] = {server1, TrialFault::no_answer, "", "", row.first};
+  CHECK_THAT(duet(daemon, "stonith test --output-format=json").out,
+             Catch::Contains("\"cause\": \"" + row.second + "\""));
+}
+
 }  // namespace duet::cli::test
