@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
+#include "core/base/concat.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -17,6 +19,15 @@ inline constexpr const char* verified_off_text = "verified off";
 /// The agent has run to its end, and ended with `code`.
 [[nodiscard]] inline bool exited_with(const OpOutcome& outcome, std::int32_t code) {
   return outcome.status == OpStatus::done && outcome.exit_code == code;
+}
+
+/// Why a call of a fence agent has failed.
+[[nodiscard]] inline std::string agent_failure_text(const OpOutcome& outcome) {
+  if (outcome.status == OpStatus::timed_out) return "the agent timed out";
+  if (outcome.status == OpStatus::not_installed) return "the agent is not installed here";
+  if (!outcome.reason.empty()) return outcome.reason;
+  if (outcome.status != OpStatus::done) return concat("the agent was ", to_string(outcome.status));
+  return concat("the agent exited with code ", outcome.exit_code);
 }
 
 }  // namespace duet

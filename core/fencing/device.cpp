@@ -123,6 +123,7 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   step.status_action = device_parameter(device, "pcmk_status_action", "status");
   step.on_wanted = !same_word(device_parameter(device, "pcmk_reboot_action"), "off");
   step.resets = reboots_by_reset(device, agent);
+  step.fabric = is_fabric(device, agent);
   step.heuristic = is_heuristic(device);
   step.reboot_timeout = reboot_timeout + longest_agent_delay(device, agent);
   step.off_timeout = timeout_parameter(device, "pcmk_off_timeout", reboot_timeout) + longest_agent_delay(device, agent);

@@ -31,6 +31,7 @@ struct DeviceStep {
   Duration reboot_timeout{60s};  ///< pcmk_reboot_timeout, else stonith-timeout
   bool resets = false;           ///< its agent's reboot is a reset, which off and on cannot replace (fence_sbd)
   bool heuristic = false;        ///< see is_heuristic()
+  bool fabric = false;           ///< see is_fabric()
 };
 
 /// Devices of one level, all of which must succeed.

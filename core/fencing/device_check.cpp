@@ -27,6 +27,7 @@ class DeviceChecker {
 
   std::vector<Finding> run() {
     check_agent_kind();
+    check_fabric();
     check_actions();
     check_targets();
     check_duplicates();
@@ -66,6 +67,22 @@ class DeviceChecker {
       refuse(fmt::format("with method=cycle, {} can report success before the node is off", name),
              "omit method: Duet powers the node off, verifies that, and powers it on");
     }
+  }
+
+  void check_fabric() {
+    const auto meta = device_.meta.find("provides");
+    const std::string_view in_meta = meta == device_.meta.end() ? std::string_view{} : std::string_view{meta->second};
+    for (const std::string_view provides : {value("provides"), in_meta}) {
+      if (provides.empty() || same_word(provides, "unfencing")) continue;
+      refuse(fmt::format("provides={} is not supported", escape_line(provides, 80)), "provides=unfencing");
+    }
+    if (!is_fabric(device_, agent_)) return;
+    if (agent_ != nullptr && !agent_->offers("on")) {
+      return refuse(device_.agent + " has no action on, so it cannot unfence a node", "omit provides=unfencing");
+    }
+    warn(
+        "it cuts a node off without powering it off: whatever it does not cut, such as an IP address, can stay active "
+        "on a node that hangs");
   }
 
   /// A replacement must mean what the original means, because Duet relies on its result.
@@ -124,7 +141,7 @@ class DeviceChecker {
           if (peer.id == node.id || machine.empty() || machine != machine_of(other, peer)) continue;
           refuse(fmt::format("it would fence {} through the same machine that {} fences for {}", node.name, other.id,
                              peer.name),
-                 "correct the address or plug");
+                 "correct the address or plug; to swap those of two devices: --force");
         }
       }
     }

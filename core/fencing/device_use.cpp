@@ -40,6 +40,12 @@ bool controls_one_machine(const FenceDevice& device, const FenceAgent* agent) {
   return !takes_target && (agent->declares("ip") || agent->declares("ipaddr"));
 }
 
+bool is_fabric(const FenceDevice& device, const FenceAgent* agent) {
+  const auto meta = device.meta.find("provides");
+  return (agent != nullptr && agent->unfences) || same_word(device_parameter(device, "provides"), "unfencing") ||
+         (meta != device.meta.end() && same_word(meta->second, "unfencing"));
+}
+
 bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent) {
   if (agent == nullptr || !agent->offers("reboot") || is_heuristic(device)) return false;
   return same_word(effective_parameter({}, agent, "method"), "cycle") &&

@@ -20,6 +20,10 @@ namespace duet {
 /// The device is the management controller of one machine, and its agent ignores the plug (fence_ipmilan).
 [[nodiscard]] bool controls_one_machine(const FenceDevice& device, const FenceAgent* agent);
 
+/// The device cuts a node off from its storage or network and leaves it running. Its agent says so, or the device has
+/// provides=unfencing.
+[[nodiscard]] bool is_fabric(const FenceDevice& device, const FenceAgent* agent);
+
 /// The agent reboots by a reset unless it is told otherwise (`method` defaults to cycle), and it is not told otherwise.
 [[nodiscard]] bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent);
 

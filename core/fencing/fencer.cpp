@@ -16,14 +16,6 @@ namespace duet {
 
 namespace {
 
-std::string describe(const OpOutcome& outcome) {
-  if (outcome.status == OpStatus::timed_out) return "the agent timed out";
-  if (outcome.status == OpStatus::not_installed) return "the agent is not installed here";
-  if (!outcome.reason.empty()) return outcome.reason;
-  if (outcome.status != OpStatus::done) return fmt::format("the agent was {}", to_string(outcome.status));
-  return fmt::format("the agent exited with code {}", outcome.exit_code);
-}
-
 Duration duration_of(const OpOutcome& outcome) {
   return std::chrono::milliseconds{outcome.took_ms};
 }
@@ -59,7 +51,8 @@ bool Fencer::resets(const DeviceStep& step) const {
 /// might reconnect a machine that is still running.
 bool Fencer::restores_power(const DeviceStep& step) const {
   const FenceAgent* agent = find_agent(agents_, step.agent);
-  return agent != nullptr && agent->offers("on") && agent->offers("reboot") && !agent->unfences && !step.heuristic;
+  return agent != nullptr && agent->offers("on") && agent->offers("reboot") && !agent->unfences && !step.fabric &&
+         !step.heuristic;
 }
 
 /// Of the first dispatch, after the cause.
@@ -187,7 +180,7 @@ void Fencer::state_ended(const OpOutcome& outcome, Instant now) {
   const bool off = exited_with(outcome, status_off);
   const bool first_answer = !std::exchange(state_known_, true);
   if (first_answer || off) {
-    const std::string state = off ? "off" : exited_with(outcome, status_on) ? "on" : describe(outcome);
+    const std::string state = off ? "off" : exited_with(outcome, status_on) ? "on" : agent_failure_text(outcome);
     note(FencerNote::Kind::device_result, "status", state, off, duration_of(outcome));
   }
   if (off) {
@@ -209,9 +202,9 @@ void Fencer::state_ended(const OpOutcome& outcome, Instant now) {
 
 void Fencer::off_ended(const OpOutcome& outcome, Instant now) {
   const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
-  note(FencerNote::Kind::device_result, "off", ok ? "done" : describe(outcome), ok, duration_of(outcome));
+  note(FencerNote::Kind::device_result, "off", ok ? "done" : agent_failure_text(outcome), ok, duration_of(outcome));
   if (!ok) {
-    level_failed(describe(outcome), now);
+    level_failed(agent_failure_text(outcome), now);
     return;
   }
   if (reset_sent_ && request_->action == FenceAction::off) {  // requested while the reset was under way
@@ -235,7 +228,7 @@ void Fencer::verify_step(Instant now) {
 
 void Fencer::verify_ended(const OpOutcome& outcome, Instant now) {
   const bool off = exited_with(outcome, status_off);
-  note(FencerNote::Kind::device_result, "status", off ? "off" : describe(outcome), off, duration_of(outcome));
+  note(FencerNote::Kind::device_result, "status", off ? "off" : agent_failure_text(outcome), off, duration_of(outcome));
   // Asked again, only "on" takes back what it said: a management board has gone dark with the supplies of its machine.
   // Not if nobody was asked, or if there is a reason to fear that it is on.
   const bool asked = outcome.status == OpStatus::done || outcome.status == OpStatus::timed_out;
@@ -244,7 +237,7 @@ void Fencer::verify_ended(const OpOutcome& outcome, Instant now) {
   } else {
     level_failed(exited_with(outcome, status_on)
                      ? "the device still says 'on' after off succeeded"
-                     : "off succeeded, but the state could not be verified: " + describe(outcome),
+                     : "off succeeded, but the state could not be verified: " + agent_failure_text(outcome),
                  now);
   }
 }
@@ -297,7 +290,8 @@ void Fencer::level_failed(const std::string& why, Instant now) {
 }
 
 std::string Fencer::success_text() const {
-  if (!unverified_) return verified_off_text;
+  const bool fabric = levels_[level_].steps.back().fabric;
+  if (!unverified_) return std::string{verified_off_text} + (fabric ? " at the fabric; the machine may still run" : "");
   return reset_sent_ ? "reset according to the agent, which cannot be confirmed"
                      : "off according to the agent, which has no status action";
 }

@@ -128,8 +128,13 @@ void DeviceTrial::ended(const OpOutcome& outcome, const std::string& output, con
 }
 
 void DeviceTrial::monitor_ended(const OpOutcome& outcome, const std::string& output) {
-  if (!exited_with(outcome, 0)) return found(TrialFault::no_answer, nullptr, words_of(outcome, output));
-  steps_.push_back({.question = "monitor", .took_ms = outcome.took_ms});
+  // The monitor of fence_scsi fails until this node is unfenced; then the status of each plug has to prove the device.
+  const bool may_fail = is_fabric(device_, agent()) && offers("status") && outcome.status == OpStatus::done;
+  if (exited_with(outcome, 0)) {
+    steps_.push_back({.question = "monitor", .took_ms = outcome.took_ms});
+  } else if (!may_fail) {
+    return found(TrialFault::no_answer, nullptr, words_of(outcome, output));
+  }
   if (agent_ ? agent_->offers("list") : asks_for_targets_) {
     phase_ = Phase::list;
   } else {
@@ -204,7 +209,10 @@ void DeviceTrial::status_ended(const OpOutcome& outcome, const std::string& outp
   const bool last_of_node = plug_ + 1 == plugs_.size() || plugs_[plug_ + 1].node != node;
   const bool all_off =
       std::all_of(plugs_.begin(), plugs_.end(), [node](const Plug& one) { return one.node != node || one.off; });
-  if (last_of_node && all_off && alive.contains(node)) return found(TrialFault::alive_but_off, &plug, {});
+  // A running node is off at a fabric device until it has unfenced itself.
+  if (last_of_node && all_off && alive.contains(node) && !plug.step.fabric) {
+    return found(TrialFault::alive_but_off, &plug, {});
+  }
   steps_.push_back({"status", plug.name, plug.off, outcome.took_ms});
   if (++plug_ == plugs_.size()) proven();
 }

@@ -4,5 +4,6 @@ duet_library(node LAYER 6
   SOURCES cluster_view.cpp commits.cpp devices.cpp driver_trace.cpp emergency.cpp evidence.cpp fencing.cpp join.cpp
           leave.cpp lifetimes.cpp members.cpp node_core.cpp notices.cpp operations.cpp overrides.cpp requests.cpp
           resource_use.cpp story.cpp stream.cpp timeline.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
-          writes.cpp fencing_causes.cpp retries.cpp
+          unfencing.cpp writes.cpp
+          fencing_causes.cpp retries.cpp
   DEPENDS admin policy fencing executor replica codec message model trace xvm base)

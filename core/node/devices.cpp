@@ -25,7 +25,7 @@ constexpr Duration metadata_again = 30s;
 constexpr Duration check_again_first = 2s;
 
 /// A check that ended before its result could be evaluated is repeated after this time.
-constexpr Duration check_repeated_after = 250ms;
+constexpr Duration check_repeated_after = 1s;
 
 }  // namespace
 
@@ -94,11 +94,12 @@ void NodeCore::Impl::maintain_device_monitors() {
 }
 
 void NodeCore::Impl::device_monitor_ended(std::uint64_t run, const RunEnded& ended) {
-  if (trial_ended(run, ended) || notice_answered(run, ended)) return;
+  if (trial_ended(run, ended) || notice_answered(run, ended) || unfencer_.ended(run, ended.outcome, now_)) return;
   if (const auto agent = metadata_runs_.find(run); agent != metadata_runs_.end()) {
     if (auto metadata = parse_fence_agent(ended.output)) {
       fencer_.know_agent(agent->second, std::move(*metadata));
       spread_by_plan_.reset();
+      follow_own_ports();
     } else {
       asked_agents_.erase(agent->second);
       metadata_retry_[agent->second] = now_ + metadata_again;
@@ -120,12 +121,16 @@ std::optional<std::string> NodeCore::Impl::device_fault(const FenceDevice& confi
   if (const auto flaw = device_flaw(effective_, config, find_agent(fencer_.agents(), config.agent))) {
     return fmt::format("{}; {}", flaw->text, flaw->fix);
   }
+  if (const std::string error = unfencer_.error_of(config.id); !error.empty()) {
+    return "unfencing failed, so no resource starts on this node: " + error;
+  }
   if (exited_with(monitor, 0)) return std::nullopt;
   return monitor.reason;
 }
 
 void NodeCore::Impl::device_check_ended(const FenceDevice& config, Device& device, const RunEnded& ended) {
-  if (awaits_metadata(config.agent)) {
+  // The monitor of fence_scsi fails until this node is unfenced.
+  if (awaits_metadata(config.agent) || (unfencer_.is_pending(config.id) && !exited_with(ended.outcome, 0))) {
     device.due = now_ + check_repeated_after;
     return;
   }

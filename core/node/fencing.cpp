@@ -168,6 +168,8 @@ void NodeCore::Impl::maintain_fencing() {
   const auto target = peer();
   if (!target || !executor_.is_connected()) return;
   learn_agents();
+  maintain_unfencing(*target);
+  if (stopped_) return;
   follow_notices();
   maintain_notice();
   // Before the causes are looked at again: they hold until the record is durable.
@@ -301,6 +303,7 @@ void NodeCore::Impl::fence_event(const FenceEvent& event) {
   // His request has its answer; a node that is lost is fenced on for its own sake.
   const bool over = event.outcome == FenceOutcome::failed || event.outcome == FenceOutcome::succeeded;
   if (over && admin_fence_ && admin_fence_->target == event.target) admin_fence_.reset();
+  if (over && event.target == identity_.id) fence_asked_until_ = now_ + fence_delay();  // its last query may be due yet
   for (auto item = clients_.begin(); item != clients_.end();) {
     const Client client = item->second;
     if (client.fences != event.target) {

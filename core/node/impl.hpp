@@ -10,6 +10,7 @@
 // - operations.cpp: plan, orders, results
 // - evidence.cpp, writes.cpp: what must be on disk first
 // - fencing.cpp, devices.cpp: causes, the fencer, the health of its devices
+// - unfencing.cpp: this node's own ports on fabric devices
 // - turns.cpp: who fences first
 // - notices.cpp: what hosts say of the peer's machine
 // - requests.cpp, emergency.cpp: administrators
@@ -29,6 +30,7 @@
 #include "core/executor/executor.hpp"
 #include "core/fencing/fencer.hpp"
 #include "core/fencing/trial.hpp"
+#include "core/fencing/unfencer.hpp"
 #include "core/model/plan.hpp"
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
@@ -257,6 +259,14 @@ class NodeCore::Impl {
   [[nodiscard]] std::optional<FenceRequest> demanded_cause(NodeId target) const;
   void self_fence(const std::string& why);
   void insist_on_self_fence();
+
+  // ---- unfencing.cpp
+  void follow_own_ports();
+  [[nodiscard]] bool peer_accepts_us(NodeId other) const;
+  [[nodiscard]] Unfencer::Mode unfencing_mode(NodeId other);
+  void maintain_unfencing(NodeId other);
+  /// No resource may start on this node yet.
+  [[nodiscard]] bool awaits_unfencing() const;
 
   // ---- turns.cpp
   [[nodiscard]] Duration fence_delay() const;
@@ -503,6 +513,8 @@ class NodeCore::Impl {
 
   // ---- fencing
   Fencer fencer_;
+  Unfencer unfencer_;
+  Instant fence_asked_until_;  ///< an administrator's request to fence this node is valid until then
   /// Numbers of runs: (start counter of duetd, counter), so that no two lives of duetd in a boot use the same; runs of
   /// fence agents have this bit too.
   static constexpr std::uint64_t fence_run_bit = std::uint64_t{1} << 62;

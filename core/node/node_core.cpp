@@ -228,6 +228,7 @@ void NodeCore::Impl::handle(const ExecLost&) {
   // Its turn may pass before anything can be done again (S5).
   if (!fencer_.begun()) fencer_.want(std::nullopt, {}, now_);
   fencer_.executor_lost(now_);
+  unfencer_.executor_lost();
   log(Level::warning, "duet-execd is gone; waiting for it to return");
   ++generation_;
 }

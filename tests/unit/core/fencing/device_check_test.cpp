@@ -83,3 +83,10 @@ TEST_CASE("device check: an agent that does not fence by itself is refused or wa
     CHECK_THAT(findings_of(agent, {}), Catch::StartsWith("warning: "));
   }
 }
+
+TEST_CASE("device check: a fabric device is accepted with a warning, if it can unfence", "[fencing]") {
+  CHECK_THAT(findings_of("fence_scsi", {}), Catch::StartsWith("warning: it cuts a node off"));
+  CHECK_THAT(findings_of("fence_apc", {{"provides", "unfence"}}), Catch::StartsWith("error: provides=unfence is not"));
+  CHECK_THAT(findings_of("fence_kdump", {{"provides", "unfencing"}}),
+             Catch::Contains("error: fence_kdump has no action"));
+}

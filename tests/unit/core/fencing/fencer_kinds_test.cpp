@@ -50,6 +50,7 @@ TEST_CASE("fencer: each kind of agent gets the calls that it is made for", "[fen
       {"fence_sbd", {{"pcmk_host_map", "server4:a,b"}}, "off status off status status on on verified"},
       {"fence_kdump", {}, "off believed"},
       {"fence_brocade", {}, "off status verified"},
+      {"fence_apc", {{"provides", "unfencing"}}, "off status verified"},
       {"fence_scsi", {}, "off status verified"},
       {"fence_without_metadata", {}, "off status verified"},
   }));
@@ -81,4 +82,12 @@ TEST_CASE("fencer: a heuristic decides about its level, and alone it is no fenci
   KindBench bench{config};
   bench.want();
   CHECK(bench.finish() == "off off status on verified");
+}
+
+TEST_CASE("fencer: a fencing that is cancelled opens no fabric port", "[fencing][S1]") {
+  KindBench bench{pair_with_device("fence_brocade", {{"pcmk_host_map", "server4:1,2"}})};
+  bench.want();
+  bench.switch_off();
+  bench.want_nothing();
+  CHECK(bench.advance().empty());
 }

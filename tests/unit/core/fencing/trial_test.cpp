@@ -219,3 +219,13 @@ TEST_CASE("trial: each call gets the timeout that it would have in use", "[fenci
   CHECK(bench.timeouts == std::vector<Duration>{10s, 90s, 60s, 120s, 120s});
   CHECK(trial_limit(cluster(), {"vmfence", "fence_xvm", parameters, {}, {}}) == 400s);
 }
+
+TEST_CASE("trial: a fabric device works although no node is unfenced yet", "[fencing][trial]") {
+  Bench bench{good_map};
+  bench.metadata = "<action name='on' on_target='1' automatic='1'/><action name='off'/><action name='status'/>";
+  bench.answers["monitor"] = {1, "Cannot open file"};
+  bench.answers["status Node1"] = {2, ""};
+  const int code = GENERATE(1, 2);
+  bench.answers["status Node4"] = {code, ""};
+  CHECK(bench.run().fault == (code == 2 ? TrialFault::none : TrialFault::no_power_state));
+}

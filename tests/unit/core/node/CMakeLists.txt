@@ -6,5 +6,6 @@ duet_test(node_test LABEL unit
           node_core_test.cpp notices_test.cpp operations_test.cpp overrides_test.cpp requests_test.cpp
           resource_use_test.cpp story_test.cpp stream_test.cpp
           timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
+          unfencing_test.cpp
           fencing_causes_test.cpp retries_test.cpp results_test.cpp
   DEPENDS node)

@@ -70,7 +70,12 @@ void Pair::lose(NodeId lost, LeaveReason reason) {
 void Pair::separate() {
   view_.clear();
   stream_.clear();
-  events_.clear();
+  // A duetd that has just started asks once for the metadata of its fence agents, and starts nothing until it has it.
+  std::erase_if(events_, [](const auto& item) {
+    const auto* replied = std::get_if<ExecReplied>(&item.second);
+    const auto* ended = replied == nullptr ? nullptr : std::get_if<RunEnded>(&replied->reply);
+    return ended == nullptr || !ended->output.starts_with("<action");
+  });
 }
 
 void Pair::alone(NodeId id) {
