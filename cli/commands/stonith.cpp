@@ -19,6 +19,7 @@
 #include "cli/render/status_json.hpp"
 #include "cli/render/status_parts.hpp"
 #include "core/base/escape.hpp"
+#include "core/fencing/device_parameters.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet::cli {
@@ -85,6 +86,7 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   if (!agent) return tl::unexpected(agent.error());
   if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
   drop_empty(words->parameters);
+  normalize_device_parameters(words->parameters);
   drop_empty(words->meta);
   auto good = check_device(shell, call, view.effective, *agent, words->parameters, words->parameters, Purpose::create);
   if (!good) return tl::unexpected(good.error());
@@ -175,6 +177,7 @@ Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   if (auto found = need(config, id, Wanted::device); !found) return tl::unexpected(found.error());
   auto update = parse_update_words(shell, call.args_from(1), "stonith update");
   if (!update) return tl::unexpected(update.error());
+  normalize_device_parameters(update->words.parameters);
   const ResourceWords& words = update->words;
   Attributes merged = config.device(id)->parameters;
   for (const auto& [name, value] : words.parameters) merged[name] = value;

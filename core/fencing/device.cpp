@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/same_word.hpp"
+#include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -34,8 +35,8 @@ Duration timeout_parameter(const FenceDevice& device, std::string_view name, Dur
 /// pcmk_delay_base may name targets: "n1:5s;n2:0s".
 Duration delay_base(const FenceDevice& device, const Node& target) {
   const std::string_view text = device_parameter(device, "pcmk_delay_base");
-  if (text.find(':') == std::string::npos) return duration_parameter(device, "pcmk_delay_base", Duration{0});
-  const auto entries = parse_host_map(text);
+  if (text.find_first_of(":=") == std::string::npos) return duration_parameter(device, "pcmk_delay_base", Duration{0});
+  const auto entries = parse_node_map(text);
   if (!entries) return Duration{0};
   for (const HostMapEntry& entry : *entries) {
     if (entry.node != target.name) continue;

@@ -13,6 +13,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
+#include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 
@@ -29,9 +30,12 @@ class DeviceChecker {
     check_agent_kind();
     check_fabric();
     check_actions();
+    check_host_parameters();
     check_targets();
     check_duplicates();
     check_timeouts();
+    check_delays();
+    check_notice();
     return std::move(findings_);
   }
 
@@ -107,6 +111,38 @@ class DeviceChecker {
     }
   }
 
+  void check_host_parameters() {
+    const std::set<std::string> checks{"", "static-list", "dynamic-list", "status", "none"};
+    const std::string check = ascii_lower(value("pcmk_host_check"));
+    if (!checks.contains(check)) {
+      refuse(setting("pcmk_host_check") + " is not valid", "static-list, dynamic-list, status or none");
+    } else if (check == "static-list" && !has_host_names(device_)) {
+      refuse("pcmk_host_check=static-list, but the device names no node", "add pcmk_host_list or pcmk_host_map");
+    }
+    const std::string argument{value("pcmk_host_argument")};
+    if (agent_ != nullptr && !argument.empty() && argument != "none" && !agent_->declares(argument)) {
+      refuse(fmt::format("{}: {} has no such parameter", setting("pcmk_host_argument"), device_.agent),
+             "duet stonith describe " + device_.agent);
+    }
+    const std::vector<HostMapEntry> map = parse_host_map(value("pcmk_host_map")).value_or(std::vector<HostMapEntry>{});
+    check_unique_nodes("pcmk_host_map", map);
+    if (map.empty()) return;
+    if (argument == "none" || controls_one_machine(device_, agent_)) {
+      warn("the plugs in pcmk_host_map have no effect, because the agent does not use them", "use pcmk_host_list");
+    } else if (!fixed_plug(device_).empty() && value("pcmk_host_list").empty()) {
+      warn(fmt::format("the plug '{}' has no effect: pcmk_host_map replaces it", escape_line(fixed_plug(device_), 64)));
+    }
+  }
+
+  void check_unique_nodes(const std::string& name, const std::vector<HostMapEntry>& map) {
+    std::set<std::string> seen;
+    for (const HostMapEntry& entry : map) {
+      if (seen.insert(entry.node).second) continue;
+      refuse(fmt::format("{} names {} twice", name, escape_line(entry.node, 64)),
+             name == "pcmk_host_map" ? "several plugs of one node: NODE:PLUG1,PLUG2" : "give each node one delay");
+    }
+  }
+
   void check_targets() {
     if (auto flaw = device_flaw(config_, device_, agent_)) return findings_.push_back(std::move(*flaw));
     const std::string_view check = value("pcmk_host_check");
@@ -162,6 +198,36 @@ class DeviceChecker {
       if (value(name).empty()) continue;
       warn(fmt::format("{} has no effect: under a cluster manager the agent ignores its own timeouts", name),
            "use pcmk_reboot_timeout, or set disable_timeout=false");
+    }
+  }
+
+  void check_delays() {
+    const std::string_view max_text = value("pcmk_delay_max");
+    if (!max_text.empty() && !parse_duration(max_text)) refuse(setting("pcmk_delay_max") + " is not a time", "10s");
+    const Duration max = parse_duration(max_text).value_or(Duration{0});
+    const std::string_view base = value("pcmk_delay_base");
+    if (base.empty()) return;
+    const auto per_node = parse_node_map(base);
+    if (per_node) check_unique_nodes("pcmk_delay_base", *per_node);
+    for (const HostMapEntry& entry : per_node.value_or(std::vector<HostMapEntry>{{"", {std::string{base}}}})) {
+      const auto delay = parse_duration(entry.plugs.front());
+      if (!delay || entry.plugs.size() > 1) {
+        refuse(setting("pcmk_delay_base") + " is neither a time nor a time for each node", "5s, \"NODE:5s;NODE2:0s\"");
+      } else if (per_node && config_.node(entry.node) == nullptr) {
+        warn(fmt::format("pcmk_delay_base names {}, which is not a node of this cluster", escape_line(entry.node, 64)));
+      } else if (max > Duration{0} && *delay > max) {
+        warn(fmt::format("pcmk_delay_base is limited to {}", setting("pcmk_delay_max")));
+      }
+    }
+  }
+
+  void check_notice() {
+    if (value("notice").empty()) return;
+    const auto wanted = parse_bool(value("notice"));
+    if (!wanted) {
+      refuse(setting("notice") + " is not valid", "true or false");
+    } else if (*wanted && device_.agent != "fence_xvm") {
+      warn("notice has no effect unless duet-virtd runs on the host and the device uses its key, as fence_xvm does");
     }
   }
 

@@ -91,8 +91,8 @@ CASES = [
      ["Error: /etc does not contain a usable key"]),
     ("fence key that is absent", ["stonith", "key", "show-digest", "/etc/none"], 105,
      ["Error: cannot read the key /etc/none: No such file or directory"]),
-    ("bad host map", ["stonith", "create", "f", "fence_xvm", "pcmk_host_map=server1:Node1 server4:Node4"], 64,
-     ["Error: pcmk_host_map \"server1:Node1 server4:Node4\" has no ';'", '  Fix:  "server1:Node1;server4:Node4"']),
+    ("bad host map", ["stonith", "create", "f", "fence_xvm", "pcmk_host_map=server1:Node1;server4"], 64,
+     ["Error: pcmk_host_map \"server1:Node1;server4\": 'server4' is not NODE:PLUG", '  Fix:  "NODE:PLUG;NODE2:PLUG2"']),
 ]
 
 

@@ -73,4 +73,12 @@ TEST_CASE("stonith test: the cause is the agent's error, not its first or its la
              Catch::Contains("\"cause\": \"" + row.second + "\""));
 }
 
+TEST_CASE("stonith: a host map in one of Pacemaker's spellings reaches duetd in the stored form", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  REQUIRE(duet(daemon, "stonith create two fence_xvm 'pcmk_host_map=server1=vm1 server4:vm4' --no-proof").code == 0);
+  const auto& edits = std::get<std::vector<ConfigEdit>>(daemon.requests.at(0).body);
+  CHECK(std::get<CreateDevice>(edits.at(0)).device.parameters.at("pcmk_host_map") == "server1:vm1;server4:vm4");
+}
+
 }  // namespace duet::cli::test

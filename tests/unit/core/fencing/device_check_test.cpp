@@ -90,3 +90,27 @@ TEST_CASE("device check: a fabric device is accepted with a warning, if it can u
   CHECK_THAT(findings_of("fence_kdump", {{"provides", "unfencing"}}),
              Catch::Contains("error: fence_kdump has no action"));
 }
+
+TEST_CASE("device check: each pcmk_ parameter has its effect, is refused or is warned of", "[fencing]") {
+  const auto row = GENERATE(values<std::pair<Attributes, std::string>>({
+      {{{"pcmk_delay_base", "server1:0s server4:8s"}}, "good"},
+      {{{"pcmk_delay_base", "2"}, {"pcmk_delay_max", "5s"}}, "good"},
+      {{{"pcmk_delay_base", "soon"}}, "error"},
+      {{{"pcmk_delay_base", "server1:soon"}}, "error"},
+      {{{"pcmk_delay_base", "server1:1s,server4:2s"}}, "error"},
+      {{{"pcmk_delay_base", "server1:1s;server1:2s"}}, "error"},
+      {{{"pcmk_delay_base", "server2:1s"}}, "warning"},
+      {{{"pcmk_delay_base", "9s"}, {"pcmk_delay_max", "5s"}}, "warning"},
+      {{{"pcmk_delay_max", "server1:5s"}}, "error"},
+      {{{"pcmk_host_check", "static"}}, "error"},
+      {{{"pcmk_host_check", "static-list"}}, "error"},
+      {{{"pcmk_host_argument", "prot"}}, "error"},
+      {{{"pcmk_host_map", "server1:1;server1:2"}}, "error"},
+      {{{"pcmk_host_map", "server1:1"}, {"plug", "2"}}, "warning"},
+      {{{"pcmk_host_map", "server1:1"}, {"pcmk_host_argument", "none"}}, "warning"},
+      {{{"notice", "ja"}}, "error"},
+      {{{"notice", "yes"}}, "warning"},
+  }));
+  CAPTURE(row.first.begin()->first, row.first.begin()->second);
+  CHECK_THAT(findings_of("fence_apc", row.first) + "good", Catch::StartsWith(row.second));
+}
