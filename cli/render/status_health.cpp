@@ -106,6 +106,7 @@ class Judge {
   void doubles() {
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
+        if (item.agent.starts_with("stonith:")) continue;  // its nodes are those on which its check fails
         if (item.nodes.size() < 2 || item.role == "Starting" || item.role == "Stopping") continue;
         add(Health::down, fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
             fmt::format("duet why {}", item.id));

@@ -23,4 +23,13 @@ TEST_CASE("why: of what is disabled and still runs, what its stop waits for", "[
           "next: stop on server1, waits: a pending change puts it in maintenance and may take effect when server4"));
 }
 
+TEST_CASE("why: a fence device that fails on both nodes is a warning while the service runs", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.devices = {{"vmfence", server1, true, false, "no host", 0},
+                         {"vmfence", server4, true, false, "no host", 0}};
+  CHECK(duet(daemon, "status --check").code == 1);
+  CHECK_THAT(duet(daemon, "why health").out, Contains("WARNING: fence device vmfence: failing") && !Contains("DOWN"));
+}
+
 }  // namespace duet::cli::test
