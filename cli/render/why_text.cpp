@@ -55,29 +55,28 @@ std::string places(const ItemStatus& item) {
   return item.nodes.empty() ? "" : " on " + join(item.nodes, " and ");
 }
 
-/// The node is unusable only until it is fenced, and that only waits for the fencing delay to pass.
-bool only_awaits_fencing(const ClusterView& view, NodeId node, const NodeVerdict& verdict) {
-  if (verdict.why.size() != 1 || verdict.why.front().rule != "node_unclean") return false;
+/// The first attempt to fence the node is running or waits for its delay. `stonith confirm` would be unsafe advice.
+bool is_being_fenced(const ClusterView& view, NodeId node) {
   return std::any_of(view.fencing.begin(), view.fencing.end(), [&](const FencingProgress& progress) {
-    return progress.target == node && progress.attempts == 0 && progress.next_try_ms > 0;
+    const bool lacks_device = progress.next_try_ms > 0 && !progress.last_error.empty();
+    return progress.target == node && progress.attempts == 0 && !lacks_device;
   });
 }
 
-/// The last line for a resource that should run and has no operation planned.
-std::string idle_text(const ClusterView& view, const Plan& plan, const std::string& id) {
-  if (view.fencing.empty()) return "Nothing will change until one of these causes is resolved.\n";
+/// The last line for a resource that should run and does not; empty if no node is to be fenced.
+std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std::string& id) {
+  if (view.fencing.empty()) return "";
   const FencingProgress& progress = view.fencing.front();
   const std::string target = view.effective.node_name(progress.target);
-  if (progress.attempts > 0) return fmt::format("Fencing of {} is being retried.\n", target);
+  if (!is_being_fenced(view, progress.target)) return fmt::format("Fencing of {} is being retried.\n", target);
   const std::string when =
       progress.next_try_ms > 0 ? "starts in " + age_text(progress.next_try_ms + 999) : "is in progress";
   const auto placed = plan.placement.find(id);
-  const bool automatic =
-      !plan.blocked.contains(id) && placed != plan.placement.end() &&
-      std::all_of(placed->second.verdicts.begin(), placed->second.verdicts.end(), [&](const auto& entry) {
-        return entry.second.allowed || only_awaits_fencing(view, entry.first, entry.second);
-      });
-  return fmt::format("Fencing of {} {}.{}\n", target, when, automatic ? " No action is needed." : "");
+  const bool can_run_elsewhere =
+      placed != plan.placement.end() &&
+      std::any_of(placed->second.verdicts.begin(), placed->second.verdicts.end(),
+                  [&](const auto& entry) { return entry.first != progress.target && entry.second.allowed; });
+  return fmt::format("Fencing of {} {}.{}\n", target, when, can_run_elsewhere ? " No action is needed." : "");
 }
 
 /// How a running resource is doing: one that was restarted after failures is not simply healthy.
@@ -110,7 +109,7 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
       text += fmt::format("  {:>{}}    {}\n", "", name.size(), failed_action_text(action));
     }
   }
-  if (only_awaits_fencing(view, node, verdict)) return text;  // `stonith confirm` would be unsafe advice
+  if (is_being_fenced(view, node)) return text;
   for (const auto& fix : verdict.fix)
     text += fmt::format("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
   return text;
@@ -197,7 +196,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     for (const auto& [node, verdict] : placed->second.verdicts) out.text += verdict_lines(view, item.id, node, verdict);
   }
   const std::string steps = pending_text(view, item.id) + steps_text(view, plan, item.id);
-  out.text += steps.empty() ? idle_text(view, plan, item.id) : steps;
+  const bool has_failed = !view.fencing.empty() && !is_being_fenced(view, view.fencing.front().target);
+  const std::string outlook = has_failed && !steps.empty() ? steps : steps + fencing_outlook(view, plan, item.id);
+  out.text += outlook.empty() ? "Nothing will change until one of these causes is resolved.\n" : outlook;
   return out;
 }
 
@@ -274,7 +275,9 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   if (status.unclean) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
-    out.text += fmt::format("  if it is certainly off: duet stonith confirm {}\n", status.name);
+    out.text += is_being_fenced(view, node)
+                    ? "  No action is needed.\n"
+                    : fmt::format("  if it is certainly off: duet stonith confirm {}\n", status.name);
   }
   for (const auto& event : view.state.fencing) {
     if (event.target != node) continue;

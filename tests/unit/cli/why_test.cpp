@@ -32,4 +32,19 @@ TEST_CASE("why: a fence device that fails on both nodes is a warning while the s
   CHECK_THAT(duet(daemon, "why health").out, Contains("WARNING: fence device vmfence: failing") && !Contains("DOWN"));
 }
 
+TEST_CASE("why: until an attempt to fence has failed, no action is needed", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("down-unfenced")();
+  const std::string question = GENERATE("why hagroup", "why VIP", "why server1");
+  CHECK_THAT(duet(daemon, question).out, Contains("stonith confirm") && !Contains("No action is needed"));
+  FencingProgress& progress = daemon.view.fencing.at(0);
+  progress.attempts = 0;
+  progress.last_error.clear();
+  progress.next_try_ms = GENERATE(0, 3000);
+  CHECK_THAT(duet(daemon, question).out, Contains("No action is needed.") && !Contains("stonith confirm"));
+  progress.last_error = "no usable fence device covers it";
+  progress.next_try_ms = 1000;
+  CHECK_THAT(duet(daemon, question).out, Contains("stonith confirm") && !Contains("No action is needed"));
+}
+
 }  // namespace duet::cli::test
