@@ -35,7 +35,8 @@ Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
   constexpr std::uint32_t commits = 100;  // what duetd keeps
   auto history = shell.history(commits);
   if (!history) return tl::unexpected(history.error());
-  const LastMove told = last_move(**view, plan_of(**view), *history, id);
+  const auto events = shell.events(0).value_or(std::vector<ClusterEvent>{});
+  const LastMove told = last_move(**view, plan_of(**view), *history, events, id);
   shell.out(shell.format == Format::json ? explanation_json(told.text, false) : told.text);
   return told.known ? Exit::ok : Exit::failed;
 }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "cli/render/event_json.hpp"
 #include "cli/render/json_text.hpp"
@@ -61,10 +62,13 @@ std::string_view kind_word(EventKind kind) {
 std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events) {
   std::map<std::uint64_t, std::uint64_t> first;  // of the chain that an event belongs to
   std::uint64_t wanted = 0;
+  std::optional<NodeId> target;
   for (const ClusterEvent& event : events) {
     const auto cause = first.find(event.cause);
     first[event.number] = cause == first.end() ? event.number : cause->second;
-    if (event.kind == EventKind::fencing) wanted = first[event.number];
+    if (event.kind != EventKind::fencing) continue;
+    if (std::exchange(wanted, first[event.number]) != first[event.number]) target.reset();
+    if (step_of(event) == EventStep::to_be_fenced || step_of(event) == EventStep::fenced) target = event.node;
   }
   if (wanted == 0) return std::nullopt;
   FailOver story;
@@ -73,7 +77,8 @@ std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events) 
     story.events.push_back(event);
     if (event.kind != EventKind::resource) continue;
     story.idle = false;
-    story.served_ms = is_start(event) ? std::optional{event.unix_ms} : std::nullopt;
+    // A start that still succeeds on the node that is to be fenced restores nothing.
+    story.served_ms = is_start(event) && event.node != target ? std::optional{event.unix_ms} : std::nullopt;
   }
   story.began_ms = story.events.front().unix_ms - story.events.front().took_ms;
   if (story.served_ms) *story.served_ms -= story.began_ms;

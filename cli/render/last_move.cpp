@@ -14,6 +14,7 @@
 #include "cli/render/status_parts.hpp"
 #include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/ipc_compat.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
 
@@ -34,8 +35,10 @@ struct Move {
 };
 
 std::optional<NodeId> place_of(const ResourceState& resource) {
-  for (const auto& [node, on] : resource.on) {
-    if (on.activity == Activity::running || on.activity == Activity::failed) return node;
+  for (const Activity activity : {Activity::running, Activity::failed}) {
+    for (const auto& [node, on] : resource.on) {
+      if (on.activity == activity) return node;
+    }
   }
   return resource.last_node;
 }
@@ -125,10 +128,28 @@ void add_failures(const ClusterView& view, const Plan& plan, const Move& move, c
   }
 }
 
-void add_fencing(const ClusterView& view, const Move& move, std::vector<Cause>& causes) {
+/// When the resource first started on its node after it had last started on the other; empty if the timeline lacks it.
+std::optional<std::int64_t> arrival_time(const std::vector<ClusterEvent>& events, const Move& move,
+                                         const ObjectId& id) {
+  std::optional<std::int64_t> arrival;
+  for (const ClusterEvent& event : events) {
+    if (event.subject != id || step_of(event) != EventStep::started) continue;
+    if (event.node != move.to->id) {
+      arrival.reset();
+    } else if (!arrival) {
+      arrival = event.unix_ms;
+    }
+  }
+  return arrival;
+}
+
+/// Not a fencing after the arrival: that was of the passive node, and moved nothing.
+void add_fencing(const ClusterView& view, const Move& move, std::optional<std::int64_t> arrival,
+                 std::vector<Cause>& causes) {
   const auto& events = view.state.fencing;
   const auto last = std::find_if(events.rbegin(), events.rend(), [&](const FenceEvent& event) {
-    return event.target == move.from->id && event.outcome == FenceOutcome::succeeded;
+    return event.target == move.from->id && event.outcome == FenceOutcome::succeeded &&
+           (!arrival || event.unix_ms <= *arrival);
   });
   if (last == events.rend()) return;
   const std::string by = view.effective.node_name(last->by);
@@ -140,7 +161,8 @@ void add_fencing(const ClusterView& view, const Move& move, std::vector<Cause>& 
 
 }  // namespace
 
-LastMove last_move(const ClusterView& view, const Plan& plan, const HistoryReply& history, const std::string& id) {
+LastMove last_move(const ClusterView& view, const Plan& plan, const HistoryReply& history,
+                   const std::vector<ClusterEvent>& events, const std::string& id) {
   const Group* group = view.effective.group(id);
   const ObjectId subject = group == nullptr || group->members.empty() ? id : group->members.front();
   const auto move = move_of(view, subject);
@@ -148,7 +170,7 @@ LastMove last_move(const ClusterView& view, const Plan& plan, const HistoryReply
   std::vector<Cause> causes;
   add_commit(view, history, *move, subject, causes);
   add_failures(view, plan, *move, subject, causes);
-  add_fencing(view, *move, causes);
+  add_fencing(view, *move, arrival_time(events, *move, subject), causes);
   std::stable_sort(causes.begin(), causes.end(),
                    [](const Cause& one, const Cause& other) { return one.unix_ms > other.unix_ms; });
   LastMove told;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/render/status_model.hpp"
 
@@ -14,8 +15,8 @@ struct LastMove {
   bool known = false;  ///< something on record explains it
 };
 
-/// `id`: a primitive or group of the view. `history`: commits, newest last.
+/// `id`: a primitive or group of the view. `history`: commits, newest last. `events`: the timeline, ascending.
 [[nodiscard]] LastMove last_move(const ClusterView& view, const Plan& plan, const HistoryReply& history,
-                                 const std::string& id);
+                                 const std::vector<ClusterEvent>& events, const std::string& id);
 
 }  // namespace duet::cli

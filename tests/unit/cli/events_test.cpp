@@ -117,6 +117,13 @@ TEST_CASE("events: a fail-over that has not ended, and one that had nothing to s
   }
 }
 
+TEST_CASE("events: a start on the node that is fenced is not the end of the failover", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  daemon.events.items[5].node = daemon.events.items[6].node = server1;
+  CHECK_THAT(duet(daemon, "events").out,
+             Contains("server1 was fenced after 3.395s (unreachable).\n") && !Contains("Service restored"));
+}
+
 TEST_CASE("events: options choose", "[cli][events]") {
   struct Row {
     const char* options;

@@ -96,4 +96,27 @@ TEST_CASE("last move: what is not on record is not made up", "[cli][why]") {
   CHECK(duet(cluster.daemon, "why --last-move nothing").code == 105);
 }
 
+TEST_CASE("last move: a fencing of the passive node has moved nothing", "[cli][why]") {
+  Moved cluster;
+  for (const std::int64_t minutes_ago : {10, 2}) {  // its arrival, and a restart in place
+    cluster.daemon.events.items.push_back({.number = cluster.daemon.events.items.size() + 1,
+                                           .unix_ms = cluster.daemon.view.now_unix_ms - minutes_ago * minute,
+                                           .kind = EventKind::resource,
+                                           .node = server4,
+                                           .subject = "VIP",
+                                           .text = "started"});
+  }
+  cluster.fence(server1, 11);
+  CHECK_THAT(duet(cluster.daemon, "why --last-move VIP").out, Contains("server1 was fenced"));
+  cluster.daemon.view.state.fencing.clear();
+  cluster.fence(server1, 5);
+  CHECK_THAT(duet(cluster.daemon, "why --last-move VIP").out, !Contains("server1 was fenced"));
+}
+
+TEST_CASE("last move: the node on which it runs is named, not the one on which it has failed", "[cli][why]") {
+  Moved cluster;
+  cluster.daemon.view.state.resources["VIP"].on[server1].activity = Activity::failed;
+  CHECK_THAT(duet(cluster.daemon, "why --last-move VIP").out, Contains("VIP runs on server4."));
+}
+
 }  // namespace duet::cli::test
