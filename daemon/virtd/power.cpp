@@ -125,18 +125,19 @@ Outcome Power::find(Task& task) {
 /// nothing can be said, least of all that it is off.
 Outcome Power::unknown(Task& task) {
   const Order& order = task.order;
-  const std::optional<Domain> gone = known_gone(order.domain);
-  const fencehost::DomainId id =
-      gone ? fencehost::DomainId{gone->name, gone->uuid} : fencehost::DomainId{order.domain, order.domain};
+  const std::optional<Gone> gone = known_gone(order.domain);
+  const fencehost::DomainId id = gone ? fencehost::DomainId{gone->domain.name, gone->domain.uuid}
+                                      : fencehost::DomainId{order.domain, order.domain};
   // Who may not act on that name does not learn whether it exists.
   if (!permissions_.allows(order.source, id)) {
     return task.end(OutcomeCode::denied, "no group has both the requester and this domain");
   }
   if (!gone) return task.end(OutcomeCode::unknown_domain);
-  task.domain = *gone;
+  task.domain = gone->domain;
+  task.definition = gone->definition;
   task.domain.state = State::shut_off;
   if (task.renamed()) return task.end(OutcomeCode::unknown_domain);
-  if (order.verb == Verb::on || order.verb == Verb::reboot) {
+  if (order.verb == Verb::reboot || (order.verb == Verb::on && task.definition.empty())) {
     return task.end(OutcomeCode::unknown_domain, "the transient domain was powered off and no longer exists");
   }
   Outcome outcome = task.end(OutcomeCode::done, "off; the transient domain no longer exists");
@@ -148,10 +149,11 @@ Outcome Power::unknown(Task& task) {
 Outcome Power::switch_off(Task& task) {
   Domain& domain = task.domain;
   if (domain.migrated_away) return task.end(OutcomeCode::failed, "it was migrated and runs on another host");
-  if (!is_off(domain) && !domain.persistent && task.order.verb == Verb::reboot) {
+  // Also for off, which may be the first half of a reboot: Duet's cluster verifies it and then sends on.
+  if (!is_off(domain) && !domain.persistent) {
     auto definition = hypervisor_.definition(domain);
-    if (!definition) return task.failed(definition.error());
-    task.definition = std::move(*definition);
+    if (!definition && task.order.verb == Verb::reboot) return task.failed(definition.error());
+    if (definition) task.definition = std::move(*definition);
   }
   if (is_off(domain) && domain.unexplained) clock_.sleep(others_first);
   if (!task.still_wanted(clock_.now())) return task.end(OutcomeCode::requester_gone);
@@ -218,7 +220,7 @@ Outcome Power::verify_off(Task& task, const std::string& trouble) {
       return task.end(OutcomeCode::done, "off (was " + virt::to_string(before) + "), verified");
     }
     if (vanished) {
-      remember_gone(task.domain);
+      remember_gone(task.domain, task.definition);
       task.domain.state = State::shut_off;
       return task.end(OutcomeCode::done,
                       "off (was " + virt::to_string(before) + "), verified; the transient domain no longer exists");
@@ -272,23 +274,23 @@ Result<void> Power::start(Task& task) {
   }
 }
 
-std::optional<Domain> Power::known_gone(const std::string& name_or_uuid) {
+std::optional<Power::Gone> Power::known_gone(const std::string& name_or_uuid) {
   const std::lock_guard lock{mutex_};
   while (!gone_.empty() && clock_.now() - gone_.front().since > gone_for) gone_.pop_front();
   const auto known = std::find_if(gone_.begin(), gone_.end(), [&](const Gone& gone) {
     return gone.domain.name == name_or_uuid || same_word(gone.domain.uuid, name_or_uuid);
   });
-  return known != gone_.end() ? std::optional{known->domain} : std::nullopt;
+  return known != gone_.end() ? std::optional{*known} : std::nullopt;
 }
 
-void Power::remember_gone(const Domain& domain) {
+void Power::remember_gone(const Domain& domain, const std::string& definition) {
   const std::lock_guard lock{mutex_};
   // What was not seen since then does not become newer by a second off.
   const bool known =
       std::any_of(gone_.begin(), gone_.end(), [&](const Gone& gone) { return gone.domain.uuid == domain.uuid; });
   if (known) return;
   if (gone_.size() >= gone_max) gone_.pop_front();
-  gone_.push_back({domain, clock_.now()});
+  gone_.push_back({domain, definition, clock_.now()});
 }
 
 void Power::forget_gone(const Domain& domain) {

@@ -51,6 +51,11 @@ class Power {
 
  private:
   struct Task;
+  struct Gone {
+    virt::Domain domain;
+    std::string definition;  ///< empty: not known
+    Instant since{};
+  };
   [[nodiscard]] fencehost::Outcome find(Task& task);
   [[nodiscard]] fencehost::Outcome switch_off(Task& task);
   [[nodiscard]] fencehost::Outcome switch_on(Task& task);
@@ -58,18 +63,14 @@ class Power {
   [[nodiscard]] fencehost::Outcome verify_off(Task& task, const std::string& trouble);
   [[nodiscard]] Result<void> start(Task& task);
   [[nodiscard]] fencehost::Outcome unknown(Task& task);
-  [[nodiscard]] std::optional<virt::Domain> known_gone(const std::string& name_or_uuid);
-  void remember_gone(const virt::Domain& domain);
+  [[nodiscard]] std::optional<Gone> known_gone(const std::string& name_or_uuid);
+  void remember_gone(const virt::Domain& domain, const std::string& definition);
   void forget_gone(const virt::Domain& domain);
 
   virt::Hypervisor& hypervisor_;
   const fencehost::Permissions& permissions_;
   Clock clock_;
   std::mutex mutex_;
-  struct Gone {
-    virt::Domain domain;
-    Instant since{};
-  };
   /// Transient domains that were verified off here and are not known to the hypervisor any more; oldest first.
   std::deque<Gone> gone_;
 };

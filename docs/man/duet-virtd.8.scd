@@ -129,7 +129,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 *on*
 	Starts a domain that is off. A crashed domain is destroyed and then started. A possible leftover definition (see
 	*off*) is started after a delay of half a second, and only if the agent is still waiting; the agent has disconnected
-	by then if another host started the domain.
+	by then if another host started the domain. A transient domain that this daemon powered off within the last minute is
+	created again from its last definition.
 
 *status*
 	Reports off for a domain that is shut off or crashed, and on for every other state. An unknown domain is a failure,

@@ -457,7 +457,7 @@ TEST_CASE("power: what may be a definition that was left behind is started only 
   }
 }
 
-TEST_CASE("power: a transient domain that we switched off is off, and comes back by a reboot", "[virtd]") {
+TEST_CASE("power: a transient domain that we switched off is off, and comes back by on or by a reboot", "[virtd]") {
   Bench bench;
   bench.hypervisor.domain.persistent = false;
   CHECK(bench.run(Verb::off).code == OutcomeCode::done);
@@ -466,7 +466,8 @@ TEST_CASE("power: a transient domain that we switched off is off, and comes back
   CHECK(status.code == OutcomeCode::done);
   CHECK(status.state == static_cast<std::uint8_t>(State::shut_off));
   CHECK(bench.run(Verb::off, uuid1).code == OutcomeCode::done);
-  CHECK(bench.run(Verb::on).code == OutcomeCode::unknown_domain);
+  CHECK(bench.run(Verb::on).code == OutcomeCode::done);
+  CHECK(bench.hypervisor.called("start <domain/>"));
   Bench again;
   again.hypervisor.domain.persistent = false;
   CHECK(again.run(Verb::reboot).code == OutcomeCode::done);
