@@ -26,7 +26,7 @@ namespace {
 /// Parameters of a fence device that are for the manager, not for the agent (cluster-semantics 4.2).
 const std::vector<std::string>& manager_parameters() {
   static const std::vector<std::string> names = [] {
-    std::vector<std::string> all{"stonith-timeout", "provides"};  // of old configurations; without effect
+    std::vector<std::string> all{"stonith-timeout", "provides"};
     constexpr std::string_view any = "ACTION";
     for (const auto& info : known_device_parameters()) {
       const auto at = info.name.find(any);
@@ -172,17 +172,6 @@ Outcome<void> check_required(const ParameterCheck& check, const Attributes& para
   return {};
 }
 
-/// The entries, if blanks separate them where a ';' should.
-std::optional<std::string> corrected_map(const std::string& text) {
-  if (text.find(';') != std::string::npos || text.find(' ') == std::string::npos) return std::nullopt;
-  std::vector<std::string> entries;
-  for (const auto part : split(text, ' ')) {
-    if (part.find(':') == std::string_view::npos) return std::nullopt;
-    entries.emplace_back(part);
-  }
-  return join(entries, ";");
-}
-
 Outcome<void> add_operation(std::vector<Operation>& operations, Operation operation) {
   const bool twice = std::any_of(operations.begin(), operations.end(), [&](const Operation& known) {
     return known.action == operation.action && known.interval == operation.interval;
@@ -221,14 +210,10 @@ Outcome<void> check_host_map(const ClusterConfig& config, const Attributes& para
                              std::vector<std::string>& warnings) {
   std::vector<std::string> names;
   if (const auto map = parameters.find("pcmk_host_map"); map != parameters.end() && !map->second.empty()) {
-    if (const auto better = corrected_map(map->second)) {
-      return failure({.code = Exit::usage,
-                      .id = "E15",
-                      .what = fmt::format("pcmk_host_map \"{}\" has no ';'", escape_line(map->second, 80)),
-                      .fix = fmt::format("\"{}\"", escape_line(*better, 100))});
-    }
     auto entries = parse_host_map(map->second);
-    if (!entries) return failure(to_failure(entries.error()));
+    if (!entries) {
+      return failure({.code = Exit::usage, .id = "E15", .what = entries.error().what, .fix = entries.error().fix});
+    }
     for (const auto& entry : *entries) names.push_back(entry.node);
   }
   if (const auto list = parameters.find("pcmk_host_list"); list != parameters.end()) {

@@ -11,6 +11,7 @@
 #include "cli/shell/config_file.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/fencing/device_parameters.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -120,6 +121,12 @@ Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, c
   }
   file.name = now.name;
   std::sort(file.nodes.begin(), file.nodes.end(), [](const Node& a, const Node& b) { return a.id < b.id; });
+
+  for (FenceDevice& device : file.devices) {
+    const FenceDevice* stored = now.device(device.id);
+    // An export of an older spelling must stay "unchanged".
+    if (stored == nullptr || stored->parameters != device.parameters) normalize_device_parameters(device.parameters);
+  }
 
   Secretary secretary;
   rename_aliases(file.properties);

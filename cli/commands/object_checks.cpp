@@ -64,7 +64,7 @@ Outcome<void> check_changed_device(Shell& shell, const Invocation& call, const C
   std::vector<std::string> warnings;
   if (auto good = check_host_map(view.effective, wanted.parameters, warnings); !good) return good;
   for (const std::string& warning : warnings) shell.warn(fmt::format("{}: {}", wanted.id, warning));
-  if (!wants_device_trial(shell, call, wanted)) return {};
+  if (!wants_device_trial(shell, call, wanted)) return check_device_use(shell, view.effective, wanted);
   return try_device(shell, call, view.effective, wanted);
 }
 

@@ -12,6 +12,7 @@
 #include "cli/commands/device_trial.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
+#include "cli/commands/object_checks.hpp"
 #include "cli/commands/show.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/config_text.hpp"
@@ -160,8 +161,8 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
     return exists_already(shell, config, *device);
   }
   const bool proof = device_enabled(*device) && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  auto good =
-      proof && !shell.force ? try_device(shell, call, config, *device) : check_device_use(shell, config, *device);
+  auto good = wants_device_trial(shell, call, *device) ? try_device(shell, call, config, *device)
+                                                       : check_device_use(shell, config, *device);
   if (!good) return tl::unexpected(good.error());
   std::vector<ConfigEdit> edits{CreateDevice{std::move(*device)}};
   auto done = submit(shell, call, {.body = std::move(edits)});
@@ -191,8 +192,8 @@ Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   changed.parameters = std::move(merged);
   const bool proof =
       device_enabled(changed) && !same && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  auto good =
-      proof && !shell.force ? try_device(shell, call, config, changed) : check_device_use(shell, config, changed);
+  auto good = !same && wants_device_trial(shell, call, changed) ? try_device(shell, call, config, changed)
+                                                                : check_device_use(shell, config, changed);
   if (!good) return tl::unexpected(good.error());
   std::vector<ConfigEdit> edits{UpdateResource{id, words.parameters, words.meta, std::move(update->operations)}};
   auto done = submit(shell, call, {.body = std::move(edits)});

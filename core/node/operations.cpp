@@ -125,7 +125,9 @@ void NodeCore::Impl::apply(NodeId sender, const Order& body, const StreamMessage
   if (!job) return;
   if (body.action == Action::start) job->not_after = now_ + limits::order_fresh;
   executor_.accept(body, std::move(*job), now_);
-  if (is_overridden(*primitive, body.action)) executor_.refuse(body.resource, now_ + limits::order_fresh);
+  if (is_overridden(*primitive, body.action) || (body.action == Action::start && awaits_unfencing())) {
+    executor_.refuse(body.resource, now_ + limits::order_fresh);
+  }
   if (body.action == Action::start && !fresh_for_start()) {
     executor_.void_unbegun(true, "this node was paused and has not confirmed its membership since");
   }

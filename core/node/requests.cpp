@@ -12,7 +12,6 @@
 #include "core/model/members.hpp"
 #include "core/node/impl.hpp"
 #include "core/policy/failure.hpp"
-#include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
 
 namespace duet {
@@ -20,6 +19,16 @@ namespace duet {
 namespace {
 
 constexpr Duration answer_within = 30s;  ///< L8
+
+/// The first release takes such a unit name for a mistake: it would refuse the commit that this node prepares.
+std::optional<Error> too_new_for_first_release(const ClusterConfig& config) {
+  for (const Primitive& primitive : config.primitives) {
+    if (primitive.agent.type.find_first_of("\\:") == std::string::npos) continue;
+    return Error{Errc::refused, fmt::format("the other node cannot handle the unit name of {}", primitive.id),
+                 "its version of duet accepts no backslash or colon there", "upgrade the other node first"};
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -48,6 +57,9 @@ void NodeCore::Impl::ask_edit(std::uint64_t client, const AdminRequest& request,
   if (request.dry_run && !edited) return answer_error(client, edited.error());
   const bool mistake = !edited && edited.error().code != Errc::unchanged;
   if (mistake && (obstacle || !state_.prepared)) return answer_error(client, edited.error());
+  if (auto error = edited && state_.first_release_rules ? too_new_for_first_release(*edited) : std::nullopt) {
+    return answer_error(client, std::move(*error));
+  }
   if (encode(StreamMessage{identity_.id, me_, 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return answer_error(client, {Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"});
   }
@@ -254,15 +266,17 @@ void NodeCore::Impl::apply_action(NodeId origin, const Propose& body, const Clus
       clean_up(*cleanup);
     }
   } else if (const auto* fence = std::get_if<FenceNode>(&action)) {
+    const Node* target = effective_.node(fence->target);
+    const Instant until = now_ + (target == nullptr ? answer_within : fence_request_limit(effective_, *target));
+    if (fence->target == identity_.id) fence_asked_until_ = until;
     const auto client = clients_.find(body.request);
     if (origin == identity_.id && client != clients_.end()) {
       client->second.accepted = true;
       client->second.fences = fence->target;
-      client->second.deadline = now_ + 2 * options_.stonith_timeout;
+      client->second.deadline = until;
     }
     if (fence->target != identity_.id) {
-      admin_fence_ = AdminFence{fence->target, fence->action, state_.nodes[fence->target].incarnation.boot,
-                                now_ + 2 * options_.stonith_timeout};
+      admin_fence_ = AdminFence{fence->target, fence->action, state_.nodes[fence->target].incarnation.boot, until};
       resume_fencing();
       fencer_.retry_now(now_);
     }

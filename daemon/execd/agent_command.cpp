@@ -11,6 +11,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/agent_output.hpp"
+#include "core/agentapi/fence_error.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
@@ -244,9 +245,12 @@ Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& s
   if (!input) return tl::unexpected{input.error()};
   const bool large = order.action == "list" || order.action == "list-status" || order.action == "metadata";
   const bool looks = large || order.action == "monitor" || order.action == "status";
+  // The agents drop their own short timeouts when they see this, and leave the limit to the cluster manager.
+  auto environment = plain_environment();
+  environment.emplace_back("PCMK_service=pacemaker-fenced");
   return AgentCommand{.file = std::move(*file),
                       .arguments = {},
-                      .environment = plain_environment(),
+                      .environment = std::move(environment),
                       .input = std::move(*input),
                       .timeout = order.timeout,
                       .output_limit = large ? limits::agent_output_large : limits::agent_output,
@@ -262,7 +266,8 @@ OpOutcome fence_outcome(const RunFenceAgent& order, const RunResult& result) {
   const bool answered = result.code == 0 || (order.action == "status" && result.code == 2);
   if (answered) return outcome;
   // fence_xvm tells its errors on stdout, and after some of them the indented list of its options.
-  outcome.reason = last_line(result.err);
+  outcome.reason = last_line(fence_agent_error(result.err));
+  if (outcome.reason.empty()) outcome.reason = last_line(result.err);
   if (outcome.reason.empty()) outcome.reason = last_line(without_lists(result.out));
   return outcome;
 }

@@ -111,8 +111,9 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
 	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the
-	fence host, the fence key and host map, units that systemd starts on its own, the haproxy configuration, addresses
-	in use by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
+	fence host, the fence key and host map, agents and units that a node lacks or cannot run, units that systemd starts
+	on its own, wrapper and socket units, stop timeouts below a unit's own, the haproxy configuration, addresses in use
+	by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
 	With -v, checks that passed are shown too. The exit code is 1 for warnings and 2 for errors.
 
 	*--fix* shows and applies the fixes that can be made on this node without stopping anything. It asks before each one
@@ -676,6 +677,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *--skip-check*=_ID_
 	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
 	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test), _power-state_,
+	_agent_ (both nodes would run the agent),
 	_unique_ (no other resource has the same address, unit or unique parameter) or
 	_values_ (every meta attribute and operation option has a value that can be read).
 

@@ -360,6 +360,7 @@ TEST_CASE("execd: a fence agent gets its parameters by stdin only", "[execd][V1]
   CHECK(seen->starts_with("action=status\npasswd=s3cret\nport=vm1\nargs=\n"));
   CHECK(seen->find("s3cret") == seen->rfind("s3cret"));
   CHECK_THAT(*seen, Catch::Contains("\n0077\n"));
+  CHECK_THAT(*seen, Catch::Contains("\nPCMK_service=pacemaker-fenced\n"));  // agents then drop their own timeouts
 }
 
 TEST_CASE("execd: what a failed agent says is passed on without its secrets", "[execd][V1]") {

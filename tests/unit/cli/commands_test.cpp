@@ -372,7 +372,7 @@ TEST_CASE("stonith confirm: the device is asked as fencing would ask it", "[cli]
 TEST_CASE("stonith create: a deprecated parameter is taken with a warning", "[cli][stonith]") {
   FakeDaemon daemon;
   daemon.view = empty_view();
-  const auto done = duet(daemon, "stonith create v fence_xvm port=Node1 --no-proof");
+  const auto done = duet(daemon, "stonith create v fence_xvm port=Node1 pcmk_host_list=server1 --no-proof");
   CHECK(done.code == 0);
   CHECK(done.err == "Warning: stonith option 'port' is deprecated and should not be used, use 'plug' instead\n");
 }

@@ -39,7 +39,8 @@ struct Machines {
       return result;
     };
   }
-  Printed run(const std::string& line) { return duet(daemon, line); }
+  /// These tests reuse the tutorial's address and unit.
+  Printed run(const std::string& line) { return duet(daemon, "--skip-check=unique " + line); }
 };
 
 }  // namespace

@@ -47,8 +47,8 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "update VIP ip=10.9.0.101\n"},
       {"resource create vmfence Dummy", 108, "Error: vmfence is already the id of a fence device\n"},
       {"resource create hagroup Dummy", 108, "Error: hagroup is already the id of a group\n"},
-      {"stonith create f fence_xvm pcmk_host_map='server1:Node1 server4:Node4'", 64,
-       "Error: pcmk_host_map \"server1:Node1 server4:Node4\" has no ';'\n  Fix:  \"server1:Node1;server4:Node4\"\n"},
+      {"stonith create f fence_xvm pcmk_host_map='server1:Node1;server4'", 64,
+       "Error: pcmk_host_map \"server1:Node1;server4\": 'server4' is not NODE:PLUG\n"},
       {"stonith create f fence_xvm pcmk_host_map=server1", 64, "Error: "},
       {"stonith create f fence_xvm action=off", 1,
        "Error: stonith option 'action' is deprecated and should not be used\n  Fix:  use 'pcmk_off_action', "

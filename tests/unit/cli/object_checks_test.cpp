@@ -83,4 +83,15 @@ TEST_CASE("apply: a dry run stores no secret in order to try a device", "[cli][a
   CHECK(daemon.admind.secrets.empty());
 }
 
+TEST_CASE("stonith update: a dry run tries the device, too", "[cli][dry-run]") {
+  FakeDaemon daemon = daemon_that_finds_a_wrong_map();
+  CHECK(duet(daemon, "stonith update vmfence pcmk_host_map=server1:Node4;server4:Node1 --dry-run").code == 1);
+}
+
+TEST_CASE("apply: takes a host map with blanks", "[cli][apply]") {
+  FakeDaemon daemon = daemon_that_finds_a_wrong_map();
+  const PlanFile file{exported_with("server1:Node1;server4:Node4", "server1=Node1 server4=Node4")};
+  CHECK(duet(daemon, "apply -f " + file.path()).err == "unchanged\n");
+}
+
 }  // namespace duet::cli::test

@@ -70,10 +70,15 @@ TEST_CASE("results: beside a node of the first release, its rules and its digest
   for (const NodeId id : {n1, n4}) CHECK(pair.state(n1).find("twin", id)->failures.empty());
   CHECK(forms == std::set<std::uint32_t>{2});
 
+  Primitive mount = primitive("data");
+  mount.agent = {"systemd", "", "srv-app\\x2ddata.mount"};
+  CHECK(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
+
   // The other node is upgraded.
   pair.stream_minor = stream_minor;
   pair.lose(active == n1 ? n4 : n1, LeaveReason::process_down);
   pair.restart(active == n1 ? n4 : n1);
   pair.meet();
   for (const NodeId id : {n1, n4}) CHECK_FALSE(pair.state(id).first_release_rules);
+  CHECK_FALSE(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
 }
