@@ -33,13 +33,13 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
   return ids;
 }
 
-/// Switches off those that run.
+/// If one of them runs, disables all: one that is stopped may only be waiting for the stop of another.
 std::vector<ConfigEdit> stop_edits(const ClusterView& view, const std::vector<std::string>& ids) {
   std::vector<ConfigEdit> edits;
-  for (const auto& id : ids) {
-    if (may_run(view, primitives_of(view.effective, id)))
-      edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
-  }
+  const auto runs = [&](const std::string& id) { return may_run(view, primitives_of(view.effective, id)); };
+  if (std::ranges::none_of(ids, runs)) return edits;
+  edits.reserve(ids.size());
+  for (const auto& id : ids) edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
   return edits;
 }
 

@@ -19,14 +19,15 @@ namespace duet::cli {
 
 namespace {
 
-/// Resources that may be running and are not wanted any more, or are to become something else: duetd deletes nothing
-/// that may run, because it could not be stopped any more.
+/// Resources that are not wanted any more, or are to become something else, if one of them may be running: duetd
+/// deletes nothing that may run, because it could not be stopped any more.
 std::vector<std::string> to_stop(const ClusterView& view, const ClusterConfig& asked) {
   std::vector<std::string> ids;
   for (const Primitive& item : view.effective.primitives) {
     const Primitive* same = asked.primitive(item.id);
-    if ((same == nullptr || same->agent != item.agent) && may_run(view, {item.id})) ids.push_back(item.id);
+    if (same == nullptr || same->agent != item.agent) ids.push_back(item.id);
   }
+  if (!may_run(view, ids)) ids.clear();
   return ids;
 }
 
@@ -81,8 +82,10 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   }
   if (!stops.empty()) {
     if (call.has("safe")) {
+      std::vector<std::string> running = stops;
+      std::erase_if(running, [&](const std::string& id) { return !may_run(**view, {id}); });
       return failure({.code = Exit::dangerous,
-                      .what = fmt::format("this would stop {}", join(stops, ", ")),
+                      .what = fmt::format("this would stop {}", join(running, ", ")),
                       .fix = "leave out --safe to proceed"});
     }
     const auto possible = apply_edits(now, *edits, shell.yes || shell.force);

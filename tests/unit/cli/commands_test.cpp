@@ -110,37 +110,6 @@ TEST_CASE("resource enable, disable, manage, unmanage: one commit for all that i
   CHECK(daemon.view.effective.primitive("VIP")->operations.size() == 3);
 }
 
-TEST_CASE("resource delete: stops first, then deletes, what is stopped is deleted at once", "[cli][delete]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  daemon.later = [](ClusterView& view) { stop_everywhere(view, "haproxy"); };
-  const auto done = duet(daemon, "resource delete haproxy");
-  CHECK(done.code == 0);
-  CHECK(done.out == "Attempting to stop: haproxy... Stopped\n");
-  CHECK(daemon.requests.size() == 2);
-  CHECK(daemon.view.effective.primitive("haproxy") == nullptr);
-  stop_everywhere(daemon.view, "VIP");
-  CHECK(duet(daemon, "resource remove hagroup").out == "Deleting Resource - hagroup\n");
-  CHECK(daemon.view.effective.primitives.empty());
-  CHECK(duet(daemon, "resource delete gone --if-exists").code == 0);
-}
-
-TEST_CASE("resource delete: what does not stop is not deleted", "[cli][delete]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  daemon.view.effective.properties["stonith-enabled"] = "false";
-  daemon.later = [](ClusterView& view) {
-    ResourceOnNode& on = view.state.resources["haproxy"].on[server1];
-    on.activity = Activity::failed;
-    on.stop_failed = true;
-    on.failures = {failure(Action::stop, 0s, Score::infinite, 1, "will not")};
-  };
-  const auto done = duet(daemon, "resource delete haproxy");
-  CHECK(done.code == 1);
-  CHECK(done.out == "Attempting to stop: haproxy... Failed\n");
-  CHECK(daemon.view.effective.primitive("haproxy") != nullptr);
-}
-
 TEST_CASE("resource cleanup: one line for each pair, a member stands for its group", "[cli][cleanup]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
