@@ -164,7 +164,9 @@ Failure no_answer(const Trouble& trouble) {
   const bool error_comes_first = trouble.device.agent == "fence_xvm" && !lines.empty();  // hints or options follow
   std::string why = error_comes_first ? lines[0] : escape_line(fence_agent_error(finding.said), line_shown);
   if (why.empty()) why = "its agent printed no error message";
-  std::erase_if(lines, [&](const std::string& line) { return line.ends_with(why); });
+  std::erase_if(lines, [&](const std::string& line) {
+    return line.ends_with(why) || (!error_comes_first && fence_agent_error(line).empty());
+  });
   const std::string what = finding.target.empty()
                                ? "no answer"
                                : fmt::format("no power state of {} ({})", finding.target, shown(finding.plug));

@@ -71,6 +71,8 @@ TEST_CASE("stonith test: the cause is the agent's error, not its first or its la
   daemon.trial[0] = {server1, TrialFault::no_answer, "", "", row.first};
   CHECK_THAT(duet(daemon, "stonith test --output-format=json").out,
              Catch::Contains("\"cause\": \"" + row.second + "\""));
+  const Printed text = duet(daemon, "stonith test");
+  CHECK_THAT(text.out + text.err, !Catch::Contains("WARNING") && !Catch::Contains("for usage"));
 }
 
 TEST_CASE("stonith: a host map in one of Pacemaker's spellings reaches duetd in the stored form", "[cli][stonith]") {
