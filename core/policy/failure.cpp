@@ -238,10 +238,12 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
 
 void forget_changed(ResourceState& resource) {
   for (auto& [node, place] : resource.on) {
+    if (place.unavailable || is_misconfigured(resource, place)) place.probed = false;
+  }
+  for (auto& [node, place] : resource.on) {
     const bool here = place.activity == Activity::running || place.activity == Activity::failed;
     const bool starts = place.pending && place.pending->action == Action::start;
     place.needs_stop = place.needs_stop || here || starts;
-    if (place.unavailable || is_misconfigured(resource, place)) place.probed = false;
     const auto not_configured = [](const FailureRecord& record) {
       return record.action != Action::stop && effective_code(record.last) == ocf_not_configured;
     };
@@ -253,11 +255,16 @@ void forget_changed(ResourceState& resource) {
 }
 
 bool is_misconfigured(const ResourceState& resource, const ResourceOnNode& place) {
-  const auto before_running = [](const FailureRecord& record) {
-    return record.action == Action::start || record.action == Action::probe;
+  const auto failed_before_running = [](const ResourceOnNode& there) {
+    return there.activity != Activity::running && std::ranges::any_of(there.failures, [](const FailureRecord& record) {
+             return record.action == Action::start || record.action == Action::probe;
+           });
   };
-  return resource.unproven && place.stop_failed && place.activity != Activity::running &&
-         std::ranges::any_of(place.failures, before_running);
+  const auto cannot_stop = [&](const auto& item) {
+    return item.second.stop_failed && failed_before_running(item.second);
+  };
+  // A stop that has failed on one node blocks the resource, so the other node never gets its own.
+  return resource.unproven && failed_before_running(place) && std::ranges::any_of(resource.on, cannot_stop);
 }
 
 bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place) {

@@ -369,3 +369,28 @@ TEST_CASE("expiry: after failure-timeout all together, with three exceptions", "
   primitive.operations = {operation};
   CHECK_FALSE(failure_expiry(config, primitive, place));
 }
+
+TEST_CASE("misconfigured: a failed stop on one node also frees the node whose stop it blocks", "[policy]") {
+  OpOutcome broken;
+  broken.exit_code = 1;
+  ResourceState resource;
+  resource.unproven = true;
+  for (const NodeId node : {node_one, NodeId{2}}) {
+    resource.on[node].probed = true;
+    resource.on[node].activity = Activity::failed;
+    resource.on[node].may_run.emplace();
+    resource.on[node].failures = {{Action::probe, 0s, 0, broken}};
+  }
+  const ResourceOnNode& waiting = resource.on[NodeId{2}];
+  CHECK(prevents_deletion(resource, waiting));
+  resource.on[node_one].stop_failed = true;
+  CHECK_FALSE(prevents_deletion(resource, waiting));
+  SECTION("new parameters are probed on both") {
+    forget_changed(resource);
+    CHECK_FALSE(waiting.probed);
+  }
+  SECTION("unless it has run") {
+    resource.unproven = false;
+    CHECK(prevents_deletion(resource, waiting));
+  }
+}
