@@ -16,7 +16,7 @@ def _create(c, name, *more, check=True):
 def _refusals(c):
     for more, said in (([], "controls one machine"),
                        (["pcmk_host_list=server1", "method=cycle"], "can report success before the node is off"),
-                       (["pcmk_host_list=server1", "ipmitool_path=/none"], "Cause: Ipmitool not found")):
+                       (["pcmk_host_list=server1", "ipmitool_path=/none"], "Why:  Ipmitool not found")):
         done = _create(c, "server1", *more, check=False)
         expect(done.returncode == 1 and said in done.stderr, f"{more}: exit {done.returncode}: {done.stderr}")
 
@@ -31,6 +31,7 @@ def test_fence_ipmilan(c):
     """A node that hangs is powered off, verified and powered on through its own controller. In a split the active
     node wins, although the device by which it fences has delay=5."""
     c.ready("server1")
+    c.pair()
     bmc.install_agents(c)
     with bmc.controllers(c):
         _refusals(c)

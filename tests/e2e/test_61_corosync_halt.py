@@ -9,7 +9,8 @@ def test_halting_corosync_is_vetoed(c):
     c.ready("server1")
     boots, served = c.boots(), c.unit_start("server1")
     for name, node in c.nodes.items():
-        expect(node.run(["corosync-cfgtool", "-H"], check=False).returncode != 0, f"corosync was halted on {name}")
+        done = node.run(["corosync-cfgtool", "-H"], check=False)  # its exit code is 0 in either case
+        expect("Could not shutdown" in done.stdout + done.stderr, f"corosync was halted on {name}: {done.stdout}")
         c.wait(lambda name=name: "refused a request to shut corosync down" in c.sh(name, "journalctl -b -u duetd"),
                5, f"the veto is in the journal of {name}")
     c.wait_settled()

@@ -135,7 +135,8 @@ def test_what_an_agent_logs_is_kept(c):
     start = 'ocf_log err "licence expired"; echo "no spool for $OCF_RESKEY_passwd" >&2; exit 1'
     _install(c, f"{AGENTS}/Talker", _agent(start=start))
     c.pair()
-    c.duet("server1", "resource create talk ocf:site:Talker passwd=very-s3cret --skip-check=parameters")
+    c.server1.write("/root/talk.pw", "very-s3cret\n", 0o600)
+    c.duet("server1", "resource create talk ocf:site:Talker passwd=@/root/talk.pw --skip-check=parameters")
     _shows(c, "talk", "licence expired; no spool for <hidden>")
     c.wait(lambda: "talk start: no spool for <hidden>" in c.sh("server1", "journalctl -b -u duet-execd"), 10,
            "the agent's last line is in the journal")
