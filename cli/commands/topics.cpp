@@ -95,13 +95,28 @@ constexpr std::string_view formats_topic = R"(Output formats
   Errors are printed as text on stderr; with json, an object of the schema duet.error/1 is also printed on stdout.
 )";
 
+// tests/e2e/test_89_like_pacemaker.py looks up the names in the left column, which end at two spaces.
 constexpr std::string_view differences = R"(Differences from pcs
 
-  move       moves the resource once and leaves no constraint
-  fencing    is retried until it succeeds; an unreachable node blocks only the resources that may be running on it
-  status     shows UNKNOWN, never Started, for a resource that is not known to be running
-  requires   the values nothing, quorum and unfencing are refused: a resource never starts while it may still be
-             running on an unreachable node
+  move         moves the resource once and leaves no constraint
+  fencing      is retried until it succeeds; an unreachable node blocks only the resources that may be running on it
+  failed stop  a resource that had a node fenced stays banned from that node until a cleanup. No node is fenced for
+               a resource that has never run with its present parameters (it is probed again, and blocked unless
+               it is found stopped), or whose agent cannot be executed (it is blocked)
+  crash loop   restarts after quick failures are delayed, and the fifth in a row moves the resource unless it has a
+               migration-threshold
+  colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start
+  order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
+  stop orders  an order that names a stop sequences the operations that are due. It does not restart a resource, nor
+               keep one running because the resource that should start first cannot
+  agents       an agent must be a binary or begin with #!, and only root may be able to change it. A masked unit
+               counts as not installed
+  devices      a reboot is off, status and on. method=cycle is refused unless it is the agent's default. No
+               pcmk_host_check extends a device beyond its map or list, except dynamic-list. A node that is cut off
+               by a fabric device reboots itself
+  status       shows UNKNOWN, never Started, for a resource that is not known to be running
+  requires     the values nothing, quorum and unfencing are refused: a resource never starts while it may still be
+               running on an unreachable node
   Not supported: clones, promotable resources, bundles, remote nodes, booth, tickets, rules, resource sets.
   A cluster has exactly two nodes.
 )";
