@@ -105,7 +105,10 @@ constexpr std::string_view differences = R"(Differences from pcs
                it is found stopped), or whose agent cannot be executed (it is blocked)
   crash loop   restarts after quick failures are delayed, and the fifth in a row moves the resource unless it has a
                migration-threshold
-  colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start
+  exit codes   no agent is asked to demote: 8 (promoted) from a probe or monitor means running, and 9 is an ordinary
+               failure. 190 (degraded) is a successful start and a failed stop
+  colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start, and
+               that one does not start while the stop has failed
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
   stop orders  an order that names a stop sequences the operations that are due. It does not restart a resource, nor
                keep one running because the resource that should start first cannot

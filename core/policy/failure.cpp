@@ -121,7 +121,10 @@ FailureEffect of_monitor(std::int32_t code, bool may_be_stopped, bool ran) {
     effect.activity = Activity::stopped;
     return effect;
   }
-  return failed(code, 1);
+  FailureEffect effect = failed(code, 1);
+  // As in Pacemaker: agents that pass on the status of an init script say 3 for "not running".
+  if (code == ocf_unimplemented) effect.hard_ban = false;
+  return effect;
 }
 
 /// What the configuration of the resource adds to a result.

@@ -25,15 +25,36 @@ DELIBERATE = {
         "start and stop of a new resource fail": "start a@server1 > stop a@server1 > start a@server4 = a@server4",
         "the agent cannot be executed for a stop": "nothing = a@server1",
     },
+    "exit codes": {
+        "probe exits 8": "nothing = a@server1",
+        "monitor exits 8": "nothing = a@server1",
+        "monitor exits 8, on-fail=ignore": "nothing = a@server1",
+        "start exits 8": "start a@server1 > stop a@server1 > start a@server4 = a@server4",
+        "probe exits 9": "stop a@server1 > start a@server1 = a@server1",
+        "monitor exits 9": "stop a@server1 > start a@server1 = a@server1",
+        "monitor exits 9, on-fail=ignore": "nothing = a@server1",
+        "start exits 9": "start a@server1 > stop a@server1 > start a@server4 = a@server4",
+        "start exits 190": "start a@server1 = a@server1",
+        "stop exits 190": "stop a@server1 > fence server1 > start a@server4 = a@server4",
+    },
     "colocation": {
         "apart: they change places":
             "stop a@server1 > stop b@server4 > start a@server4, start b@server1 = a@server4, b@server1",
+        "apart: the stop of the one that leaves fails and blocks": "stop a@server1 = a@server1",
         "apart: one node is left for both": "stop a@server1 > stop b@server4 > start a@server4 = a@server4",
         "move: to the one that it must avoid":
             "stop a@server1 > stop b@server4 > start a@server4, start b@server1 = a@server4, b@server1",
     },
     "order": {
         "start a then start b: a starts, b stops": "stop b@server1 > start a@server1 = a@server1",
+    },
+    "stop orders": {
+        "start a then stop b, one way: a stops, b stops": "stop a@server1, stop b@server1 = stopped",
+        "start a then stop b: a stays stopped, b stops": "stop b@server1 = stopped",
+        "stop a then start b: a moves, b stays": "stop a@server1 > start a@server4 = a@server4, b@server1",
+        "stop a then start b: a stops, b stays": "stop a@server1 = b@server1",
+        "stop a then stop b: a moves, b stays": "stop a@server1 > start a@server4 = a@server4, b@server1",
+        "stop a then stop b: a stops, b stays": "stop a@server1 = b@server1",
     },
 }
 
@@ -101,7 +122,8 @@ def failures():
     yield Scenario("group: the middle member fails", group(MONITOR), [Fault("b", "monitor", 7)])
     yield Scenario("group: the last member fails for good", group(MONITOR), [Fault("c", "monitor", 5)])
     yield Scenario("group: a member fails to start", [], [*group(), Fault("b", "start", 1)])
-    yield Scenario("group: a member is not installed", [], [*group(), Fault("b", "probe", 5)])
+    yield Scenario("group: a member is not installed",  # probed beforehand, or a might start before b's result
+                   [*group(meta={"target-role": "Stopped"}), Fault("b", "probe", 5)], group())
     yield Scenario("group: a stop fails and blocks", group(("stop", {"on-fail": "block"})),
                    [Fault("b", "stop", 1), banned("g")])
     yield Scenario("order: the first restarts", [*on(FIRST, "a", MONITOR), *on(SECOND, "b"),

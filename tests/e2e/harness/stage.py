@@ -97,7 +97,7 @@ class Stage:
 
     def _follow(self):
         """Gives cues until the pair has come to rest. Returns the steps: sets of (node, resource, action)."""
-        steps, waiting, boots, away = [], set(), self._boots(), set()
+        steps, waiting, boots, away, idle = [], set(), self._boots(), set(), False
         end = time.monotonic() + PATIENCE
         due = time.monotonic() + QUIET + MONITOR_INTERVAL
         while time.monotonic() < end and len(steps) < MOST_STEPS:
@@ -109,7 +109,7 @@ class Stage:
                 steps += [waiting, {(name, None, "fence") for name in fenced}]
                 waiting, away, due = set(), away | fenced, time.monotonic() + QUIET
             elif begun - waiting - {step for done in steps[-2:] for step in done if step[0] in away}:
-                waiting, due = begun, time.monotonic() + QUIET
+                waiting, idle, due = begun, False, time.monotonic() + QUIET
             elif time.monotonic() < due:
                 continue
             elif away:
@@ -122,8 +122,12 @@ class Stage:
                 for operation in waiting:
                     self._cue(operation)
                 waiting, due = set(), time.monotonic() + QUIET
-            elif self.manager.is_idle() and not self._files("cue"):
+            elif not self.manager.is_idle() or self._files("cue"):
+                idle = False
+            elif idle:
                 return steps
+            else:  # it may only be between two transitions
+                idle, due = True, time.monotonic() + QUIET
         raise Failure(f"{self.manager.name} does not come to rest: {_outcome('', steps, self._files('running'))}\n"
                       + self.manager.report())
 

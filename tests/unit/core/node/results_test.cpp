@@ -23,9 +23,10 @@ Primitive with_stopped_monitor() {
 
 TEST_CASE("results: a monitor that ends with 3 is a failure", "[node]") {
   Serving pair;
-  pair.node(pair.active).always_exit["haproxy monitor"] = 3;
+  pair.node(pair.active).next_exit["haproxy monitor"] = 3;
   pair.advance(11s);
-  CHECK(pair.runs_on("haproxy") == pair.other);
+  CHECK(std::ranges::count(pair.node(pair.active).operations, "stop haproxy") == 1);
+  CHECK(pair.runs_on("haproxy") == pair.active);
 }
 
 TEST_CASE("results: a monitor with role=Stopped finds a copy that was started by hand", "[node]") {
