@@ -33,7 +33,7 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
   if (!lost.text.empty()) return lost;
   // Why it stays on its node does not explain why it is not running there.
   const ResourceOnNode* on = view.state.find(id, *decision.node);
-  if (decision.why.rule == "active" && on != nullptr && on->fail_count() > 0) {
+  if (on != nullptr && ((decision.why.rule == "active" && on->fail_count() > 0) || is_crash_looping(*on))) {
     return {"recover",
             fmt::format("it is being restarted on {} after a failure", view.effective.node_name(*decision.node))};
   }

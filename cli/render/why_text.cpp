@@ -10,10 +10,12 @@
 #include "cli/render/status_lines.hpp"
 #include "cli/render/status_parts.hpp"
 #include "cli/render/time_text.hpp"
+#include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
+#include "core/policy/crash_loop.hpp"
 
 namespace duet::cli {
 
@@ -120,7 +122,11 @@ std::string steps_text(const ClusterView& view, const Plan& plan, const std::str
   for (const auto& op : plan.operations) {
     if (op.resource != id || op.action == Action::monitor) continue;
     text += fmt::format("  next: {} on {}", to_string(op.action), view.effective.node_name(op.node));
-    if (op.ready) {
+    const ResourceOnNode* on = view.state.find(id, op.node);
+    if (op.ready && op.action == Action::start && on != nullptr && is_crash_looping(*on)) {
+      text += fmt::format(", {} after its last failure: it keeps failing right after its start",
+                          format_duration(restart_delay(*on)));
+    } else if (op.ready) {
       text += " now";
     } else {
       for (const auto& wait : op.waits_for) {

@@ -32,6 +32,17 @@ TEST_CASE("why: a fence device that fails on both nodes is a warning while the s
   CHECK_THAT(duet(daemon, "why health").out, Contains("WARNING: fence device vmfence: failing") && !Contains("DOWN"));
 }
 
+TEST_CASE("why: a restart that is delayed is not announced for now", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  stop_everywhere(daemon.view, "haproxy");
+  daemon.view.state.resources["haproxy"].last_node = server1;
+  daemon.view.state.resources["haproxy"].on[server1].quick_failures = 4;
+  CHECK_THAT(duet(daemon, "why haproxy").out, Contains("next: start on server1, 2s after its last failure"));
+  CHECK_THAT(duet(daemon, "why health").out,
+             Contains("it is being restarted on server1") && Contains("restarts are delayed by 2s"));
+}
+
 TEST_CASE("why: until an attempt to fence has failed, no action is needed", "[cli][why]") {
   FakeDaemon daemon;
   daemon.view = states().at("down-unfenced")();
