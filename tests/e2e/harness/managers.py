@@ -10,6 +10,8 @@ from .cluster import DEVICE
 from .scenario import FIRST, SECOND, Colocation, Group, Location, Move, Order, Resource
 
 TIMEOUT = "120s"  # of every operation: it includes the wait for the cue
+# A container reboots before its fencing is confirmed, and Pacemaker then sometimes fences it again.
+STAYS_OFF = {"pcmk_reboot_action": "off"}
 
 
 def _of_kind(statements, kind):
@@ -30,6 +32,7 @@ class Duet:
         self.cluster, self.lab = cluster, cluster.lab
         cluster.pair()
         cluster.duet(SECOND, DEVICE)
+        cluster.duet(SECOND, ["stonith", "update", "vmfence", *map("=".join, STAYS_OFF.items())])
         cluster.wait_settled()
         self.empty = json.loads(cluster.duet(SECOND, "config --output-format=json").stdout)
 
@@ -56,9 +59,8 @@ class Duet:
         status = self.cluster.try_status(SECOND)
         if not status or status["fencing"]["pending"]:
             return False
-        roles = {member["role"] for entry in status["resources"] for member in entry.get("members") or [entry]}
         online = all(self.cluster.is_online(name, status=status) for name in self.lab.nodes)
-        return online and not roles & {"starting", "stopping", "unknown"}
+        return online and self.cluster.duet(SECOND, "status wait 1", check=False).returncode == 0
 
     def rejoin(self):
         """Duet starts at boot."""
@@ -86,7 +88,7 @@ def _add_pairs(parent, tag, owner, pairs):
 
 def _add_resources(section, statements):
     device = _add(section, "primitive", "vmfence", type="fence_xvm", **{"class": "stonith"})
-    _add_pairs(device, "instance_attributes", "vmfence", {"pcmk_host_map": "server1:Node1;server4:Node4"})
+    _add_pairs(device, "instance_attributes", "vmfence", {"pcmk_host_map": "server1:Node1;server4:Node4", **STAYS_OFF})
     primitives = {}
     for item in _of_kind(statements, Resource):
         primitive = _add(section, "primitive", item.id, provider="labtest", type="Actor", **{"class": "ocf"})
@@ -153,14 +155,13 @@ class Pacemaker:
         joined = self._ask("cibadmin", "--query", "--node-path", "--xpath",
                            "//node_state[@crmd='online' and @join='member']")
         if len(joined.splitlines()) != len(self.lab.nodes):
-            self.rejoin()  # it shuts down if it hears of its own fencing
             return False
         coordinator = self._ask("crmadmin", "--dc_lookup", "--quiet", "--timeout=2000")
         return bool(coordinator) and "S_IDLE" in self._ask("crmadmin", "--status", coordinator, "--timeout=2000")
 
     def rejoin(self):
-        """Starts Pacemaker on the fenced node. At boot it could hear of its own fencing, and would then shut down."""
-        self.lab.node(FIRST).run(["systemctl", "start", "pacemaker"], check=False)
+        """Starts Pacemaker on the fenced node, where it is not enabled at boot."""
+        self.lab.node(FIRST).run(["systemctl", "start", "pacemaker"])
 
     def report(self):
         """What explains a failure of the test."""

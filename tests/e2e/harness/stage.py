@@ -15,7 +15,7 @@ import time
 from lab import hypervisor, procs
 
 from .cluster import HERE, Failure
-from .scenario import FIRST, AgentBroken, Fault, StartedByHand
+from .scenario import FIRST, SECOND, AgentBroken, Fault, StartedByHand
 
 AGENT = "/usr/lib/ocf/resource.d/labtest/Actor"
 MONITOR_INTERVAL = 1  # seconds
@@ -113,9 +113,7 @@ class Stage:
             elif time.monotonic() < due:
                 continue
             elif away:
-                for name in away:
-                    self.nodes[name].wait_booted()
-                self.manager.rejoin()
+                self._bring_back(away)
                 boots, away = self._boots(), set()
             elif waiting:
                 steps.append(waiting)
@@ -130,6 +128,16 @@ class Stage:
                 idle, due = True, time.monotonic() + QUIET
         raise Failure(f"{self.manager.name} does not come to rest: {_outcome('', steps, self._files('running'))}\n"
                       + self.manager.report())
+
+    def _bring_back(self, fenced):
+        """Powers the fenced nodes on, once corosync has given them up and the manager has had time to react."""
+        procs.wait_until(lambda: "Total votes:      1" in self.nodes[SECOND].sh("corosync-quorumtool -s", check=False),
+                         PATIENCE, f"corosync on {SECOND} is alone", 0.2)
+        time.sleep(QUIET)
+        for name in fenced:
+            self.nodes[name].start()
+            self.nodes[name].wait_booted()
+        self.manager.rejoin()
 
     def _wait_idle(self):
         """Twice, for a manager may not have seen a change yet."""
