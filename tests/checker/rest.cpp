@@ -140,6 +140,10 @@ class AtRest final : public Checker {
         failure_.erase(here);
         if (event.get("action") == "start") begin(now, here);
         return;
+      case TraceKind::commit_durable:
+        if (event.get("step") != "caused_fencing") return;
+        had_fenced_.insert({here.first, static_cast<NodeNumber>(number(event, "target"))});
+        return;
       case TraceKind::exec_end:
         return ended(event, here);
       case TraceKind::fence_cause:
@@ -206,6 +210,7 @@ class AtRest final : public Checker {
   }
 
   void begin(Duration now, const Place& here) {
+    had_fenced_.erase(here);
     if (book_.newest() != nullptr && !book_.newest()->banned.empty()) evaluated();
     if (book_.binds(now, here.second, [&](const Rules& rules) { return rules.banned.contains(here); })) {
       violated(now, fmt::format("n{} starts {}, which is banned from there", here.second, here.first));
@@ -269,6 +274,10 @@ class AtRest final : public Checker {
       if (failed_.contains(resource)) held.insert(resource);
     }
     for (const Place& place : ignored_) held.insert(place.first);
+    // A probe that fails where the resource has had the node fenced blocks it, as on-fail=block would (S23).
+    for (const Place& place : had_fenced_) {
+      if (suspected_.contains(place)) held.insert(place.first);
+    }
     std::set<Place> believed = up_;
     believed.insert(dead_.begin(), dead_.end());
     for (const auto& [resource, node] : believed) {
@@ -350,12 +359,13 @@ class AtRest final : public Checker {
   RuleBook<Rules> book_;
   Duration changed_{0};
   bool looked_ = false;
-  std::set<Place> up_;         ///< in the rest that is looked at
-  std::set<Place> dead_;       ///< unnoticed
-  std::set<Place> suspected_;  ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
-  std::set<Place> ignored_;    ///< its last monitor has failed while that asked for nothing
-  std::set<Place> running_;    ///< operations
-  std::set<Place> stuck_;      ///< a stop has failed
+  std::set<Place> up_;          ///< in the rest that is looked at
+  std::set<Place> had_fenced_;  ///< and not started there since
+  std::set<Place> dead_;        ///< unnoticed
+  std::set<Place> suspected_;   ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
+  std::set<Place> ignored_;     ///< its last monitor has failed while that asked for nothing
+  std::set<Place> running_;     ///< operations
+  std::set<Place> stuck_;       ///< a stop has failed
   std::set<std::string> failed_;
   std::map<Place, std::string> failure_;  ///< "resource/action", until it is acted upon
   std::set<NodeNumber> fencing_;
