@@ -60,7 +60,8 @@ class Duet:
         if not status or status["fencing"]["pending"]:
             return False
         online = all(self.cluster.is_online(name, status=status) for name in self.lab.nodes)
-        return online and self.cluster.duet(SECOND, "status wait 1", check=False).returncode == 0
+        # 1: nothing is under way, but a resource is blocked.
+        return online and self.cluster.duet(SECOND, "status wait 2", check=False).returncode in (0, 1)
 
     def rejoin(self):
         """Duet starts at boot."""
