@@ -19,6 +19,14 @@ namespace {
 
 constexpr Duration quiet = 10s;  // longer than anything in a run takes without leaving a trace: a slow disk's 5 s
 
+constexpr Duration longest_restart_delay = 30s;
+
+/// Failures of one resource on one node that follow each other closely.
+struct FailureRun {
+  Duration last{0};
+  int count = 0;
+};
+
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
 struct Rules {
@@ -88,6 +96,7 @@ class AtRest final : public Checker {
       // While corosync stands still no result and no order gets through, and nobody is told.
       const bool stalls = event.kind == TraceKind::fault && event.get("fault") == "stall-corosync";
       changed_ = std::max(changed_, stalls ? fault_end(now, event) : now);
+      if (precedes_delayed_restart(now, event)) changed_ = std::max(changed_, now + longest_restart_delay);
       looked_ = false;
     }
     take(now, event);
@@ -101,6 +110,17 @@ class AtRest final : public Checker {
     if (event.kind == TraceKind::truth_up) up.erase(here);
     if (event.kind == TraceKind::truth_down) up.insert(here);
     return up;
+  }
+
+  /// A restart that is being delayed is still part of the transition (L12). Only from the seventh quick failure in a
+  /// row is that delay longer than `quiet`.
+  [[nodiscard]] bool precedes_delayed_restart(Duration now, const TraceEvent& event) {
+    const bool good = event.get("status") == "done" && event.get("rc") == "0";
+    if (event.kind != TraceKind::exec_end || good || event.get("action") == "probe") return false;
+    FailureRun& run = failure_runs_[{std::string{event.get("resource")}, event.node}];
+    run.count = now - run.last <= 2 * longest_restart_delay ? run.count + 1 : 1;
+    run.last = now;
+    return run.count >= 7;
   }
 
   static bool is_change(const TraceEvent& event) {
@@ -367,6 +387,7 @@ class AtRest final : public Checker {
   std::set<Place> running_;     ///< operations
   std::set<Place> stuck_;       ///< a stop has failed
   std::set<std::string> failed_;
+  std::map<Place, FailureRun> failure_runs_;
   std::map<Place, std::string> failure_;  ///< "resource/action", until it is acted upon
   std::set<NodeNumber> fencing_;
   std::map<NodeNumber, bool> execd_;
