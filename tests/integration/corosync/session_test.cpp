@@ -195,11 +195,12 @@ TEST_CASE("corosync: a stopped corosync does not hold up the loop", "[corosync][
 }
 
 /// Another process of this node in the same group: sends one message and goes. It is in no view, since it does not
-/// count.
-int intrude() {
+/// count. It waits for intrude(), because the thread sanitizer allows no fork once a session has its threads.
+pid_t prepare_intruder() {
   const pid_t child = fork();
   REQUIRE(child >= 0);
   if (child == 0) {
+    std::raise(SIGSTOP);
     Recorder intruder;
     intruder.session.start();
     const bool connected = intruder.until([&] { return intruder.session.connected(); });
@@ -208,6 +209,13 @@ int intrude() {
     // Not by exit: sanitizers look for leaks there, and a fork has the parent's threads as leaks.
     std::raise(connected && intruder.views.empty() ? SIGKILL : SIGTERM);
   }
+  REQUIRE(waitpid(child, nullptr, WUNTRACED) == child);
+  return child;
+}
+
+/// Returns the signal that the intruder ended with.
+int intrude(pid_t child) {
+  REQUIRE(kill(child, SIGCONT) == 0);
   int status = 0;
   REQUIRE(waitpid(child, &status, 0) == child);
   return WTERMSIG(status);
@@ -216,10 +224,11 @@ int intrude() {
 TEST_CASE("corosync: a second process of the node in the group is no member and not heard", "[corosync][A11]") {
   if (!test::enter_sandbox()) return;
   const test::PrivateCorosync corosync;
+  const pid_t intruder = prepare_intruder();
   Recorder recorder;
   recorder.session.start();
   REQUIRE(recorder.in_view());
-  CHECK(intrude() == SIGKILL);
+  CHECK(intrude(intruder) == SIGKILL);
   recorder.session.multicast(bytes_of("after"));
   REQUIRE(recorder.until([&] { return !recorder.messages.empty(); }));
   CHECK(recorder.messages == std::vector<std::string>{"after"});
