@@ -107,7 +107,7 @@ TEST_CASE("results: every row of the table", "[policy][S2]") {
       {Action::stop, 0, OpStatus::cancelled, bad, true, inf, false, false, true, true},
       {Action::stop, 0, OpStatus::not_installed, bad, true, inf, true, false, false, true},  // never executed
       {Action::monitor, 3, done, bad, true, 1, false, false, false, true},
-      {Action::monitor, 0, OpStatus::not_supported, bad, true, 1, true, false, false, true},
+      {Action::monitor, 0, OpStatus::not_supported, bad, true, 1, false, false, false, true},
       // recurring monitors
       {Action::monitor, 0, done, run, false, 0, false, false, false, false},
       {Action::monitor, 191, done, run, false, 0, false, false, false, false},
