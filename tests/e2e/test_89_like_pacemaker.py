@@ -297,4 +297,4 @@ def test_same_as_pacemaker(c):
     expect(not found, f"{len(found)} of {len(names)} scenarios:\n" + "\n".join(found))
 
 
-test_same_as_pacemaker.alone = True  # it has two labs, and a pair that stands still for a second would split a step
+test_same_as_pacemaker.slow = True

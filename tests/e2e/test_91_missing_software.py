@@ -208,3 +208,6 @@ def test_any_exit_codes(c):
         node.write("/usr/lib/ocf/resource.d/labtest/Actor", program, 0o755)
         node.sh("; ".join(["mkdir -p /run/actor", *faults]))
     _harms_nobody(c, [dict.fromkeys(codes, "ocf:labtest:Actor")])
+
+
+test_debians_agents.slow = test_any_exit_codes.slow = True

@@ -105,7 +105,7 @@ def _full() -> list[Stage]:
         Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads),
     ]
     return [Stage([_ALL, _build(release, "release", options=["-DBUILD_TESTING=OFF"])], [_NODE_ROOT]),
-            Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 2)], computing),
+            Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 3)], computing),
             Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1)]),
             Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS), _LINT])]
 

@@ -6,7 +6,7 @@ Each file begins with a fresh lab, and so does the test after one that failed. `
 too. `machines` instead asks for two machines that have the programs and are in no cluster. `recipe` names the root
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
 kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
-as if its file were in ALONE.
+as if its file were in ALONE. `slow = True` on all tests of a file lets tools/test begin with it.
 """
 
 import argparse
@@ -120,6 +120,7 @@ def main():
     elif args.part:
         tests = [(file, name, function) for file, name, function in tests
                  if getattr(function, "alone", file in ALONE) == (args.part == "alone")]
+        tests.sort(key=lambda test: not getattr(test[2], "slow", False))
     if args.list or not tests:
         for file, name, function in tests:
             print(f"{file}.{name}: {(function.__doc__ or '').strip().splitlines()[0]}")
