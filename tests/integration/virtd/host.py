@@ -677,7 +677,8 @@ def answered_and_not_closed():
             agent, kept = ByteAgent(lab), []
             for _ in range(50):
                 kept.append(agent.request(STATUS, "vm1"))
-                check(agent.challenge(kept[-1]) and agent.prove(kept[-1]) == 0, f"{len(kept)}: {lab.status()}")
+                if not (agent.challenge(kept[-1]) and agent.prove(kept[-1]) == 0):  # lab.status() starts a process
+                    raise AssertionError(f"{len(kept)}: {lab.status()}")
             return kept
 
         for _ in range(5):  # a machine that is busy may be too slow to fill it
