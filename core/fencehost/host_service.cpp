@@ -237,6 +237,11 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
   if (call.verb == Verb::list) return answer(now, id, xvm::encode_host_list(call.records));
   const bool monitor = xvm::operation_of(call.request) == xvm::Operation::monitor;
   const bool off = outcome.state == state_shut_off || outcome.state == state_crashed;
+  // Without the challenge, the request of a node that was powered off meanwhile might still be carried out.
+  const bool arbitrates = rules_.sole_local_hypervisor && rules_.auth != xvm::HashType::none;
+  if (call.verb == Verb::status && !monitor && !off && arbitrates) {
+    commands_.emplace_back(TellRunning{call.request.callback, {call.request.domain, outcome.uuid}, outcome.lane});
+  }
   answer(now, id, one_byte(call.verb == Verb::status && !monitor && off ? xvm::Answer::off : xvm::Answer::success));
 }
 

@@ -79,12 +79,18 @@ struct AskHelper {
 struct Persist {
   ReplaySlot slot;
 };
+/// Tell a node that the domain it asked about runs here: see Notifier::running().
+struct TellRunning {
+  xvm::Address to;
+  DomainId domain;  ///< under the name that the request had
+  LaneId lane = common_lane;
+};
 enum class Weight : std::uint8_t { debug, info, notice, warning };
 struct Say {
   Weight weight = Weight::info;
   std::string text;  ///< one line; foreign parts are escaped
 };
-using HostCommand = std::variant<ConnectTo, SendTo, AnswerTo, HangUp, AskHelper, Persist, Say>;
+using HostCommand = std::variant<ConnectTo, SendTo, AnswerTo, HangUp, AskHelper, Persist, TellRunning, Say>;
 
 // --- what is counted -------------------------------------------------------------------------------------------------
 struct HostCounters {
@@ -113,6 +119,9 @@ struct HostRules {
   xvm::HashType auth = xvm::HashType::sha256;
   const xvm::Secret* secret = nullptr;  ///< nullptr only if both are none; must outlive the service
   const xvm::Secret* former = nullptr;  ///< accepted, too, while the key is being replaced; as above
+  /// It controls only the hypervisor of its own machine. With several, each of their hosts may have such a daemon, and
+  /// the requests of two nodes could be served by different ones.
+  bool sole_local_hypervisor = false;
 };
 
 /// How a datagram came in.

@@ -13,9 +13,25 @@ void Notifier::ended(Instant now, const Ended& domain) {
   const auto to = permissions_.sources_of({domain.name, domain.uuid});
   const bool nobody = to && to->empty();
   if (keys_.empty() || nobody || !is_uuid(domain.uuid)) return;
-  xvm::Notice notice{domain.how, domain.name, ascii_lower(domain.uuid), sender_, ++sequence_};
+  ++ends_;
+  queue(now, {domain.how, domain.name, ascii_lower(domain.uuid), sender_, ++sequence_},
+        to.value_or(std::vector<xvm::Address>{}));
+}
+
+void Notifier::running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane) {
+  if (!is_uuid(domain.uuid) || domain.name.size() > xvm::domain_length_max) return;
+  queue(now,
+        {.domain = domain.name,
+         .uuid = ascii_lower(domain.uuid),
+         .sender = sender_,
+         .sequence = ++sequence_,
+         .running_in_lane = lane},
+        {to});
+}
+
+void Notifier::queue(Instant now, const xvm::Notice& notice, const std::vector<xvm::Address>& to) {
   for (const Sha256& key : keys_) {
-    waiting_.push_back({{xvm::encode_notice(notice, key), to.value_or(std::vector<xvm::Address>{})}, now});
+    waiting_.push_back({{xvm::encode_notice(notice, key), to}, now});
     if (waiting_.size() > waiting_max) waiting_.pop_front();
   }
 }

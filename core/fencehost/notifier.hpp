@@ -28,12 +28,18 @@ class Notifier {
       : keys_{std::move(keys)}, permissions_{permissions}, sender_{sender} {}
 
   void ended(Instant now, const Ended& domain);
+  /// Tells one node where a domain runs. Two such notices with the same sender and lane show it that this daemon lets
+  /// only one of two nodes fence the other.
+  void running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane);
   /// What is to be sent now.
   [[nodiscard]] std::vector<NoticeToSend> take(Instant now);
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
-  [[nodiscard]] std::uint64_t count() const { return sequence_; }
+  /// Of the ends that were told.
+  [[nodiscard]] std::uint64_t count() const { return ends_; }
 
  private:
+  void queue(Instant now, const xvm::Notice& notice, const std::vector<xvm::Address>& to);
+
   static constexpr std::array<Duration, 3> after{0ms, 20ms, 100ms};  ///< the end of the domain
   static constexpr std::size_t waiting_max = 1024;  ///< a host that goes down ends all its domains; the oldest go first
   struct Waiting {
@@ -46,6 +52,7 @@ class Notifier {
   const Permissions& permissions_;
   std::uint64_t sender_;
   std::uint64_t sequence_ = 0;
+  std::uint64_t ends_ = 0;
   std::deque<Waiting> waiting_;
 };
 

@@ -17,6 +17,8 @@ namespace {
 
 // Places of the fields. The first two bytes are an operation and a hash type that no request has.
 constexpr std::array<std::uint8_t, 4> magic{'D', 'U', 'E', 'T'};
+// A mark of its own, because a duetd of the first release would complain of an unknown event.
+constexpr std::array<std::uint8_t, 4> running_magic{'D', 'U', 'E', 'R'};
 constexpr std::uint8_t version = 1;
 namespace place {
 constexpr std::size_t version = 4;
@@ -25,6 +27,7 @@ constexpr std::size_t sender = 8;
 constexpr std::size_t sequence = 16;
 constexpr std::size_t domain = 24;
 constexpr std::size_t uuid = 88;
+constexpr std::size_t lane = 136;
 constexpr std::size_t mac = 144;
 }  // namespace place
 constexpr std::size_t uuid_length = 36;
@@ -98,9 +101,10 @@ Datagram encode_notice(const Notice& notice, const Sha256& key) {
   DUET_INVARIANT(notice.domain.size() <= domain_length_max);
   DUET_INVARIANT(notice.uuid.size() == uuid_length);
   Datagram out{};
-  std::copy(magic.begin(), magic.end(), out.begin());
+  std::ranges::copy(notice.running_in_lane ? running_magic : magic, out.begin());
   out[place::version] = version;
-  out[place::how] = static_cast<std::uint8_t>(notice.how);
+  out[place::how] = notice.running_in_lane ? 0 : static_cast<std::uint8_t>(notice.how);
+  put_number(out, place::lane, notice.running_in_lane.value_or(0));
   put_number(out, place::sender, notice.sender);
   put_number(out, place::sequence, notice.sequence);
   std::copy(notice.domain.begin(), notice.domain.end(), out.begin() + place::domain);
@@ -111,7 +115,9 @@ Datagram encode_notice(const Notice& notice, const Sha256& key) {
 }
 
 bool looks_like_notice(ByteView datagram) {
-  return datagram.size() == notice_bytes && std::equal(magic.begin(), magic.end(), datagram.begin());
+  if (datagram.size() != notice_bytes) return false;
+  const ByteView mark = datagram.first(magic.size());
+  return std::ranges::equal(mark, magic) || std::ranges::equal(mark, running_magic);
 }
 
 Result<Notice> decode_notice(ByteView datagram, const Sha256& key) {
@@ -123,11 +129,15 @@ Result<Notice> decode_notice(ByteView datagram, const Sha256& key) {
   }
   if (datagram[place::version] != version) return fail(Errc::malformed, what, "it has an unsupported version");
   const std::uint8_t how = datagram[place::how];
-  if (how < static_cast<std::uint8_t>(MachineEnd::panicked) || how > static_cast<std::uint8_t>(MachineEnd::shut_down)) {
+  Notice notice;
+  if (std::ranges::equal(datagram.first(magic.size()), running_magic)) {
+    notice.running_in_lane = number_at<std::uint32_t>(datagram, place::lane);
+  } else if (how >= static_cast<std::uint8_t>(MachineEnd::panicked) &&
+             how <= static_cast<std::uint8_t>(MachineEnd::shut_down)) {
+    notice.how = static_cast<MachineEnd>(how);
+  } else {
     return fail(Errc::malformed, what, "it reports an unknown event");
   }
-  Notice notice;
-  notice.how = static_cast<MachineEnd>(how);
   notice.sender = number_at<std::uint64_t>(datagram, place::sender);
   notice.sequence = number_at<std::uint64_t>(datagram, place::sequence);
   const ByteView name = datagram.subspan(place::domain, domain_length_max + 1);

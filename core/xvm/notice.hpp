@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The notice of a host that one of its virtual machines has ended: 176 bytes by UDP, signed with a key of their own
-// (docs/protocol/fence-xvm.md). The original daemon, which may listen on the same port, drops it for its hash type.
+// The notice of a host that one of its virtual machines has ended, or runs there: 176 bytes by UDP, signed with a key
+// of their own (docs/protocol/fence-xvm.md). The original daemon, which may listen on the same port, drops it for its
+// hash type.
 //
 // It proves nothing but that somebody with the key has sent it at some time: a reason to ask the fence device.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +34,8 @@ struct Notice {
   std::string uuid = {};       ///< 36 characters in lower case
   std::uint64_t sender = 0;    ///< drawn at each start of the host's daemon
   std::uint64_t sequence = 0;  ///< of this sender, from 1; the same for all datagrams of one notice
+  /// Set: the machine has not ended, but runs on this host, and power actions on it take the lock with this number.
+  std::optional<std::uint32_t> running_in_lane = {};
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 

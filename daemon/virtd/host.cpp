@@ -223,6 +223,10 @@ void Host::flush() {
                                       "them, unless the host goes down first");
 }
 
+void Host::perform(const fencehost::TellRunning& command) {
+  notices_.tell_running(command.to, command.domain, command.lane);
+}
+
 void Host::perform(const fencehost::Say& command) {
   log::write(level_of(command.weight), command.text);
 }

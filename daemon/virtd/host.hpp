@@ -75,6 +75,7 @@ class Host {
   void perform(const fencehost::HangUp& command);
   void perform(const fencehost::AskHelper& command);
   void perform(const fencehost::Persist& command);
+  void perform(const fencehost::TellRunning& command);
   void perform(const fencehost::Say& command);
   void peer_ready(fencehost::CallId call, short events);
   void write_rest(fencehost::CallId call);

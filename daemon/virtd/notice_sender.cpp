@@ -55,6 +55,11 @@ void NoticeSender::read() {
   send();
 }
 
+void NoticeSender::tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane) {
+  notifier_.running(boot_now(), to, domain, lane);
+  send();
+}
+
 void NoticeSender::send() {
   const auto to_net = [](const xvm::Address& address) { return net::IpAddress::parse(xvm::to_text(address)); };
   for (const fencehost::NoticeToSend& notice : notifier_.take(boot_now())) {

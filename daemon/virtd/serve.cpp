@@ -173,9 +173,11 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
 int run_host(const Options& options, Prepared& prepared, HostParts parts, Background& background) {
   const Tell tell = options.foreground ? Tell::log_only : Tell::both;
   const fencehost::Permissions permissions{prepared.config.groups};
+  const auto& uris = prepared.config.uris;
+  const bool sole_local_hypervisor = uris.size() == 1 && uris.front().find(":///") != std::string::npos;
   const fencehost::HostRules rules{prepared.config.least_hash, prepared.config.auth,
                                    prepared.secret ? &*prepared.secret : nullptr,
-                                   prepared.former ? &*prepared.former : nullptr};
+                                   prepared.former ? &*prepared.former : nullptr, sole_local_hypervisor};
   auto loop = Loop::create();
   if (!loop) return refuse(loop.error(), tell);
   auto host = Host::create(**loop, std::move(parts), rules, permissions);

@@ -146,6 +146,9 @@ the next command to run. Existing settings are kept unless an option overrides t
 	requests, which the node's firewall must allow. On a notice, the node queries the status of the domain and fences it
 	if the status is off. A kernel panic is detected only if the domain has a panic device.
 
+	With a single local hypervisor, the daemon also sends a notice with each status answer "on". From these a node learns
+	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s.
+
 Power actions for one cluster run one at a time, from a queue. Groups that share an address or a domain are treated as
 one. Such a combined group has its own queue if it lists two or more domains and none of them appears in several groups.
 All other domains share one queue, as do all domains if no groups are configured. This is because the peer of a group's

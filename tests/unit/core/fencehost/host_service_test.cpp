@@ -39,6 +39,22 @@ TEST_CASE("host_service: a status goes from datagram to answer", "[fencehost]") 
   CHECK(host.service.open_calls() == 0);
 }
 
+TEST_CASE("host_service: only the daemon of one local hypervisor says that a domain runs here", "[fencehost][S5]") {
+  const bool sole = GENERATE(true, false);
+  const bool running = GENERATE(true, false);
+  Host host{everybody(), {.secret = &key(), .sole_local_hypervisor = sole}};
+  const auto calls = host.send(host.request(Operation::status, "vm1"));
+  host.agent_asks(calls.at(0).call);
+  REQUIRE(host.agent_answers(calls[0].call));
+  host.outcome(host.order(), OutcomeCode::done, 4, running ? 1 : 5);
+  const auto told = host.take<TellRunning>();
+  REQUIRE(told.size() == (sole && running ? 1 : 0));
+  if (told.empty()) return;
+  CHECK(xvm::to_text(told[0].to) == "192.0.2.1");
+  CHECK(told[0].domain.name == "vm1");
+  CHECK(told[0].lane == 4);
+}
+
 TEST_CASE("host_service: our response is right and comes before our challenge", "[fencehost]") {
   Host host;
   const CallId call = host.send(host.request(Operation::status, "vm1")).at(0).call;

@@ -44,6 +44,21 @@ TEST_CASE("notifier: each end is told three times, as one notice", "[fencehost]"
   CHECK(xvm::decode_notice(notifier.take(now).at(0).datagram, current_key)->sequence == 2);
 }
 
+TEST_CASE("notifier: only the node that asked is told where a domain runs", "[fencehost]") {
+  Notifier notifier{{current_key}, everybody, 77};
+  notifier.running(Instant{1s}, at("192.0.2.2"), {"vm1", vm1_ended.uuid}, 3);
+  const auto told = notifier.take(Instant{1s});
+  REQUIRE(told.size() == 1);
+  CHECK(told[0].to == std::vector{at("192.0.2.2")});
+  CHECK(std::string(told[0].datagram.begin(), told[0].datagram.begin() + 4) == "DUER");
+  const auto notice = xvm::decode_notice(told[0].datagram, current_key);
+  REQUIRE(notice);
+  CHECK(notice->domain == "vm1");
+  CHECK(notice->sender == 77);
+  CHECK(notice->running_in_lane == 3U);
+  CHECK(notifier.count() == 0);
+}
+
 TEST_CASE("notifier: while the key is being replaced both keys sign", "[fencehost]") {
   Notifier notifier{{current_key, former_key}, everybody, 77};
   notifier.ended(Instant{1s}, vm1_ended);
