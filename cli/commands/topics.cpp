@@ -76,7 +76,7 @@ constexpr std::string_view two_node = R"(Two nodes: which node survives when the
 
   Each node keeps corosync quorum on its own (two_node), so fencing decides, not votes: the node that powers the
   other off first survives. A node that runs no resources waits for priority-fencing-delay (5 s) while the other
-  node is still powered on, so that the active node wins.
+  node is still powered on, so that the active node wins. Behind one duet-virtd, with notice=yes, it waits 0.8 s.
   A node that is known to be off takes no part in decisions until it has rejoined.
   A node that starts alone starts no resources until the other node has joined or is known to be off (wait_for_all).
   A configuration change is acknowledged once both nodes have it on disk, or once one node has it and the other is

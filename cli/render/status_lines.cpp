@@ -67,7 +67,7 @@ std::string_view fence_cause_text(CauseKind cause) {
     case CauseKind::administrator:
       return "an administrator requested it";
     case CauseKind::notice:
-      return "its host reported it down";
+      return "its fence device reported it off";
   }
   invariant_failed("CauseKind out of range", __FILE__, __LINE__);
 }

@@ -129,6 +129,20 @@ void Fencer::forget_supply(const DeviceStep& supply) {
                 [&](const DeviceStep& one) { return one.device == supply.device && one.plug == supply.plug; });
 }
 
+bool Fencer::could_rely_on_host() const {
+  return request_ && request_->arbitrated_wait && attempts_ == 0 &&
+         (phase_ == Phase::asking_state || phase_ == Phase::waiting);
+}
+
+void Fencer::rely_on_host() {
+  if (!could_rely_on_host()) return;
+  request_->wait = *std::exchange(request_->arbitrated_wait, std::nullopt);
+  due_ = raised_ + delay();
+  note(FencerNote::Kind::delay, "",
+       fmt::format("one fence host runs both nodes and lets only one win: waiting only {}", format_duration(delay())),
+       true);
+}
+
 void Fencer::heard_from_target() {
   heard_since_dispatch_ = true;
 }

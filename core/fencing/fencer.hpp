@@ -30,7 +30,8 @@ struct FenceRequest {
   bool delayed = false;  ///< not the first: ask the power state, wait, then check the cause again
   Duration wait{0};      ///< if delayed and the target runs
   std::string wait_why = "the other node is the preferred survivor";
-  Duration fallback_wait{0};  ///< if delayed: a further wait when the first level has failed
+  Duration fallback_wait{0};                     ///< if delayed: a further wait when the first level has failed
+  std::optional<Duration> arbitrated_wait = {};  ///< replaces `wait` at Fencer::rely_on_host()
 };
 
 struct FencerNote {
@@ -84,6 +85,9 @@ class Fencer {
   [[nodiscard]] std::optional<FenceRequest> begun() const { return attempts_ > 0 ? request_ : std::nullopt; }
   /// The last try has failed, and the next one has not begun.
   [[nodiscard]] bool backs_off() const { return phase_ == Phase::backing_off; }
+  /// It waits for its turn, and would wait less if one host were known to arbitrate between the nodes.
+  [[nodiscard]] bool could_rely_on_host() const;
+  void rely_on_host();
   /// Retries now instead of after the back-off (a device was repaired, the administrator asks).
   void retry_now(Instant now);
 

@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
+#include "core/model/options.hpp"
 
 namespace duet {
 
@@ -115,6 +116,10 @@ bool device_names(const FenceDevice& device, const Node& node) {
   if (list == nullptr) return false;
   const auto names = parse_host_list(*list);
   return std::find(names.begin(), names.end(), node.name) != names.end();
+}
+
+bool sends_notices(const FenceDevice& device) {
+  return device_enabled(device) && parse_bool(device_parameter(device, "notice")).value_or(false);
 }
 
 bool is_heuristic(const FenceDevice& device) {

@@ -38,6 +38,9 @@ struct HostMapEntry {
 /// Its map or its list names the node.
 [[nodiscard]] bool device_names(const FenceDevice& device, const Node& node);
 
+/// It is enabled and has notice=yes: duetd listens to its host.
+[[nodiscard]] bool sends_notices(const FenceDevice& device);
+
 /// Its agent (fence_heuristics_ping) fences nothing: it only decides whether the rest of its level is used.
 [[nodiscard]] bool is_heuristic(const FenceDevice& device);
 

@@ -130,6 +130,7 @@ ClusterOptions cluster_options(const ClusterConfig& config) {
   options.require_encryption = read_bool(property(config, "require-encryption"), options.require_encryption);
   options.no_quorum_policy = read_enum(property(config, "no-quorum-policy"), options.no_quorum_policy);
   options.startup_fence_wait = read_duration(property(config, "startup-fence-wait"), limits::startup_fence_wait);
+  options.power_state_check = read_bool(property(config, "power-state-check"), options.power_state_check);
   return options;
 }
 

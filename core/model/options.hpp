@@ -30,6 +30,7 @@ struct ClusterOptions {
   bool require_encryption = true;
   NoQuorumPolicy no_quorum_policy = NoQuorumPolicy::freeze;  ///< two nodes: what runs stays (S6(ii) "keep")
   Duration startup_fence_wait{120s};
+  bool power_state_check = true;
 };
 [[nodiscard]] ClusterOptions cluster_options(const ClusterConfig& config);
 

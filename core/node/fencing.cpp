@@ -81,6 +81,7 @@ std::optional<FenceRequest> NodeCore::Impl::lost_cause(NodeId target, const Node
     return request(CauseKind::startup, "peer has not been seen by the cluster");
   }
   FenceRequest lost = request(CauseKind::lost, node.why);
+  lost.arbitrated_wait = arbitrated_wait(target);
   keep_to_turn(lost);
   return lost;
 }
@@ -105,6 +106,11 @@ std::optional<FenceRequest> NodeCore::Impl::demanded_cause(NodeId target) const 
   const bool just_met = heard != heard_.end() && heard->second < view_changed_ + fence_delay() / 2;
   if (just_met && !request.delayed && !fencer_.begun()) return std::nullopt;
   return request;
+}
+
+bool NodeCore::Impl::may_fence_by_itself() const {
+  const bool in_charge = may_decide() || mutant::active("M16");
+  return options_.stonith_enabled && in_charge && !options_.maintenance_mode && !effective_.primitives.empty();
 }
 
 /// The cause that holds now; level-triggered, so a cause that has gone cancels its request (S4).
@@ -137,9 +143,7 @@ std::optional<FenceRequest> NodeCore::Impl::current_cause() const {
   // evidence alone is no permission: an administrator has to choose (S3d).
   const bool starts_nothing = !unsafe_.empty() || !damaged_.empty() || state_.fork;
   if (starts_nothing && !fencer_.begun()) return request;
-  const bool in_charge = may_decide() || mutant::active("M16");
-  if (!options_.stonith_enabled || !in_charge || options_.maintenance_mode || effective_.primitives.empty())
-    return request;
+  if (!may_fence_by_itself()) return request;
   request = notice_cause();  // first: who is off is not waited for
   if (!request && !node->second.evidence && !must_prove_fresh_) request = demanded_cause(*target);
   if (!request) request = lost_cause(*target, node->second);
@@ -172,6 +176,7 @@ void NodeCore::Impl::maintain_fencing() {
   if (stopped_) return;
   follow_notices();
   maintain_notice();
+  suspect_overdue_peer(*target);
   // Before the causes are looked at again: they hold until the record is durable.
   if (const auto success = fencer_.take_success(); success) {
     record_evidence({EvidenceKind::fenced, success->target, success->boot, "", success->why, {}});
@@ -200,6 +205,7 @@ void NodeCore::Impl::maintain_fencing() {
   }
   const Instant clock = mutant::active("M07") ? Instant{wall_.unix_ms * 1ms} : now_;
   fencer_.want(cause, levels, clock);
+  maintain_host_proof(*target);
   for (ExecRequest& request : fencer_.advance(clock, fence_run_)) execute(std::move(request));
   fencer_notes();
   maintain_device_monitors();

@@ -12,7 +12,8 @@
 // - fencing.cpp, devices.cpp: causes, the fencer, the health of its devices
 // - unfencing.cpp: this node's own ports on fabric devices
 // - turns.cpp: who fences first
-// - notices.cpp: what hosts say of the peer's machine
+// - notices.cpp, overdue_peer.cpp: whether the peer's machine is off before corosync has lost it
+// - common_host.cpp: whether one host arbitrates between the fencing requests of both nodes
 // - requests.cpp, emergency.cpp: administrators
 // - leave.cpp: clean shutdown
 // - cluster_view.cpp, story.cpp: what status and events show
@@ -29,9 +30,11 @@
 
 #include "core/executor/executor.hpp"
 #include "core/fencing/fencer.hpp"
+#include "core/fencing/query_budget.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/fencing/unfencer.hpp"
 #include "core/model/plan.hpp"
+#include "core/node/host_proof.hpp"
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
 #include "core/policy/failure.hpp"
@@ -257,6 +260,7 @@ class NodeCore::Impl {
   void fence_event(const FenceEvent& event);
   [[nodiscard]] const FenceDemand* demand_against(NodeId node) const;
   [[nodiscard]] std::optional<FenceRequest> demanded_cause(NodeId target) const;
+  [[nodiscard]] bool may_fence_by_itself() const;
   void self_fence(const std::string& why);
   void insist_on_self_fence();
 
@@ -273,6 +277,8 @@ class NodeCore::Impl {
   [[nodiscard]] DelaySpread device_delays() const;
   [[nodiscard]] Duration turn_length() const;
   [[nodiscard]] Duration fallback_wait(const FenceRequest& request) const;
+  [[nodiscard]] int own_turn(NodeId other) const;
+  [[nodiscard]] std::optional<Duration> arbitrated_wait(NodeId other) const;
   [[nodiscard]] bool is_targeted() const;
   [[nodiscard]] NodeId favoured_now();
   void note_favoured();
@@ -302,12 +308,21 @@ class NodeCore::Impl {
   void follow_notices();
   [[nodiscard]] std::vector<DeviceStep> noticed_steps(const Node& target, const xvm::Notice& notice) const;
   void maintain_notice();
+  void look_into(HostNotice notice);
   void ask_about_notice();
   [[nodiscard]] bool is_settled(const HostNotice& notice) const;
   bool notice_answered(std::uint64_t run, const RunEnded& ended);
   void notice_outlived(std::uint64_t tick);
   void drop_notice(const std::string& why);
   [[nodiscard]] std::optional<FenceRequest> notice_cause() const;
+
+  // ---- overdue_peer.cpp
+  [[nodiscard]] std::vector<DeviceStep> power_state_steps(const Node& target) const;
+  void suspect_overdue_peer(NodeId target);
+
+  // ---- common_host.cpp
+  [[nodiscard]] std::optional<DeviceStep> sole_host_step(NodeId node) const;
+  void maintain_host_proof(NodeId target);
 
   // ---- trials.cpp
   void ask_trial(std::uint64_t client, const TryDevice& request);
@@ -570,11 +585,14 @@ class NodeCore::Impl {
     std::uint64_t tick = 0;         ///< own tick that was sent since
     bool tick_came = false;         ///< one has come back before that
     bool acted_on = false;          ///< a fencing has begun since all were off
+    bool by_silence = false;        ///< no host has said so: its heartbeat is overdue since `came`
   };
   std::optional<HostNotice> notice_;       ///< that is looked into, or a cause
   std::optional<HostNotice> next_notice_;  ///< the newest that came meanwhile
   Instant notice_rest_;                    ///< none is looked into before this
   std::vector<Attributes> followed_;       ///< as the driver was told
+  QueryBudget power_queries_;
+  std::optional<HostProof> host_proof_;  ///< while the fencer waits for its turn
 
   // ---- trials
   struct Trial {

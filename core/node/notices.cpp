@@ -20,11 +20,6 @@ namespace {
 constexpr Duration notice_rest = 1s;   ///< between two that are looked into, whoever sends how many
 constexpr Duration notice_holds = 1s;  ///< "off" is no news after that: the machine may have been started again
 
-bool sends_notices(const FenceDevice& device) {
-  const auto value = device.parameters.find("notice");
-  return device_enabled(device) && value != device.parameters.end() && parse_bool(value->second).value_or(false);
-}
-
 }  // namespace
 
 void NodeCore::Impl::follow_notices() {
@@ -53,6 +48,10 @@ std::vector<DeviceStep> NodeCore::Impl::noticed_steps(const Node& target, const 
 }
 
 void NodeCore::Impl::handle(const HostNoticed& event) {
+  if (event.notice.running_in_lane) {
+    if (host_proof_) host_proof_->heard(event.notice);
+    return;
+  }
   const auto target = peer();
   const Node* config = target ? effective_.node(*target) : nullptr;
   if (config == nullptr) return;
@@ -75,33 +74,42 @@ void NodeCore::Impl::maintain_notice() {
   // Nothing could be done about it while it was true, for want of quorum perhaps; or its fencing was cancelled, and the
   // device may have said "on" in that (S4).
   const bool stale = is_cause && !fencer_.begun() && (notice_->acted_on || now_ > notice_->came + notice_holds);
-  if (notice_ && (stale || is_settled(*notice_))) {
+  // Once corosync has lost the peer, the fencer needs the device. A host's notice is newer than the open question.
+  const bool overtaken =
+      notice_ && notice_->by_silence && !is_cause && (!in_view(notice_->target) || fencer_.begun() || next_notice_);
+  if (notice_ && (stale || overtaken || is_settled(*notice_))) {
     if (notice_->run != 0) execute(CancelRun{notice_->run});
     notice_.reset();
   }
   if (next_notice_ && (is_settled(*next_notice_) || fencer_.begun())) next_notice_.reset();
   if (!notice_ && next_notice_) {
     if (now_ < notice_rest_ && !mutant::active("PM5")) return wake_at(notice_rest_);
-    notice_ = std::exchange(next_notice_, std::nullopt);
     notice_rest_ = now_ + notice_rest;
-    notice_->tick = tick_number_ + 1;
-    tick_due_ = now_;
-    maintain_ticks();
+    look_into(*std::exchange(next_notice_, std::nullopt));
   }
   if (notice_ && notice_->run == 0 && !notice_->steps.empty()) ask_about_notice();
+}
+
+void NodeCore::Impl::look_into(HostNotice notice) {
+  notice_ = std::move(notice);
+  notice_->tick = tick_number_ + 1;
+  tick_due_ = now_;
+  maintain_ticks();
+  ask_about_notice();
 }
 
 /// One supply after the other.
 void NodeCore::Impl::ask_about_notice() {
   const DeviceStep& step = notice_->steps.front();
   notice_->run = fence_run_++;
-  execute(agent_call(step, name_of(notice_->target), step.status_action, limits::fence_status_timeout, notice_->run));
+  const Duration timeout = notice_->by_silence ? step.status_timeout : limits::fence_status_timeout;
+  execute(agent_call(step, name_of(notice_->target), step.status_action, timeout, notice_->run));
 }
 
 bool NodeCore::Impl::notice_answered(std::uint64_t run, const RunEnded& ended) {
   if (!notice_ || notice_->run != run) return false;
   notice_->run = 0;
-  if (!exited_with(ended.outcome, status_off) && !mutant::active("PM4")) {
+  if (!exited_with(ended.outcome, status_off) && !mutant::active(notice_->by_silence ? "PM14" : "PM4")) {
     drop_notice(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
                                                       : "its fence device does not report it as off");
     return true;
@@ -131,7 +139,9 @@ void NodeCore::Impl::notice_outlived(std::uint64_t tick) {
 }
 
 void NodeCore::Impl::drop_notice(const std::string& why) {
-  log(Level::notice, fmt::format("ignoring a notice that {} {}: {}", name_of(notice_->target), notice_->text, why));
+  const std::string name = name_of(notice_->target);
+  log(Level::notice, notice_->by_silence ? fmt::format("the heartbeat of {} was overdue, but {}", name, why)
+                                         : fmt::format("ignoring a notice that {} {}: {}", name, notice_->text, why));
   if (notice_->run != 0) execute(CancelRun{notice_->run});
   notice_.reset();
 }

@@ -20,8 +20,12 @@ namespace {
 
 constexpr Duration answer_within = 30s;  ///< L8
 
-/// The first release takes such a unit name for a mistake: it would refuse the commit that this node prepares.
+/// What the first release takes for a mistake: it would refuse the commit that this node prepares.
 std::optional<Error> too_new_for_first_release(const ClusterConfig& config) {
+  if (config.properties.contains("power-state-check")) {
+    return Error{Errc::refused, "the other node does not know the property power-state-check",
+                 "it runs an older version of duet", "upgrade the other node first"};
+  }
   for (const Primitive& primitive : config.primitives) {
     if (primitive.agent.type.find_first_of("\\:") == std::string::npos) continue;
     return Error{Errc::refused, fmt::format("the other node cannot handle the unit name of {}", primitive.id),

@@ -21,6 +21,9 @@ constexpr Duration usual_lateness = 3s;
 /// What must be left of the other node's delay for it to be off before that ends; libvirt takes 1.7 s in the lab.
 constexpr Duration usual_fencing = 2s;
 
+/// More than the nodes' corosyncs can differ in noticing a loss: an idle one holds a token of 3 s for 0.56 s.
+constexpr Duration head_start = 800ms;
+
 /// Waits are told to people.
 using Tenths = std::chrono::duration<std::int64_t, std::deci>;
 
@@ -82,12 +85,23 @@ bool NodeCore::Impl::is_agreed(NodeId favoured) const {
 
 /// Of two that fence each other one goes first, and the other one a delay later (S5). Who cannot know what the other
 /// one goes by comes after both places, the higher id last.
+int NodeCore::Impl::own_turn(NodeId other) const {
+  const int unknown = identity_.id < other ? 2 : 3;
+  return favoured_ ? (*favoured_ ? 0 : 1) : unknown;
+}
+
 void NodeCore::Impl::set_turn(FenceRequest& request) const {
-  const int unknown = identity_.id < request.target ? 2 : 3;
-  const int turn = favoured_ ? (*favoured_ ? 0 : 1) : unknown;
+  const int turn = own_turn(request.target);
   request.delayed = turn > 0;
   request.wait = turn * turn_length();
   if (!favoured_) request.wait_why = "the other node may be the preferred survivor";
+}
+
+/// Behind a host that arbitrates, the turns are only a preference: 0.8 to 1 s. A configured delay is always kept.
+std::optional<Duration> NodeCore::Impl::arbitrated_wait(NodeId other) const {
+  const int turn = own_turn(other);
+  if (turn == 0 || options_.priority_fencing_delay) return std::nullopt;
+  return head_start + (turn - 1) * 100ms + turn * device_delays().first;
 }
 
 /// `witnessed`: corosync tells of it as it happens, as far as this duetd can know. Its two connections both do.
@@ -104,6 +118,7 @@ void NodeCore::Impl::note_loss(bool witnessed) {
 /// A wait that begins late, or anew after a pause, would end in the other one's turn.
 void NodeCore::Impl::keep_to_turn(FenceRequest& request) const {
   if (!loss_ || now_ <= loss_->in_time_until || mutant::active("PM11")) return;
+  request.arbitrated_wait.reset();  // who is late also waits for the other one to show that it is back
   Instant due = loss_->told + request.wait;
   if (loss_->told > loss_->in_time_until || due < now_) {
     const Duration turn = turn_length();

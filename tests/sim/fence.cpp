@@ -142,7 +142,10 @@ void SimFence::switch_on(const Request& request) {
 }
 
 void SimFence::answer(const Request& request, const Done& done, int code, const std::string& output) {
-  if (request.action != "list") {
+  if (request.action == "status" && code == code_ok && request.target >= 0) said_on(request.requester, request.target);
+  // The checkers take each status for one about the other node.
+  const bool about_itself = request.action == "status" && request.target == request.requester;
+  if (request.action != "list" && !about_itself) {
     TraceEvent event{TraceKind::dev_result, static_cast<std::uint32_t>(request.requester + 1), {}, 0, {}};
     event.boot = request.requester_boot;
     event.text = {{"device", request.device},

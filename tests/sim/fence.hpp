@@ -39,6 +39,9 @@ class SimFence {
   /// A fence agent of `requester` runs. Device = parameter `address` (d1, d2), target = port, plug or nodename.
   void request(int requester, const RunFenceAgent& run, Done done);
 
+  /// Called when a node is told that a machine is on: with the node that asked, and the one that it asked about.
+  std::function<void(int, int)> said_on = [](int, int) {};
+
   void set_fault(const std::string& device, DeviceFault fault) { faults_[device] = fault; }
   /// The host's daemon dies with what it was asked to do: some of that is done, and nobody hears of it.
   void kill_host(const std::string& device) { ++deaths_[device]; }

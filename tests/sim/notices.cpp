@@ -8,7 +8,9 @@
 
 namespace duet::sim {
 
-SimNotices::SimNotices(World& world) : world_{world}, rng_{world.plan.seed, "notices"} {}
+SimNotices::SimNotices(World& world) : world_{world}, rng_{world.plan.seed, "notices"} {
+  world.fence.said_on = [this](int listener, int about) { running(listener, about); };
+}
 
 void SimNotices::ended(int node) {
   if (world_.plan.option("notices") == 0) return;
@@ -27,12 +29,29 @@ void SimNotices::pretend(int node, std::uint64_t salt) {
   }
 }
 
+/// Lost, late, or about a stranger. Where no common lock exists, the machines have two hosts or two lanes.
+void SimNotices::running(int listener, int about) {
+  if (world_.plan.option("host_proof") == 0 || rng_.chance(1, 8)) return;
+  const bool apart = world_.plan.option("serial_host") == 0 && about == 1;
+  const bool two_hosts = world_.plan.seed % 2 == 0;
+  xvm::Notice notice{.domain = fmt::format("vm{}", about + 1), .sender = apart && two_hosts ? 2U : 1U, .sequence = 1};
+  notice.running_in_lane = apart && !two_hosts ? 2 : 1;
+  deliver_after(rng_.chance(1, 8) ? rng_.between(1s, 30s) : rng_.between(0ms, 5ms), listener, notice);
+  if (!rng_.chance(1, 4)) return;
+  notice.domain = "vm9";
+  notice.sender = 1;
+  notice.running_in_lane = 1;
+  deliver_after(rng_.between(0ms, 5ms), listener, notice);
+}
+
 void SimNotices::tell_after(Duration delay, int about, xvm::MachineEnd how) {
-  world_.scheduler.after(delay, [this, about, how] {
-    const int listener = 1 - about;
+  deliver_after(delay, 1 - about, {.how = how, .domain = fmt::format("vm{}", about + 1), .sender = 1, .sequence = 1});
+}
+
+void SimNotices::deliver_after(Duration delay, int listener, const xvm::Notice& notice) {
+  world_.scheduler.after(delay, [this, listener, notice] {
     Driver* const duetd = world_.node(listener).duetd();
-    if (duetd == nullptr || !world_.fence.network(listener)) return;
-    duetd->notice({.how = how, .domain = fmt::format("vm{}", about + 1), .sender = 1, .sequence = 1});
+    if (duetd != nullptr && world_.fence.network(listener)) duetd->notice(notice);
   });
 }
 

@@ -17,11 +17,14 @@ class SimNotices {
   explicit SimNotices(World& world);
   /// The machine has no power any more.
   void ended(int node);
+  /// The host adds to its answer "on" where that machine runs.
+  void running(int listener, int about);
   /// Somebody says that this machine has ended.
   void pretend(int node, std::uint64_t salt);
 
  private:
   void tell_after(Duration delay, int about, xvm::MachineEnd how);
+  void deliver_after(Duration delay, int listener, const xvm::Notice& notice);
   World& world_;
   Rng rng_;
 };

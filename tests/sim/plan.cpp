@@ -162,6 +162,14 @@ void draw_notices(Plan& plan) {
   draw_steps(plan, rng, "false-notice", plan.option("notices") * rng.range(0, 12));
 }
 
+/// What shortens a takeover: corosync's consensus, the query of the power state, and the proof of a common host.
+void draw_shortcuts(Plan& plan) {
+  Rng rng{plan.seed, "shortcuts"};
+  plan.options["power_check"] = rng.chance(7, 8) ? 1 : 0;
+  plan.options["host_proof"] = rng.chance(3, 4) ? plan.option("notices") : 0;
+  if (rng.chance(2, 3)) plan.options["consensus_ms"] = 300;
+}
+
 /// In a quarter of the runs the administrator replaces the fence key.
 void draw_key_changes(Plan& plan) {
   Rng rng{plan.seed, "rotate-key"};
@@ -218,14 +226,18 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_further(plan);
   draw_newest(plan);
   draw_notices(plan);
+  draw_shortcuts(plan);
   draw_key_changes(plan);
   draw_handiwork(plan);
   return in_order(std::move(plan));
 }
 
 void switch_further_off(Plan& plan) {
-  for (const char* name : {"further", "words", "listed", "forks", "notices", "salvage"}) plan.options[name] = 0;
+  for (const char* name : {"further", "words", "listed", "forks", "notices", "salvage", "power_check", "host_proof"}) {
+    plan.options[name] = 0;
+  }
   plan.options["hints"] = 1;
+  plan.options["consensus_ms"] = plan.option("token_ms") * 6 / 5;  // corosync's default
 }
 
 /// One resource, one device for both nodes, quick machines; only latencies are left to chance. Ends when all is well

@@ -290,6 +290,9 @@ AdminRequest initial_configuration(const Plan& plan) {
   if (plan.option("stonith") == 0) {
     edits.push_back(SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}});
   }
+  if (plan.option("power_check") == 0) {
+    edits.push_back(SetAttributes{AttributeScope::properties, {{"power-state-check", "false"}}});
+  }
   std::vector<std::string> units;
   const auto count = static_cast<std::size_t>(plan.option("resources"));
   const std::size_t in_group =

@@ -7,5 +7,5 @@ duet_test(node_test LABEL unit
           resource_use_test.cpp story_test.cpp stream_test.cpp
           timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
           unfencing_test.cpp
-          fencing_causes_test.cpp retries_test.cpp results_test.cpp
+          fencing_causes_test.cpp retries_test.cpp results_test.cpp common_host_test.cpp overdue_peer_test.cpp
   DEPENDS node)

@@ -132,8 +132,9 @@ TEST_CASE("fencing: after the stream stood still, the peer's silence counts anew
   pair.advance(31s);
   pair.wire_cut = false;
   pair.advance(3s);
-  CHECK(pair.node(n1).fence_calls.empty());
-  CHECK(pair.node(n4).fence_calls.empty());
+  for (const NodeId id : {n1, n4}) {
+    for (const std::string& call : pair.node(id).fence_calls) CHECK(call.starts_with("status "));
+  }
 }
 
 TEST_CASE("fencing: the victim's orderly leave while it is switched off takes no cause away", "[node][S4][L4]") {

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// HostProof: the notices which show that both nodes run on one duet-virtd, under one lock (ADR 0024).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "core/base/mutant.hpp"
+#include "core/base/same_word.hpp"
+#include "core/xvm/notice.hpp"
+
+namespace duet {
+
+class HostProof {
+ public:
+  /// `run`: the query about this node's own machine.
+  HostProof(std::string own_plug, std::string peer_plug, std::uint64_t run)
+      : own_plug_{std::move(own_plug)}, peer_plug_{std::move(peer_plug)}, run_{run} {}
+
+  /// `notice` says that a machine runs on its sender.
+  void heard(const xvm::Notice& notice) {
+    const bool own = same_word(notice.domain, own_plug_);
+    if (!own && !same_word(notice.domain, peer_plug_)) return;
+    const Lock lock{notice.sender, notice.running_in_lane.value_or(0)};
+    contradicted_ = contradicted_ || (lock_ && *lock_ != lock && !mutant::active("PM17"));
+    lock_ = lock;
+    (own ? own_heard_ : peer_heard_) = true;
+  }
+  [[nodiscard]] bool is_complete() const { return own_heard_ && peer_heard_ && !contradicted_; }
+  [[nodiscard]] std::uint64_t run() const { return run_; }
+
+ private:
+  using Lock = std::pair<std::uint64_t, std::uint32_t>;  ///< the daemon, and its lane
+  std::string own_plug_;
+  std::string peer_plug_;
+  std::uint64_t run_;
+  std::optional<Lock> lock_;
+  bool own_heard_ = false;
+  bool peer_heard_ = false;
+  bool contradicted_ = false;
+};
+
+}  // namespace duet
