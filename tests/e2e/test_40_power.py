@@ -3,6 +3,7 @@
 
 import json
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from harness import checkers
 from harness.runner import PAUSE, expect, figure
@@ -77,14 +78,30 @@ def test_power_cut_that_the_host_tells(c):
     checkers.expect_judged(c, ("S1a", "S1b", "S4", "S7", "S9", "S16", "S20"))  # of duetd, duet-execd and observer
 
 
-def test_power_cut_of_the_active_node(c):
-    """The same without the host's word: 0.5 s at most above corosync's own detection."""
+def test_power_cut_that_the_device_confirms(c):
+    """Without the host's word, the overdue heartbeat makes the survivor ask the device, and it serves within 2 s."""
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
+    try:
+        seen, cut, detected, got = _cut_power(c, 8)
+        expect(got < detected, f"served {got - cut:.3f} s after the cut, corosync saw it after {detected - cut:.3f} s")
+        figure("power cut found by a query: outage in all", seen.gap(), 2)
+        told_by(c, "server4", seen.gap())
+        rejoined(c, "server1")
+    finally:
+        c.duet("server4", "stonith update vmfence notice=yes")
+
+
+def test_power_cut_of_the_active_node(c):
+    """The same without the host's word and without queries: 0.5 s at most above corosync's own detection."""
+    c.ready("server1")
+    c.duet("server1", "stonith update vmfence notice=no")
+    c.duet("server1", "property set power-state-check=false")
     try:
         _cut_that_nobody_tells(c)
     finally:
         c.duet("server4", "stonith update vmfence notice=yes")
+        c.duet("server4", "property unset power-state-check")
 
 
 def _cut_that_nobody_tells(c):
@@ -131,9 +148,9 @@ def test_second_level(c):
     rejoined(c, "server4")
 
 
-def _gone(c, what, harm, undo=None):
+def _gone(c, what, harm, delay, outage):
     """The active node vanishes but keeps its power: exactly one node is fenced, and the other one serves."""
-    c.ready("server1")
+    time.sleep(1)  # two heartbeats, after which both agree on the preferred survivor
     before = c.boots()
     fencings = c.fencings()
     with Watch(c) as watch:
@@ -150,22 +167,52 @@ def _gone(c, what, harm, undo=None):
     got = [moment for moment in seen.held("server4") if moment > began]
     expect(seen.fenced("Node1")[0] <= got[0], "server4 took the address before Node1 was off")
     waited = c.dispatched("server4", began) - c.lost_member("server4", began)
-    figure(f"{what}: fencing dispatched after detection (delay of 5 s)", waited, 6)
-    expect(waited >= 4.5, f"the node that does not serve fenced after {waited:.3f} s: it must wait 5 s")
-    figure(f"{what}: outage in all", seen.gap(), 20)
-    if undo:
-        undo()
+    figure(f"{what}: fencing dispatched after detection (delay of {delay} s)", waited, delay * 1.2)
+    expect(waited >= delay * 0.9, f"the node that does not serve fenced after {waited:.3f} s: it must wait {delay} s")
+    figure(f"{what}: outage in all", seen.gap(), outage)
     rejoined(c, "server1")
 
 
 def test_cable_of_the_active_node(c):
     """The active node's network is unplugged: it is fenced, the other one serves; never both hold the address."""
-    _gone(c, "unplugged", c.server1.unplug)
+    c.ready("server1")
+    _gone(c, "unplugged", c.server1.unplug, 0.8, 10)
 
 
 def test_active_node_frozen(c):
     """The active node hangs: it is fenced, the other one serves."""
-    _gone(c, "frozen", c.server1.freeze)
+    c.ready("server1")
+    _gone(c, "frozen", c.server1.freeze, 0.8, 8.5)
+
+
+def test_frozen_without_proof_of_a_common_host(c):
+    """A survivor that does not hear the host's notices waits the whole delay."""
+    c.ready("server1")
+    c.duet("server1", "stonith update vmfence notice=no")
+    try:
+        _gone(c, "frozen, no notices", c.server1.freeze, 5, 13)
+    finally:
+        c.duet("server4", "stonith update vmfence notice=yes")
+
+
+def test_pauses_fence_nobody(c):
+    """Either node stands still for 2 s, again and again, while both are busy: nobody is fenced and nothing moves."""
+    c.ready("server1")
+    boots, served = c.boots(), c.unit_start("server1")
+    for node in c.nodes.values():
+        node.run(["systemd-run", "--unit=busy", "--property=RuntimeMaxSec=60", "sha256sum", "/dev/zero"])
+    try:
+        for node in [*c.nodes.values()] * 3:
+            node.freeze()
+            time.sleep(2)
+            node.thaw()
+            time.sleep(3)
+    finally:
+        for node in c.nodes.values():
+            node.sh("systemctl stop busy", check=False)
+    c.wait_settled()
+    expect(c.boots() == boots and c.unit_start("server1") == served, "a node was fenced, or haproxy was restarted")
+    expect("was overdue, but" in c.sh("server1", "journalctl -b -u duetd"), "no pause was long enough to be noticed")
 
 
 def test_cut_between_the_nodes(c):
@@ -235,8 +282,8 @@ def test_both_lose_power(c):
     """Both nodes lose power and return: the group runs again on one of them, nobody fences anybody who is well."""
     c.ready("server1")
     fencings = c.fencings()
-    for node in c.nodes.values():
-        node.crash()
+    with ThreadPoolExecutor() as pool:  # together, or the second node has time to fence the first
+        list(pool.map(lambda node: node.crash(), c.nodes.values()))
     c.wait(lambda: not any(node.is_on() for node in c.nodes.values()), 5, "both off")
     with Watch(c) as watch:
         for node in c.nodes.values():

@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The same service on the same two nodes under Duet and under Pacemaker, measured by the same client."""
 
+import contextlib
 import os
 import statistics
 import time
 
 from . import build, commands, example, procs
+from .node import Node
 from .settings import NODES, VIP, LabError
 from .watch import Watch
 
@@ -116,16 +118,18 @@ class Bench:
         """duet or pcs on a node."""
         return self.lab.node(node).run([self.pair.tool, *words], timeout=timeout)
 
-    def active(self):
-        """The node that holds the address and runs haproxy, or None."""
+    @staticmethod
+    def serves(node):
+        """Whether the node holds the address and runs haproxy."""
         script = f"ip -o address show to {VIP} | grep -q . && systemctl is-active -q haproxy && echo yes"
-        for node in self.lab.nodes.values():
-            try:
-                if node.is_on() and node.sh(script, check=False) == "yes":
-                    return node
-            except LabError:
-                continue
-        return None
+        try:
+            return node.is_on() and node.sh(script, check=False) == "yes"
+        except LabError:
+            return False
+
+    def active(self):
+        """The node that serves, or None."""
+        return next(filter(self.serves, self.lab.nodes.values()), None)
 
     def settled(self, timeout=90):
         """Waits until one node serves, for 5 s the same one, and both are online; returns the active node.
@@ -188,21 +192,42 @@ class Bench:
         self.note("standby of the active node", seen.gap())
         self.tool(node.name, "node", "unstandby", node.name)
 
-    def power_cut_told(self):
-        """A power cut that the fence host tells the other node, as it does for `duet init` and the demo."""
-        if self.pair.name != "duet":
-            return
-        self.tool("server1", "stonith", "update", "vmfence", "notice=yes")
-        self.power_cut("power cut of the active node, told by its host")
-        self.tool("server1", "stonith", "update", "vmfence", "notice=no")
+    @contextlib.contextmanager
+    def host_notices(self):
+        """Duet's device listens to its host, as after `duet init` and in the demo."""
+        if self.pair.name == "duet":
+            self.tool("server1", "stonith", "update", "vmfence", "notice=yes")
+        yield
+        if self.pair.name == "duet":
+            self.tool(self.settled().name, "stonith", "update", "vmfence", "notice=no")
 
-    def power_cut(self, what="power cut of the active node"):
-        """Power cut of the active node; its return is not part of the figure."""
+    def power_cut_told(self):
+        """A power cut that the fence host tells the other node."""
+        if self.pair.name == "duet":
+            with self.host_notices():
+                self.node_lost("power cut of the active node, told by its host", Node.crash)
+
+    def power_cut(self):
+        """A power cut that nobody tells, as with a management controller."""
+        self.node_lost("power cut of the active node", Node.crash)
+
+    def cable_pulled(self):
+        """The active node keeps running without its network."""
+        with self.host_notices():
+            self.node_lost("cable of the active node pulled", Node.unplug)
+
+    def frozen(self):
+        """The active node hangs."""
+        with self.host_notices():
+            self.node_lost("active node frozen", Node.freeze)
+
+    def node_lost(self, what, harm):
+        """The active node is lost and fenced; its return is not part of the figure."""
         node = self.settled()
+        other = next(n for n in self.lab.nodes.values() if n is not node)
         with Watch(self.lab) as watch:
-            node.crash()
-            other = next(n for n in self.lab.nodes.values() if n is not node)
-            procs.wait_until(lambda: self.active() is other, 90, "taken over", 0.1)
+            harm(node)
+            procs.wait_until(lambda: self.serves(other), 90, "taken over", 0.1)
             seen = watch.stop(1.5)
         seen.check_exclusive()
         self.note(what, seen.gap())
@@ -221,7 +246,7 @@ class Bench:
         if not node.is_on():
             node.start()
         node.wait_booted()
-        if self.pair.name == "pacemaker":
+        if self.pair.tool == "pcs":
             node.run(["systemctl", "start", "pcsd", "pacemaker"], timeout=60)
 
     def failed_stop(self):
@@ -343,7 +368,7 @@ class Bench:
 
     ONCE = ("memory", "status_time", "questions_and_changes")  # while the history still has its first commit
     EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "standby", "power_cut",
-                  "power_cut_told", "failed_stop", "slow_start")
+                  "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
     LAST = ("many_resources", "forming")
 
     def all(self, rounds, only=()):
