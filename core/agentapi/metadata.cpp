@@ -109,7 +109,7 @@ AgentAction read_action(const xmlNode* node) {
   action.interval = attribute(node, "interval");
   action.depth = attribute(node, "depth");
   action.role = attribute(node, "role");
-  action.automatic = is_set(node, "automatic");
+  action.automatic = is_set(node, "automatic") || is_set(node, "on_target");
   return action;
 }
 

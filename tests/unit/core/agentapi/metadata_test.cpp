@@ -117,3 +117,15 @@ TEST_CASE("metadata: no truncation of a good text is taken for a good one", "[ag
 }
 
 }  // namespace duet
+
+TEST_CASE("metadata: either mark on the action `on` means unfencing, as it does to duetd", "[agentapi]") {
+  const auto unfences = [](const std::string& marks) {
+    const auto metadata = duet::parse_agent_metadata(R"(<resource-agent name="fence_x"><actions><action name="on" )" +
+                                                     marks + "/></actions></resource-agent>");
+    REQUIRE(metadata);
+    return metadata->actions.at(0).automatic;
+  };
+  CHECK(unfences(R"(automatic="1")"));
+  CHECK(unfences(R"(on_target="1")"));
+  CHECK_FALSE(unfences(R"(automatic="0")"));
+}
