@@ -66,7 +66,7 @@ inline constexpr std::array<ParameterInfo, 24> parameter_table{{
      "The same as duplicate_check=true; accepted for compatibility with the IPaddr2 of resource-agents."},
     {"duplicate_check", "boolean", "true", "Refuse a start if another host has the address",
      "Before the address is added, the agent probes the network for another host that has it. If no host answers "
-     "within 150 ms, the start continues. If a host keeps answering for 3 seconds, the start fails and names its MAC "
+     "within 60 ms, the start continues. If a host keeps answering for 3 seconds, the start fails and names its MAC "
      "address."},
     {"nodad", "boolean", "false", "No IPv6 duplicate detection by the kernel",
      "Whether an IPv6 address is usable immediately. The kernel's own detection takes more than a second; it is also "

@@ -80,7 +80,7 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 
 *start*
 	Finds the interface, checks that no other host has the address, then adds and announces the address. The check sends
-	three probes within 100 ms; the address is free if no reply has arrived 150 ms after the first. While a host
+	three probes within 40 ms; the address is free if no reply has arrived 60 ms after the first. While a host
 	replies, the check is repeated for up to 3 seconds, because a node that was just powered off may still reply
 	briefly; after that the start fails and reports the host's MAC address. The start also fails if the interface is
 	down or has no carrier.

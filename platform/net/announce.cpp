@@ -16,7 +16,7 @@ namespace duet::net {
 namespace {
 
 constexpr int probe_count = 3;
-constexpr Duration probe_interval = 50ms;
+constexpr Duration probe_interval = 20ms;
 constexpr int packets_per_turn = 256;  // a flood of ARP must not keep the probe from ending in time
 static_assert(probe_interval * probe_count == probe_limit);
 

@@ -22,7 +22,7 @@ namespace duet::net {
 /// How long probe_duplicate() listens: a third of it after each of three probes, however late this process is. RFC 5227
 /// waits 1 to 2 s and more; that would be the longest part of a take-over. A host on the same segment answers within a
 /// few milliseconds, so that it is found even when two of the probes are lost.
-inline constexpr Duration probe_limit = 150ms;
+inline constexpr Duration probe_limit = 60ms;
 
 /// Asks the link whether another host has `address` (RFC 5227 probe, or a solicitation as in RFC 4862 5.4), without
 /// disturbing its neighbours' tables. Returns the MAC of the first host that says so, or that asks in the same way,
