@@ -22,9 +22,9 @@ n1 r1 is down
 n2 boots
 n2 has joined
 n1 boots
-n1 has joined
 n2 has joined
-n1 r1 is up
+n1 has joined
+n2 r1 is up
 
-in the end r1 runs on n1
+in the end r1 runs on n2
 nodes fenced: 0

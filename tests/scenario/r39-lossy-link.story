@@ -24,8 +24,8 @@ n2 answers: done
 n2 r1 is down
 n2 r1 is up
 n1 is asked: move r1 n1
-n2 r1 is down
 n1 answers: done
+n2 r1 is down
 n1 r1 is up
 
 in the end r1 runs on n1

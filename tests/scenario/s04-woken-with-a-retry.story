@@ -17,9 +17,9 @@ n2 r1 is up
 -- fence-fail d1
 -- cut-link link
 -- fence-net-cut n2
+n2 wants to fence n1: peer is no longer part of the cluster
 n1 wants to fence n2: peer is no longer part of the cluster
 n1 waits: the other node is the preferred survivor: waiting 5s
-n2 wants to fence n1: peer is no longer part of the cluster
 n1 could not fence n2: the agent exited with code 1
 -- freeze n1
 n1 freezes

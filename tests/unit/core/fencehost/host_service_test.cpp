@@ -42,7 +42,7 @@ TEST_CASE("host_service: a status goes from datagram to answer", "[fencehost]") 
 TEST_CASE("host_service: only the daemon of one local hypervisor says that a domain runs here", "[fencehost][S5]") {
   const bool sole = GENERATE(true, false);
   const bool running = GENERATE(true, false);
-  Host host{everybody(), {.secret = &key(), .sole_local_hypervisor = sole}};
+  Host host{bench::everybody(), {.secret = &bench::key(), .sole_local_hypervisor = sole}};
   const auto calls = host.send(host.request(Operation::status, "vm1"));
   host.agent_asks(calls.at(0).call);
   REQUIRE(host.agent_answers(calls[0].call));
