@@ -67,6 +67,7 @@ class PacemakerPair:
     """Pacemaker and pcs of Debian 12, set up by pcs with its defaults."""
 
     name, recipe, tool = "pacemaker", "pacemaker", "pcs"
+    settings = []
     sure = ["--force"]
     daemons = ("pacemakerd", "pacemaker-based", "pacemaker-fenced", "pacemaker-execd", "pacemaker-attrd",
                "pacemaker-schedulerd", "pacemaker-controld", "pcsd")
@@ -84,7 +85,7 @@ class PacemakerPair:
         node = self.lab.node("server1")
         names = [spec.name for spec in NODES]
         node.run(["pcs", "host", "auth", *names, "-u", "hacluster", "-p", "lab"], timeout=60)
-        node.run(["pcs", "cluster", "setup", "TestCluster", *names], timeout=90)
+        node.run(["pcs", "cluster", "setup", "TestCluster", *names, *self.settings], timeout=90)
         node.run(["pcs", "cluster", "start", "--all"], timeout=90)
         wait_online(node, "pcs")
         for words in RESOURCES:
@@ -99,7 +100,16 @@ class PacemakerPair:
         return [node.popen(["systemctl", "start", "pacemaker"]) for node in self.lab.nodes.values()]
 
 
-PAIRS = {"duet": DuetPair, "pacemaker": PacemakerPair}
+class TunedPacemakerPair(PacemakerPair):
+    """Pacemaker with the corosync timeouts of `duet cluster setup`. They matter only where a node is lost."""
+
+    name = "pacemaker-tuned"
+    settings = ["transport", "knet", "link", "ping_interval=200", "ping_timeout=1500", "pong_count=1",
+                "totem", "token=3000", "consensus=300", "hold=100"]
+    only = ("power_cut", "cable_pulled", "frozen", "failed_stop")
+
+
+PAIRS = {pair.name: pair for pair in (DuetPair, PacemakerPair, TunedPacemakerPair)}
 
 
 class Bench:
@@ -374,7 +384,7 @@ class Bench:
     def all(self, rounds, only=()):
         """Every measurement (or those that `only` names), `rounds` times where that is cheap."""
         for name in (*self.ONCE, *self.EACH_ROUND * rounds, *self.LAST):
-            if not only or name in only:
+            if (not only or name in only) and name in getattr(self.pair, "only", (name,)):
                 getattr(self, name)()
 
 
