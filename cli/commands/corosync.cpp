@@ -15,6 +15,7 @@
 #include "cli/render/corosync_text.hpp"
 #include "core/base/digest.hpp"
 #include "core/setup/corosync_links.hpp"
+#include "core/setup/detection.hpp"
 #include "core/setup/setup_check.hpp"
 #include "platform/clock/random.hpp"
 
@@ -85,10 +86,6 @@ Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
   if (!wanted.transport.empty()) {
     return usage_failure("the transport of a cluster cannot be changed", "duet cluster setup --overwrite");
   }
-  for (auto& [name, value] : wanted.totem) {  // the profiles of `cluster setup`
-    if (name == "token" && value == "fast") value = std::to_string(setup::fast_token);
-    if (name == "token" && value == "default") value.clear();
-  }
   return change_conf(shell, call, [&](ConfEntry& conf) {
     const std::array<std::pair<OptionGroup, const setup::OptionPairs*>, 5> groups{
         {{OptionGroup::transport, &wanted.transport_options},
@@ -97,7 +94,8 @@ Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
          {OptionGroup::totem, &wanted.totem},
          {OptionGroup::quorum, &wanted.quorum}}};
     for (const auto& [group, pairs] : groups) {
-      auto done = setup::update_options(conf, group, *pairs);
+      auto done =
+          group == OptionGroup::totem ? setup::update_totem(conf, *pairs) : setup::update_options(conf, group, *pairs);
       if (!done && done.error().code != Errc::unchanged) return done;
     }
     return Result<void>{};
@@ -133,6 +131,7 @@ Outcome<Exit> link_add(Shell& shell, const Invocation& call) {
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     auto number = setup::add_link(conf, words->addresses, words->options);
     if (!number) return tl::unexpected(number.error());
+    setup::add_missing_pings(conf);
     return {};
   });
 }

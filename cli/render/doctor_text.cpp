@@ -49,7 +49,7 @@ std::string colored(std::string_view word, Grade grade, bool color) {
 std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) {
   std::size_t node_width = 0;
   std::size_t area_width = 0;
-  const auto shown = [&](const Check& check) { return all || check.grade != Grade::passed; };
+  const auto shown = [&](const Check& check) { return all || check.hint || check.grade != Grade::passed; };
   for (const Check& check : checks) {
     if (!shown(check)) continue;
     node_width = std::max(node_width, check.node.size());
@@ -58,7 +58,7 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) 
   std::string out;
   for (const Check& check : checks) {
     if (!shown(check)) continue;
-    const std::string grade = fmt::format("{:<7}", to_string(check.grade));
+    const std::string grade = fmt::format("{:<7}", check.hint ? "hint" : to_string(check.grade));
     const std::string text = escape_line(check.text, longest_text);
     out += fmt::format("{:<{}} {:<{}} {} {}", check.node, node_width, to_string(check.area), area_width,
                        colored(grade, check.grade, color), text);

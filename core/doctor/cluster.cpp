@@ -7,6 +7,7 @@
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/setup/corosync_conf.hpp"
+#include "core/setup/detection.hpp"
 
 namespace duet::doctor {
 
@@ -75,6 +76,30 @@ void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
   if (good) report.passed(Area::corosync, "", "corosync knows every option in corosync.conf");
 }
 
+/// No warning: a pair with corosync's default is as safe as before, and its monitoring must not start to complain.
+void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
+  const std::uint32_t now = setup::effective_consensus(conf);
+  const std::uint32_t enough = setup::pair_consensus(conf);
+  // A quorum device has timeouts of its own that count on the default.
+  if (now <= 2 * enough || setup::find_option(conf, "quorum.device.model") != nullptr) return;
+  report.hint(
+      Area::corosync,
+      fmt::format("corosync's consensus timeout of {} ms delays a failover; two nodes need only {} ms", now, enough),
+      fmt::format("duet cluster config update totem consensus={}", enough));
+}
+
+void check_pings(const setup::ConfEntry& conf, Report& report) {
+  std::string options;
+  for (const auto& [name, value] : setup::pair_pings(conf)) options += fmt::format(" {}={}", name, value);
+  for (const unsigned link : setup::links_without_pings(conf)) {
+    report.warning(Area::corosync, "",
+                   fmt::format("link {} recovers too slowly for the short consensus timeout: a node that stalls for "
+                               "half the token timeout may be fenced",
+                               link),
+                   fmt::format("duet cluster link update {} options{}", link, options));
+  }
+}
+
 void check_corosync_conf(const Facts& facts, Report& report) {
   if (differs(facts, [](const NodeFacts& node) { return node.corosync_conf_sha256; })) {
     report.error(Area::corosync, "", "corosync.conf differs between the nodes", "duet cluster sync");
@@ -87,6 +112,8 @@ void check_corosync_conf(const Facts& facts, Report& report) {
     return report.warning(Area::corosync, "", "this machine is not in a cluster", "duet cluster setup NAME NODE NODE");
   }
   check_names_in_conf(*conf, report);
+  suggest_consensus(*conf, report);
+  check_pings(*conf, report);
   const std::string* two_node = setup::find_option(*conf, "quorum.two_node");
   if (const std::string* model = setup::find_option(*conf, "quorum.device.model");
       model != nullptr && !model->empty()) {

@@ -68,6 +68,10 @@ void Report::passed(Area area, std::string node, std::string text) {
   checks_.push_back({area, std::move(node), Grade::passed, std::move(text), {}});
 }
 
+void Report::hint(Area area, std::string text, std::string fix) {
+  checks_.push_back({area, "", Grade::passed, std::move(text), std::move(fix), false, true});
+}
+
 void Report::warning(Area area, std::string node, std::string text, std::string fix) {
   checks_.push_back({area, std::move(node), Grade::warning, std::move(text), std::move(fix)});
 }

@@ -41,11 +41,13 @@ struct Check {
   std::string text;   ///< what it is and, if it is bad, why that matters
   std::string fix;    ///< the command that mends it; may be empty
   bool safe = false;  ///< it can be carried out at once, by systemctl: nothing that serves is stopped
+  bool hint = false;  ///< it has passed, and is shown all the same because `fix` would improve it
 };
 
 class Report {
  public:
   void passed(Area area, std::string node, std::string text);
+  void hint(Area area, std::string text, std::string fix);
   void warning(Area area, std::string node, std::string text, std::string fix = {});
   void error(Area area, std::string node, std::string text, std::string fix = {});
   /// `command` is one for systemctl, on `node`.

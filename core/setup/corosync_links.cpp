@@ -19,14 +19,6 @@ std::string ring_key(unsigned number) {
   return fmt::format("ring{}_addr", number);
 }
 
-std::set<unsigned> links_of(const ConfEntry& conf) {
-  std::set<unsigned> numbers;
-  for (const CorosyncNode& node : nodes_of(conf)) {
-    for (const auto& [number, address] : node.addresses) numbers.insert(number);
-  }
-  return numbers;
-}
-
 std::string listed(const std::set<unsigned>& numbers) {
   std::string text;
   for (const unsigned number : numbers) text += (text.empty() ? "" : ", ") + std::to_string(number);
@@ -62,21 +54,6 @@ ConfEntry& make_interface(ConfEntry& conf, unsigned number) {
   totem.entries.push_back(ConfEntry{.name = "interface"});
   set_option(totem.entries.back(), "linknumber", std::to_string(number));
   return totem.entries.back();
-}
-
-/// Does not look at `linknumber`: which link it is has been decided.
-Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPairs& options) {
-  for (const auto& [name, value] : options) {
-    const auto option = check_option(OptionGroup::link, name, value);
-    if (!option) return tl::unexpected{option.error()};
-    if ((*option)->name == "linknumber") continue;
-    if (!value.empty()) {
-      set_option(make_interface(conf, number), (*option)->key, value);
-    } else if (ConfEntry* section = interface_of(conf, number)) {
-      remove_option(*section, (*option)->key);
-    }
-  }
-  return {};
 }
 
 Result<void> set_addresses(ConfEntry& conf, unsigned number, const LinkAddresses& addresses) {
@@ -146,6 +123,36 @@ Result<void> change_link(ConfEntry& conf, unsigned number, const LinkAddresses& 
 }
 
 }  // namespace
+
+std::set<unsigned> links_of(const ConfEntry& conf) {
+  std::set<unsigned> numbers;
+  for (const CorosyncNode& node : nodes_of(conf)) {
+    for (const auto& [number, address] : node.addresses) numbers.insert(number);
+  }
+  return numbers;
+}
+
+const std::string* find_link_option(const ConfEntry& conf, unsigned number, std::string_view key) {
+  const std::string* value = nullptr;
+  for (const ConfEntry* section : find_sections(conf, "totem.interface")) {
+    if (is_interface(*section, number)) value = find_option(*section, key);
+  }
+  return value;
+}
+
+Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPairs& options) {
+  for (const auto& [name, value] : options) {
+    const auto option = check_option(OptionGroup::link, name, value);
+    if (!option) return tl::unexpected{option.error()};
+    if ((*option)->name == "linknumber") continue;
+    if (!value.empty()) {
+      set_option(make_interface(conf, number), (*option)->key, value);
+    } else if (ConfEntry* section = interface_of(conf, number)) {
+      remove_option(*section, (*option)->key);
+    }
+  }
+  return {};
+}
 
 Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const OptionPairs& options) {
   const std::string* transport = find_option(conf, "totem.transport");

@@ -2,7 +2,9 @@
 // Links of a corosync.conf: one address of each node and options of their own. Pure.
 #pragma once
 
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -12,6 +14,13 @@ namespace duet::setup {
 
 /// Address of each node, by its name.
 using LinkAddresses = std::vector<std::pair<std::string, std::string>>;
+
+/// The numbers of the links on which a node has an address.
+[[nodiscard]] std::set<unsigned> links_of(const ConfEntry& conf);
+/// `key` as it is in the file. nullptr: the link does not have that option.
+[[nodiscard]] const std::string* find_link_option(const ConfEntry& conf, unsigned number, std::string_view key);
+/// An empty value removes the option. Does not look at `linknumber`: which link it is has been decided.
+[[nodiscard]] Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPairs& options);
 
 /// A link with an address of every node. Its number: `linknumber` of the options, else the lowest free one.
 [[nodiscard]] Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const OptionPairs& options);

@@ -13,6 +13,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/setup/corosync_links.hpp"
+#include "core/setup/detection.hpp"
 #include "core/setup/set_up_addresses.hpp"
 
 namespace duet::setup {
@@ -126,17 +127,11 @@ std::map<unsigned, OptionPairs> options_by_link(const std::vector<OptionPairs>& 
   return links;
 }
 
-/// `token=default`, `token=fast` or milliseconds.
-OptionPairs with_token_profile(OptionPairs totem, std::vector<std::string>& warnings) {
-  for (auto& [name, value] : totem) {
-    if (name != "token") continue;
-    if (value == "fast") value = std::to_string(fast_token);
-    if (value == "default") value.clear();
-    if (!value.empty() && value.size() <= 3) {
-      warnings.push_back(fmt::format("token={}: a node that is unresponsive for that long will be fenced", value));
-    }
+void warn_of_short_token(const OptionPairs& totem, std::vector<std::string>& warnings) {
+  for (const auto& [name, value] : totem) {
+    if (name != "token" || value.empty() || value.size() > 3) continue;
+    warnings.push_back(fmt::format("token={}: a node that is unresponsive for that long will be fenced", value));
   }
-  return totem;
 }
 
 /// The parts that every cluster of ours has. Logging as in the file that Debian's package brings.
@@ -165,7 +160,7 @@ ConfEntry basic_conf(const SetUpCluster& wanted, const std::string& uuid) {
   return conf;
 }
 
-/// With links and options. What is not valid goes to the errors; an option that changes nothing is none.
+/// With links and options, not yet tuned. What is not valid goes to the errors; an option that changes nothing is none.
 ConfEntry make_conf(const SetUpCluster& wanted, const std::string& uuid, const LinkPlan& links, SetUpPlan& plan) {
   ConfEntry conf = basic_conf(wanted, uuid);
   const auto note = [&](const auto& done) {
@@ -186,7 +181,9 @@ ConfEntry make_conf(const SetUpCluster& wanted, const std::string& uuid, const L
   note(update_options(conf, OptionGroup::transport, wanted.transport_options));
   note(update_options(conf, OptionGroup::compression, wanted.compression));
   note(update_options(conf, OptionGroup::crypto, wanted.crypto));
-  note(update_options(conf, OptionGroup::totem, with_token_profile(wanted.totem, plan.warnings)));
+  const OptionPairs totem = with_token_profile(wanted.totem);
+  note(update_options(conf, OptionGroup::totem, totem));
+  warn_of_short_token(totem, plan.warnings);
   note(update_options(conf, OptionGroup::quorum, wanted.quorum));
   return conf;
 }
@@ -212,8 +209,12 @@ std::optional<Error> compare(const SetUpCluster& wanted, const std::vector<Asked
   std::set<std::string> members;
   for (const CorosyncNode& node : nodes_of(*now)) members.insert(node.name);
   if (members != std::set<std::string>{nodes[0].name, nodes[1].name}) return std::nullopt;
-  const auto asked = flattened(conf);
+  ConfEntry tuned = conf;
+  tune_new_pair(tuned);
   const auto found = flattened(*now);
+  // The first release did not tune a pair, and the command that made its cluster must still find it unchanged.
+  const bool untuned = flattened(conf) == found || !found.contains("totem.consensus");
+  const auto asked = flattened(untuned ? conf : tuned);
   std::vector<std::pair<std::string, std::string>> more;
   std::vector<std::pair<std::string, std::string>> less;
   std::set_difference(asked.begin(), asked.end(), found.begin(), found.end(), std::back_inserter(more));
@@ -251,13 +252,14 @@ SetUpPlan plan_set_up(const SetUpCluster& wanted, const std::vector<AskedNode>& 
   plan.notes = links.notes;
   plan.errors.insert(plan.errors.end(), links.errors.begin(), links.errors.end());
   if (!links.errors.empty()) return plan;
-  const ConfEntry conf = make_conf(wanted, place.uuid, links, plan);
+  ConfEntry conf = make_conf(wanted, place.uuid, links, plan);
   if (!wanted.overwrite) {
     if (auto same = compare(wanted, nodes, conf, place.corosync_conf)) {
       plan.errors = {*std::move(same)};
       return plan;
     }
   }
+  tune_new_pair(conf);
   auto text = write_conf(conf);
   if (text) plan.corosync_conf = *std::move(text);
   if (!text && plan.errors.empty()) plan.errors.push_back(text.error());

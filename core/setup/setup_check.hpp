@@ -16,7 +16,6 @@ namespace duet::setup {
 
 inline constexpr Duration clock_difference_max = 60s;              ///< logs of both nodes are read side by side
 inline constexpr std::uint64_t free_bytes_min = 64 * 1024 * 1024;  ///< store with its journal, four times over
-inline constexpr std::uint32_t fast_token = 1000;                  ///< ms; `token=fast`
 
 /// Names that both machines must be asked to look up (DescribeNode).
 [[nodiscard]] std::vector<std::string> names_to_look_up(const SetUpCluster& wanted);

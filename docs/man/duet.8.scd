@@ -532,8 +532,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster setup* _NAME_ _NODE_ [addr=_ADDRESS_]... _NODE_ [addr=_ADDRESS_]... [_OPTIONS_] [--enable] [--start [--wait]] [--overwrite]
 	Create a cluster from two paired nodes. Each *addr* defines one link, at most 8; the default is the address that the
 	node name resolves to. _OPTIONS_ are keywords followed by name=value pairs: *transport* knet, *link*, *compression*,
-	*crypto*, *totem*, *quorum*. *totem token=fast* detects a node failure after 1 s, *token=default* after 3 s. Both
-	nodes are checked before anything is changed.
+	*crypto*, *totem*, *quorum*. *totem token=fast* detects a node failure after 1.3 s, *token=default* after 3.3 s:
+	unless they are given, *consensus*, *hold* and the links' ping options are set to suit a pair. Both nodes are checked
+	before anything is changed.
 
 *duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
 	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.

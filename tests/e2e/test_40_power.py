@@ -83,7 +83,7 @@ def test_power_cut_that_the_device_confirms(c):
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
     try:
-        seen, cut, detected, got = _cut_power(c, 8)
+        seen, cut, detected, got = _cut_power(c, 4)
         expect(got < detected, f"served {got - cut:.3f} s after the cut, corosync saw it after {detected - cut:.3f} s")
         figure("power cut found by a query: outage in all", seen.gap(), 2)
         told_by(c, "server4", seen.gap())
@@ -176,13 +176,13 @@ def _gone(c, what, harm, delay, outage):
 def test_cable_of_the_active_node(c):
     """The active node's network is unplugged: it is fenced, the other one serves; never both hold the address."""
     c.ready("server1")
-    _gone(c, "unplugged", c.server1.unplug, 0.8, 10)
+    _gone(c, "unplugged", c.server1.unplug, 0.8, 6.5)
 
 
 def test_active_node_frozen(c):
     """The active node hangs: it is fenced, the other one serves."""
     c.ready("server1")
-    _gone(c, "frozen", c.server1.freeze, 0.8, 8.5)
+    _gone(c, "frozen", c.server1.freeze, 0.8, 5)
 
 
 def test_frozen_without_proof_of_a_common_host(c):
@@ -190,29 +190,9 @@ def test_frozen_without_proof_of_a_common_host(c):
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
     try:
-        _gone(c, "frozen, no notices", c.server1.freeze, 5, 13)
+        _gone(c, "frozen, no notices", c.server1.freeze, 5, 10)
     finally:
         c.duet("server4", "stonith update vmfence notice=yes")
-
-
-def test_pauses_fence_nobody(c):
-    """Either node stands still for 2 s, again and again, while both are busy: nobody is fenced and nothing moves."""
-    c.ready("server1")
-    boots, served = c.boots(), c.unit_start("server1")
-    for node in c.nodes.values():
-        node.run(["systemd-run", "--unit=busy", "--property=RuntimeMaxSec=60", "sha256sum", "/dev/zero"])
-    try:
-        for node in [*c.nodes.values()] * 3:
-            node.freeze()
-            time.sleep(2)
-            node.thaw()
-            time.sleep(3)
-    finally:
-        for node in c.nodes.values():
-            node.sh("systemctl stop busy", check=False)
-    c.wait_settled()
-    expect(c.boots() == boots and c.unit_start("server1") == served, "a node was fenced, or haproxy was restarted")
-    expect("was overdue, but" in c.sh("server1", "journalctl -b -u duetd"), "no pause was long enough to be noticed")
 
 
 def test_cut_between_the_nodes(c):
@@ -297,3 +277,24 @@ def test_both_lose_power(c):
     # Each has the other's new boot in its first hello, which is evidence enough (E4).
     expect(c.fencings() == fencings, f"fencings before {fencings}, after {c.fencings()}")
     expect(c.boots() == boots, "a node was restarted")
+
+
+# The last one of this file: the warning about the stalls stays for ten minutes.
+def test_pauses_fence_nobody(c):
+    """Either node stands still for 2 s and more, again and again, while both are busy: nobody is fenced and nothing moves."""
+    c.ready("server1")
+    boots, served = c.boots(), c.unit_start("server1")
+    for node in c.nodes.values():
+        node.run(["systemd-run", "--unit=busy", "--property=RuntimeMaxSec=60", "sha256sum", "/dev/zero"])
+    try:
+        for node, seconds in zip([*c.nodes.values()] * 4, [2] * 6 + [2.5] * 2):
+            node.freeze()
+            time.sleep(seconds)
+            node.thaw()
+            time.sleep(1.3)
+    finally:
+        for node in c.nodes.values():
+            node.sh("systemctl stop busy", check=False)
+    c.wait_online()
+    expect(c.boots() == boots and c.unit_start("server1") == served, "a node was fenced, or haproxy was restarted")
+    expect("was overdue, but" in c.sh("server1", "journalctl -b -u duetd"), "no pause was long enough to be noticed")

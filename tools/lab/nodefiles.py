@@ -25,7 +25,8 @@ ExecStart=/sbin/ip route replace default via {host}
 WantedBy=basic.target
 """
 
-# two_node sets wait_for_all. The token is corosync's own default, written down because the tests count with it.
+# two_node sets wait_for_all. The token is corosync's own default, written down because the tests count with it;
+# the consensus, the hold and the pings are those of `duet cluster setup`.
 # Where it gets no real-time priority (see INIT) corosync would leave its cgroup to look for it in the topmost one, and
 # `journalctl -u corosync` would not know it any more.
 COROSYNC_CONF = """system {{
@@ -39,6 +40,14 @@ totem {{
     crypto_cipher: aes256
     crypto_hash: sha256
     token: {token}
+    consensus: {consensus}
+    hold: 100
+    interface {{
+        linknumber: 0
+        knet_ping_interval: 200
+        knet_ping_timeout: {ping_timeout}
+        knet_pong_count: 1
+    }}
 }}
 
 nodelist {{
@@ -108,7 +117,8 @@ def link(path, target):
 def corosync_conf(token=3000):
     """corosync.conf of the two nodes; `token` in milliseconds."""
     nodes = "".join(COROSYNC_NODE.format(address=n.address, name=n.name, nodeid=n.nodeid) for n in NODES)
-    return COROSYNC_CONF.format(cluster=CLUSTER, token=token, nodes=nodes)
+    return COROSYNC_CONF.format(cluster=CLUSTER, token=token, consensus=max(300, token // 10), ping_timeout=token // 2,
+                                nodes=nodes)
 
 
 def write_identity(upper, spec, partition):

@@ -143,7 +143,10 @@ TEST_CASE("corosync.conf: the edit is made here, on the file that it is based on
   };
   const auto row = GENERATE(values<Row>({
       {"cluster config update totem token=5000", "-     token: 3000\n+     token: 5000\n"},
-      {"cluster config update totem token=fast", "-     token: 3000\n+     token: 1000\n"},
+      {"cluster config update totem token=fast",
+       "-     token: 3000\n+     token: 1000\n+     consensus: 300\n+     hold: 100\n+     interface {\n"
+       "+         linknumber: 0\n+         knet_ping_interval: 200\n+         knet_ping_timeout: 500\n"
+       "+         knet_pong_count: 1\n+     }\n"},
       {"cluster config update totem token=default", "-     token: 3000\n"},
       {"cluster rename Other",
        "-     cluster_name: TestCluster\n+     cluster_name: Other\n+ duet {\n+     former_names: TestCluster\n+ }\n"},

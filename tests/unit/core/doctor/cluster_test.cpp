@@ -8,6 +8,30 @@ TEST_CASE("cluster: nothing is said of a healthy pair", "[doctor]") {
   CHECK(findings(healthy_pair(), check_cluster).empty());
 }
 
+TEST_CASE("cluster: a shorter consensus is suggested, without a warning", "[doctor]") {
+  const auto hints = [](const std::string& totem) {
+    Facts facts = healthy_pair();
+    facts.corosync_conf += "totem {\n" + totem + "}\n";
+    Report report;
+    check_cluster(facts, report);
+    Lines fixes;
+    for (const Check& check : report.checks({})) {
+      if (check.hint && check.grade == Grade::passed) fixes.push_back(check.fix);
+    }
+    return fixes;
+  };
+  CHECK(hints("") == Lines{"duet cluster config update totem consensus=300"});
+  CHECK(hints("consensus: 300\n").empty());
+}
+
+TEST_CASE("cluster: a short consensus with knet's default pings is a warning", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.corosync_conf += "totem {\nconsensus: 300\n}\n";
+  const Lines found = findings(facts, check_cluster);
+  REQUIRE_FALSE(found.empty());
+  CHECK_THAT(found.front(), Catch::EndsWith("link update 0 options ping_interval=200 ping_timeout=1500 pong_count=1"));
+}
+
 TEST_CASE("cluster: a node that runs and is not heard, another one that does not run", "[doctor]") {
   Facts facts = healthy_pair();
   facts.view->state.nodes[NodeId{2}].in_corosync = false;

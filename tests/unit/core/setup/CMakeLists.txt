@@ -8,6 +8,7 @@ duet_test(setup_test LABEL unit
     corosync_links_test.cpp
     corosync_options_test.cpp
     corosync_tree_test.cpp
+    detection_test.cpp
     host_change_test.cpp
     network_test.cpp
     pairing_test.cpp

@@ -4,6 +4,8 @@
 
 #include "core/base/digest.hpp"
 #include "core/setup/corosync_guard.hpp"
+#include "core/setup/corosync_links.hpp"
+#include "core/setup/detection.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/setup/machines.hpp"
 
@@ -37,6 +39,14 @@ TEST_CASE("setup_check: two fresh machines get this file", "[setup]") {
     transport: knet
     crypto_cipher: aes256
     crypto_hash: sha256
+    consensus: 300
+    hold: 100
+    interface {
+        linknumber: 0
+        knet_ping_interval: 200
+        knet_ping_timeout: 1500
+        knet_pong_count: 1
+    }
 }
 
 nodelist {
@@ -139,11 +149,27 @@ TEST_CASE("setup_check: the same command again changes nothing", "[setup]") {
   REQUIRE(same.errors.size() == 1);
   CHECK(same.errors[0].code == Errc::unchanged);
 
+  auto untuned = *read_conf(there.corosync_conf);  // as the first release wrote it
+  CHECK(effective_consensus(untuned) == 300);
+  CHECK(find_link_option(untuned, 0, "knet_pong_count") != nullptr);
+  std::erase_if(find_sections(untuned, "totem").front()->entries, [](const ConfEntry& entry) {
+    return entry.name == "consensus" || entry.name == "hold" || entry.name == "interface";
+  });
+  SetUpPlace first_release = there;
+  first_release.corosync_conf = *write_conf(untuned);
+  const std::string digest = to_hex(sha256(as_bytes(first_release.corosync_conf)));
+  auto older = nodes;
+  for (AskedNode& node : older) node.facts->corosync_conf_sha256 = digest;
+  CHECK(plan_set_up(wanted, older, first_release).errors.at(0).code == Errc::unchanged);
+
   wanted.totem = {{"token", "1000"}};
   const auto other = plan_set_up(wanted, nodes, there);
   REQUIRE(other.errors.size() == 1);
   CHECK(other.errors[0].code == Errc::exists);
-  CHECK(other.errors[0].why == "totem.token: 1000 (asked)");
+  CHECK(other.errors[0].why ==
+        "totem.interface.knet_ping_timeout: 1500 (now), totem.interface.knet_ping_timeout: 500 (asked), "
+        "totem.token: 1000 (asked)");
+  CHECK(plan_set_up(wanted, older, first_release).errors.at(0).why == "totem.token: 1000 (asked)");
 
   wanted.overwrite = true;
   const auto anew = plan_set_up(wanted, nodes, there);

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// The settings of corosync that decide when a silent node is reported as lost: token, consensus, hold and pings.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/setup/corosync_conf.hpp"
+
+namespace duet::setup {
+
+inline constexpr std::uint32_t fast_token = 1000;  ///< ms; `token=fast`
+
+/// `token=fast` and `token=default` replaced by what they stand for.
+[[nodiscard]] OptionPairs with_token_profile(OptionPairs totem);
+
+/// The consensus timeout in ms that suits this file's token. corosync's own default, 1.2 times the token, lets many
+/// nodes agree on a new membership; the survivor of a pair has nobody to agree with.
+[[nodiscard]] std::uint32_t pair_consensus(const ConfEntry& conf);
+
+/// The consensus timeout in ms that corosync would use with this file.
+[[nodiscard]] std::uint32_t effective_consensus(const ConfEntry& conf);
+
+/// The ping options that each link needs with this file's timeouts; empty if knet's defaults are enough.
+///
+/// knet takes a link down after half a token of silence, and by default needs another half to bring it up again. A long
+/// consensus covers that time. With a short one, a node that stalls for half a token would be lost.
+[[nodiscard]] OptionPairs pair_pings(const ConfEntry& conf);
+
+/// The links that need pair_pings() and have no ping option at all.
+[[nodiscard]] std::vector<unsigned> links_without_pings(const ConfEntry& conf);
+
+/// Gives pair_pings() to links_without_pings().
+void add_missing_pings(ConfEntry& conf);
+
+/// Adds the consensus, the hold and the pings that the administrator has not chosen.
+void tune_new_pair(ConfEntry& conf);
+
+/// update_options() for the section totem, with `token=fast` and `token=default`. The consensus, the hold and the pings
+/// follow, unless `totem` names them or they differ from what Duet had derived.
+[[nodiscard]] Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem);
+
+}  // namespace duet::setup
