@@ -190,17 +190,38 @@ class Bench:
             seen = watch.stop(2)
         self.note("cold start to served", seen.first_served_after(began) - began)
 
-    def standby(self):
+    def wait_moved(self, watch, began, other, timeout):
+        """Until `other` serves. The node is asked only when the client has its page again: asking all the while would
+        take the processor from what is measured."""
+        procs.wait_until(lambda: self._served_since(began), timeout, "served again", 0.2)
+        procs.wait_until(lambda: self.serves(other), timeout, f"{other.name} serves", 0.1)
+        seen = watch.stop(1.5)
+        seen.check_exclusive()
+        return seen
+
+    def standby(self, what="standby of the active node"):
         """Standby of the active node, and back."""
         node = self.settled()
+        other = next(n for n in self.lab.nodes.values() if n is not node)
         with Watch(self.lab) as watch:
+            began = time.time()
             self.tool(node.name, "node", "standby", node.name)
-            other = next(n for n in self.lab.nodes.values() if n is not node)
-            procs.wait_until(lambda: self.active() is other, 60, "moved", 0.1)
-            seen = watch.stop(1.5)
-        seen.check_exclusive()
-        self.note("standby of the active node", seen.gap())
+            seen = self.wait_moved(watch, began, other, 60)
+        self.note(what, seen.gap())
         self.tool(node.name, "node", "unstandby", node.name)
+
+    def standby_own_agent(self):
+        """The same with Duet's own agent for the address, which is a program instead of a shell script."""
+        if self.pair.name == "duet":
+            self.replace_address_agent("ocf:duet:IPaddr2")
+            self.standby("standby of the active node, with ocf:duet:IPaddr2")
+            self.replace_address_agent(ADDRESS[1])
+
+    def replace_address_agent(self, agent):
+        """The group's address is created again with another agent."""
+        self.tool("server1", "resource", "delete", "VIP", "--yes")
+        self.tool("server1", "resource", "create", "VIP", agent, *ADDRESS[2:], "--group", "hagroup", "--before",
+                  "haproxy")
 
     @contextlib.contextmanager
     def host_notices(self):
@@ -236,10 +257,9 @@ class Bench:
         node = self.settled()
         other = next(n for n in self.lab.nodes.values() if n is not node)
         with Watch(self.lab) as watch:
+            began = time.time()
             harm(node)
-            procs.wait_until(lambda: self.serves(other), 90, "taken over", 0.1)
-            seen = watch.stop(1.5)
-        seen.check_exclusive()
+            seen = self.wait_moved(watch, began, other, 90)
         self.note(what, seen.gap())
         self.note(f"{what}: served after the verified off", self.served_after_off(seen, node))
         self.bring_back(node)
@@ -377,8 +397,8 @@ class Bench:
         self.outage("haproxy killed", self.kill_service)
 
     ONCE = ("memory", "status_time", "questions_and_changes")  # while the history still has its first commit
-    EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "standby", "power_cut",
-                  "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
+    EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "standby", "standby_own_agent",
+                  "power_cut", "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
     LAST = ("many_resources", "forming")
 
     def all(self, rounds, only=()):
