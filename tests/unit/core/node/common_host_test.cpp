@@ -13,7 +13,8 @@ namespace {
 struct OneHost : Serving {
   OneHost() { change({UpdateResource{"vmfence", {{"notice", "yes"}}, {}, {}}}); }
   void change(std::vector<ConfigEdit> edits) {
-    REQUIRE_FALSE(edit(n1, std::move(edits)).error);
+    const auto reply = edit(n1, std::move(edits));
+    REQUIRE_FALSE(reply.error);
     advance(3s);
   }
   void split() {
