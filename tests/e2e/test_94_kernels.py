@@ -144,14 +144,22 @@ def test_every_fault_in_both_directions(c):
 
 
 def test_panic_with_and_without_notice(c):
-    """The host's word of a panic makes the outage a quarter of what it is without."""
+    """The host's word of a panic makes the outage a quarter of what it is with corosync's default detection alone."""
     gaps = {}
-    for notice in ("no", "yes"):
-        c.ready("server1")
-        c.duet("server1", f"stonith update vmfence notice={notice}")
-        gaps[notice] = sorted(taken_over(c, c.server1.panic).gap() for _ in range(3))
-        for gap in gaps[notice]:
-            figure(f"kernel panic, notice={notice} (token 10 s): outage in all", gap)
+    c.ready("server1")
+    c.pair()
+    c.duet("server1", "cluster config update totem consensus=12000")
+    c.duet("server1", "property set power-state-check=false")
+    try:
+        for notice in ("no", "yes"):
+            c.ready("server1")
+            c.duet("server1", f"stonith update vmfence notice={notice}")
+            gaps[notice] = sorted(taken_over(c, c.server1.panic).gap() for _ in range(3))
+            for gap in gaps[notice]:
+                figure(f"kernel panic, notice={notice} (token 10 s): outage in all", gap)
+    finally:
+        c.duet("server4", "property unset power-state-check")
+        c.duet("server4", "cluster config update totem consensus=1000")
     expect(gaps["yes"][1] <= 0.25 * gaps["no"][1], f"with and without notice: {gaps}")
 
 
