@@ -281,7 +281,7 @@ def test_both_lose_power(c):
 
 # The last one of this file: the warning about the stalls stays for ten minutes.
 def test_pauses_fence_nobody(c):
-    """Either node stands still for 2 s and more, again and again, while both are busy: nobody is fenced and nothing moves."""
+    """Either node stalls for 2 s or more, again and again, while both are busy: nobody is fenced, nothing moves."""
     c.ready("server1")
     boots, served = c.boots(), c.unit_start("server1")
     for node in c.nodes.values():
