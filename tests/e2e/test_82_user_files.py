@@ -28,7 +28,8 @@ def _edited_conf(c, script):
 def test_conf_of_another_tool(c):
     """secauth in place of the crypto options with nodes without names; link 3 as the only one."""
     c.ready("server1")
-    for script in (r"/crypto_hash|^\s*name:/d; s/crypto_cipher.*/secauth: on/", "s/ring0_addr/ring3_addr/"):
+    for script in (r"/crypto_hash|^\s*name:/d; s/crypto_cipher.*/secauth: on/",
+                   "s/ring0_addr/ring3_addr/; s/linknumber: 0/linknumber: 3/"):
         with _edited_conf(c, script):
             c.duet("server1", "cluster start --all --wait=40")
             c.wait_settled()
