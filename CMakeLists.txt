@@ -31,6 +31,7 @@ add_subdirectory(core/node)
 
 set(CMAKE_UNITY_BUILD ON)  # from here on in every preset; see cmake/DuetOptions.cmake
 add_subdirectory(platform)
+add_subdirectory(status)
 add_subdirectory(daemon)
 add_subdirectory(agents)
 add_subdirectory(cli)

@@ -21,17 +21,17 @@ duet_library(cli LAYER 7
     commands/whole_config.cpp grammar/help.cpp grammar/options.cpp grammar/parse.cpp grammar/words.cpp
     render/agent_json.cpp render/cib_xml.cpp render/config_commands.cpp render/config_json.cpp render/config_text.cpp
     render/constraint_json.cpp render/constraint_text.cpp render/corosync_text.cpp render/difference.cpp
-    render/doctor_text.cpp render/drill.cpp render/drill_picture.cpp render/events.cpp render/history_json.cpp
-    render/json_text.cpp render/last_move.cpp render/outage.cpp render/plan_text.cpp render/quorum_text.cpp
+    render/doctor_text.cpp render/drill.cpp render/drill_picture.cpp render/history_json.cpp
+    render/last_move.cpp render/outage.cpp render/plan_text.cpp render/quorum_text.cpp
     render/result_json.cpp render/scrub.cpp render/setup_json.cpp render/simple_json.cpp render/simulation.cpp
-    render/status_classic.cpp render/status_health.cpp render/status_items.cpp render/status_json.cpp
-    render/status_lines.cpp render/status_model.cpp render/status_text.cpp render/status_xml.cpp render/time_text.cpp
-    render/why_text.cpp render/xml_writer.cpp shell/access_files.cpp shell/archive.cpp shell/config_json_reader.cpp
+    render/status_xml.cpp
+    render/xml_writer.cpp shell/access_files.cpp shell/archive.cpp shell/config_json_reader.cpp
     shell/connection.cpp shell/failure.cpp shell/failure_json.cpp shell/file_connection.cpp shell/files.cpp
     shell/http_probe.cpp shell/interrupt.cpp shell/kept_drills.cpp shell/remote_connection.cpp shell/key_file.cpp
     shell/secret_parameters.cpp shell/setup_connection.cpp shell/shell.cpp shell/stream.cpp shell/subprocess.cpp
     shell/json_input.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
+          status
   LINKS fmt::fmt nlohmann_json::nlohmann_json)
 target_compile_definitions(duet_cli PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 

@@ -15,6 +15,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 
@@ -243,11 +244,6 @@ Outcome<Operation> to_operation(const OperationWords& words) {
 bool watches_stopped(const Operation& operation) {
   const auto role = operation.extra.find("role");
   return role != operation.extra.end() && role->second == "Stopped";
-}
-
-std::string operation_time(Duration duration) {
-  if (duration % Duration{1s} == Duration{0}) return fmt::format("{}s", duration / 1s);
-  return format_duration(duration);
 }
 
 std::vector<std::pair<std::string, std::string>> operation_options(const Operation& operation) {

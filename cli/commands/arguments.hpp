@@ -48,9 +48,6 @@ void drop_empty(Attributes& attributes);
 /// It has role=Stopped: it checks that the resource does not run where it should not.
 [[nodiscard]] bool watches_stopped(const Operation& operation);
 
-/// "60s", "500ms": as administrators write intervals and time-outs, never "1min".
-[[nodiscard]] std::string operation_time(Duration duration);
-
 /// Operation options as text, for display and for commands; without the action.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> operation_options(const Operation& operation);
 

@@ -13,9 +13,9 @@
 #include "cli/render/cib_xml.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/history_json.hpp"
-#include "cli/render/time_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -14,9 +14,9 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/drill.hpp"
-#include "cli/render/time_text.hpp"
 #include "cli/shell/kept_drills.hpp"
 #include "cli/shell/shell.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

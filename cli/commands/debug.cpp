@@ -20,6 +20,7 @@
 #include "core/model/outcome_text.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

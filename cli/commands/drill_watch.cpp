@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/render/status_model.hpp"
 #include "core/message/ipc_compat.hpp"
+#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // events: the last fail-over step by step, what happened last, what happens from now on.
-#include "cli/render/events.hpp"
+#include "status/events.hpp"
 
 #include <fmt/core.h>
 

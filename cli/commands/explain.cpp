@@ -10,11 +10,11 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/last_move.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/render/why_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
+#include "status/why_text.hpp"
 
 namespace duet::cli {
 

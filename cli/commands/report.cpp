@@ -14,12 +14,12 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/scrub.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/render/time_text.hpp"
 #include "cli/shell/archive.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/escape.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

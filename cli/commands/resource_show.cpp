@@ -17,10 +17,11 @@
 #include "cli/render/config_text.hpp"
 #include "cli/render/constraint_text.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/render/status_json.hpp"
-#include "cli/render/status_lines.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/text.hpp"
+#include "status/status_json.hpp"
+#include "status/status_lines.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "cli/grammar/parse.hpp"
-#include "cli/render/status_text.hpp"
 #include "cli/shell/shell.hpp"
+#include "status/status_text.hpp"
 
 namespace duet::cli {
 

@@ -11,14 +11,14 @@
 #include "cli/commands/show.hpp"
 #include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
-#include "cli/render/events.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/render/status_json.hpp"
-#include "cli/render/status_lines.hpp"
 #include "cli/render/status_xml.hpp"
-#include "cli/render/style.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "status/events.hpp"
+#include "status/status_json.hpp"
+#include "status/status_lines.hpp"
+#include "status/style.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

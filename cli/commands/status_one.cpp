@@ -6,11 +6,11 @@
 
 #include "cli/commands/lookup.hpp"
 #include "cli/commands/show.hpp"
-#include "cli/render/events.hpp"
-#include "cli/render/status_json.hpp"
-#include "cli/render/style.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/members.hpp"
+#include "status/events.hpp"
+#include "status/status_json.hpp"
+#include "status/style.hpp"
 
 namespace duet::cli {
 

@@ -17,11 +17,11 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/difference.hpp"
-#include "cli/render/status_json.hpp"
-#include "cli/render/status_parts.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/model/fence_cover.hpp"
+#include "status/status_json.hpp"
+#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

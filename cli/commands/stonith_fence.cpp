@@ -15,13 +15,13 @@
 #include "cli/render/config_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/render/status_json.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/text.hpp"
+#include "status/status_json.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -8,10 +8,10 @@
 #include "cli/commands/device_trial.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
-#include "cli/render/json_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -10,11 +10,11 @@
 
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
-#include "cli/render/status_parts.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
+#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

@@ -31,15 +31,6 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
   return parts;
 }
 
-std::string join(const std::vector<std::string>& parts, std::string_view separator) {
-  std::string text;
-  for (const auto& part : parts) {
-    if (&part != &parts.front()) text += separator;
-    text += part;
-  }
-  return text;
-}
-
 std::string nearest(std::string_view typed, const std::vector<std::string>& candidates) {
   constexpr std::size_t longest_word = 200;  // what is longer is no misspelling, and would only cost time
   if (typed.size() > longest_word) return {};

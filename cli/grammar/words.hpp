@@ -9,11 +9,12 @@
 #include <utility>
 #include <vector>
 
+#include "status/join.hpp"
+
 namespace duet::cli {
 
 /// Parts between separators; no empty parts.
 [[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
-[[nodiscard]] std::string join(const std::vector<std::string>& parts, std::string_view separator);
 
 /// The candidate that was probably meant (core/model/similar.hpp); empty if none is near enough.
 [[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& candidates);

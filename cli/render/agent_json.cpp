@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/render/json_text.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -9,11 +9,11 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/render/config_text.hpp"
-#include "cli/render/time_text.hpp"
 #include "cli/render/xml_writer.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -5,8 +5,8 @@
 #include "cli/commands/arguments.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/constraint_json.hpp"
-#include "cli/render/json_text.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

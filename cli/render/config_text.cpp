@@ -12,6 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/options.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

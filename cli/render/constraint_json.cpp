@@ -3,9 +3,9 @@
 #include "cli/render/constraint_json.hpp"
 
 #include "cli/render/constraint_text.hpp"
-#include "cli/render/json_text.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/text.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/grammar/words.hpp"
-#include "cli/render/json_text.hpp"
 #include "core/base/escape.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

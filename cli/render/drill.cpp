@@ -5,10 +5,10 @@
 #include <fmt/core.h>
 
 #include "cli/grammar/words.hpp"
-#include "cli/render/event_json.hpp"
-#include "cli/render/json_text.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
+#include "status/event_json.hpp"
+#include "status/json_text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/render/json_text.hpp"
-#include "cli/render/time_text.hpp"
+#include "status/json_text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -11,12 +11,12 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/render/status_parts.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
+#include "status/status_parts.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

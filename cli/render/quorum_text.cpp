@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/render/json_text.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/grammar/words.hpp"
-#include "cli/render/json_text.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/render/json_text.hpp"
 #include "core/base/escape.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 

@@ -7,13 +7,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/render/time_text.hpp"
 #include "cli/render/xml_writer.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

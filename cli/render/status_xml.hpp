@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/render/status_model.hpp"
+#include "status/status_model.hpp"
 
 namespace duet::cli {
 

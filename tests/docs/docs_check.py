@@ -14,7 +14,7 @@ import sys
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 FOLDERS = ("core", "platform", "daemon", "agents", "cli", "systemd", "tests", "tools", "docs", "examples", "proto",
-           "cmake", ".ci")
+           "status", "cmake", ".ci")
 # A word in backticks that begins with a folder of ours, or a command line that runs one of our tools.
 PATH = re.compile(r"(?<![\w/.<])((?:" + "|".join(re.escape(name) for name in FOLDERS) + r")/[\w./+-]*[\w+-])")
 SPAN = re.compile(r"`([^`\n]+)`")

@@ -45,7 +45,8 @@ class Modes(unittest.TestCase):
 class Changed(unittest.TestCase):
     def test_a_file_selects_the_tests_of_its_folder(self):
         for path, programs, simulator in [("core/policy/trouble.cpp", ["policy_test"], True),
-                                          ("cli/render/events.cpp", ["cli_test"], False),
+                                          ("cli/render/drill.cpp", ["cli_test"], False),
+                                          ("status/events.cpp", ["cli_test"], False),
                                           ("tests/unit/platform/log/log_test.cpp", ["log_test"], False),
                                           ("proto/state.proto", ["codec_test"], False),
                                           ("tests/sim/main.cpp", ["sim_test"], True)]:

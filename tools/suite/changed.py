@@ -8,7 +8,7 @@ from typing import Iterable, NamedTuple
 
 _PROGRAM = re.compile(r"^duet_test\((\w+) LABEL (?:unit|sim)\b", re.MULTILINE)
 _MIRRORS = {"proto": "tests/unit/core/codec", "tests/golden/cli": "tests/unit/cli",
-            "tests/golden/policy": "tests/unit/core/policy"}
+            "tests/golden/policy": "tests/unit/core/policy", "status": "tests/unit/cli"}
 _SIMULATED = ("core/", "tests/sim/", "tests/checker/")
 
 

@@ -135,7 +135,7 @@ class Borders:
         "qb/": ("platform/loop", "platform/log"),
         "systemd/sd-bus": ("platform/units",),
         "CLI/": ("cli",),
-        "nlohmann/": ("cli", "core/trace", "core/agentapi"),
+        "nlohmann/": ("cli", "status", "core/trace", "core/agentapi"),
         "libvirt/": ("platform/virt",),
         "openssl/ssl.h": ("platform/tls",),
     }

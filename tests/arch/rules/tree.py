@@ -5,7 +5,7 @@ import os
 import pathlib
 import re
 
-PRODUCT = ("core", "platform", "daemon", "agents", "cli")
+PRODUCT = ("core", "platform", "status", "daemon", "agents", "cli")
 CPP = (".cpp", ".hpp")
 SKIPPED = {".git", "build", "__pycache__", ".mypy_cache", ".cache", "corpus"}
 

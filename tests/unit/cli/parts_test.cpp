@@ -9,9 +9,9 @@
 #include "cli/agents/values.hpp"
 #include "cli/commands/arguments.hpp"
 #include "cli/grammar/words.hpp"
-#include "cli/render/time_text.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "status/time_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/waiting.hpp"
 

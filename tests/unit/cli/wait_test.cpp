@@ -2,7 +2,7 @@
 // --wait: what counts as done, as impossible, as under way.
 #include "cli/commands/wait.hpp"
 
-#include "cli/render/status_model.hpp"
+#include "status/status_model.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Status as JSON: snake_case, enumerations in lower case, times RFC 3339, every key always present.
-#include "cli/render/status_json.hpp"
+#include "status/status_json.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/commands/arguments.hpp"
-#include "cli/grammar/words.hpp"
-#include "cli/render/event_json.hpp"
-#include "cli/render/json_text.hpp"
-#include "cli/render/status_lines.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/ascii.hpp"
 #include "core/model/text.hpp"
+#include "status/event_json.hpp"
+#include "status/json_text.hpp"
+#include "status/status_lines.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

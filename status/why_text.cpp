@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Explanations: what is, what should be, what each node says to it, and what ends an obstacle.
-#include "cli/render/why_text.hpp"
+#include "status/why_text.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
-#include "cli/render/status_lines.hpp"
-#include "cli/render/status_parts.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/join.hpp"
+#include "status/status_lines.hpp"
+#include "status/status_parts.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

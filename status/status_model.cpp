@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // From a view to the status: puts the parts together.
-#include "cli/render/status_model.hpp"
+#include "status/status_model.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/render/status_parts.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/plan.hpp"
+#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

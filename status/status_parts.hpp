@@ -2,7 +2,7 @@
 // Parts that status_model() is put together from. Pure.
 #pragma once
 
-#include "cli/render/status_model.hpp"
+#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/render/status_model.hpp"
+#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/render/status_text.hpp"
+#include "status/status_text.hpp"
 
 namespace duet::cli {
 

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
-#include "cli/render/status_parts.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
+#include "status/join.hpp"
+#include "status/status_parts.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lines of the status: states, failed actions, fencing events, daemons.
-#include "cli/render/status_lines.hpp"
+#include "status/status_lines.hpp"
 
 #include <fmt/core.h>
 
-#include "cli/commands/arguments.hpp"
-#include "cli/grammar/words.hpp"
-#include "cli/render/style.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
+#include "status/join.hpp"
+#include "status/style.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

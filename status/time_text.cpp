@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Times without locale: names of days and months are fixed English, as in the originals.
-#include "cli/render/time_text.hpp"
+#include "status/time_text.hpp"
 
 #include <fmt/core.h>
 
 #include <array>
 #include <ctime>
 #include <string_view>
+
+#include "core/base/duration_text.hpp"
 
 namespace duet::cli {
 
@@ -71,6 +73,11 @@ std::string age_text(std::int64_t ms) {
 std::string seconds_text(std::int64_t ms) {
   const std::int64_t value = ms < 0 ? 0 : ms;
   return fmt::format("{}.{:03}s", value / 1000, value % 1000);
+}
+
+std::string operation_time(Duration duration) {
+  if (duration % Duration{1s} == Duration{0}) return fmt::format("{}s", duration / 1s);
+  return format_duration(duration);
 }
 
 }  // namespace duet::cli

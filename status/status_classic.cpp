@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
-#include "cli/render/status_lines.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/text.hpp"
+#include "status/join.hpp"
+#include "status/status_lines.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

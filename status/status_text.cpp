@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Our default layout: sections and line grammar of Pacemaker 2.1, because eyes and grep know them.
-#include "cli/render/status_text.hpp"
+#include "status/status_text.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
-#include "cli/render/status_lines.hpp"
-#include "cli/render/style.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/text.hpp"
+#include "status/join.hpp"
+#include "status/status_lines.hpp"
+#include "status/style.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

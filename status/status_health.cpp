@@ -5,14 +5,14 @@
 
 #include <algorithm>
 
-#include "cli/render/status_parts.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/status_parts.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

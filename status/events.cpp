@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lines and JSON of events; which of them belong to the last fail-over.
-#include "cli/render/events.hpp"
+#include "status/events.hpp"
 
 #include <fmt/core.h>
 
@@ -8,11 +8,11 @@
 #include <map>
 #include <utility>
 
-#include "cli/render/event_json.hpp"
-#include "cli/render/json_text.hpp"
-#include "cli/render/time_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/message/ipc_compat.hpp"
+#include "status/event_json.hpp"
+#include "status/json_text.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 

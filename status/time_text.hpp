@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/time.hpp"
+
 namespace duet::cli {
 
 /// "2026-11-22T15:04:46+01:00", in the time zone of the caller; "-" for 0, which stands for "not known".
@@ -19,5 +21,7 @@ namespace duet::cli {
 [[nodiscard]] std::string age_text(std::int64_t ms);
 /// Seconds with milliseconds: "1.001s".
 [[nodiscard]] std::string seconds_text(std::int64_t ms);
+/// "60s", "500ms": as administrators write intervals and time-outs, never "1min".
+[[nodiscard]] std::string operation_time(Duration duration);
 
 }  // namespace duet::cli

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The only place that says how JSON is written.
-#include "cli/render/json_text.hpp"
+#include "status/json_text.hpp"
 
 #include <nlohmann/json.hpp>
 

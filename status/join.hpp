@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// A list of words as one text.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace duet::cli {
+
+[[nodiscard]] inline std::string join(const std::vector<std::string>& parts, std::string_view separator) {
+  std::string text;
+  for (const auto& part : parts) {
+    if (&part != &parts.front()) text += separator;
+    text += part;
+  }
+  return text;
+}
+
+}  // namespace duet::cli
