@@ -28,7 +28,8 @@ Result<void> Daemon::open(const DuetdOptions& options) {
     if (!opened) return tl::unexpected{opened.error()};
     trace.emplace(std::move(*opened));
   }
-  auto listener = options.socket.empty() ? ipc::listen_from_systemd() : ipc::listen_on_path(options.socket, 0660);
+  auto listener =
+      options.socket.empty() ? ipc::listen_from_systemd("duetd") : ipc::listen_on_path(options.socket, 0660);
   if (!listener) return tl::unexpected{listener.error()};
   auto store = Store::open(*loop_, options.state_directory,
                            [this](std::uint64_t token, const std::string& error) { driver_->persisted(token, error); });
@@ -38,13 +39,29 @@ Result<void> Daemon::open(const DuetdOptions& options) {
       Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) { ipc_->answer(client, reply); },
                        [this] {
                          ipc_->changed();
+                         if (readers_) readers_->changed();
                          notifier_.status(driver_->status());
                        },
                        [this](const std::string& reason, int status) { ended(reason, status); }});
-  auto ipc = IpcService::create(*loop_, std::move(*listener), *driver_);
+  auto ipc = IpcService::create(*loop_, std::move(*listener), *driver_, Role::admin);
   if (!ipc) return tl::unexpected{ipc.error()};
   ipc_ = std::move(*ipc);
+  // Monitoring is no reason to keep a node out of its cluster.
+  if (const auto done = admit_readers(options); !done) {
+    log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
+  }
   driver_->start(std::move(*store));
+  return {};
+}
+
+Result<void> Daemon::admit_readers(const DuetdOptions& options) {
+  if (options.read_socket.empty() && !options.socket.empty()) return {};  // not started by systemd
+  auto listener = options.read_socket.empty() ? ipc::listen_from_systemd("duetd-read")
+                                              : ipc::listen_on_path(options.read_socket, 0660);
+  if (!listener) return tl::unexpected{listener.error()};
+  auto readers = IpcService::create(*loop_, std::move(*listener), *driver_, Role::reader);
+  if (!readers) return tl::unexpected{readers.error()};
+  readers_ = std::move(*readers);
   return {};
 }
 

@@ -31,6 +31,7 @@ class Daemon {
  private:
   explicit Daemon(std::unique_ptr<Loop> loop) : loop_{std::move(loop)}, notifier_{*loop_} {}
   Result<void> open(const DuetdOptions& options);
+  Result<void> admit_readers(const DuetdOptions& options);
   Result<void> watch_signals();
   void terminate();
   /// Ends at once, like a crash in good order: the next duetd takes up what runs. An upgrade needs that.
@@ -41,6 +42,7 @@ class Daemon {
   Notifier notifier_;
   std::unique_ptr<Driver> driver_;
   std::unique_ptr<IpcService> ipc_;
+  std::unique_ptr<IpcService> readers_;  ///< null without a socket for them
   std::vector<SignalWatch> signals_;
   bool terminating_ = false;
   int status_ = 0;

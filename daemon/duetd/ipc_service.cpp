@@ -11,6 +11,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/ipc_codec.hpp"
+#include "daemon/duetd/reader_view.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 #include "platform/service/user_names.hpp"
@@ -19,26 +20,39 @@ namespace duet {
 namespace {
 
 constexpr const char* admin_group = "haclient";
+constexpr const char* reader_group = "duet-read";
+/// Readers have connections of their own, so they cannot use up those of the administrators.
+constexpr ipc::ServerOptions reader_bounds{.connections = 16, .connections_per_uid = 4, .unanswered = 2};
 /// Longest wait for a change (core/message/ipc.hpp).
 constexpr std::uint32_t longest_wait_ms = 30'000;
 constexpr std::uint32_t largest_history = 100;
 
 }  // namespace
 
-Role IpcService::role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group_id) {
+Role IpcService::role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group_id,
+                         gid_t reader_group_id) {
   if (peer.uid == 0 || peer.uid == own_user) return Role::admin;
   if (admin_group_id != static_cast<gid_t>(-1) && peer.in_group(admin_group_id)) return Role::admin;
+  if (reader_group_id != static_cast<gid_t>(-1) && peer.in_group(reader_group_id)) return Role::reader;
   return Role::none;
 }
 
-IpcService::IpcService(Loop& loop, Driver& driver)
-    : loop_{loop}, driver_{driver}, admin_group_{group_id(admin_group)} {}
+IpcService::IpcService(Loop& loop, Driver& driver, Role role)
+    : loop_{loop},
+      driver_{driver},
+      role_{role},
+      admin_group_{group_id(admin_group)},
+      reader_group_{group_id(reader_group)} {}
 
-Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd listener, Driver& driver) {
-  std::unique_ptr<IpcService> service{new IpcService{loop, driver}};
+ClusterView IpcService::view() const {
+  return role_ == Role::admin ? driver_.view() : reader_view(driver_.view());
+}
+
+Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd listener, Driver& driver, Role role) {
+  std::unique_ptr<IpcService> service{new IpcService{loop, driver, role}};
   IpcService* const self = service.get();
   auto server = ipc::Server::create(
-      loop, std::move(listener), ipc::ServerOptions{},
+      loop, std::move(listener), role == Role::admin ? ipc::ServerOptions{} : reader_bounds,
       {[self](ipc::ConnectionId connection, const ipc::PeerCredentials& peer) { return self->admit(connection, peer); },
        [self](ipc::ConnectionId connection, const Bytes& bytes) { self->frame(connection, bytes); },
        [self](ipc::ConnectionId connection, const std::string&) { self->forget(connection); }});
@@ -48,16 +62,12 @@ Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd list
 }
 
 std::size_t IpcService::admit(ipc::ConnectionId, const ipc::PeerCredentials& peer) {
-  switch (role_of(peer, geteuid(), admin_group_)) {
-    case Role::admin:
-      return limits::ipc_frame_admin;
-    case Role::reader:
-      return limits::ipc_frame_reader;
-    case Role::none:
-      break;
+  const bool admin = role_ == Role::admin;
+  if (role_of(peer, geteuid(), admin_group_, reader_group_) >= role_) {
+    return admin ? limits::ipc_frame_admin : limits::ipc_frame_reader;
   }
-  log::write(log::Level::notice,
-             fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid, admin_group));
+  log::write(log::Level::notice, fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid,
+                                             admin ? admin_group : reader_group));
   return 0;
 }
 
@@ -65,18 +75,24 @@ void IpcService::frame(ipc::ConnectionId connection, const Bytes& bytes) {
   auto request = decode_ipc_request(bytes);
   if (!request) return refuse({connection, ipc_request_number(bytes)}, request.error());
   const Caller caller{connection, request->number};
+  const bool reads =
+      std::holds_alternative<GetCluster>(request->body) || std::holds_alternative<GetEvents>(request->body);
+  if (role_ != Role::admin && !reads) {
+    return refuse(caller, {Errc::not_permitted, "the request", "is not one for the status or the events",
+                           "use /run/duet/duetd.sock as root or as a member of haclient"});
+  }
   std::visit([&](auto& body) { serve(caller, std::move(body)); }, request->body);
 }
 
 void IpcService::serve(Caller caller, const GetCluster& request) {
   const std::uint32_t wait_ms = std::min(request.wait_ms, longest_wait_ms);
   if (request.newer_than == 0 || driver_.generation() > request.newer_than || wait_ms == 0) {
-    return reply(caller, driver_.view());
+    return reply(caller, view());
   }
   const std::uint64_t id = next_++;
   auto limit = std::make_unique<Timer>(loop_, [this, id, caller] {
     waiting_.erase(id);
-    reply(caller, driver_.view());
+    reply(caller, view());
   });
   limit->arm_in(std::chrono::milliseconds{wait_ms});
   waiting_.emplace(id, Waiting{caller, request.newer_than, std::move(limit)});
@@ -155,7 +171,7 @@ void IpcService::answer_waiting() {
     ready.push_back(waiting.second.caller);
     return true;
   });
-  for (const Caller& caller : ready) reply(caller, driver_.view());
+  for (const Caller& caller : ready) reply(caller, view());
 }
 
 }  // namespace duet

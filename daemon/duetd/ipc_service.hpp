@@ -15,8 +15,8 @@ namespace duet {
 
 class IpcService {
  public:
-  /// Serves on `listener`. Error: Errc::backend.
-  static Result<std::unique_ptr<IpcService>> create(Loop& loop, UniqueFd listener, Driver& driver);
+  /// Serves on `listener` the clients that have at least `role`, and gives none of them more. Error: Errc::backend.
+  static Result<std::unique_ptr<IpcService>> create(Loop& loop, UniqueFd listener, Driver& driver, Role role);
   IpcService(const IpcService&) = delete;
   IpcService& operator=(const IpcService&) = delete;
 
@@ -26,7 +26,9 @@ class IpcService {
   void changed();
 
   /// By the kernel's credentials: root, the service's own user and the members of haclient are administrators.
-  [[nodiscard]] static Role role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group);
+  /// The members of duet-read are readers.
+  [[nodiscard]] static Role role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group,
+                                    gid_t reader_group = static_cast<gid_t>(-1));
 
  private:
   struct Caller {
@@ -43,7 +45,8 @@ class IpcService {
     std::uint64_t newer_than = 0;
     std::unique_ptr<Timer> limit;
   };
-  IpcService(Loop& loop, Driver& driver);
+  IpcService(Loop& loop, Driver& driver, Role role);
+  [[nodiscard]] ClusterView view() const;
   std::size_t admit(ipc::ConnectionId connection, const ipc::PeerCredentials& peer);
   void frame(ipc::ConnectionId connection, const Bytes& bytes);
   void serve(Caller caller, const GetCluster& request);
@@ -57,7 +60,9 @@ class IpcService {
 
   Loop& loop_;
   Driver& driver_;
+  Role role_;
   gid_t admin_group_;
+  gid_t reader_group_;
   std::unique_ptr<ipc::Server> server_;
   std::map<std::uint64_t, Asked> asked_;      ///< by the number that the core knows the request by
   std::map<std::uint64_t, Waiting> waiting_;  ///< for a change

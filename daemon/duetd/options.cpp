@@ -9,17 +9,18 @@
 namespace duet {
 namespace {
 
-enum Option : int { state_dir = 256, trace, socket_path, exec_socket, version };
+enum Option : int { state_dir = 256, trace, socket_path, read_socket, exec_socket, version };
 
-constexpr std::array<option, 9> long_options{{{"foreground", no_argument, nullptr, 'f'},
-                                              {"debug", no_argument, nullptr, 'd'},
-                                              {"help", no_argument, nullptr, 'h'},
-                                              {"version", no_argument, nullptr, Option::version},
-                                              {"state-dir", required_argument, nullptr, Option::state_dir},
-                                              {"trace", required_argument, nullptr, Option::trace},
-                                              {"socket", required_argument, nullptr, Option::socket_path},
-                                              {"exec-socket", required_argument, nullptr, Option::exec_socket},
-                                              {nullptr, 0, nullptr, 0}}};
+constexpr std::array<option, 10> long_options{{{"foreground", no_argument, nullptr, 'f'},
+                                               {"debug", no_argument, nullptr, 'd'},
+                                               {"help", no_argument, nullptr, 'h'},
+                                               {"version", no_argument, nullptr, Option::version},
+                                               {"state-dir", required_argument, nullptr, Option::state_dir},
+                                               {"trace", required_argument, nullptr, Option::trace},
+                                               {"socket", required_argument, nullptr, Option::socket_path},
+                                               {"read-socket", required_argument, nullptr, Option::read_socket},
+                                               {"exec-socket", required_argument, nullptr, Option::exec_socket},
+                                               {nullptr, 0, nullptr, 0}}};
 
 }  // namespace
 
@@ -52,6 +53,9 @@ Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
       case Option::socket_path:
         options.socket = optarg;
         break;
+      case Option::read_socket:
+        options.read_socket = optarg;
+        break;
       case Option::exec_socket:
         options.exec_socket = optarg;
         break;
@@ -72,6 +76,7 @@ const char* duetd_help() {
          "      --state-dir DIR   where the node keeps its state (/var/lib/duet)\n"
          "      --trace FILE      append decisions and actions to FILE as JSON lines (for tests)\n"
          "      --socket PATH     listen on PATH instead of the socket passed by systemd\n"
+         "      --read-socket P   the same for the read-only socket\n"
          "      --exec-socket P   where duet-execd listens (/run/duet/execd.sock)\n"
          "  -h, --help            show this help\n"
          "      --version         show the version\n"

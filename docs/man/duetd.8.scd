@@ -49,6 +49,9 @@ Set options for the service in *DUETD_OPTIONS* in _/etc/default/duetd_.
 *--socket* _PATH_
 	Listen on this socket instead of the one that systemd passes.
 
+*--read-socket* _PATH_
+	The same for the read-only socket.
+
 *--exec-socket* _PATH_
 	Socket of duet-execd. Default: _/run/duet/execd.sock_.
 
@@ -92,6 +95,10 @@ _/var/lib/duet_
 
 _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
+
+_/run/duet/duetd-read.sock_
+	Read-only socket for daemons that report the status and the events. Owner root, group duet-read, mode 0660. It
+	accepts no change and reveals neither secrets nor the parameters of resources. Exists only while duetd is running.
 
 _/etc/corosync/corosync.conf_
 	The names and addresses of the two nodes, and the cluster name.

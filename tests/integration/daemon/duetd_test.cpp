@@ -33,6 +33,7 @@ namespace fs = std::filesystem;
 const std::string state_directory = "/run/duet-test/state";
 const std::string log_file = "/run/duet-test/duetd.log";
 const std::string request_socket = "/run/duet-test/duetd.sock";
+const std::string read_socket = "/run/duet-test/duetd-read.sock";
 const std::string exec_socket = "/run/duet-test/execd.sock";
 
 /// A child process, killed at the end.
@@ -74,6 +75,7 @@ int run_duetd() noexcept {
   DuetdOptions options;
   options.state_directory = state_directory;
   options.socket = request_socket;
+  options.read_socket = read_socket;
   options.exec_socket = exec_socket;
   const int output = open(log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   dup2(output, 2);
@@ -136,10 +138,10 @@ struct Node {
   }
 };
 
-ipc::Client connect() {
+ipc::Client connect(const std::string& path = request_socket) {
   const Instant end = boot_now() + patience;
   for (;;) {
-    auto client = ipc::Client::connect(request_socket, {0});
+    auto client = ipc::Client::connect(path, {0});
     if (client) return std::move(*client);
     if (boot_now() > end) FAIL(client.error().what + ": " + client.error().why);
     usleep(20'000);
@@ -207,6 +209,24 @@ TEST_CASE("duetd: answers before corosync is there, and says what it waits for",
   REQUIRE(std::holds_alternative<AdminReply>(refused.body));
   CHECK(std::get<AdminReply>(refused.body).error->code == Errc::not_running);
   CHECK(node.duetd->stop(SIGTERM) == 0);
+}
+
+TEST_CASE("duetd: the read-only socket follows changes and refuses all else, even to root", "[duetd][V4]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  ipc::Client reader = connect(read_socket);
+  const ClusterView joined = view_when(reader, is_joined, 30'000);
+  REQUIRE(is_joined(joined));
+  CHECK(joined.committed.hash.empty());
+  CHECK(std::holds_alternative<EventsReply>(ask(reader, encode(IpcRequest{1, GetEvents{}})).body));
+  AdminRequest change;
+  change.command = "resource cleanup";
+  change.body = CleanupResource{};
+  for (const IpcRequestBody& body : {IpcRequestBody{change}, IpcRequestBody{GetHistory{}}}) {
+    const IpcReply refused = ask(reader, encode(IpcRequest{2, body}));
+    REQUIRE(std::holds_alternative<AdminReply>(refused.body));
+    CHECK(std::get<AdminReply>(refused.body).error->code == Errc::not_permitted);
+  }
 }
 
 TEST_CASE("duetd: before corosync is there it answers with the stored configuration", "[duetd]") {

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// See reader_view.hpp.
+#include "daemon/duetd/reader_view.hpp"
+
+#include "core/agentapi/secrets.hpp"
+
+namespace duet {
+
+ClusterView reader_view(ClusterView view) {
+  for (Primitive& primitive : view.effective.primitives) primitive.parameters.clear();
+  // The other parameters say which nodes a device can fence.
+  const auto secret = [](const auto& attribute) { return is_secret(attribute.first); };
+  for (FenceDevice& device : view.effective.devices) std::erase_if(device.parameters, secret);
+  for (Node& node : view.effective.nodes) std::erase_if(node.attributes, secret);
+  for (auto& [id, device] : view.state.devices) {
+    for (auto& [node, seen] : device.seen) seen.fingerprint = 0;
+  }
+  view.committed.config = view.effective;  // equal ones are sent once
+  view.committed.hash.clear();
+  view.committed.previous_hash.clear();
+  if (view.committed.unconfirmed) view.committed.unconfirmed->before = {};
+  view.state.prepared.reset();
+  for (AdminRequest& request : view.overrides) request.body = std::vector<ConfigEdit>{};
+  return view;
+}
+
+}  // namespace duet
