@@ -34,6 +34,8 @@ duet_library(cli LAYER 7
           status
   LINKS fmt::fmt nlohmann_json::nlohmann_json)
 target_compile_definitions(duet_cli PRIVATE DUET_VERSION="${PROJECT_VERSION}")
+# Its alias Json is another type than that of the files in render/, so it cannot share a batch with them.
+set_source_files_properties(shell/config_json_reader.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Shells get their completion as a file, and from `duet completion`.
 file(READ completion/duet.bash DUET_COMPLETION_BASH)
