@@ -29,7 +29,7 @@ duet_library(cli LAYER 7
     shell/connection.cpp shell/failure.cpp shell/failure_json.cpp shell/file_connection.cpp shell/files.cpp
     shell/http_probe.cpp shell/interrupt.cpp shell/kept_drills.cpp shell/remote_connection.cpp shell/key_file.cpp
     shell/secret_parameters.cpp shell/setup_connection.cpp shell/shell.cpp shell/stream.cpp shell/subprocess.cpp
-    shell/json_input.cpp
+    shell/json_input.cpp commands/watch.cpp shell/screen.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
           status
   LINKS fmt::fmt nlohmann_json::nlohmann_json)

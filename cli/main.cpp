@@ -137,6 +137,7 @@ Machine make_machine(const AgentPaths& paths) {
   machine.run = run_program;
   machine.unix_ms = [] { return wall_now().unix_ms; };
   machine.probe = http_probe;
+  machine.screen = [] { return variable("TERM") == "dumb" ? nullptr : open_screen(STDIN_FILENO, STDOUT_FILENO); };
   machine.state_directory = "/var/lib/duet";
   return machine;
 }

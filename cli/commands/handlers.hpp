@@ -49,6 +49,8 @@ HandlerType status, status_resources, status_nodes, status_cluster, status_group
     status_corosync, cluster_status;
 // events.cpp
 HandlerType events;
+// watch.cpp
+HandlerType watch_command;
 // doctor.cpp
 HandlerType doctor_command;
 // explain.cpp

@@ -65,7 +65,6 @@ constexpr std::array later_ones{
     later("alert", "Alerts."),
     later("tag", "Tags."),
     later("acl", "Roles.", "root and members of the group haclient can administer the cluster"),
-    later("watch", "Full screen view.", "duet status -w"),
     later("import", "Import a configuration."),
     later("resource clone", "Clones."),
     later("resource promotable", "Promotable clones."),

@@ -129,6 +129,16 @@ constexpr std::array status_table{
             .json = true,
             .max_args = 0,
             .run = events},
+    Command{.words = "watch",
+            .synopsis = "[--full] [--hide-inactive]",
+            .summary = "Show the live status and the latest events on the whole terminal.",
+            .options = "full hide-inactive",
+            .examples = "watch | q quits; the arrow keys, PgUp and PgDn scroll\n"
+                        "watch --full | with node ids, fail counts and fencing history",
+            .exits = "0 ended by q or Ctrl-C   64 no terminal",
+            .see = "duet status -w, duet events -f, man duet-webd",
+            .max_args = 0,
+            .run = watch_command},
     Command{.words = "simulate",
             .synopsis = "[--down=NODE] [--down-link=N|all] [--fence-host-down[=DEVICE]] [--fail=ID@NODE] "
                         "[--standby=NODE] [-f FILE] [--at=N]",

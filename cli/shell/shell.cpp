@@ -79,7 +79,8 @@ void Shell::fail(const Failure& failure) {
 Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& options) {
   const std::string what = debug ? request_text(body) : "";
   const Instant begin = machine_.now();
-  auto reply = connection_->call(std::move(body), options);
+  auto reply =
+      connection_->call(std::move(body), {options.timeout ? options.timeout : answer_within, options.progress});
   if (debug) {
     err_.write(fmt::format("debug: {}: {} after {} ms\n", what, reply ? "answered" : reply.error().what,
                            (machine_.now() - begin) / 1ms));

@@ -12,6 +12,7 @@
 
 #include "cli/shell/failure.hpp"
 #include "cli/shell/probe.hpp"
+#include "cli/shell/screen.hpp"
 #include "cli/shell/setup.hpp"
 #include "cli/shell/subprocess.hpp"
 #include "core/message/ipc.hpp"
@@ -82,6 +83,8 @@ struct Machine {
   /// See http_probe().
   std::function<Outcome<std::unique_ptr<Probe>>(const std::string& url)> probe;
   std::string state_directory = {};  ///< of Duet on this machine
+  /// The whole terminal; null if there is none.
+  std::function<std::unique_ptr<Screen>()> screen = {};
 };
 
 class AgentCatalog;
@@ -143,6 +146,7 @@ class Shell {
   bool yes = false;
   bool force = false;
   std::optional<Duration> confirm_within;  ///< changes of the configuration are taken back after this
+  std::optional<Duration> answer_within;   ///< for duetd's answers; absent: --request-timeout
 
  private:
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& options = {});

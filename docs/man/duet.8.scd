@@ -73,6 +73,11 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 *duet why-not* _ID_ _NODE_
 	Explain why a resource is not running on a node and how to remove each blocker.
 
+*duet watch* [--full] [--hide-inactive]
+	Show the live status and the latest events on the whole terminal. The arrow keys, PgUp, PgDn, Home and End scroll;
+	*q* quits. If duetd stops or hangs, the last status stays on the screen, marked STALE, until duetd answers again.
+	Without a terminal, use *duet status -w*. *duet-webd*(8) shows the same in a browser.
+
 *duet events* [-f] [-n _N_] [--since=_T_] [--until=_T_] [--resource=_ID_] [--node=_NODE_] [--kind=_K_]
 	Without options, show the last failover step by step: when a node was lost, how it was fenced, which resources
 	started, and how long the service took to recover. Times are measured from the moment when corosync stopped
@@ -942,4 +947,4 @@ _/usr/share/duet/schema/_
 
 # SEE ALSO
 
-*duet-options*(7), *duetd*(8), *duet-admind*(8), *duet-execd*(8), *IPaddr2*(7), *corosync*(8)
+*duet-options*(7), *duetd*(8), *duet-admind*(8), *duet-execd*(8), *duet-webd*(8), *IPaddr2*(7), *corosync*(8)

@@ -733,9 +733,9 @@ TEST_CASE("what is guessed for an agent is like its type, not like its standard"
 
 TEST_CASE("what comes later says what serves until then", "[cli][E25]") {
   FakeDaemon daemon;
-  const auto watch = duet(daemon, "watch");
-  CHECK(watch.code == 64);
-  CHECK_THAT(watch.err, Catch::Contains("Fix:  duet status -w\n"));
+  const auto edit = duet(daemon, "cluster edit");
+  CHECK(edit.code == 64);
+  CHECK_THAT(edit.err, Catch::Contains("Fix:  duet resource update, "));
   CHECK_THAT(duet(daemon, "acl").err, Catch::Contains("haclient"));
   CHECK_THAT(duet(daemon, "dr").err, Catch::Contains("Why:  duet manages a single cluster of two nodes\n"));
 }

@@ -244,6 +244,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   };
   machine.sleep = [&now](Duration time) { now = now + time; };
   machine.state_directory = call.state_directory;
+  machine.screen = call.screen;
   machine.unix_ms = [] { return std::int64_t{1'795'356'286'120}; };
   return machine;
 }

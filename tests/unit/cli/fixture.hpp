@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/shell/screen.hpp"
 #include "core/message/ipc.hpp"
 #include "core/message/setup.hpp"
 
@@ -69,6 +70,7 @@ struct Call {
   std::string state_directory = {};
   /// What a fence agent answers, by the parameters that it gets; absent: "on".
   std::function<std::pair<int, std::string>(const std::map<std::string, std::string>&)> device = {};
+  std::function<std::unique_ptr<Screen>()> screen = {};  ///< absent: there is no terminal
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

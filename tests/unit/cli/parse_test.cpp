@@ -363,15 +363,8 @@ TEST_CASE("table: every command has a summary, and each example of it parses", "
 }
 
 TEST_CASE("grammar: only what is meant for later, or never, answers that it is not there", "[cli][grammar]") {
-  const std::set<std::string_view> later{"alert",
-                                         "tag",
-                                         "acl",
-                                         "watch",
-                                         "import",
-                                         "stonith sbd",
-                                         "cluster cib-push",
-                                         "cluster edit",
-                                         "cluster cib-upgrade"};
+  const std::set<std::string_view> later{
+      "alert", "tag", "acl", "import", "stonith sbd", "cluster cib-push", "cluster edit", "cluster cib-upgrade"};
   const std::set<std::string_view> never{"resource clone",
                                          "resource unclone",
                                          "resource promotable",

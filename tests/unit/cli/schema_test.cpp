@@ -56,7 +56,8 @@ TEST_CASE("schema: every command that shows something does so in JSON, as docs/s
   for (const auto& part : command_table()) {
     for (const Command& command : part) {
       if (command.kind == Kind::later || command.words.starts_with("__")) continue;
-      if (command.kind == Kind::read && !command.json) CHECK(command.words == "completion");  // a script is no data
+      const bool is_data = command.words != "completion" && command.words != "watch";  // a script, a screen
+      if (command.kind == Kind::read) CHECK((command.json || !is_data));
       if (command.json) check(line_of(command, fence_key.path(), report.path()), std::string{command.words});
     }
   }
