@@ -39,7 +39,7 @@ add_subdirectory(systemd)
 add_subdirectory(docs/man)
 
 install(DIRECTORY examples/haproxy-pair DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
-install(FILES docs/limitations.md docs/operating.md DESTINATION share/doc/duet)
+install(FILES docs/limitations.md docs/monitoring.md docs/operating.md DESTINATION share/doc/duet)
 
 if(BUILD_TESTING)
   add_subdirectory(tests)

@@ -2,5 +2,6 @@
 # daemon: the long-running programs.
 add_subdirectory(execd)
 add_subdirectory(duetd)
+add_subdirectory(webd)
 add_subdirectory(virtd)
 add_subdirectory(admind)

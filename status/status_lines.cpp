@@ -77,6 +77,12 @@ bool is_device(const ItemStatus& item) {
   return item.agent.starts_with("stonith:");
 }
 
+std::string pacemaker_role(const ItemStatus& item) {
+  if (item.role == "Starting") return "Stopped";
+  if (item.role == "Stopping" || item.role == "FAILED") return "Started";
+  return item.role == "UNKNOWN" ? "Unknown" : item.role;
+}
+
 std::string item_state_text(const ItemStatus& item, bool color) {
   std::string text = styled(item.role, color);
   if (item.nodes.size() == 1) text += " " + item.nodes.front();

@@ -7,6 +7,7 @@
 #include "cli/commands/known_config.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/render/config_text.hpp"
+#include "status/daemon_lines.hpp"
 
 namespace duet::cli {
 
@@ -88,12 +89,7 @@ void keep_only(StatusModel& model, const std::vector<std::string>& ids, const st
 }
 
 std::vector<DaemonLine> daemon_lines(Shell& shell, const StatusModel& model) {
-  const auto& enabled = shell.machine().unit_enabled;
-  const bool admind = shell.machine().unit_active("duet-admind.service");
-  return {{"corosync", model.corosync_active, enabled("corosync.service")},
-          {"duetd", true, enabled("duetd.service") || enabled("duetd.socket")},
-          {"duet-execd", model.executor_active, enabled("duet-execd.service") || enabled("duet-execd.socket")},
-          {"duet-admind", admind, enabled("duet-admind.service") || enabled("duet-admind.socket")}};
+  return daemon_lines(model, shell.machine().unit_enabled, shell.machine().unit_active);
 }
 
 }  // namespace duet::cli

@@ -13,6 +13,7 @@
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
+#include "status/status_lines.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -94,19 +95,12 @@ void add_nodes(const StatusModel& model, XmlWriter& out) {
   out.close();
 }
 
-/// The roles that Pacemaker has; what is on its way is where it was, with `pending`.
-std::string role_of(const ItemStatus& item) {
-  if (item.role == "Starting") return "Stopped";
-  if (item.role == "Stopping" || item.role == "FAILED") return "Started";
-  return item.role == "UNKNOWN" ? "Unknown" : item.role;
-}
-
 void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) {
   const bool under_way = item.role == "Starting" || item.role == "Stopping";
   const bool maintenance = std::find(item.flags.begin(), item.flags.end(), "maintenance") != item.flags.end();
-  XmlAttributes attributes{{"id", item.id}, {"resource_agent", item.agent}, {"role", role_of(item)}};
+  XmlAttributes attributes{{"id", item.id}, {"resource_agent", item.agent}, {"role", pacemaker_role(item)}};
   if (item.disabled) attributes.emplace_back("target_role", "Stopped");
-  const XmlAttributes rest{{"active", yes(role_of(item) == "Started")},
+  const XmlAttributes rest{{"active", yes(pacemaker_role(item) == "Started")},
                            {"orphaned", "false"},
                            {"blocked", yes(item.blocked)},
                            {"maintenance", yes(maintenance)},

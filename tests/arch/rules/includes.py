@@ -135,7 +135,8 @@ class Borders:
         "qb/": ("platform/loop", "platform/log"),
         "systemd/sd-bus": ("platform/units",),
         "CLI/": ("cli",),
-        "nlohmann/": ("cli", "status", "core/trace", "core/agentapi"),
+        "nlohmann/": ("cli", "status", "daemon/webd", "core/trace", "core/agentapi"),
+        "microhttpd.h": ("platform/http",),
         "libvirt/": ("platform/virt",),
         "openssl/ssl.h": ("platform/tls",),
     }
