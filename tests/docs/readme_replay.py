@@ -15,6 +15,7 @@ import shlex
 import subprocess
 import sys
 import time
+import urllib.request
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(ROOT, "tests", "e2e"))
@@ -160,6 +161,11 @@ class Replay:
         if took > SECOND_UP:
             raise Mismatch(f"the second up took {took:.1f} s, at most {SECOND_UP:.0f} s")
         self.must("url", shows="http://10.77.0.100/")
+        pages = re.findall(r"^Status page of (\w+): (\S+)$", self.demo(["url"])[1], re.MULTILINE)
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        served = [f'id="from">{name}<' in opener.open(address, timeout=20).read().decode() for name, address in pages]
+        if served != [True, True]:
+            raise Mismatch(f"not the status pages of both nodes: {pages}")
         # Each only for a moment, well below corosync's token: nobody is fenced.
         boot = self.demo(["exec", "server4", "--", "cat", "/proc/1/stat"])[1]
         for harm, remedy in (("unplug", "plug"), ("freeze", "thaw")):

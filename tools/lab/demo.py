@@ -5,7 +5,7 @@ import os
 import subprocess
 from concurrent.futures import ThreadPoolExecutor, wait
 
-from . import build, example, fencehost, packages, procs, rootfs
+from . import build, example, fencehost, packages, procs, rootfs, web
 from .lab import Lab, LabError, Progress
 from .settings import VIP
 
@@ -49,6 +49,10 @@ def up(lab, build_dir):
     server1 = lab.node("server1")
     with progress.step("duetd: both nodes online"):
         procs.wait_until(lambda: "Online: [ server1 server4 ]" in status(server1), 40, "both nodes online", 0.2)
+    with progress.step("the status page: systemctl enable --now duet-webd"):
+        web.enable(lab)
+        for name in lab.nodes:
+            web.publish(lab, name)
     with progress.step("the nodes get to know each other: duet token, duet cluster auth"):
         if server1.run(["duet", "pcsd", "status"], check=False).returncode != 0:
             code = lab.node("server4").run(["duet", "token"]).stdout.strip()
@@ -69,8 +73,15 @@ def up(lab, build_dir):
     print(f"{URL} says: {page}")
     print("\nThe address lives in a network namespace; ask it with:  "
           f"sudo nsenter --net=/run/netns/{lab.settings.netns} curl {URL}")
+    print_pages(lab)
     print("Next: tools/demo crash server1, tools/demo status, tools/demo exec server4 -- duet status, tools/demo down")
     return 0
+
+
+def print_pages(lab):
+    """Where a browser on this machine finds each node's status page."""
+    for name, address in web.published(lab).items():
+        print(f"Status page of {name}: {address}")
 
 
 def fetch(lab):
@@ -117,6 +128,7 @@ def do_url(lab, _):
     """`url`"""
     print(URL)
     print(f"nsenter --net=/run/netns/{lab.settings.netns} curl {URL}")
+    print_pages(lab)
     return 0
 
 
