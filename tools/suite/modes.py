@@ -131,7 +131,7 @@ _COMPILE = ("build", "test")
 _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),
-    "full": Mode(_full, _EVERYTHING, True),
+    "full": Mode(_full, (*_EVERYTHING, "monitoring"), True),
     "quick": Mode(_quick, _EVERYTHING, True),
     "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
     "changed": Mode(_changed, _COMPILE, False),
