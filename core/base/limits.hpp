@@ -25,7 +25,9 @@ inline constexpr std::size_t agent_output = 64 * 1024;            ///< protocol.
 inline constexpr std::size_t agent_output_large = 1024 * 1024;    ///< meta-data and list, protocol.md 9
 inline constexpr std::size_t failure_history = 200;               ///< failed actions kept; the oldest go first
 inline constexpr std::size_t events = 1000;                       ///< a fail-over of 100 resources has some 250
-inline constexpr std::size_t fencing_history = 500;               ///< as Pacemaker (cluster-semantics 11.8)
+/// With its text of reason_length, `events` of these still fit into one answer to another machine.
+inline constexpr std::size_t event_detail_length = 320;
+inline constexpr std::size_t fencing_history = 500;  ///< as Pacemaker (cluster-semantics 11.8)
 
 // --- what decoding accepts (core/codec) ------------------------------------------------------------------------------
 inline constexpr unsigned links = 8;      ///< of knet, numbered 0 .. 7

@@ -34,6 +34,7 @@ enum class Kind : std::uint16_t {
   setup_request = 0xD00D,
   setup_reply = 0xD00E,
   admind_state = 0xD00F,
+  event = 0xD010,
 };
 
 inline constexpr std::size_t envelope_size = 8;

@@ -72,6 +72,41 @@ void take(Check& check, const LinkFault& wire, duet::LinkFault& value) {
   check.name_or_empty("to", wire.to(), value.to);
 }
 
+namespace {
+
+void put_facts(EventFacts& wire, const duet::EventFacts& value) {
+  wire.set_action(static_cast<std::uint32_t>(value.action) + 1);
+  wire.set_result(static_cast<std::uint32_t>(value.result) + 1);
+  wire.set_detail(display_text(value.detail, limits::text_length));
+  wire.set_status(to_wire(value.status));
+  wire.set_exit_code(value.exit_code);
+  wire.set_interval_ns(value.interval.count());
+  wire.set_fence_action(to_wire(value.fence_action));
+  wire.set_commit(value.commit);
+  wire.set_author(display_text(value.author, limits::text_length));
+}
+
+/// The events of a later version stay readable, by their text.
+bool is_known(const EventFacts& wire) {
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::request) &&
+         wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
+}
+
+void take_facts(Check& check, const EventFacts& wire, duet::EventFacts& value) {
+  const Check::Scope scope{check, "facts"};
+  value.action = static_cast<EventAction>(wire.action() - 1);
+  value.result = static_cast<EventResult>(wire.result() - 1);
+  check.text("detail", wire.detail(), limits::text_length, value.detail);
+  take_enum(check, "status", wire.status(), value.status);
+  value.exit_code = wire.exit_code();
+  check.duration("interval", wire.interval_ns(), value.interval);
+  take_enum(check, "fence_action", wire.fence_action(), value.fence_action);
+  value.commit = wire.commit();
+  check.text("author", wire.author(), limits::text_length, value.author);
+}
+
+}  // namespace
+
 void put(ClusterEvent& wire, const duet::ClusterEvent& value) {
   wire.set_number(value.number);
   wire.set_cause(value.cause);
@@ -83,6 +118,7 @@ void put(ClusterEvent& wire, const duet::ClusterEvent& value) {
   wire.set_text(display_text(value.text, limits::text_length));
   if (value.step) wire.set_step(to_wire(*value.step));
   wire.set_reason(display_text(value.reason, limits::text_length));
+  if (value.facts) put_facts(*wire.mutable_facts(), *value.facts);
 }
 
 void take(Check& check, const ClusterEvent& wire, duet::ClusterEvent& value) {
@@ -96,6 +132,7 @@ void take(Check& check, const ClusterEvent& wire, duet::ClusterEvent& value) {
   check.text("text", wire.text(), limits::text_length, value.text);
   if (wire.has_step()) take_enum(check, "step", wire.step(), value.step.emplace());
   check.text("reason", wire.reason(), limits::text_length, value.reason);
+  if (is_known(wire.facts())) take_facts(check, wire.facts(), value.facts.emplace());
 }
 
 void put(HistoryItem& wire, const duet::HistoryItem& value) {

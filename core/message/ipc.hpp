@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/message/admin.hpp"
+#include "core/message/event_facts.hpp"
 #include "core/message/ledger.hpp"
 #include "core/model/state.hpp"
 
@@ -108,16 +109,17 @@ enum class EventStep : std::uint8_t { other, started, stopped, joined, to_be_fen
 
 /// One thing that happened in the cluster, as the node that answers learnt of it.
 struct ClusterEvent {
-  std::uint64_t number = 0;  ///< from 1 in each life of duetd
+  std::uint64_t number = 0;  ///< ascending on each node, also across restarts
   std::uint64_t cause = 0;   ///< number of the event that it follows from; 0: of none
   std::int64_t unix_ms = 0;  ///< when it ended
   std::int64_t took_ms = 0;  ///< 0: a moment
   EventKind kind{};
-  std::optional<NodeId> node = {};     ///< where, or about which
-  ObjectId subject = {};               ///< resource or fence device; empty: none
-  std::string text = {};               ///< for people, in the past tense: "stopped"
-  std::optional<EventStep> step = {};  ///< absent from an older duetd: read it with step_of()
-  std::string reason = {};             ///< of to_be_fenced: why, in a few words
+  std::optional<NodeId> node = {};       ///< where, or about which
+  ObjectId subject = {};                 ///< resource or fence device; empty: none
+  std::string text = {};                 ///< for people, in the past tense: "stopped"
+  std::optional<EventStep> step = {};    ///< absent from an older duetd: read it with step_of()
+  std::string reason = {};               ///< of to_be_fenced: why, in a few words
+  std::optional<EventFacts> facts = {};  ///< what `text` is rendered from; absent from an older duetd
 };
 struct EventsReply {
   std::vector<ClusterEvent> items;  ///< ascending

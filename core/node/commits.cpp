@@ -176,9 +176,13 @@ void NodeCore::Impl::commit_prepared() {
     if (!state_.resources.contains(was.id)) note_stop_failed(was.id, false);
   }
   configuration_changed();
-  const std::string text = fmt::format("commit {}: {}", prepared.entry.position.index, prepared.entry.command);
-  log(Level::info, text);
-  tell_turn({.kind = EventKind::configuration, .node = prepared.origin, .text = text});
+  const EventFacts facts{.action = EventAction::commit,
+                         .result = EventResult::ok,
+                         .detail = prepared.entry.command,
+                         .commit = prepared.entry.position.index,
+                         .author = prepared.entry.author};
+  log(Level::info, event_text(facts));
+  tell_turn({.kind = EventKind::configuration, .node = prepared.origin}, facts);
   if (!waits) acknowledge();
 }
 

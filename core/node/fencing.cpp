@@ -332,7 +332,7 @@ void NodeCore::Impl::apply(NodeId, const FenceReport& body, const StreamMessage&
 
 void NodeCore::Impl::self_fence(const std::string& why) {
   log(Level::error, "rebooting this machine: " + why);
-  tell({.kind = EventKind::fencing, .node = identity_.id, .text = "is rebooting itself: " + why});
+  tell({.kind = EventKind::fencing, .node = identity_.id}, {EventAction::self_fence, EventResult::requested, why});
   trace(TraceKind::self_fence, {{"why", why}});
   stopped_ = true;  // no operation is begun any more; the machine goes down
   self_fencing_ = why;

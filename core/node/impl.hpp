@@ -46,7 +46,7 @@ namespace duet {
 
 class NodeCore::Impl {
  public:
-  Impl(NodeIdentity identity, StoreImage stored);
+  Impl(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events);
 
   std::vector<Command> step(Instant now, WallTime wall, const Event& event);
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
@@ -378,9 +378,9 @@ class NodeCore::Impl {
 
   // ---- story.cpp: for the timeline, which no decision reads
   /// Returns its number.
-  std::uint64_t tell(ClusterEvent event);
+  std::uint64_t tell(ClusterEvent event, EventFacts facts);
   /// What is ordered from now on follows from it, until the next such event.
-  void tell_turn(ClusterEvent event);
+  void tell_turn(ClusterEvent event, EventFacts facts);
   [[nodiscard]] Duration silence_of(NodeId lost) const;
   void tell_lost(NodeId node, bool machine, const std::string& why);
   void tell_joined(NodeId node);

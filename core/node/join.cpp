@@ -190,7 +190,7 @@ void NodeCore::Impl::record_ended_boot(NodeId node, const BootId& boot) {
                  "it said hello with a new boot", {}};
   trace_evidence(ended);
   has_stored_evidence_ = true;
-  tell_turn({.kind = EventKind::node, .node = node, .text = "has rebooted: its earlier resources no longer run"});
+  tell_turn({.kind = EventKind::node, .node = node}, {EventAction::boot, EventResult::ok});
   owe({StoreEvidence{std::move(ended)}});
 }
 
@@ -309,7 +309,8 @@ void NodeCore::Impl::note_orphans(const ClusterState& adopted) {
     if (on->activity == Activity::unknown && !ordered) continue;  // before its probes a duetd takes all to be possible
     orphans_.insert(id);
     log(Level::error, id + " " + orphan_text());
-    tell({.kind = EventKind::resource, .node = identity_.id, .subject = id, .text = orphan_text()});
+    tell({.kind = EventKind::resource, .node = identity_.id, .subject = id},
+         {EventAction::remove, EventResult::failed, orphan_text()});
   }
 }
 

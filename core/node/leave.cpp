@@ -89,7 +89,7 @@ void NodeCore::Impl::apply(NodeId sender, const LeaveWanted&, const StreamMessag
   if (!node.leaving) look_before_leaving(state_, chain_.committed().config, sender);
   node.leaving = true;
   node.why = "is shutting down";
-  tell_turn({.kind = EventKind::node, .node = sender, .text = "is leaving: its resources are moved or stopped first"});
+  tell_turn({.kind = EventKind::node, .node = sender}, {EventAction::leave, EventResult::requested});
   story_.nodes[sender].lost = story_.turn;
   // From here on stops are ordered. One that fails and that nobody can fence would hold up the machine for ever.
   if (sender == identity_.id && stop_wanted_) {

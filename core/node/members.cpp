@@ -136,10 +136,9 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   if (event.quorate && !quorate_) quorate_since_ = now_;
   if (!event.quorate) quorate_since_.reset();
   if (event.quorate != quorate_) {
-    const std::string text =
-        event.quorate ? "quorum acquired" : "quorum lost: running resources stay, nothing is started";
-    log(Level::notice, text);
-    tell({.kind = EventKind::quorum, .node = identity_.id, .text = text});
+    const EventFacts facts{EventAction::quorum, event.quorate ? EventResult::ok : EventResult::lost};
+    log(Level::notice, event_text(facts));
+    tell({.kind = EventKind::quorum, .node = identity_.id}, facts);
   }
   quorate_ = event.quorate;
   waiting_for_all_ = event.waiting_for_all;
@@ -155,7 +154,7 @@ void NodeCore::Impl::handle(const QuorumChanged& event) {
   if (was_there && !is_there) note_loss(true);
   if (reappeared && loss_) loss_->peer_seen_since = true;
   if (reappeared) count_absence_anew();
-  if (reappeared) tell({.kind = EventKind::node, .node = other, .text = "is back in the corosync membership"});
+  if (reappeared) tell({.kind = EventKind::node, .node = other}, {EventAction::membership, EventResult::ok});
   quorum_members_ = {event.members.begin(), event.members.end()};
   quorum_ring_ = event.ring;
   quorum_is_behind_ = false;
@@ -196,9 +195,9 @@ void NodeCore::Impl::handle(const DetectionChanged& event) {
 void NodeCore::Impl::handle(const StreamClosed&) {
   if (!stream_open_) return;
   stream_open_ = false;
-  const std::string text = "the connection to corosync is lost: running resources stay, nothing is started";
-  log(Level::warning, text);
-  tell({.kind = EventKind::quorum, .node = identity_.id, .text = text});
+  const EventFacts facts{EventAction::corosync, EventResult::lost};
+  log(Level::warning, event_text(facts));
+  tell({.kind = EventKind::quorum, .node = identity_.id}, facts);
   ++generation_;
   note_favoured();  // while the last common state is at hand (S5)
   // What that corosync told is out of date; the next one tells anew.

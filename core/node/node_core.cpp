@@ -29,8 +29,8 @@ constexpr std::uint32_t epochs_per_start = 1U << 12;
 
 }  // namespace
 
-NodeCore::NodeCore(NodeIdentity identity, StoreImage stored)
-    : impl_{std::make_unique<Impl>(std::move(identity), std::move(stored))} {}
+NodeCore::NodeCore(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events)
+    : impl_{std::make_unique<Impl>(std::move(identity), std::move(stored), std::move(events))} {}
 NodeCore::~NodeCore() = default;
 
 std::vector<Command> NodeCore::step(Instant now, WallTime wall, const Event& event) {
@@ -65,10 +65,11 @@ const ConfigEntry& NodeCore::committed() const {
   return impl_->chain().committed();
 }
 
-NodeCore::Impl::Impl(NodeIdentity identity, StoreImage stored)
+NodeCore::Impl::Impl(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events)
     : identity_{std::move(identity)},
       chain_{stored, genesis(identity_)},
-      damaged_{stored.damaged.empty() ? "" : "its store is corrupt: " + stored.damaged} {
+      damaged_{stored.damaged.empty() ? "" : "its store is corrupt: " + stored.damaged},
+      timeline_{std::move(events)} {
   overrides_ = stored.overrides;
   if (damaged_.empty() && gave_up_branch()) damaged_ = "it was discarded in favour of the other node's";
   state_.fencing = stored.fencing;

@@ -25,7 +25,8 @@ struct NodeIdentity {
 /// Reads no clock, random source, file, socket or environment; owns no thread. Equal events give equal commands (S16).
 class NodeCore {
  public:
-  NodeCore(NodeIdentity identity, StoreImage stored);
+  /// `events`: those of earlier incarnations, ascending; new ones continue their numbers.
+  NodeCore(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events = {});
   ~NodeCore();
   NodeCore(const NodeCore&) = delete;
   NodeCore& operator=(const NodeCore&) = delete;

@@ -118,8 +118,8 @@ bool NodeCore::Impl::notice_answered(std::uint64_t run, const RunEnded& ended) {
   if (!notice_->steps.empty()) return true;
   const NodeId target = notice_->target;
   log(Level::warning, fmt::format("{} {}", name_of(target), notice_->text));
-  story_.nodes[target].lost =
-      tell({.took_ms = (now_ - notice_->came) / 1ms, .kind = EventKind::node, .node = target, .text = notice_->text});
+  story_.nodes[target].lost = tell({.took_ms = (now_ - notice_->came) / 1ms, .kind = EventKind::node, .node = target},
+                                   {EventAction::power, EventResult::lost, notice_->text});
   notice_->came = now_;
   return true;
 }

@@ -394,10 +394,8 @@ void NodeCore::Impl::apply(NodeId, const FailureExpired& body, const StreamMessa
   if (on.unavailable) on.probed = false;
   if (body.node == identity_.id) executor_.tell_again(body.resource);  // it may still be failing
   const bool network = body.cause == FailureExpired::Cause::network_back;
-  tell_turn({.kind = EventKind::resource,
-             .node = body.node,
-             .subject = body.resource,
-             .text = network ? "failures cleared: its network is back" : "failures expired (failure-timeout)"});
+  tell_turn({.kind = EventKind::resource, .node = body.node, .subject = body.resource},
+            {network ? EventAction::clear : EventAction::expire, EventResult::ok});
 }
 
 }  // namespace duet

@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What `duet events` tells, and which event follows from which: a node is lost, so it is fenced, so its resources start
 // here. Told where it becomes known; no decision reads any of it.
-#include <fmt/core.h>
-
 #include <algorithm>
 
-#include "core/message/ipc_compat.hpp"
-#include "core/model/outcome_text.hpp"
 #include "core/node/impl.hpp"
 
 namespace duet {
@@ -16,65 +12,68 @@ namespace {
 /// A monitor that a hint has begun has ended by then, as a rule.
 constexpr Duration hint_counts = 1min;
 
-std::string failure_text(const OpOutcome& outcome) {
-  const std::string reason = outcome.reason.empty() ? "" : fmt::format(" ({})", outcome.reason);
-  if (outcome.status == OpStatus::timed_out) return "timed out" + reason;
-  if (outcome.status != OpStatus::done) return fmt::format("{}{}", to_string(outcome.status), reason);
-  const auto words = exit_code_text(outcome.exit_code);
-  return (words ? std::string{*words} : fmt::format("exit code {}", outcome.exit_code)) + reason;
+EventAction event_action(Action action) {
+  if (action == Action::start) return EventAction::start;
+  if (action == Action::stop) return EventAction::stop;
+  return action == Action::probe ? EventAction::probe : EventAction::monitor;
 }
 
-std::string_view success_text(Action action) {
-  if (action == Action::start) return started_event_text;
-  return action == Action::stop ? stopped_event_text : "found running";
+EventStep event_step(const EventFacts& facts) {
+  const bool done = facts.result == EventResult::ok || facts.result == EventResult::unverified;
+  if (facts.action == EventAction::fence && facts.result == EventResult::requested) return EventStep::to_be_fenced;
+  if (!done) return EventStep::other;
+  if (facts.action == EventAction::start) return EventStep::started;
+  if (facts.action == EventAction::stop) return EventStep::stopped;
+  if (facts.action == EventAction::join) return EventStep::joined;
+  return facts.action == EventAction::fence ? EventStep::fenced : EventStep::other;
 }
 
-EventStep success_step(Action action) {
-  if (action == Action::start) return EventStep::started;
-  return action == Action::stop ? EventStep::stopped : EventStep::other;
+EventFacts evidence_facts(const Evidence& evidence) {
+  if (evidence.kind == EvidenceKind::administrator) return {EventAction::confirm, EventResult::ok, evidence.detail};
+  const bool assumed = evidence.kind == EvidenceKind::fencing_disabled;
+  return {EventAction::down, assumed ? EventResult::unverified : EventResult::ok};
 }
 
-std::string down_text(const Evidence& evidence) {
-  const std::string consequence = ": its resources may start here";
-  if (evidence.kind == EvidenceKind::administrator) return "down, " + evidence.detail + consequence;
-  if (evidence.kind == EvidenceKind::fencing_disabled) return "assumed down because fencing is disabled" + consequence;
-  return "known to be down" + consequence;
-}
-
-std::string fencing_text(const FencerNote& note) {
+EventFacts fencing_facts(const FencerNote& note) {
+  const auto facts = [&](EventAction action, EventResult result) {
+    return EventFacts{.action = action, .result = result, .detail = note.text, .fence_action = note.request.action};
+  };
+  const EventResult of_agent = note.ok ? EventResult::ok : EventResult::failed;
   switch (note.kind) {
     case FencerNote::Kind::cause:
-      return to_be_fenced_event_prefix + note.text;
+      return facts(EventAction::fence, EventResult::requested);
     case FencerNote::Kind::delay:
-      return note.text;
+      return facts(EventAction::fence, EventResult::delayed);
     case FencerNote::Kind::dispatch:
-      return "is being powered off";
+      return facts(EventAction::power_off, EventResult::requested);
     case FencerNote::Kind::device_result:
-      if (note.step == "status") return "power state: " + note.text;
-      return note.ok ? "powered off" : "not powered off: " + note.text;
+      if (note.step != "status") return facts(EventAction::power_off, of_agent);
+      return facts(EventAction::power_status, note.ok ? EventResult::ok : EventResult::unverified);
     case FencerNote::Kind::done:
-      return note.verified ? fenced_event_text : "fenced: " + note.text;
+      return facts(EventAction::fence, note.verified ? EventResult::ok : EventResult::unverified);
     case FencerNote::Kind::failed:
-      return fmt::format("fencing failed: {}; retrying", note.text);
+      return facts(EventAction::fence, EventResult::failed);
     case FencerNote::Kind::cancelled:
-      return "fencing cancelled: " + note.text;
+      return facts(EventAction::fence, EventResult::cancelled);
     case FencerNote::Kind::switched_on:
-      return note.ok ? "powered on again" : "not powered on again: " + note.text;
+      return facts(EventAction::power_on, of_agent);
   }
-  return note.text;
+  return facts(EventAction::fence, of_agent);
 }
 
 }  // namespace
 
-std::uint64_t NodeCore::Impl::tell(ClusterEvent event) {
+std::uint64_t NodeCore::Impl::tell(ClusterEvent event, EventFacts facts) {
   event.unix_ms = wall_.unix_ms;
-  if (!event.step) event.step = EventStep::other;
+  event.text = event_text(facts);
+  event.step = event_step(facts);
+  event.facts = std::move(facts);
   ++generation_;  // who follows the events waits for it
   return timeline_.add(std::move(event));
 }
 
-void NodeCore::Impl::tell_turn(ClusterEvent event) {
-  story_.turn = tell(std::move(event));
+void NodeCore::Impl::tell_turn(ClusterEvent event, EventFacts facts) {
+  story_.turn = tell(std::move(event), std::move(facts));
 }
 
 /// How long corosync has heard nothing of a node that it gives up now: token and consensus time-out. They may have been
@@ -87,30 +86,30 @@ Duration NodeCore::Impl::silence_of(NodeId lost) const {
 }
 
 void NodeCore::Impl::tell_lost(NodeId node, bool machine, const std::string& why) {
-  const std::string text = machine ? "lost: it no longer responds to corosync" : why;
   const std::int64_t took = machine ? silence_of(node) / 1ms : 0;
   NodeStory& story = story_.nodes[node];
   // A node that is switched off because somebody asked for it is lost for that reason; a machine after its duetd.
   const std::uint64_t cause = story.fencing != 0 ? story.fencing : story.lost;
-  story.lost = tell({.cause = cause, .took_ms = took, .kind = EventKind::node, .node = node, .text = text});
+  story.lost = tell({.cause = cause, .took_ms = took, .kind = EventKind::node, .node = node},
+                    machine ? EventFacts{EventAction::membership, EventResult::lost}
+                            : EventFacts{EventAction::daemon, EventResult::lost, why});
 }
 
 void NodeCore::Impl::tell_joined(NodeId node) {
   story_.nodes[node] = {};
-  tell_turn({.kind = EventKind::node, .node = node, .text = joined_event_text, .step = EventStep::joined});
+  tell_turn({.kind = EventKind::node, .node = node}, {EventAction::join, EventResult::ok});
 }
 
 void NodeCore::Impl::tell_left(NodeId node) {
-  tell({.cause = story_.nodes[node].lost, .kind = EventKind::node, .node = node, .text = "left cleanly"});
+  tell({.cause = story_.nodes[node].lost, .kind = EventKind::node, .node = node},
+       {EventAction::leave, EventResult::ok});
 }
 
 void NodeCore::Impl::tell_evidence(const Evidence& evidence) {
   const NodeStory& story = story_.nodes[evidence.node];
   const bool fenced = evidence.kind == EvidenceKind::fenced;
-  tell_turn({.cause = fenced ? story.fencing : story.lost,
-             .kind = EventKind::fencing,
-             .node = evidence.node,
-             .text = down_text(evidence)});
+  tell_turn({.cause = fenced ? story.fencing : story.lost, .kind = EventKind::fencing, .node = evidence.node},
+            evidence_facts(evidence));
 }
 
 void NodeCore::Impl::tell_fencing(const FencerNote& note) {
@@ -128,15 +127,12 @@ void NodeCore::Impl::tell_fencing(const FencerNote& note) {
                      .took_ms = note.took / 1ms,
                      .kind = EventKind::fencing,
                      .node = note.request.target,
-                     .subject = of_device ? note.device : ObjectId{},
-                     .text = fencing_text(note)};
-  if (note.kind == FencerNote::Kind::done) event.step = EventStep::fenced;
-  if (first) {
-    event.step = EventStep::to_be_fenced;
-    event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
-  }
+                     .subject = of_device ? note.device : ObjectId{}};
+  EventFacts facts = fencing_facts(note);
+  event.text = event_text(facts);
+  if (first) event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
   if (note.attempt > 1 && timeline_.has(event)) return;  // it is tried for ever, each failure is told once
-  const std::uint64_t number = tell(std::move(event));
+  const std::uint64_t number = tell(std::move(event), std::move(facts));
   if (first) story.fencing = number;
 }
 
@@ -146,36 +142,39 @@ void NodeCore::Impl::tell_order(const Order& order) {
 
 /// Monitors and probes that find what was expected are no news.
 void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const FailureEffect& effect) {
-  ClusterEvent event{.took_ms = result.outcome.took_ms,
-                     .kind = EventKind::resource,
-                     .node = node,
-                     .subject = result.resource,
-                     .text = std::string{success_text(result.action)}};
+  ClusterEvent event{
+      .took_ms = result.outcome.took_ms, .kind = EventKind::resource, .node = node, .subject = result.resource};
+  EventFacts facts{.action = event_action(result.action),
+                   .result = EventResult::ok,
+                   .detail = result.outcome.reason,
+                   .status = result.outcome.status,
+                   .exit_code = result.outcome.exit_code,
+                   .interval = result.interval};
   if (result.id.valid()) {
     const auto order = story_.orders.extract({result.resource, node});
     event.cause = order ? order.mapped() : story_.turn;
   }
   const bool looked = result.action == Action::monitor || result.action == Action::probe;
   if (effect.unavailable) {
-    event.text = "cannot run there: " + failure_text(result.outcome);
-    tell(std::move(event));
+    facts.result = EventResult::unavailable;
+    tell(std::move(event), std::move(facts));
     return;
   }
   if (!effect.failure) {
-    event.step = success_step(result.action);
-    if (result.action != Action::monitor && !(looked && effect.activity != Activity::running)) tell(std::move(event));
+    const bool news = result.action != Action::monitor && !(looked && effect.activity != Activity::running);
+    if (news) tell(std::move(event), std::move(facts));
     return;
   }
-  event.text = fmt::format("{} failed: {}", agent_action(result.action), failure_text(result.outcome));
+  facts.result = EventResult::failed;
   const auto hint = story_.hints.find(result.resource);
   if (node == identity_.id && looked && hint != story_.hints.end()) event.cause = hint->second.first;
-  tell_turn(std::move(event));
+  tell_turn(std::move(event), std::move(facts));
 }
 
 void NodeCore::Impl::tell_hint(const ResourceHint& hint) {
   std::erase_if(story_.hints, [this](const auto& item) { return now_ - item.second.second > hint_counts; });
-  const std::uint64_t number = tell(
-      {.kind = EventKind::resource, .node = identity_.id, .subject = hint.resource, .text = hint.what + ": checking"});
+  const std::uint64_t number = tell({.kind = EventKind::resource, .node = identity_.id, .subject = hint.resource},
+                                    {EventAction::check, EventResult::requested, hint.what});
   story_.hints[hint.resource] = {number, now_};
 }
 
@@ -183,9 +182,11 @@ void NodeCore::Impl::tell_hint(const ResourceHint& hint) {
 void NodeCore::Impl::tell_request(NodeId origin, const AdminRequest& request) {
   const auto* action = std::get_if<ClusterAction>(&request.body);
   const bool fences = action != nullptr && std::holds_alternative<FenceNode>(*action);
-  tell_turn({.kind = fences ? EventKind::fencing : EventKind::configuration,
-             .node = origin,
-             .text = fmt::format("{} requested: {}", request.author, request.command)});
+  tell_turn({.kind = fences ? EventKind::fencing : EventKind::configuration, .node = origin},
+            {.action = EventAction::request,
+             .result = EventResult::requested,
+             .detail = request.command,
+             .author = request.author});
 }
 
 }  // namespace duet

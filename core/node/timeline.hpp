@@ -2,18 +2,23 @@
 // Timeline: what happened last in the cluster, for `duet events`. Told to people, never read by a decision.
 #pragma once
 
+#include <array>
 #include <cstdint>
-#include <deque>
+#include <map>
+#include <set>
 #include <vector>
 
 #include "core/message/ipc.hpp"
 
 namespace duet {
 
-/// Keeps the newest limits::events, of each at most limits::reason_length of text; begins anew with each life of duetd
-/// (the journal has the older ones).
+/// Keeps limits::events, of each at most limits::reason_length of text. Each sort of event has a share of them that the
+/// other sorts cannot displace, so that a flapping resource or node does not push out a fencing.
 class Timeline {
  public:
+  Timeline() = default;
+  /// Continues after the events of earlier incarnations, which are ascending.
+  explicit Timeline(std::vector<ClusterEvent> earlier);
   /// Returns the number that it got, to be named as the cause of others.
   std::uint64_t add(ClusterEvent event);
   /// It stands there already: the same words about the same, from the same cause.
@@ -23,7 +28,11 @@ class Timeline {
   [[nodiscard]] std::size_t size() const { return events_.size(); }
 
  private:
-  std::deque<ClusterEvent> events_;
+  void keep(ClusterEvent event);
+  void drop_one();
+
+  std::map<std::uint64_t, ClusterEvent> events_;  ///< by number
+  std::array<std::set<std::uint64_t>, 4> sorts_;  ///< the numbers, divided by sort
   std::uint64_t last_ = 0;
 };
 

@@ -58,9 +58,10 @@ void NodeCore::Impl::maintain_unfencing(NodeId other) {
   for (ExecRequest& request : unfencer_.advance(mode, identity_.name, now_, fence_run_)) execute(std::move(request));
   for (const Unfencer::Note& note : unfencer_.take_notes()) {
     if (note.repeated) continue;
-    const std::string text = note.error.empty() ? "unfenced" : "unfencing failed: " + note.error;
-    log(note.error.empty() ? Level::notice : Level::error, fmt::format("{}: {}", note.device, text));
-    tell({.kind = EventKind::node, .node = identity_.id, .subject = note.device, .text = text});
+    const EventFacts facts{EventAction::unfence, note.error.empty() ? EventResult::ok : EventResult::failed,
+                           note.error};
+    log(note.error.empty() ? Level::notice : Level::error, fmt::format("{}: {}", note.device, event_text(facts)));
+    tell({.kind = EventKind::node, .node = identity_.id, .subject = note.device}, facts);
     if (const auto device = devices_.find(note.device); device != devices_.end()) device->second.due = now_;
   }
   if (mode != Unfencer::Mode::watch) return;

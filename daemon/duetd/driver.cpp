@@ -53,6 +53,11 @@ log::Level level_of(LogLine::Level level) {
   return log::Level::error;
 }
 
+void log_event_file(const std::string& problem) {
+  if (problem.empty()) return log::write(log::Level::notice, "the event history is being stored again");
+  log::write(log::Level::warning, "the event history on disk is incomplete: " + problem);
+}
+
 std::string host_name() {
   std::array<char, 256> name{};
   if (gethostname(name.data(), name.size() - 1) != 0) return "localhost";
@@ -84,6 +89,8 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       options_{options},
       trace_{std::move(trace)},
       handlers_{std::move(handlers)},
+      event_file_{
+          loop, options.state_directory, {[this](std::uint64_t number) { return events(number); }, log_event_file}, {}},
       wakeup_{loop, [this] { feed(TimePassed{}); }},
       session_{loop,
                group_name,
@@ -115,6 +122,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
 void Driver::start(std::unique_ptr<Store> store) {
   store_ = std::move(store);
   stored_ = store_->take_image();
+  stored_events_ = Timeline{event_file_.load()};
   exec_ = std::make_unique<ipc::Channel>(
       loop_, ipc::ChannelOptions{.path = options_.exec_socket},
       ipc::ChannelHandlers{[this] {
@@ -152,6 +160,7 @@ void Driver::feed(Event event) {
   }
   if (core_->generation() == reported_) return;
   reported_ = core_->generation();
+  event_file_.changed();
   handlers_.changed();
 }
 
@@ -195,7 +204,7 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   warn("names", names_differ(info, image));
   if (!image.damaged.empty()) log::write(log::Level::error, "the store was corrupt: " + image.damaged);
   if (trace_) trace_->begin(boot_now(), info.self, image);
-  core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image));
+  core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image), std::exchange(stored_events_, {}).after(0));
   for (Event& event : std::exchange(before_core_, {})) feed(std::move(event));
 }
 
@@ -348,7 +357,7 @@ std::vector<HistoryItem> Driver::history(std::uint32_t count) const {
 }
 
 std::vector<ClusterEvent> Driver::events(std::uint64_t newer_than) const {
-  return core_ ? core_->events(newer_than) : std::vector<ClusterEvent>{};
+  return core_ ? core_->events(newer_than) : stored_events_.after(newer_than);
 }
 
 std::string Driver::status() const {

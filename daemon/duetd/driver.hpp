@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/node/node_core.hpp"
+#include "core/node/timeline.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
 #include "daemon/duetd/tracer.hpp"
@@ -20,6 +21,7 @@
 #include "platform/corosync/session.hpp"
 #include "platform/ipc/channel.hpp"
 #include "platform/loop/loop.hpp"
+#include "platform/store/event_file.hpp"
 #include "platform/store/store.hpp"
 
 namespace duet {
@@ -79,8 +81,10 @@ class Driver {
   std::optional<Tracer> trace_;
   Handlers handlers_;
   std::unique_ptr<Store> store_;
-  StoreImage stored_;  ///< answers questions until the core takes it over
+  StoreImage stored_;       ///< answers questions until the core takes it over
+  Timeline stored_events_;  ///< likewise
   std::unique_ptr<NodeCore> core_;
+  EventFile event_file_;  ///< after the core, whose last events it writes when it is destroyed
   std::deque<Event> pending_;
   bool busy_ = false;
   Timer wakeup_;

@@ -2,4 +2,5 @@
 # platform/store: what a node keeps on its disk, in SQLite, in a thread of its own.
 duet_library(store LAYER 4
   SOURCES record_writer.cpp rows.cpp sqlite.cpp state_directory.cpp store.cpp store_file.cpp store_image.cpp witness.cpp
-  DEPENDS base codec message model loop LINKS SQLite::SQLite3 Threads::Threads)
+          event_file.cpp
+  DEPENDS base codec message model loop process LINKS SQLite::SQLite3 Threads::Threads)

@@ -679,7 +679,18 @@ ClusterEvent Generator::event() {
           flip() ? id() : "",
           text(),
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
-          text()};
+          text(),
+          maybe<EventFacts>([this] {
+            return EventFacts{static_cast<EventAction>(below(26)),
+                              static_cast<EventResult>(below(8)),
+                              text(),
+                              pick<OpStatus>(),
+                              static_cast<std::int32_t>(below(256)),
+                              duration(),
+                              pick<FenceAction>(),
+                              u64(),
+                              name()};
+          })};
 }
 
 IpcReply Generator::ipc_reply(std::size_t index) {

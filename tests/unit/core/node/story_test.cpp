@@ -145,3 +145,25 @@ TEST_CASE("story: fencing that fails for ever does not push out what it follows 
   CHECK(lines.size() < 10);
   CHECK(lines.front() == "there lost: it no longer responds to corosync");
 }
+
+TEST_CASE("story: every event has the fields that its text is rendered from", "[node]") {
+  Serving pair;
+  const auto before = newest_event(pair, pair.other);
+  pair.node(pair.active).running["haproxy"] = false;
+  pair.advance(12s);
+  pair.powered_off.insert(pair.active);
+  pair.lose(pair.active);
+  pair.advance(1s);
+  Story typed;
+  for (const ClusterEvent& event : pair.node(pair.other).core->events(0)) {
+    REQUIRE(event.facts.has_value());
+    const EventFacts facts = event.facts.value_or(EventFacts{});
+    CHECK(event.text == event_text(facts));
+    if (event.number <= before) continue;
+    typed.push_back(std::string{to_string(facts.action)} + " " + std::string{to_string(facts.result)});
+    if (facts.action == EventAction::monitor) CHECK((facts.exit_code == 7 && facts.interval > 0s));
+  }
+  CHECK(typed == Story{"monitor failed", "stop ok", "start ok", "membership lost", "fence requested", "power-status ok",
+                       "power-off ok", "power-status ok", "fence ok", "down ok", "power-on ok", "start ok",
+                       "start ok"});
+}

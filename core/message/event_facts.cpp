@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// See event_facts.hpp. The texts that older command lines match literally come from ipc_compat.hpp.
+#include "core/message/event_facts.hpp"
+
+#include <fmt/core.h>
+
+#include <array>
+
+#include "core/message/ipc_compat.hpp"
+#include "core/model/outcome_text.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr auto action_words = std::to_array<std::string_view>(
+    {"start",     "stop",         "monitor",    "probe",  "check",   "expire",     "clear",  "remove",   "join",
+     "leave",     "boot",         "membership", "daemon", "power",   "unfence",    "quorum", "corosync", "fence",
+     "power-off", "power-status", "power-on",   "down",   "confirm", "self-fence", "commit", "request"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::request) + 1);
+
+constexpr auto result_words = std::to_array<std::string_view>(
+    {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
+static_assert(result_words.size() == static_cast<std::size_t>(EventResult::unavailable) + 1);
+
+std::string failure_text(const EventFacts& facts) {
+  const std::string reason = facts.detail.empty() ? "" : fmt::format(" ({})", facts.detail);
+  if (facts.status == OpStatus::timed_out) return "timed out" + reason;
+  if (facts.status != OpStatus::done) return fmt::format("{}{}", to_string(facts.status), reason);
+  const auto words = exit_code_text(facts.exit_code);
+  return (words ? std::string{*words} : fmt::format("exit code {}", facts.exit_code)) + reason;
+}
+
+std::string operation_text(const EventFacts& facts, std::string_view agent_action, const char* success) {
+  if (facts.result == EventResult::ok) return success;
+  if (facts.result == EventResult::unavailable) return "cannot run there: " + failure_text(facts);
+  return fmt::format("{} failed: {}", agent_action, failure_text(facts));
+}
+
+std::string fence_text(const EventFacts& facts) {
+  if (facts.result == EventResult::ok) return fenced_event_text;
+  if (facts.result == EventResult::unverified) return "fenced: " + facts.detail;
+  if (facts.result == EventResult::requested) return to_be_fenced_event_prefix + facts.detail;
+  if (facts.result == EventResult::failed) return fmt::format("fencing failed: {}; retrying", facts.detail);
+  if (facts.result == EventResult::cancelled) return "fencing cancelled: " + facts.detail;
+  return facts.detail;
+}
+
+}  // namespace
+
+std::string_view to_string(EventAction action) {
+  return action_words.at(static_cast<std::size_t>(action));
+}
+
+std::string_view to_string(EventResult result) {
+  return result_words.at(static_cast<std::size_t>(result));
+}
+
+std::string event_text(const EventFacts& facts) {
+  const bool ok = facts.result == EventResult::ok;
+  switch (facts.action) {
+    case EventAction::start:
+      return operation_text(facts, "start", started_event_text);
+    case EventAction::stop:
+      return operation_text(facts, "stop", stopped_event_text);
+    case EventAction::monitor:
+    case EventAction::probe:
+      return operation_text(facts, "monitor", "found running");
+    case EventAction::check:
+      return facts.detail + ": checking";
+    case EventAction::expire:
+      return "failures expired (failure-timeout)";
+    case EventAction::clear:
+      return "failures cleared: its network is back";
+    case EventAction::join:
+      return joined_event_text;
+    case EventAction::leave:
+      return ok ? "left cleanly" : "is leaving: its resources are moved or stopped first";
+    case EventAction::boot:
+      return "has rebooted: its earlier resources no longer run";
+    case EventAction::membership:
+      return ok ? "is back in the corosync membership" : "lost: it no longer responds to corosync";
+    case EventAction::remove:
+    case EventAction::daemon:
+    case EventAction::power:
+      return facts.detail;
+    case EventAction::unfence:
+      return ok ? "unfenced" : "unfencing failed: " + facts.detail;
+    case EventAction::quorum:
+      return ok ? "quorum acquired" : "quorum lost: running resources stay, nothing is started";
+    case EventAction::corosync:
+      return "the connection to corosync is lost: running resources stay, nothing is started";
+    case EventAction::fence:
+      return fence_text(facts);
+    case EventAction::power_off:
+      return ok ? "powered off" : "not powered off: " + facts.detail;
+    case EventAction::power_status:
+      return "power state: " + facts.detail;
+    case EventAction::power_on:
+      return ok ? "powered on again" : "not powered on again: " + facts.detail;
+    case EventAction::down:
+      return fmt::format("{}: its resources may start here",
+                         ok ? "known to be down" : "assumed down because fencing is disabled");
+    case EventAction::confirm:
+      return fmt::format("down, {}: its resources may start here", facts.detail);
+    case EventAction::self_fence:
+      return "is rebooting itself: " + facts.detail;
+    case EventAction::commit:
+      return fmt::format("commit {}: {}", facts.commit, facts.detail);
+    case EventAction::request:
+      return fmt::format("{} requested: {}", facts.author, facts.detail);
+  }
+  return facts.detail;
+}
+
+}  // namespace duet

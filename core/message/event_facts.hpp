@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// The typed content of an event, and the text that is rendered from it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/model/state.hpp"
+
+namespace duet {
+
+/// The numbers are on disk and on the wire: append only.
+enum class EventAction : std::uint8_t {
+  start,
+  stop,
+  monitor,
+  probe,
+  check,   ///< duet-execd noticed a change, so the resource is monitored early
+  expire,  ///< failures were forgotten after failure-timeout
+  clear,   ///< failures were forgotten because the network is back
+  remove,  ///< a resource was deleted from the configuration
+  join,
+  leave,
+  boot,
+  membership,  ///< of a node in corosync
+  daemon,      ///< the duetd of a node
+  power,       ///< a node was reported as off, and its fence device agrees
+  unfence,
+  quorum,
+  corosync,  ///< this node's connection to it
+  fence,
+  power_off,
+  power_status,
+  power_on,
+  down,     ///< evidence that a node runs nothing
+  confirm,  ///< the same, by `stonith confirm`
+  self_fence,
+  commit,
+  request,  ///< an administrator's command that is not a commit
+};
+
+/// The numbers are on disk and on the wire: append only.
+enum class EventResult : std::uint8_t {
+  ok,
+  failed,
+  requested,
+  delayed,
+  cancelled,
+  lost,
+  unverified,   ///< believed, or not confirmed by the fence device
+  unavailable,  ///< the resource cannot run on that node; this is not a failure
+};
+
+struct EventFacts {
+  EventAction action{};
+  EventResult result{};
+  std::string detail = {};           ///< the reason, an agent's message, or the command
+  OpStatus status = OpStatus::done;  ///< of start, stop, monitor and probe
+  std::int32_t exit_code = 0;        ///< likewise
+  Duration interval{0};              ///< of a recurring monitor
+  FenceAction fence_action{};        ///< of fence
+  std::uint64_t commit = 0;          ///< its index
+  std::string author = {};           ///< of a commit or request: user@node
+  friend bool operator==(const EventFacts&, const EventFacts&) = default;
+};
+
+/// The words of the JSON output: "power-off", "failed".
+[[nodiscard]] std::string_view to_string(EventAction action);
+[[nodiscard]] std::string_view to_string(EventResult result);
+
+/// Whether the event reports the end of an agent's operation, so that `status` and `exit_code` apply.
+[[nodiscard]] constexpr bool is_operation(EventAction action) {
+  return action <= EventAction::probe;
+}
+
+/// What follows the names of node and resource: "monitor failed: not running".
+[[nodiscard]] std::string event_text(const EventFacts& facts);
+
+}  // namespace duet
