@@ -130,6 +130,8 @@ std::string fail_over_text(const FailOver& story, const ClusterView& view) {
 }
 
 Json event_json(const ClusterEvent& event, const ClusterConfig& config) {
+  const EventFacts facts = event.facts.value_or(EventFacts{});
+  const bool operation = event.facts && is_operation(facts.action);
   return {{"number", event.number},
           {"cause", event.cause},
           {"time", iso_time_ms(event.unix_ms)},
@@ -137,7 +139,14 @@ Json event_json(const ClusterEvent& event, const ClusterConfig& config) {
           {"kind", kind_word(event.kind)},
           {"node", node_name(event, config)},
           {"subject", event.subject},
-          {"text", event.text}};
+          {"text", event.text},
+          {"resource", event.kind == EventKind::resource ? event.subject : ""},
+          {"action", event.facts ? to_string(facts.action) : ""},
+          {"result", event.facts ? to_string(facts.result) : ""},
+          {"detail", facts.detail},
+          {"status", operation ? to_string(facts.status) : ""},
+          {"exit_code", facts.exit_code},
+          {"interval_ms", facts.interval / 1ms}};
 }
 
 std::string event_json_line(const ClusterEvent& event, const ClusterConfig& config) {

@@ -85,7 +85,8 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 
 	With options, show the matching events; *-f* follows new events. Each line has the event number, time, duration,
 	node, resource or fence device, a description and, in brackets, the number of the event that caused it. Each node
-	reports the events that it has seen since its duetd started, at most 1000; older events are in the journal.
+	keeps up to 1000 of the events that it has seen, also across a reboot. A failing resource cannot push a fencing out
+	of them. Older events are in the journal.
 
 *duet simulate* [--down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_]
 	Predict what would happen if a node were lost, a link failed, no fence device responded, a resource failed, a node

@@ -93,6 +93,9 @@ _/var/lib/duet_
 	The configuration and its history, the state, and the ledger (the durable record of evidence that a node was down).
 	Owner duet, mode 0700.
 
+_/var/lib/duet/events_
+	The history that *duet events* shows. No decision depends on it; it may be deleted while duetd is stopped.
+
 _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
 

@@ -145,6 +145,22 @@ TEST_CASE("events: options choose", "[cli][events]") {
   CHECK_THAT(done.out, Contains(row.has));
 }
 
+TEST_CASE("events: JSON has the typed fields, which are empty from an older duetd", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  CHECK_THAT(duet(daemon, "events -n 1 --output-format=json").out, Contains(R"("action": "",)"));
+  daemon.events.items = {
+      {.number = 1,
+       .kind = EventKind::resource,
+       .node = server1,
+       .subject = "VIP",
+       .facts = EventFacts{EventAction::monitor, EventResult::failed, "gone", OpStatus::done, 7, 30s}}};
+  const std::string json = duet(daemon, "events --output-format=json").out;
+  for (const char* field : {R"("resource": "VIP")", R"("action": "monitor")", R"("result": "failed")",
+                            R"("detail": "gone")", R"("exit_code": 7)", R"("interval_ms": 30000)"}) {
+    CHECK_THAT(json, Contains(field));
+  }
+}
+
 TEST_CASE("events: wrong options are refused with what is allowed", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
   CHECK(duet(daemon, "events --kind=nodes").code == 64);
