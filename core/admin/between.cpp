@@ -46,6 +46,7 @@ ClusterConfig sorted(ClusterConfig config) {
   sort(config.locations);
   sort(config.colocations);
   sort(config.orders);
+  sort(config.alerts);
   std::sort(config.levels.begin(), config.levels.end(), [](const FenceLevel& a, const FenceLevel& b) {
     return std::pair{a.target, a.level} < std::pair{b.target, b.level};
   });
@@ -71,6 +72,7 @@ class Way {
     for (const LocationConstraint& item : to_.locations) add(AddLocation{item});
     for (const ColocationConstraint& item : to_.colocations) add(AddColocation{item});
     for (const OrderConstraint& item : to_.orders) add(AddOrder{item});
+    alerts();
     if (error_) return tl::unexpected{*error_};
     if (!same_objects(now_, to_)) {
       return fail(
@@ -170,6 +172,15 @@ class Way {
       const Group* now = now_.group(group.id);
       if (now != nullptr) add(UpdateResource{group.id, {}, changes(now->meta, group.meta), {}});
     }
+  }
+
+  void alerts() {
+    DeleteAlerts unwanted;
+    for (const Alert& alert : now_.alerts) {
+      if (to_.alert(alert.id) == nullptr) unwanted.ids.push_back(alert.id);
+    }
+    add(std::move(unwanted));
+    for (const Alert& alert : to_.alerts) add(SetAlert{alert});
   }
 
   ClusterConfig now_;

@@ -28,6 +28,11 @@ inline constexpr std::size_t events = 1000;                       ///< a fail-ov
 /// With its text of reason_length, `events` of these still fit into one answer to another machine.
 inline constexpr std::size_t event_detail_length = 320;
 inline constexpr std::size_t fencing_history = 500;  ///< as Pacemaker (cluster-semantics 11.8)
+inline constexpr std::size_t alerts = 32;            ///< each takes one of a configuration's 256 properties
+inline constexpr std::size_t alert_recipients = 16;  ///< of one alert
+inline constexpr std::size_t alert_size = 4000;      ///< in hexadecimal, an alert must fit into parameter_value_length
+inline constexpr std::size_t alert_problems = 4;     ///< that a node reports; they travel with each heartbeat
+inline constexpr std::size_t alert_problem_length = 400;  ///< as much as the status shows of a warning
 
 // --- what decoding accepts (core/codec) ------------------------------------------------------------------------------
 inline constexpr unsigned links = 8;      ///< of knet, numbered 0 .. 7

@@ -7,6 +7,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/limits.hpp"
+#include "core/codec/alert_wire.hpp"
 #include "core/codec/enums.hpp"
 
 namespace duet::v1 {
@@ -227,7 +228,7 @@ void take(Check& check, const Node& wire, duet::Node& value) {
 void put(ClusterConfig& wire, const duet::ClusterConfig& value) {
   wire.set_name(value.name);
   put_list(*wire.mutable_nodes(), value.nodes);
-  put_attributes(*wire.mutable_properties(), value.properties);
+  put_attributes(*wire.mutable_properties(), properties_with_alerts(value));
   put_attributes(*wire.mutable_resource_defaults(), value.resource_defaults);
   put_attributes(*wire.mutable_operation_defaults(), value.operation_defaults);
   put_list(*wire.mutable_primitives(), value.primitives);
@@ -248,6 +249,7 @@ void take(Check& check, const ClusterConfig& wire, duet::ClusterConfig& value) {
     }
   }
   take_attributes(check, "properties", wire.properties(), value.properties);
+  value.alerts = extract_alerts(value.properties);
   take_attributes(check, "resource_defaults", wire.resource_defaults(), value.resource_defaults);
   take_attributes(check, "operation_defaults", wire.operation_defaults(), value.operation_defaults);
   take_list(check, "primitives", wire.primitives(), limits::resources, value.primitives);

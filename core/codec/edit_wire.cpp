@@ -3,6 +3,7 @@
 // directions know it (std::visit, -Wswitch-enum).
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
+#include "core/codec/alert_wire.hpp"
 #include "core/codec/enums.hpp"
 
 namespace duet::v1 {
@@ -100,6 +101,10 @@ struct PutEdit {
     out.set_name(value.name);
     put_list(*out.mutable_nodes(), value.nodes);
   }
+  void operator()(const duet::SetAlert& value) const { put(*wire.mutable_set_alert()->mutable_alert(), value.alert); }
+  void operator()(const duet::DeleteAlerts& value) const {
+    put_ids(*wire.mutable_delete_alerts()->mutable_ids(), value.ids);
+  }
 };
 
 void take(Check& check, const CreateResource& wire, duet::CreateResource& value) {
@@ -190,6 +195,14 @@ void take(Check& check, const InitCluster& wire, duet::InitCluster& value) {
   take_list(check, "nodes", wire.nodes(), limits::nodes, value.nodes);
 }
 
+void take(Check& check, const SetAlert& wire, duet::SetAlert& value) {
+  take_part(check, "alert", wire.alert(), value.alert);
+}
+
+void take(Check& check, const DeleteAlerts& wire, duet::DeleteAlerts& value) {
+  take_ids(check, "ids", wire.ids(), limits::resources, value.ids);
+}
+
 template <class Value, class Wire>
 void take_as(Check& check, const char* field, const Wire& wire, duet::ConfigEdit& out) {
   const Check::Scope scope{check, field};
@@ -238,6 +251,10 @@ void take(Check& check, const ConfigEdit& wire, duet::ConfigEdit& value) {
       return take_as<duet::DeleteLevels>(check, "delete_levels", wire.delete_levels(), value);
     case ConfigEdit::kInitCluster:
       return take_as<duet::InitCluster>(check, "init_cluster", wire.init_cluster(), value);
+    case ConfigEdit::kSetAlert:
+      return take_as<duet::SetAlert>(check, "set_alert", wire.set_alert(), value);
+    case ConfigEdit::kDeleteAlerts:
+      return take_as<duet::DeleteAlerts>(check, "delete_alerts", wire.delete_alerts(), value);
     case ConfigEdit::EDIT_NOT_SET:
       return check.refuse("", {}, "an edit that is known here");
   }

@@ -35,6 +35,8 @@ enum class Kind : std::uint16_t {
   setup_reply = 0xD00E,
   admind_state = 0xD00F,
   event = 0xD010,
+  alert_request = 0xD011,
+  alert_reply = 0xD012,
 };
 
 inline constexpr std::size_t envelope_size = 8;

@@ -100,6 +100,7 @@ void put(Tick& wire, const duet::Tick& value) {
   wire.set_digest_number(value.digest_number);
   wire.set_digest(value.digest);
   wire.set_digest_form(value.digest_form);
+  put_texts(*wire.mutable_alert_problems(), value.alert_problems, limits::alert_problem_length);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {
@@ -109,6 +110,8 @@ void take(Check& check, const Tick& wire, duet::Tick& value) {
   value.digest_number = wire.digest_number();
   value.digest = wire.digest();
   value.digest_form = wire.digest_form();
+  take_texts(check, "alert_problems", wire.alert_problems(), limits::alert_problems, limits::alert_problem_length,
+             value.alert_problems);
 }
 
 void put(ReportedOp& wire, const duet::ReportedOp& value) {

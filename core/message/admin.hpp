@@ -97,9 +97,18 @@ struct InitCluster {
   std::vector<Node> nodes;
 };
 
-using ConfigEdit = std::variant<CreateResource, UpdateResource, RemoveOperation, DeleteObjects, GroupAdd, GroupRemove,
-                                AddLocation, AddColocation, AddOrder, DeleteConstraints, ClearResource, SetAttributes,
-                                SetNodeAttributes, CreateDevice, AddLevel, DeleteLevels, InitCluster>;
+/// Creates the alert, or replaces the one with its id.
+struct SetAlert {
+  Alert alert;
+};
+struct DeleteAlerts {
+  std::vector<ObjectId> ids;
+};
+
+using ConfigEdit =
+    std::variant<CreateResource, UpdateResource, RemoveOperation, DeleteObjects, GroupAdd, GroupRemove, AddLocation,
+                 AddColocation, AddOrder, DeleteConstraints, ClearResource, SetAttributes, SetNodeAttributes,
+                 CreateDevice, AddLevel, DeleteLevels, InitCluster, SetAlert, DeleteAlerts>;
 
 // ---- actions that change state, not the configuration
 // -------------------------------------------------------------------

@@ -91,6 +91,11 @@ const FenceDevice* ClusterConfig::device(std::string_view id) const {
   return find_by_id(devices, id);
 }
 
+const Alert* ClusterConfig::alert(std::string_view id) const {
+  const auto found = std::find_if(alerts.begin(), alerts.end(), [&](const Alert& item) { return item.id == id; });
+  return found == alerts.end() ? nullptr : &*found;
+}
+
 std::string ClusterConfig::node_name(NodeId id) const {
   const Node* found = node(id);
   return found != nullptr ? found->name : fmt::format("node {}", id.get());

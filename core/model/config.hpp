@@ -118,6 +118,26 @@ struct Node {
   friend bool operator==(const Node&, const Node&) = default;
 };
 
+struct AlertRecipient {
+  ObjectId id;
+  std::string value;  ///< what the agent makes of it: an address, a file; of a webhook, the URL
+  std::string description = {};
+  Attributes options = {};  ///< these and `meta` override those of the alert
+  Attributes meta = {};
+  friend bool operator==(const AlertRecipient&, const AlertRecipient&) = default;
+};
+
+/// Alerts and their recipients share a namespace of ids, apart from that of the other objects.
+struct Alert {
+  ObjectId id;
+  std::string path;  ///< of the alert agent; empty: the built-in webhook
+  std::string description = {};
+  Attributes options = {};
+  Attributes meta = {};
+  std::vector<AlertRecipient> recipients = {};
+  friend bool operator==(const Alert&, const Alert&) = default;
+};
+
 struct ClusterConfig {
   std::string name;
   std::vector<Node> nodes;  ///< ascending by id; exactly two in a cluster that manages resources
@@ -131,6 +151,7 @@ struct ClusterConfig {
   std::vector<OrderConstraint> orders;
   std::vector<FenceDevice> devices;
   std::vector<FenceLevel> levels;
+  std::vector<Alert> alerts = {};  ///< ascending by id
 
   [[nodiscard]] const Node* node(NodeId id) const;
   [[nodiscard]] const Node* node(std::string_view name) const;
@@ -138,6 +159,7 @@ struct ClusterConfig {
   [[nodiscard]] const Group* group(std::string_view id) const;
   [[nodiscard]] const Group* group_of(std::string_view member) const;
   [[nodiscard]] const FenceDevice* device(std::string_view id) const;
+  [[nodiscard]] const Alert* alert(std::string_view id) const;
   /// Name of a node for people; "node 7" if it is not configured.
   [[nodiscard]] std::string node_name(NodeId id) const;
   friend bool operator==(const ClusterConfig&, const ClusterConfig&) = default;

@@ -198,6 +198,10 @@ class ObjectCheck {
 
 }  // namespace
 
+bool is_valid_id(std::string_view id) {
+  return good_id(id);
+}
+
 void check_objects(const ClusterConfig& config, Findings& out) {
   ObjectCheck{config, out}.run();
 }

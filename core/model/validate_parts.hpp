@@ -21,8 +21,11 @@ inline void warning(Findings& out, std::string_view subject, std::string text, s
 
 // validate_objects.cpp: nodes, ids, references, groups, constraints, levels, counts.
 void check_objects(const ClusterConfig& config, Findings& out);
+[[nodiscard]] bool is_valid_id(std::string_view id);
 // validate_values.cpp: properties, meta attributes, parameters, operations, devices.
 void check_values(const ClusterConfig& config, Findings& out);
+// alerts.cpp: alerts and their recipients.
+void check_alerts(const ClusterConfig& config, Findings& out);
 // validate_graph.cpp: cycles of orders and colocations, constraints that contradict each other.
 void check_graphs(const ClusterConfig& config, Findings& out);
 

@@ -52,7 +52,12 @@ ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
   if (!overrides_.empty() && !gave_up_branch()) view.warnings.push_back(overrides_warning(view));
   if (me_.boot.get().empty())
     view.warnings.emplace_back("duet-execd has not connected yet: no resource can be managed");
+  for (std::string& problem : alert_problems_.current(state_)) view.warnings.push_back(std::move(problem));
   return view;
+}
+
+void NodeCore::Impl::handle(const AlertsReported& event) {
+  if (alert_problems_.set_own(event.problems)) ++generation_;
 }
 
 std::vector<HistoryItem> NodeCore::Impl::history(std::uint32_t count) const {

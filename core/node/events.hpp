@@ -87,13 +87,17 @@ struct AdminAsked {
   std::uint64_t client = 0;
   AdminRequest request;
 };
+/// What keeps this node from delivering alerts now, one sentence each.
+struct AlertsReported {
+  std::vector<std::string> problems;
+};
 /// SIGTERM: leave cleanly, then Stopped.
 struct StopWanted {};
 struct TimePassed {};
 
-using Event =
-    std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered, MessageRefused,
-                 Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked, StopWanted, TimePassed>;
+using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered,
+                           MessageRefused, Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked,
+                           StopWanted, TimePassed, AlertsReported>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------

@@ -34,6 +34,7 @@
 #include "core/fencing/trial.hpp"
 #include "core/fencing/unfencer.hpp"
 #include "core/model/plan.hpp"
+#include "core/node/alert_problems.hpp"
 #include "core/node/host_proof.hpp"
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
@@ -69,6 +70,7 @@ class NodeCore::Impl {
   void handle(const StreamClosed& event);
   void handle(const StreamOpened& event);
   void handle(const DetectionChanged& event);
+  void handle(const AlertsReported& event);
   void handle(const Delivered& event);
   void handle(const MessageRefused& event);
   void handle(const Persisted& event);
@@ -662,6 +664,7 @@ class NodeCore::Impl {
   bool left_first_ = false;  ///< the own clean leave is in the stream: the other node records it, this one none
 
   // ---- story: numbers of events that others follow from; 0: none
+  AlertProblems alert_problems_;
   Timeline timeline_;
   struct NodeStory {
     std::uint64_t lost = 0;  ///< or wished to leave

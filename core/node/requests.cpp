@@ -21,7 +21,14 @@ namespace {
 constexpr Duration answer_within = 30s;  ///< L8
 
 /// What the first release takes for a mistake: it would refuse the commit that this node prepares.
-std::optional<Error> too_new_for_first_release(const ClusterConfig& config) {
+std::optional<Error> too_new_for_first_release(const ClusterConfig& config, const std::vector<ConfigEdit>& edits) {
+  const auto of_alert = [](const ConfigEdit& edit) {
+    return std::holds_alternative<SetAlert>(edit) || std::holds_alternative<DeleteAlerts>(edit);
+  };
+  if (std::ranges::any_of(edits, of_alert)) {
+    return Error{Errc::refused, "the other node cannot handle alerts", "it runs an older version of duet",
+                 "upgrade the other node first"};
+  }
   if (config.properties.contains("power-state-check")) {
     return Error{Errc::refused, "the other node does not know the property power-state-check",
                  "it runs an older version of duet", "upgrade the other node first"};
@@ -61,7 +68,8 @@ void NodeCore::Impl::ask_edit(std::uint64_t client, const AdminRequest& request,
   if (request.dry_run && !edited) return answer_error(client, edited.error());
   const bool mistake = !edited && edited.error().code != Errc::unchanged;
   if (mistake && (obstacle || !state_.prepared)) return answer_error(client, edited.error());
-  if (auto error = edited && state_.first_release_rules ? too_new_for_first_release(*edited) : std::nullopt) {
+  if (auto error = state_.first_release_rules ? too_new_for_first_release(edited.value_or(ClusterConfig{}), edits)
+                                              : std::nullopt) {
     return answer_error(client, std::move(*error));
   }
   if (encode(StreamMessage{identity_.id, me_, 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {

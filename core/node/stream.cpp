@@ -237,6 +237,7 @@ void NodeCore::Impl::maintain_ticks() {
   if (now_ >= tick_due_) {
     Tick tick;
     tick.number = ++tick_number_;
+    tick.alert_problems = alert_problems_.own();
     if (!digests_.empty()) {
       tick.digest_sender = digests_.back().sender;
       tick.digest_number = digests_.back().number;
@@ -265,6 +266,7 @@ void NodeCore::Impl::apply(NodeId sender, const Tick& body, const StreamMessage&
     plan_dirty_ = true;
   }
   if (sender != identity_.id) loss_.reset();
+  if (sender != identity_.id && alert_problems_.set_peer(sender, body.alert_problems)) ++generation_;
   check_digest(sender, body);
   for (TickDigest& tick : digests_) {
     const bool named = tick.sender == body.digest_sender && tick.number == body.digest_number;

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/message/admind_state.hpp"
+#include "core/message/alert.hpp"
 #include "core/message/exec.hpp"
 #include "core/message/ipc.hpp"
 #include "core/message/ledger.hpp"
@@ -40,7 +41,9 @@ DUET_FIELDS(OrderConstraint, 7);
 DUET_FIELDS(FenceDevice, 5);
 DUET_FIELDS(FenceLevel, 3);
 DUET_FIELDS(Node, 3);
-DUET_FIELDS(ClusterConfig, 12);
+DUET_FIELDS(AlertRecipient, 5);
+DUET_FIELDS(Alert, 6);
+DUET_FIELDS(ClusterConfig, 13);
 DUET_FIELDS(ConfigPosition, 2);
 DUET_FIELDS(Unconfirmed, 3);
 DUET_FIELDS(ConfigEntry, 8);
@@ -77,6 +80,12 @@ DUET_FIELDS(CreateDevice, 1);
 DUET_FIELDS(AddLevel, 1);
 DUET_FIELDS(DeleteLevels, 3);
 DUET_FIELDS(InitCluster, 2);
+DUET_FIELDS(SetAlert, 1);
+DUET_FIELDS(DeleteAlerts, 1);
+DUET_FIELDS(TestAlert, 1);
+DUET_FIELDS(CheckAlertAgent, 1);
+DUET_FIELDS(RunAlertAgent, 3);
+DUET_FIELDS(AlertReply, 1);
 DUET_FIELDS(MoveResource, 2);
 DUET_FIELDS(CleanupResource, 4);
 DUET_FIELDS(FenceNode, 2);
@@ -92,7 +101,7 @@ DUET_FIELDS(ChainLink, 2);
 DUET_FIELDS(Hello, 10);
 DUET_FIELDS(SnapshotChunk, 6);
 DUET_FIELDS(Snapshot, 3);
-DUET_FIELDS(Tick, 5);
+DUET_FIELDS(Tick, 6);
 DUET_FIELDS(ReportedOp, 5);
 DUET_FIELDS(ReportedFailures, 3);
 DUET_FIELDS(JoinReport, 5);

@@ -179,7 +179,14 @@ ClusterConfig Generator::config() {
   out.orders = list<OrderConstraint>(2, [this] { return order(); });
   out.devices = list<FenceDevice>(2, [this] { return device(); });
   out.levels = list<FenceLevel>(2, [this] { return level(); });
+  if (flip()) out.alerts = {alert()};
   return out;
+}
+
+Alert Generator::alert() {
+  const auto few = [this] { return flip() ? Attributes{{id(), name()}} : Attributes{}; };
+  return {id(),  name(), name(),
+          few(), few(),  list<AlertRecipient>(2, [&] { return AlertRecipient{id(), name(), name(), few(), few()}; })};
 }
 
 ConfigEntry Generator::entry() {
@@ -353,6 +360,10 @@ ConfigEdit Generator::edit(std::size_t index) {
     case 15:
       return DeleteLevels{maybe<NodeId>([this] { return node(); }),
                           maybe<std::uint32_t>([this] { return 1 + static_cast<std::uint32_t>(below(9)); }), ids()};
+    case 17:
+      return SetAlert{alert()};
+    case 18:
+      return DeleteAlerts{ids()};
     default:
       return InitCluster{name(), {{NodeId{1}, "server1", attributes()}, {NodeId{4}, "server4", {}}}};
   }
@@ -463,7 +474,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = chunk();
       break;
     case 2:
-      out.body = Tick{u64(), node(), u64(), next(), u32()};
+      out.body = Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); })};
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};

@@ -27,6 +27,7 @@ class Generator {
   bool flip() { return below(2) == 0; }
 
   ClusterConfig config();
+  Alert alert();
   ConfigEntry entry();
   ClusterState state();
   AdminRequest request();

@@ -8,4 +8,5 @@ duet_test(node_test LABEL unit
           timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
           unfencing_test.cpp
           fencing_causes_test.cpp retries_test.cpp results_test.cpp common_host_test.cpp overdue_peer_test.cpp
+          alert_problems_test.cpp
   DEPENDS node)

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts are replaced as a whole; the command line works out the new one from the commit that it names.
+#include "core/model/alerts.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/admin/common.hpp"
+
+namespace duet::admin {
+
+Outcome apply(ClusterConfig& config, const SetAlert& request) {
+  const auto place = std::ranges::lower_bound(config.alerts, request.alert.id, {}, &Alert::id);
+  if (place == config.alerts.end() || place->id != request.alert.id) {
+    config.alerts.insert(place, request.alert);
+    return std::nullopt;
+  }
+  if (*place == request.alert) return unchanged();
+  *place = request.alert;
+  return std::nullopt;
+}
+
+Outcome apply(ClusterConfig& config, const DeleteAlerts& request) {
+  for (const ObjectId& id : request.ids) {
+    if (config.alert(id) == nullptr)
+      return Error{Errc::not_found, fmt::format("no such alert: '{}'", id), {}, "duet alert"};
+  }
+  const auto named = [&](const Alert& alert) { return std::ranges::count(request.ids, alert.id) > 0; };
+  return std::erase_if(config.alerts, named) > 0 ? Outcome{} : unchanged();
+}
+
+bool unset_alert_properties(ClusterConfig& config, const Attributes& values) {
+  return std::erase_if(config.alerts, [&](const Alert& alert) {
+           const auto value = values.find(std::string{alert_property_prefix} + alert.id);
+           return value != values.end() && value->second.empty();
+         }) > 0;
+}
+
+}  // namespace duet::admin

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// See alert_wire.hpp.
+#include "core/codec/alert_wire.hpp"
+
+#include <charconv>
+#include <optional>
+
+#include "core/base/digest.hpp"
+#include "core/base/limits.hpp"
+#include "core/model/alerts.hpp"
+
+namespace duet::v1 {
+
+namespace {
+
+template <class Wire, class Value>
+void put_alert_parts(Wire& wire, const Value& value) {
+  wire.set_id(value.id);
+  wire.set_description(value.description);
+  put_attributes(*wire.mutable_options(), value.options);
+  put_attributes(*wire.mutable_meta(), value.meta);
+}
+
+template <class Wire, class Value>
+void take_alert_parts(Check& check, const Wire& wire, Value& value) {
+  check.id("id", wire.id(), value.id);
+  check.text("description", wire.description(), limits::parameter_value_length, value.description);
+  take_attributes(check, "options", wire.options(), value.options);
+  take_attributes(check, "meta", wire.meta(), value.meta);
+}
+
+std::pair<std::string, std::string> alert_property(const duet::Alert& alert) {
+  Alert wire;
+  put(wire, alert);
+  return {std::string{alert_property_prefix} + alert.id, to_hex(as_bytes(wire.SerializeAsString()))};
+}
+
+std::optional<duet::Alert> alert_in_property(const std::string& name, const std::string& hex) {
+  Bytes bytes(hex.size() / 2);
+  // A bad digit shows in the comparison below.
+  for (std::size_t i = 0; i < bytes.size(); ++i) std::from_chars(&hex[2 * i], &hex[2 * i] + 2, bytes[i], 16);
+  Check check;
+  duet::Alert alert;
+  parse_and_take<Alert>(check, bytes, alert);
+  if (!check.ok() || alert_property(alert) != std::pair{name, hex}) return std::nullopt;
+  return alert;
+}
+
+}  // namespace
+
+void put(AlertRecipient& wire, const duet::AlertRecipient& value) {
+  put_alert_parts(wire, value);
+  wire.set_value(value.value);
+}
+
+void take(Check& check, const AlertRecipient& wire, duet::AlertRecipient& value) {
+  take_alert_parts(check, wire, value);
+  check.text("value", wire.value(), limits::parameter_value_length, value.value);
+}
+
+void put(Alert& wire, const duet::Alert& value) {
+  put_alert_parts(wire, value);
+  wire.set_path(value.path);
+  put_list(*wire.mutable_recipients(), value.recipients);
+}
+
+void take(Check& check, const Alert& wire, duet::Alert& value) {
+  take_alert_parts(check, wire, value);
+  check.text("path", wire.path(), limits::parameter_value_length, value.path);
+  // Above the limit, so that validation explains the refusal.
+  take_list(check, "recipients", wire.recipients(), 2 * limits::alert_recipients, value.recipients);
+}
+
+duet::Attributes properties_with_alerts(const duet::ClusterConfig& config) {
+  duet::Attributes properties;
+  for (const duet::Alert& alert : config.alerts) properties.insert(alert_property(alert));
+  properties.insert(config.properties.begin(), config.properties.end());
+  return properties;
+}
+
+std::vector<duet::Alert> extract_alerts(duet::Attributes& properties) {
+  std::vector<duet::Alert> alerts;
+  for (auto item = properties.begin(); item != properties.end();) {
+    auto alert =
+        item->first.starts_with(alert_property_prefix) ? alert_in_property(item->first, item->second) : std::nullopt;
+    if (alert) alerts.push_back(std::move(*alert));
+    item = alert ? properties.erase(item) : std::next(item);
+  }
+  return alerts;
+}
+
+}  // namespace duet::v1

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// AlertProblems: why alerts are not being delivered, on this node and on the other. Shown, never read by a decision.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/model/state.hpp"
+
+namespace duet {
+
+class AlertProblems {
+ public:
+  /// Keeps as much as a heartbeat can carry. These two return whether anything has changed.
+  bool set_own(std::vector<std::string> problems);
+  bool set_peer(NodeId peer, const std::vector<std::string>& problems);
+
+  [[nodiscard]] const std::vector<std::string>& own() const { return own_; }
+  /// The own ones, and those of the peer while it is in the cluster.
+  [[nodiscard]] std::vector<std::string> current(const ClusterState& state) const;
+
+ private:
+  std::vector<std::string> own_;
+  NodeId peer_;
+  std::vector<std::string> of_peer_;
+};
+
+}  // namespace duet

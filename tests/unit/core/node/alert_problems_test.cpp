@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts in a pair: a node's delivery problems show on both, and a peer of the first release gets no edit of alerts.
+#include "core/base/limits.hpp"
+#include "pair.hpp"
+#include "tests/catch.hpp"
+
+using namespace duet;
+using namespace duet::test;
+
+TEST_CASE("alert problems: both nodes show them, until they end or their node is gone", "[node]") {
+  Serving pair;
+  const auto warnings = [&](NodeId node) { return pair.node(node).core->view(pair.now, {}).warnings; };
+  const std::vector<std::string> problems{"alert a fails"};
+  pair.step(n1, AlertsReported{problems});
+  pair.advance(2s);
+  CHECK(warnings(n1) == problems);
+  CHECK(warnings(n4) == problems);
+  CHECK(pair.node(n1).core->state_digest() == pair.node(n4).core->state_digest());
+  SECTION("they end") {
+    const auto generation = pair.node(n4).core->generation();
+    pair.step(n1, AlertsReported{});
+    pair.advance(2s);
+    CHECK(pair.node(n4).core->generation() > generation);
+  }
+  SECTION("their node is gone") {
+    pair.lose(n1);
+  }
+  CHECK(warnings(n4).empty());
+}
+
+TEST_CASE("alert problems: a heartbeat carries only a few", "[node][S22]") {
+  Serving pair;
+  pair.step(n1, AlertsReported{std::vector<std::string>(10, "alert a fails")});
+  pair.advance(2s);
+  const auto warnings = pair.node(n4).core->view(pair.now, {}).warnings;
+  REQUIRE(warnings.size() == limits::alert_problems);
+  CHECK(warnings.back().starts_with("7 more alerts fail"));
+}
+
+TEST_CASE("alerts: they are committed on both nodes, unless one runs the first release", "[node][S17]") {
+  Pair pair;
+  const bool first_release = GENERATE(false, true);
+  if (first_release) pair.stream_minor = 1;
+  pair.meet();
+  const AdminReply reply = pair.edit(n1, {SetAlert{{"a", "/x"}}});
+  CHECK(reply.error.value_or(Error{}).what == (first_release ? "the other node cannot handle alerts" : ""));
+  CHECK(pair.node(n4).core->committed().config.alerts.size() == (first_release ? 0U : 1U));
+}
