@@ -30,8 +30,10 @@ duet_library(cli LAYER 7
     shell/http_probe.cpp shell/interrupt.cpp shell/kept_drills.cpp shell/remote_connection.cpp shell/key_file.cpp
     shell/secret_parameters.cpp shell/setup_connection.cpp shell/shell.cpp shell/stream.cpp shell/subprocess.cpp
     shell/json_input.cpp commands/watch.cpp shell/screen.cpp
+    commands/alert.cpp commands/alert_check.cpp commands/table_alert.cpp render/alert_text.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
           status
+          follow
   LINKS fmt::fmt nlohmann_json::nlohmann_json)
 target_compile_definitions(duet_cli PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Its alias Json is another type than that of the files in render/, so it cannot share a batch with them.

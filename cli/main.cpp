@@ -23,6 +23,7 @@
 #include "cli/shell/stream.hpp"
 #include "cli/shell/subprocess.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/follow/alert_call.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
 
@@ -139,6 +140,9 @@ Machine make_machine(const AgentPaths& paths) {
   machine.probe = http_probe;
   machine.screen = [] { return variable("TERM") == "dumb" ? nullptr : open_screen(STDIN_FILENO, STDOUT_FILENO); };
   machine.state_directory = "/var/lib/duet";
+  machine.ask_alertd = [](const AlertRequest& request, Duration timeout) {
+    return ask_alert_service(alertd_socket_path, {0, ipc::user_id("duet").value_or(0)}, request, timeout);
+  };
   return machine;
 }
 

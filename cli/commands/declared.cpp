@@ -12,6 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device_parameters.hpp"
+#include "core/model/alerts.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -44,6 +45,20 @@ void fill_objects(Secretary& secretary, std::vector<Object>& asked, const std::v
       secretary.fill(object.id, object.parameters, there ? &old->parameters : nullptr);
     }
     secretary.fill(object.id, object.meta, there ? &old->meta : nullptr);
+  }
+}
+
+void fill_alerts(Secretary& secretary, std::vector<Alert>& asked, const ClusterConfig& now) {
+  for (Alert& alert : asked) {
+    const Alert* old = now.alert(alert.id);
+    secretary.fill(alert.id, alert.options, old != nullptr ? &old->options : nullptr);
+    for (AlertRecipient& recipient : alert.recipients) {
+      const Alert* owner = alert_of_recipient(now, recipient.id);
+      secretary.fill(recipient.id, recipient.options,
+                     owner != nullptr
+                         ? &std::ranges::find(owner->recipients, recipient.id, &AlertRecipient::id)->options
+                         : nullptr);
+    }
   }
 }
 
@@ -96,6 +111,7 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
   keep_missing(file.locations, now.locations);
   keep_missing(file.colocations, now.colocations);
   keep_missing(file.orders, now.orders);
+  keep_missing(file.alerts, now.alerts);
   for (const FenceLevel& level : now.levels) {
     const bool there = std::any_of(file.levels.begin(), file.levels.end(), [&](const FenceLevel& other) {
       return other.target == level.target && other.level == level.level;
@@ -135,6 +151,7 @@ Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, c
   fill_objects(secretary, file.primitives, now.primitives);
   fill_objects(secretary, file.groups, now.groups);
   fill_objects(secretary, file.devices, now.devices);
+  fill_alerts(secretary, file.alerts, now);
   if (!secretary.missing.empty()) {
     return failure(
         {.code = Exit::data,

@@ -77,6 +77,10 @@ HandlerType corosync_config, corosync_config_update, corosync_uuid, cluster_rena
 HandlerType uidgid_list, uidgid_add, uidgid_delete;
 // quorum.cpp
 HandlerType quorum_config, quorum_update, quorum_unblock, quorum_device, status_quorum;
+// alert.cpp
+HandlerType alert_config, alert_create, alert_update, alert_delete, recipient_add, recipient_update, recipient_delete;
+// alert_check.cpp
+HandlerType alert_test;
 // init.cpp
 HandlerType init;
 // general.cpp

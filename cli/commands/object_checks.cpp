@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/commands/agent_check.hpp"
+#include "cli/commands/alert_check.hpp"
 #include "cli/commands/change_review.hpp"
 #include "cli/commands/device_trial.hpp"
 #include "cli/commands/machine_check.hpp"
@@ -122,6 +123,9 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   }
   for (const FenceDevice& wanted : asked.devices) {
     if (auto good = naming_object(wanted.id, check_changed_device(shell, live, view, wanted)); !good) return good;
+  }
+  for (const Alert& wanted : asked.alerts) {
+    if (auto good = check_alert(shell, live, view, wanted); !good) return good;
   }
   return {};
 }

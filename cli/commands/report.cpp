@@ -88,7 +88,7 @@ std::string journal(Shell& shell, const Span& span) {
                                    journal_lines,
                                    fmt::format("--since=@{}", span.from_ms / 1000),
                                    fmt::format("--until=@{}", span.to_ms / 1000 + 1)};
-  for (const char* unit : {"corosync", "duetd", "duet-execd", "duet-admind", "duet-virtd"}) {
+  for (const char* unit : {"corosync", "duetd", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
     command.emplace_back(fmt::format("--unit={}.service", unit));
   }
   return output_of(shell, std::move(command));

@@ -17,6 +17,7 @@ namespace duet::cli {
 [[nodiscard]] std::span<const Command> node_commands();
 [[nodiscard]] std::span<const Command> cluster_commands();
 [[nodiscard]] std::span<const Command> corosync_commands();
+[[nodiscard]] std::span<const Command> alert_commands();
 [[nodiscard]] std::span<const Command> general_commands();
 [[nodiscard]] std::span<const Command> later_commands();
 

@@ -12,9 +12,8 @@ namespace {
 constexpr std::array general_table{
     Command{.words = "help",
             .synopsis = "[TOPIC | COMMAND...]",
-            .summary =
-                "Show help for a command or topic: tutorial exit-codes status-words scores fencing two-node formats "
-                "pcs-differences.",
+            .summary = "Help for a command or topic: tutorial exit-codes status-words scores fencing two-node formats "
+                       "alerts pcs-differences.",
             .options = "json",
             .examples = "help resource move\nhelp tutorial\nhelp --json | all commands, machine-readable",
             .json = true,
@@ -62,7 +61,6 @@ constexpr std::array later_ones{
     later("cluster edit", "Edit the CIB.", "duet resource update, duet resource meta, duet property set"),
     later("cluster cib-upgrade", "Upgrade the CIB."),
     later("stonith sbd", "Watchdog self-fencing."),
-    later("alert", "Alerts."),
     later("tag", "Tags."),
     later("acl", "Roles.", "root and members of the group haclient can administer the cluster"),
     later("import", "Import a configuration."),

@@ -95,6 +95,23 @@ constexpr std::string_view formats_topic = R"(Output formats
   Errors are printed as text on stderr; with json, an object of the schema duet.error/1 is also printed on stdout.
 )";
 
+constexpr std::string_view alerts_topic = R"(Alerts: have the cluster report failovers, failures and changes of health
+
+  duet alert create id=mail path=/usr/local/bin/alert_smtp.sh    one of Pacemaker's agents, on both nodes
+  duet alert recipient add mail value=ops@example.org meta summary=true
+  duet alert create id=ops type=webhook url=https://ops.example/duet secret=@/root/hook.key
+  duet alert test                                                send a test from this node
+
+  Agents run as the user duet-alert, with Pacemaker's CRM_alert_* variables and the alert's options.
+  Webhook options  url, secret (signs the body), token (bearer token), ca-file
+  Meta options     timeout=30s
+                   summary=true   one notification for a whole failover or recovery
+                   kinds=node,fencing,resource,health   and, if named, attribute
+                   timestamp-format=%H:%M:%S.%06N
+                   enabled=false
+  A delivery that fails is a warning in 'duet status'. Webhooks are retried; agents are not.
+)";
+
 // tests/e2e/test_89_like_pacemaker.py looks up the names in the left column, which end at two spaces.
 constexpr std::string_view differences = R"(Differences from pcs
 
@@ -134,6 +151,7 @@ std::string topic_text(std::string_view topic) {
   if (topic == "fencing") return std::string{fencing};
   if (topic == "two-node") return std::string{two_node};
   if (topic == "formats") return std::string{formats_topic};
+  if (topic == "alerts") return std::string{alerts_topic};
   if (topic == "pcs-differences") return std::string{differences};
   return {};
 }

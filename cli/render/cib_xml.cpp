@@ -40,6 +40,7 @@ class CibWriter {
       (this->*part)();
       out_.close();
     }
+    if (whole ? !config_.alerts.empty() : scope_ == "alerts") alerts();
     if (whole) out_.close();
   }
 
@@ -165,6 +166,28 @@ class CibWriter {
                                   {"index", std::to_string(level.level)},
                                   {"devices", fmt::format("{}", fmt::join(level.devices, ","))}});
     }
+  }
+
+  /// Leaves the element open.
+  template <class Object>
+  void alert_element(std::string_view element, XmlAttributes attributes, const Object& object) {
+    if (!object.description.empty()) attributes.emplace_back("description", object.description);
+    out_.open(element, attributes);
+    set("instance_attributes", object.id + "-instance_attributes", object.options);
+    set("meta_attributes", object.id + "-meta_attributes", object.meta);
+  }
+
+  void alerts() {
+    out_.open("alerts");
+    for (const Alert& alert : config_.alerts) {
+      alert_element("alert", {{"id", alert.id}, {"path", alert.path.empty() ? "webhook" : alert.path}}, alert);
+      for (const AlertRecipient& recipient : alert.recipients) {
+        alert_element("recipient", {{"id", recipient.id}, {"value", recipient.value}}, recipient);
+        out_.close();
+      }
+      out_.close();
+    }
+    out_.close();
   }
 
   const ClusterConfig& config_;

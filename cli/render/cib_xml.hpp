@@ -11,9 +11,9 @@
 namespace duet::cli {
 
 /// Parts of it, as pcs knows them. With one of them only that element is given.
-inline constexpr std::array<std::string_view, 8> cib_scopes{"configuration",    "crm_config",  "nodes",
+inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    "crm_config",  "nodes",
                                                             "resources",        "constraints", "rsc_defaults",
-                                                            "fencing-topology", "op_defaults"};
+                                                            "fencing-topology", "op_defaults", "alerts"};
 
 /// `scope`: one of cib_scopes; empty: all of it. Secrets are hidden. `status` is empty: `duet status` has that.
 [[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {});

@@ -6,6 +6,7 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/grammar/words.hpp"
+#include "cli/render/alert_text.hpp"
 #include "cli/render/config_text.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
@@ -59,7 +60,10 @@ class CommandWriter {
       if (!device.meta.empty()) text += " meta" + pair_words(device.meta);
       add(text);
     }
-    if (ids_.empty()) constraints();
+    if (ids_.empty()) {
+      constraints();
+      for (const std::string& words : commands_of_alerts(config_.alerts, secrets_)) add(words);
+    }
     return std::move(lines_);
   }
 

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/commands/arguments.hpp"
+#include "cli/render/alert_text.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/constraint_json.hpp"
 #include "core/agentapi/secrets.hpp"
@@ -68,6 +69,7 @@ Json whole(const ClusterConfig& config, Secrets secrets) {
         {{"target", config.node_name(level.target)}, {"level", level.level}, {"devices", level.devices}});
   }
   json["constraints"] = constraints_by_type(config);
+  if (!config.alerts.empty()) json["alerts"] = alerts_json(config.alerts, secrets);
   return json;
 }
 

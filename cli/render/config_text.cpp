@@ -8,6 +8,7 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/grammar/words.hpp"
+#include "cli/render/alert_text.hpp"
 #include "cli/render/constraint_text.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
@@ -115,6 +116,7 @@ std::string whole_config_text(const ClusterConfig& config) {
   for (const auto& device : config.devices) text += indented(device_text(device));
   text += "Fencing Levels:\n" + indented(levels_text(config));
   text += "\n" + location_text(config, true) + order_text(config, true) + colocation_text(config, true);
+  if (!config.alerts.empty()) text += "\n" + alerts_text(config.alerts);
   text += "\nResources Defaults:\n" + attribute_lines(config.resource_defaults, "  ");
   text += "Operations Defaults:\n" + attribute_lines(config.operation_defaults, "  ");
   text += "\nCluster Properties:\n";

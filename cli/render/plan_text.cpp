@@ -97,6 +97,7 @@ std::vector<std::string> plan_lines(const ClusterConfig& now, const ClusterConfi
   plan.compare("constraint", now.locations, asked.locations, id, nothing);
   plan.compare("constraint", now.orders, asked.orders, id, nothing);
   plan.compare("constraint", now.colocations, asked.colocations, id, nothing);
+  plan.compare("alert", now.alerts, asked.alerts, id, nothing);
   return std::move(plan.lines);
 }
 

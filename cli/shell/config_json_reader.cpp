@@ -238,6 +238,24 @@ void read_constraints(Reader& reader, const Json& json, ClusterConfig& config) {
   });
 }
 
+void read_alerts(Reader& reader, const Json& json, ClusterConfig& config) {
+  reader.each(
+      json, "alerts", {"id", "type", "path", "description", "options", "meta", "recipients"}, [&](const Json& item) {
+        Alert alert{reader.text(item, "id"), reader.text(item, "path", ""), reader.text(item, "description", ""),
+                    reader.attributes(item, "options"), reader.attributes(item, "meta")};
+        if (reader.text(item, "type", "agent") != (alert.path.empty() ? "webhook" : "agent")) {
+          reader.complain("an alert needs either a 'path' or the 'type' webhook");
+        }
+        reader.each(item, "recipients", {"id", "value", "description", "options", "meta"}, [&](const Json& part) {
+          alert.recipients.push_back({reader.text(part, "id"), reader.text(part, "value"),
+                                      reader.text(part, "description", ""), reader.attributes(part, "options"),
+                                      reader.attributes(part, "meta")});
+        });
+        config.alerts.push_back(std::move(alert));
+      });
+  std::ranges::stable_sort(config.alerts, {}, &Alert::id);
+}
+
 }  // namespace
 
 Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigContext& context) {
@@ -251,7 +269,7 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   Reader reader;
   if (reader.text(json, "schema") != "duet.config/1") return bad("it is not a configuration with schema duet.config/1");
   reader.check_keys(json, {"schema", "name", "nodes", "properties", "resource_defaults", "operation_defaults",
-                           "resources", "groups", "devices", "levels", "constraints"});
+                           "resources", "groups", "devices", "levels", "constraints", "alerts"});
   ClusterConfig config;
   config.name = reader.text(json, "name", "");
   read_nodes(reader, json, context.nodes, config);
@@ -260,6 +278,7 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   config.operation_defaults = reader.attributes(json, "operation_defaults");
   read_objects(reader, json, config);
   read_constraints(reader, json, config);
+  read_alerts(reader, json, config);
   if (!reader.complaint().empty()) return bad(reader.complaint());
   if (context.warn) std::ranges::for_each(reader.ignored(), context.warn);
   return config;

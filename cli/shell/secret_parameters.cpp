@@ -22,6 +22,10 @@ std::vector<Attributes*> parameters_in(AdminRequest& request) {
     if (auto* resource = std::get_if<CreateResource>(&edit)) found.push_back(&resource->primitive.parameters);
     if (auto* update = std::get_if<UpdateResource>(&edit)) found.push_back(&update->parameters);
     if (auto* device = std::get_if<CreateDevice>(&edit)) found.push_back(&device->device.parameters);
+    if (auto* set = std::get_if<SetAlert>(&edit)) {
+      found.push_back(&set->alert.options);
+      for (AlertRecipient& recipient : set->alert.recipients) found.push_back(&recipient.options);
+    }
   }
   return found;
 }

@@ -15,6 +15,7 @@
 #include "cli/shell/screen.hpp"
 #include "cli/shell/setup.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "core/message/alert.hpp"
 #include "core/message/ipc.hpp"
 
 namespace duet::cli {
@@ -85,6 +86,8 @@ struct Machine {
   std::string state_directory = {};  ///< of Duet on this machine
   /// The whole terminal; null if there is none.
   std::function<std::unique_ptr<Screen>()> screen = {};
+  /// Asks duet-alertd, and waits at most so long.
+  std::function<Result<AlertReply>(const AlertRequest&, Duration)> ask_alertd = {};
 };
 
 class AgentCatalog;

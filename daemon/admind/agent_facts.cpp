@@ -2,10 +2,13 @@
 // See agent_facts.hpp. The search order is that of daemon/execd/agent_command.cpp.
 #include "daemon/admind/agent_facts.hpp"
 
+#include <unistd.h>
+
 #include <filesystem>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/model/config.hpp"
+#include "platform/follow/alert_call.hpp"
 #include "platform/process/agent_file.hpp"
 
 namespace duet::admind {
@@ -36,9 +39,18 @@ Result<AgentFile> open_as_executor(const AgentRef& agent, const AgentDirectories
   return open_agent(directories.init, agent.type);
 }
 
+/// Only the runner knows what its user may run in its sandbox.
+std::optional<AgentFact> describe_alert_agent(const std::string& agent, const std::string& runner) {
+  const auto reply =
+      ask_alert_service(runner, {0, geteuid()}, CheckAlertAgent{agent.substr(alert_agent_prefix.size())}, 3s);
+  if (!reply || reply->results.size() != 1) return std::nullopt;
+  return AgentFact{agent, true, reply->results.front().error};
+}
+
 }  // namespace
 
 std::optional<AgentFact> describe_agent(const std::string& agent, const AgentDirectories& directories) {
+  if (agent.starts_with(alert_agent_prefix)) return describe_alert_agent(agent, directories.alert_runner);
   const auto parsed = AgentRef::parse(agent);
   if (!parsed || parsed->standard == "systemd" || !is_agent_name(parsed->type)) return std::nullopt;
   if (parsed->standard == "service" && !has_init_script(parsed->type, directories)) return std::nullopt;

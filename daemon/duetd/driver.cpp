@@ -14,6 +14,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "core/message/alert.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/duetd/version.hpp"
@@ -117,6 +118,8 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                   warn("notices", why.empty() ? why : "cannot receive notices from the fence host: " + why);
                 },
                 [](const std::string& text) { log::write(log::Level::info, text); }}},
+      alerts_{loop, alertd_socket_path,
+              [this](std::vector<std::string> problems) { feed(AlertsReported{std::move(problems)}); }},
       node_name_{host_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store) {
@@ -161,6 +164,7 @@ void Driver::feed(Event event) {
   if (core_->generation() == reported_) return;
   reported_ = core_->generation();
   event_file_.changed();
+  alerts_.follow(!core_->committed().config.alerts.empty(), node_name_);
   handlers_.changed();
 }
 

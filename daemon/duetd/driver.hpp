@@ -14,6 +14,7 @@
 
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
+#include "daemon/duetd/alert_watch.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
 #include "daemon/duetd/tracer.hpp"
@@ -95,6 +96,7 @@ class Driver {
   bool session_started_ = false;
   std::vector<Event> before_core_;  ///< of duet-execd, from its last welcome on
   NoticeListener notices_;
+  AlertWatch alerts_;
   corosync::VoteSettings votes_;
   corosync::ClusterInfo info_;
   std::string node_name_;

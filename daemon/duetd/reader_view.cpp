@@ -12,6 +12,7 @@ ClusterView reader_view(ClusterView view) {
   const auto secret = [](const auto& attribute) { return is_secret(attribute.first); };
   for (FenceDevice& device : view.effective.devices) std::erase_if(device.parameters, secret);
   for (Node& node : view.effective.nodes) std::erase_if(node.attributes, secret);
+  for (Alert& alert : view.effective.alerts) alert = {alert.id, alert.path};  // duet-alertd gets the rest from root
   for (auto& [id, device] : view.state.devices) {
     for (auto& [node, seen] : device.seen) seen.fingerprint = 0;
   }

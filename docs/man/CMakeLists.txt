@@ -10,7 +10,7 @@ add_custom_command(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/duet-options.7.scd"
 
 set(pages)
 foreach(page duet.8 duet-admind.8 duetd.8 duet-execd.8 duet-virtd.8 fence_virt.conf.5 fence_xvm.8 IPaddr2.7
-             duet-webd.8 duet-options.7)
+             duet-webd.8 duet-options.7 duet-alertd.8)
   string(REGEX REPLACE "^.*[.]" "" section "${page}")
   set(source "${CMAKE_CURRENT_SOURCE_DIR}/${page}.scd")
   if(page STREQUAL "duet-options.7")

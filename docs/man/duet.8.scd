@@ -508,6 +508,40 @@ An _AGENT_ is one of these:
 	Show, as commands, how two commits differ or what *duet apply --prune* would change for a file. The exit code is 0
 	if there is no difference, otherwise 1. If an identical line appears with both - and +, it differs in a secret.
 
+## ALERTS
+
+Alerts report failovers, failures and changes of health. *duet-alertd*(8) delivers them, and describes their options.
+
+*duet alert* [config | show]
+	Show the alerts and their recipients.
+
+*duet alert create* path=_AGENT_ [id=_ID_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Have an alert agent, such as one of Pacemaker's, called for each event. An agent that the user duet-alert cannot run
+	on both nodes is refused, unless *--skip-check=agent* is given.
+
+*duet alert create* type=webhook url=_URL_ [secret=@_FILE_] [token=@_FILE_] [ca-file=_PATH_] [id=_ID_] [meta _NAME_=_VALUE_...]
+	Have each event posted to _URL_ as JSON.
+
+*duet alert update* _ID_ [path=_AGENT_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Change an alert. An empty value removes an option.
+
+*duet alert delete* _ID_... [--if-exists]
+	Delete alerts, with their recipients and queued notifications.
+
+*duet alert recipient add* _ALERT_ value=_VALUE_ [id=_ID_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Add a recipient, whose options override those of the alert. An agent is called once for each recipient. For a
+	webhook, _VALUE_ is another URL. The same value twice needs *--force*.
+
+*duet alert recipient update* _ID_ [value=_VALUE_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Change a recipient.
+
+*duet alert recipient delete* _ID_... [--if-exists]
+	Delete recipients.
+
+*duet alert test* [_ALERT_ | _RECIPIENT_]
+	Send a test notification from this node, and show the result for each recipient. The exit code is 1 if a delivery
+	fails. A success clears that recipient's warning in the status and retries its queue immediately.
+
 ## CLUSTER SETUP AND COROSYNC
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
@@ -635,7 +669,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet help* [_TOPIC_ | _COMMAND_...]
 	Show help for a command or for one of the topics tutorial, exit-codes, status-words, scores, fencing, two-node,
-	formats and pcs-differences. *--json* lists every command with its aliases and output formats.
+	formats, alerts and pcs-differences. *--json* lists every command with its aliases and output formats.
 
 *duet version*
 	Show the version.
@@ -948,4 +982,5 @@ _/usr/share/duet/schema/_
 
 # SEE ALSO
 
-*duet-options*(7), *duetd*(8), *duet-admind*(8), *duet-execd*(8), *duet-webd*(8), *IPaddr2*(7), *corosync*(8)
+*duet-options*(7), *duetd*(8), *duet-admind*(8), *duet-alertd*(8), *duet-execd*(8), *duet-webd*(8), *IPaddr2*(7),
+*corosync*(8)

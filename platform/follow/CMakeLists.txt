@@ -2,4 +2,4 @@
 # platform/follow: a daemon's copy of duetd's view and events.
 duet_library(follow LAYER 4
   SOURCES cluster_follower.cpp
-  DEPENDS base codec ipc loop message)
+  DEPENDS base clock codec ipc loop message)

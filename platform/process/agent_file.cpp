@@ -135,6 +135,20 @@ Result<void> take_format(AgentFile& file) {
   return {};
 }
 
+Result<AgentFile> open_program(AgentFile file, const struct stat& found) {
+  if (!S_ISREG(found.st_mode) || (found.st_mode & any_execute) == 0) {
+    return fail(Errc::not_permitted, file.path + " is not an executable file");
+  }
+  struct statvfs mounted {};
+  if (statvfs(file.path.c_str(), &mounted) == 0 && (mounted.f_flag & ST_NOEXEC) != 0) {
+    return fail(Errc::not_permitted, file.path + " is on a file system that is mounted with noexec");
+  }
+  file.fd = UniqueFd{open(file.path.c_str(), O_RDONLY | O_CLOEXEC)};
+  if (!file.fd) return tl::unexpected{opening_error(file.path, errno)};
+  if (auto taken = take_format(file); !taken) return tl::unexpected{taken.error()};
+  return file;
+}
+
 }  // namespace
 
 Result<AgentFile> open_agent(const std::string& directory, const std::string& name) {
@@ -147,17 +161,19 @@ Result<AgentFile> open_agent(const std::string& directory, const std::string& na
   // First, so that what is missing is reported as missing, whoever may write the directory.
   if (stat(file.path.c_str(), &found) != 0) return tl::unexpected{opening_error(file.path, errno)};
   if (auto checked = check_way(file.path, found); !checked) return tl::unexpected{checked.error()};
-  if (!S_ISREG(found.st_mode) || (found.st_mode & any_execute) == 0) {
-    return fail(Errc::not_permitted, file.path + " is not an executable file");
-  }
-  struct statvfs mounted {};
-  if (statvfs(file.path.c_str(), &mounted) == 0 && (mounted.f_flag & ST_NOEXEC) != 0) {
-    return fail(Errc::not_permitted, file.path + " is on a file system that is mounted with noexec");
-  }
-  file.fd = UniqueFd{open(file.path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file.fd) return tl::unexpected{opening_error(file.path, errno)};
-  if (auto taken = take_format(file); !taken) return tl::unexpected{taken.error()};
-  return file;
+  return open_program(std::move(file), found);
+}
+
+Result<AgentFile> open_unprivileged_agent(const std::string& path) {
+  AgentFile file;
+  file.path = path;
+  struct stat found {};
+  if (stat(path.c_str(), &found) != 0) return tl::unexpected{opening_error(path, errno)};
+  auto opened = open_program(std::move(file), found);
+  if (!opened) return opened;
+  if ((found.st_mode & S_IWOTH) != 0) return fail(Errc::not_permitted, path + " can be written by everyone");
+  if (access(path.c_str(), X_OK) != 0) return tl::unexpected{opening_error(path, errno)};
+  return opened;
 }
 
 }  // namespace duet

@@ -21,4 +21,8 @@ struct AgentFile {
 /// not_permitted (owner, mode, or it cannot be executed), backend (also: a caller other than root may not look).
 [[nodiscard]] Result<AgentFile> open_agent(const std::string& directory, const std::string& name);
 
+/// Opens a program that runs without privileges, as an alert agent does. Anyone may own it, but not everyone may write
+/// it. Errors: as open_agent().
+[[nodiscard]] Result<AgentFile> open_unprivileged_agent(const std::string& path);
+
 }  // namespace duet

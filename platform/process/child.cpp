@@ -98,6 +98,7 @@ Result<Child> spawn(const SpawnRequest& request) {
   child.pid = fork();
   if (child.pid < 0) return tl::unexpected{system_error("fork")};
   if (child.pid == 0) {
+    if (request.own_session) setsid();
     const int error = execute(request.program.c_str(), arguments.data(), environment.data(), *parked);
     [[maybe_unused]] const ssize_t written = write(error_in.get(), &error, sizeof error);
     _exit(126);

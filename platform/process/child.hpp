@@ -20,6 +20,7 @@ struct SpawnRequest {
   std::vector<std::string> arguments;            ///< argv, with argv[0]
   std::vector<std::string> environment;          ///< complete
   std::vector<std::pair<int, int>> descriptors;  ///< {number in the child, ours}; every other one is closed there
+  bool own_session = false;                      ///< so that kill(-pid) reaches what it starts, too
 };
 
 struct Child {

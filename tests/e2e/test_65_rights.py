@@ -11,7 +11,7 @@ from harness.cluster import GROUP
 from harness.crowd import Crowd
 from harness.runner import expect, figure
 
-EXPOSURE = {"duetd": 2.0, "duet-admind": 2.0}  # SEC-UNIT-2: what reads foreign bytes
+EXPOSURE = {"duetd": 2.0, "duet-admind": 2.0, "duet-alertd": 2.0}  # SEC-UNIT-2: what reads foreign bytes
 MEMORY = 32 * 1024  # KiB of PSS, all daemons of a node together
 
 

@@ -2,6 +2,6 @@
 # tests/unit: one folder per source folder.
 foreach(folder core/base core/trace core/model core/message core/agentapi core/xvm core/fencehost core/codec core/setup
         core/doctor core/policy core/fencing core/executor core/replica core/admin core/node platform daemon/execd
-        daemon/duetd daemon/virtd daemon/admind daemon/webd agents cli)
+        daemon/duetd daemon/virtd daemon/admind daemon/alertd daemon/webd agents cli)
   add_subdirectory(${folder})
 endforeach()

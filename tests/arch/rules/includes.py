@@ -135,8 +135,9 @@ class Borders:
         "qb/": ("platform/loop", "platform/log"),
         "systemd/sd-bus": ("platform/units",),
         "CLI/": ("cli",),
-        "nlohmann/": ("cli", "status", "daemon/webd", "core/trace", "core/agentapi"),
+        "nlohmann/": ("cli", "status", "daemon/alertd", "daemon/webd", "core/trace", "core/agentapi"),
         "microhttpd.h": ("platform/http",),
+        "curl/": ("daemon/alertd",),
         "libvirt/": ("platform/virt",),
         "openssl/ssl.h": ("platform/tls",),
     }

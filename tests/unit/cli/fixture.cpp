@@ -243,6 +243,9 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
     return run_program(program);
   };
   machine.sleep = [&now](Duration time) { now = now + time; };
+  machine.ask_alertd = [&daemon](const AlertRequest&, Duration) -> Result<AlertReply> {
+    return AlertReply{daemon.alert_results};
+  };
   machine.state_directory = call.state_directory;
   machine.screen = call.screen;
   machine.unix_ms = [] { return std::int64_t{1'795'356'286'120}; };

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/shell/screen.hpp"
+#include "core/message/alert.hpp"
 #include "core/message/ipc.hpp"
 #include "core/message/setup.hpp"
 
@@ -45,6 +46,7 @@ struct FakeDaemon {
   std::function<void(ClusterView&)> later;
   int questions = 0;
   FakeAdmind admind;
+  std::vector<AlertResult> alert_results{{"ops", ""}};  ///< what duet-alertd answers
 };
 
 /// As duetd answers GetEvents.

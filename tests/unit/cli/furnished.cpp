@@ -37,7 +37,9 @@ FakeDaemon furnished() {
         "stonith level add 1 server4 vmfence", "constraint location hagroup prefers server1=50",
         "constraint order VIP then haproxy", "constraint colocation add haproxy with VIP",
         "resource ban hagroup server4 lifetime=1h", "resource meta VIP priority=5",
-        "resource meta hagroup resource-stickiness=100", "resource utilization VIP cpu=1"}) {
+        "resource meta hagroup resource-stickiness=100", "resource utilization VIP cpu=1",
+        "alert create id=hook type=webhook url=https://one.example/ meta summary=true",
+        "alert recipient add hook id=ops value=https://two.example/ description=second"}) {
     const Printed done = duet(daemon, std::string{line});
     INFO(line << "\n" << done.err);
     REQUIRE(done.code == 0);

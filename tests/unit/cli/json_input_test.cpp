@@ -72,8 +72,8 @@ TEST_CASE("configuration file: what would be lost in silence is refused, with it
 TEST_CASE("apply: warns of a key that it ignores", "[cli][json]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  const PlanFile file{config_with(R"("alerts": [])")};
-  CHECK(duet(daemon, "apply -f " + file.path()).err == "Warning: unknown key 'alerts' is ignored\nunchanged\n");
+  const PlanFile file{config_with(R"("tags": [])")};
+  CHECK(duet(daemon, "apply -f " + file.path()).err == "Warning: unknown key 'tags' is ignored\nunchanged\n");
 }
 
 }  // namespace duet::cli::test

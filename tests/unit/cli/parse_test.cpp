@@ -364,7 +364,7 @@ TEST_CASE("table: every command has a summary, and each example of it parses", "
 
 TEST_CASE("grammar: only what is meant for later, or never, answers that it is not there", "[cli][grammar]") {
   const std::set<std::string_view> later{
-      "alert", "tag", "acl", "import", "stonith sbd", "cluster cib-push", "cluster edit", "cluster cib-upgrade"};
+      "tag", "acl", "import", "stonith sbd", "cluster cib-push", "cluster edit", "cluster cib-upgrade"};
   const std::set<std::string_view> never{"resource clone",
                                          "resource unclone",
                                          "resource promotable",
@@ -420,8 +420,8 @@ TEST_CASE("help: of move it is what cli.md shows", "[cli][help]") {
 
 TEST_CASE("help: topics, the table as JSON, and nothing for an unknown word", "[cli][help]") {
   FakeDaemon daemon;
-  for (const auto* topic :
-       {"tutorial", "exit-codes", "status-words", "scores", "fencing", "two-node", "formats", "pcs-differences"}) {
+  for (const auto* topic : {"tutorial", "exit-codes", "status-words", "scores", "fencing", "two-node", "formats",
+                            "alerts", "pcs-differences"}) {
     CHECK(duet(daemon, std::string{"help "} + topic).out.size() > 200);
   }
   CHECK(duet(daemon, "help --output-format=json").out.starts_with(R"({"schema":"duet.help/1")"));

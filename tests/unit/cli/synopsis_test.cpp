@@ -245,6 +245,17 @@ constraint colocation add Started VIP with Started haproxy 100 id=mine
 constraint colocation add VIP with haproxy score=100
 constraint colocation delete haproxy VIP
 constraint colocation remove haproxy VIP
+alert
+alert config
+alert show
+alert create path=/bin/true id=log description=text options a=1 meta timeout=5s
+alert update hook description=text meta timeout=
+alert delete hook
+alert remove hook
+alert recipient add hook value=https://three.example/ meta timeout=5s
+alert recipient update ops value=https://three.example/
+alert recipient delete ops
+alert recipient remove ops
 quorum
 quorum config
 quorum status

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// See delivery.hpp. As in Pacemaker, an agent that has run is not run again: it may have done its work before it
+// failed.
+#include "daemon/alertd/delivery.hpp"
+
+#include <utility>
+
+#include "core/agentapi/kept_secrets.hpp"
+#include "core/base/escape.hpp"
+#include "core/codec/alert_codec.hpp"
+#include "daemon/alertd/agent_environment.hpp"
+#include "daemon/alertd/child_run.hpp"
+#include "daemon/alertd/webhook_call.hpp"
+#include "platform/ipc/channel.hpp"
+
+namespace duet::alertd {
+
+namespace {
+
+using Done = std::function<void(const DeliveryResult&)>;
+
+constexpr Duration runner_start = 10s;  // beyond the agent's timeout, which the runner enforces
+
+/// Reports the last result that it was given, from a timer, so that no handler is running when `done` destroys it.
+class LaterResult {
+ public:
+  LaterResult(Loop& loop, Done done)
+      : done_{std::move(done)}, timer_{loop, [this] { std::exchange(done_, {})(DeliveryResult{result_}); }} {}
+  void report(DeliveryResult result, Duration after = 0s) {
+    if (!done_ || std::exchange(final_, final_ || after == 0s)) return;
+    result_ = std::move(result);
+    timer_.arm_in(after);
+  }
+
+ private:
+  Done done_;
+  DeliveryResult result_;
+  bool final_ = false;
+  Timer timer_;
+};
+
+class RunnerCall {
+ public:
+  RunnerCall(Loop& loop, const Settings& settings, const RunAlertAgent& run, Done done)
+      : result_{loop, std::move(done)},
+        channel_{loop,
+                 {.path = settings.runner_socket, .owners = settings.trusted},
+                 {[this, request = encode(AlertRequest{run})] { static_cast<void>(channel_.send(request)); },
+                  [this](const Bytes& frame) { answered(frame); },
+                  [this](const std::string& why) {
+                    result_.report({"duet-alert-runner is not reachable: " + why, true});
+                  }}} {
+    result_.report({"duet-alert-runner does not answer", true}, run.timeout + runner_start);
+  }
+
+ private:
+  void answered(const Bytes& frame) {
+    const auto reply = decode_alert_reply(frame);
+    const bool readable = reply && reply->results.size() == 1;
+    result_.report({readable ? reply->results.front().error : "duet-alert-runner's answer cannot be read"});
+  }
+
+  LaterResult result_;
+  ipc::Channel channel_;
+};
+
+Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Done& done) {
+  ChildRun::Call call{settings.webhook_program, settings.webhook_environment, delivery.notification.body,
+                      delivery.to.timeout};
+  call.environment[webhook_url] = delivery.to.recipient;
+  call.environment[webhook_id] = delivery.notification.id;
+  for (const auto& [option, name] : {std::pair{"secret", webhook_secret}, std::pair{"token", webhook_token},
+                                     std::pair{"ca-file", webhook_ca_file}}) {
+    if (const auto value = delivery.to.options.find(option); value != delivery.to.options.end())
+      call.environment[name] = value->second;
+  }
+  return std::make_shared<ChildRun>(loop, call, [done](const ChildEnd& end) {
+    if (end.exit_code == 0) return done({});
+    done({end.exit_code < 0 || end.output.empty() ? end.what : escape_line(end.output, 250),
+          end.exit_code != webhook_rejected});
+  });
+}
+
+}  // namespace
+
+Attempt deliver(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Origin& origin,
+                std::uint64_t sequence, const Done& done) {
+  const AlertDestination& to = delivery.to;
+  if (refers_to_secret(to.options)) {
+    auto refusal = std::make_shared<LaterResult>(loop, done);
+    refusal->report({"its secret is not on this node; run 'duet cluster sync' on the node where it was set", true});
+    return refusal;
+  }
+  if (to.is_webhook()) return post_to_webhook(loop, settings, delivery, done);
+  const RunAlertAgent run{to.path, agent_environment(to, delivery.notification, origin, sequence), to.timeout};
+  return std::make_shared<RunnerCall>(loop, settings, run, done);
+}
+
+}  // namespace duet::alertd

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// duet-alertd: follows duetd and delivers the configured alerts. See docs/alerts.md.
+#include <cstdlib>
+
+#include "daemon/alertd/program.hpp"
+#include "daemon/alertd/service.hpp"
+#include "platform/clock/clock.hpp"
+#include "platform/ipc/client.hpp"
+#include "platform/service/user_names.hpp"
+
+namespace {
+
+using namespace duet;
+
+Result<alertd::AlertSetup> fetch_from_helper() {
+  auto client = ipc::Client::connect("/run/duet/alert-config.sock", {0});
+  if (!client) return tl::unexpected{client.error()};
+  const auto frame = client->receive(boot_now() + 8s);
+  if (!frame) return tl::unexpected{frame.error()};
+  return alertd::parse_setup(std::string{frame->begin(), frame->end()});
+}
+
+Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& run) {
+  alertd::Settings settings{
+      .trusted = alertd::root_and({"duet"}), .admin_group = group_id("haclient"), .fetch_setup = fetch_from_helper};
+  for (const char* name : {"https_proxy", "http_proxy", "no_proxy"}) {
+    if (const char* value = std::getenv(name)) settings.webhook_environment[name] = value;
+  }
+  const auto service = alertd::Service::create(loop, std::move(listener), std::move(settings));
+  if (!service) return tl::unexpected{service.error()};
+  run();
+  return {};
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  return duet::alertd::run_program(argc, argv, "duet-alertd", "delivers the alerts of a Duet cluster", serve);
+}

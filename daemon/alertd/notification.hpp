@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// What is sent: one notification, in the forms for alert agents and for webhooks. No I/O.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/message/ipc.hpp"
+#include "core/model/alerts.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::alertd {
+
+/// The node that sends.
+struct Origin {
+  std::string cluster = {};
+  std::string node = {};
+  std::uint32_t node_id = 0;
+  friend bool operator==(const Origin&, const Origin&) = default;
+};
+[[nodiscard]] Origin origin_of(const ClusterView& view);
+
+struct Notification {
+  AlertKind kind{};
+  std::string id = {};  ///< the same in every attempt to deliver it
+  std::int64_t unix_ms = 0;
+  std::uint64_t event = 0;    ///< number of the event that it reports; 0: none
+  std::string text = {};      ///< one line
+  Attributes variables = {};  ///< Pacemaker's, without the prefix CRM_alert_
+  std::string details = {};   ///< of a summary or a health change: a line for each event or reason
+  std::string body = {};      ///< JSON, schema duet.alert/1
+};
+
+/// For the events that Pacemaker has an alert for: the end of an operation, a node that is a member or lost, and the
+/// result of a fencing.
+[[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view);
+[[nodiscard]] Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
+                                               cli::Health health, const std::vector<cli::HealthReason>& reasons);
+/// An empty value: the attribute was removed.
+[[nodiscard]] Notification attribute_notification(const ClusterView& view, const Node& node, const std::string& name,
+                                                  const std::string& value);
+[[nodiscard]] Notification test_notification(const Origin& origin, std::int64_t unix_ms);
+
+/// Everything between a disturbance and the moment when the cluster is at rest again.
+struct Burst {
+  Origin origin = {};
+  std::vector<Notification> items = {};
+  std::string failover = {};                   ///< the sentence of `duet events`, if a node was fenced or was to be
+  std::optional<std::int64_t> served_ms = {};  ///< likewise: how long the service took to return
+};
+/// One notification for the items of these kinds; none if there are none. A single item stands for itself.
+[[nodiscard]] std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKind>& kinds);
+
+}  // namespace duet::alertd

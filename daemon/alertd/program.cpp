@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// See program.hpp.
+#include "daemon/alertd/program.hpp"
+
+#include <fmt/core.h>
+#include <sys/prctl.h>
+#include <sysexits.h>
+
+#include <csignal>
+#include <ctime>
+
+#include "platform/ipc/client.hpp"
+#include "platform/ipc/listen.hpp"
+#include "platform/log/log.hpp"
+#include "platform/service/notifier.hpp"
+
+namespace duet::alertd {
+
+namespace {
+
+Result<void> run_body(const ProgramBody& body) {
+  auto made = Loop::create();
+  if (!made) return tl::unexpected{made.error()};
+  Loop& loop = **made;
+  const auto terminate = loop.watch_signal(SIGTERM, [&loop] { loop.stop(); });
+  if (!terminate) return tl::unexpected{terminate.error()};
+  auto listener = ipc::listen_from_systemd();
+  if (!listener) return tl::unexpected{listener.error()};
+  Notifier notifier{loop};
+  return body(loop, std::move(*listener), [&] {
+    notifier.ready();
+    loop.run();
+  });
+}
+
+}  // namespace
+
+int run_program(int argc, char** argv, const char* name, const char* purpose, const ProgramBody& body) {
+  if (argc > 1) {
+    const std::string_view option = argc == 2 ? argv[1] : "";
+    if (option == "--version") {
+      fmt::print("{} {}\n", name, DUET_VERSION);
+      return 0;
+    }
+    const bool help = option == "--help" || option == "-h";
+    fmt::print(
+        help ? stdout : stderr,
+        "{0}: {1}. Started by systemd ({0}.socket).\nIts only options are --help and --version; see duet-alertd(8).\n",
+        name, purpose);
+    return help ? 0 : EX_USAGE;
+  }
+  prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);  // secrets are in memory
+  static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+  tzset();
+  log::Options options;
+  options.program = name;
+  log::open(options);
+  const auto done = run_body(body);
+  if (!done) log::write(log::Level::error, done.error().what + ": " + done.error().why);
+  log::close();
+  return done ? 0 : 1;
+}
+
+std::vector<uid_t> root_and(const std::vector<std::string>& users) {
+  std::vector<uid_t> ids{0};
+  for (const std::string& user : users) {
+    if (const auto id = ipc::user_id(user)) ids.push_back(*id);
+  }
+  return ids;
+}
+
+}  // namespace duet::alertd

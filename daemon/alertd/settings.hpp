@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Where duet-alertd finds the other programs, and its times. Tests replace them.
+#pragma once
+
+#include <sys/types.h>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/message/alert.hpp"
+#include "daemon/alertd/saved_state.hpp"
+#include "platform/follow/cluster_follower.hpp"
+
+namespace duet::alertd {
+
+struct Settings {
+  FollowOptions follow = {};
+  std::string state_directory = "/var/lib/duet-alertd";
+  /// Without it the cluster has been destroyed, and so have its alerts.
+  std::string corosync_conf = "/etc/corosync/corosync.conf";
+  std::string runner_socket = alert_runner_socket_path;
+  std::string webhook_program = "/usr/libexec/duet/duet-webhook";
+  Attributes webhook_environment = {};  ///< the proxy settings
+  std::vector<uid_t> trusted = {0};     ///< these own the runner's socket, and may connect to ours
+  gid_t admin_group = static_cast<gid_t>(-1);
+  /// Blocks, for a few seconds at most.
+  std::function<Result<AlertSetup>()> fetch_setup = {};
+  Duration tick = 1s;
+  /// From a change to the write of the state. A crash in between only repeats notifications.
+  Duration save_delay = 2s;
+  Duration idle_exit = 5s;
+};
+
+}  // namespace duet::alertd

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+// See tracker.hpp.
+#include "daemon/alertd/tracker.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/limits.hpp"
+#include "status/events.hpp"
+
+namespace duet::alertd {
+
+namespace {
+
+/// The first alert's commit starts this daemon, and what follows from that commit is reported already.
+constexpr std::int64_t recent_commit_ms = 60'000;
+
+/// The coordinator, unless it is leaving and the other node stays.
+std::optional<NodeId> speaker_of(const ClusterState& state) {
+  const auto coordinator = state.coordinator();
+  if (!coordinator || !state.nodes.at(*coordinator).leaving) return coordinator;
+  for (const NodeId node : state.joined()) {
+    if (!state.nodes.at(node).leaving) return node;
+  }
+  return coordinator;
+}
+
+/// A fencing that has failed is retried without end, which must not hold back the news of it.
+bool is_at_rest(const ClusterView& view) {
+  const auto first_attempt = [](const FencingProgress& fencing) { return fencing.last_error.empty(); };
+  if (!view.fencing.empty()) return std::ranges::none_of(view.fencing, first_attempt);
+  for (const auto& [id, resource] : view.state.resources) {
+    for (const auto& [node, on] : resource.on) {
+      if (on.pending) return false;
+    }
+  }
+  return true;
+}
+
+const ClusterEvent* find_event(const std::vector<ClusterEvent>& history, std::uint64_t number) {
+  const auto found = std::ranges::lower_bound(history, number, {}, &ClusterEvent::number);
+  return found != history.end() && found->number == number ? &*found : nullptr;
+}
+
+}  // namespace
+
+Tracker::Tracker(Progress progress, std::vector<Notification> pending, Instant now)
+    : progress_{std::move(progress)}, burst_{.items = std::move(pending)}, burst_began_{now}, last_event_{now} {}
+
+News Tracker::see(Instant now, const ClusterView& view, const std::vector<ClusterEvent>& history, bool reconnected) {
+  now_ = now;
+  burst_.origin = origin_of(view);
+  const auto speaker = speaker_of(view.state);
+  speaks_ = speaker.value_or(view.self) == view.self;
+  if (std::ranges::count(view.state.joined(), view.self) > 0) {
+    progress_.handed_over = view.state.nodes.at(view.self).leaving && !speaks_;
+  }
+  if (reconnected || !progress_.started) place_cursor(view, history);
+  const std::uint64_t before = progress_.event;
+  for (auto event = std::ranges::upper_bound(history, before, {}, &ClusterEvent::number); event != history.end();
+       ++event) {
+    take(*event, view, history);
+    progress_.event = event->number;
+    progress_.event_ms = event->unix_ms;
+    last_event_ = now;
+  }
+  compare_attributes(view);
+  const cli::StatusModel status = cli::status_model(view, cli::plan_of(view));
+  compare_health({view.now_unix_ms}, status.health, status.reasons);
+  if (reconnected || progress_.event != before) describe_failover(view, history);
+  return finish(is_at_rest(view));
+}
+
+News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {
+  now_ = now;
+  burst_.origin = origin;
+  compare_health(wall, cli::Health::unknown,
+                 {{cli::Health::unknown, "duetd does not answer on " + origin.node, "systemctl status duetd"}});
+  return finish(true);
+}
+
+void Tracker::place_cursor(const ClusterView& view, const std::vector<ClusterEvent>& history) {
+  const ClusterEvent* last = nullptr;
+  if (!std::exchange(progress_.started, true)) {
+    for (const ClusterEvent& event : history) {
+      const bool commit = event.facts && event.facts->action == EventAction::commit;
+      if (commit && view.now_unix_ms - event.unix_ms < recent_commit_ms) last = &event;
+    }
+    if (last == nullptr && !history.empty()) last = &history.back();
+  } else {
+    const ClusterEvent* same = find_event(history, progress_.event);
+    const bool dropped = same == nullptr && !history.empty() && history.back().number > progress_.event;
+    if (dropped || (same != nullptr && same->unix_ms == progress_.event_ms)) return;
+    // A power cut took the end of the history, so its numbers are used again.
+    for (const ClusterEvent& event : history) {
+      if (event.unix_ms <= progress_.event_ms) last = &event;
+    }
+  }
+  progress_.event = last != nullptr ? last->number : 0;
+  progress_.event_ms = last != nullptr ? last->unix_ms : 0;
+}
+
+/// An operation is reported by the node that ran it, a node by the other node, and a fencing by the node that fenced,
+/// which is the only one that has its events.
+void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std::vector<ClusterEvent>& history) {
+  const bool own = event.node == view.self;
+  if (event.step == EventStep::to_be_fenced && !own) {
+    // The node whose failure has it fenced may be off before it can report that failure.
+    const ClusterEvent* cause = find_event(history, event.cause);
+    const bool failure = cause != nullptr && cause->kind == EventKind::resource && cause->node == event.node;
+    if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt) each_.push_back(std::move(*repeated));
+  }
+  const auto made = notification_of(event, view);
+  if (!made) return;
+  if (made->kind != AlertKind::node) return add(*made, own || made->kind == AlertKind::fencing);
+  if (own) return progress_.peer_state.clear();  // what the peer did meanwhile is not known
+  const std::string& state = made->variables.at("desc");
+  if (std::exchange(progress_.peer_state, state) != state) add(*made, true);
+}
+
+void Tracker::compare_attributes(const ClusterView& view) {
+  for (const Node& node : view.effective.nodes) {
+    const auto [known, fresh] = progress_.attributes.emplace(node.name, node.attributes);
+    if (fresh || known->second == node.attributes) continue;
+    Attributes changed = node.attributes;
+    for (const auto& [name, value] : std::exchange(known->second, node.attributes)) {
+      if (changed[name] == value) changed.erase(name);
+    }
+    for (const auto& [name, value] : changed) add(attribute_notification(view, node, name, value), speaks_);
+  }
+}
+
+void Tracker::compare_health(WallTime wall, cli::Health health, const std::vector<cli::HealthReason>& reasons) {
+  const std::string state{cli::to_string(health)};
+  const bool unknown = health == cli::Health::unknown;
+  if (progress_.health.empty()) progress_.health = state;
+  if (state == progress_.health) return health_differs_since_.reset();
+  if (std::exchange(differs_as_unknown_, unknown) != unknown || !health_differs_since_) health_differs_since_ = now_;
+  if (now_ - *health_differs_since_ < (unknown ? unknown_hold : health_hold)) return;
+  health_differs_since_.reset();
+  const std::string previous = std::exchange(progress_.health, state);
+  const Notification made = health_notification(burst_.origin, wall.unix_ms, previous, health, reasons);
+  // Only this node knows that it has no view of the cluster.
+  const bool own_state = unknown ? !progress_.handed_over : progress_.sent_unknown;
+  progress_.sent_unknown = unknown && own_state;
+  if (own_state) burst_is_own_ = true;
+  add(made, own_state || (speaks_ && !unknown));
+}
+
+void Tracker::describe_failover(const ClusterView& view, const std::vector<ClusterEvent>& history) {
+  if (burst_.items.empty()) return;
+  const auto story = cli::last_fail_over(history);
+  const auto of_story = [&](const Notification& item) {
+    return item.kind == AlertKind::fencing && find_event(story->events, item.event) != nullptr;
+  };
+  if (!story || std::ranges::none_of(burst_.items, of_story)) return;
+  burst_.failover = cli::fail_over_sentence(*story, view.effective);
+  burst_.served_ms = story->served_ms;
+}
+
+/// Both nodes collect every burst, because either may be the one that is left to send it.
+void Tracker::add(const Notification& notification, bool send) {
+  if (send) each_.push_back(notification);
+  if (burst_.items.empty()) burst_began_ = now_;
+  if (burst_.items.size() < limits::events || notification.kind != AlertKind::resource)
+    burst_.items.push_back(notification);
+}
+
+News Tracker::finish(bool at_rest) {
+  News news{std::exchange(each_, {})};
+  const bool over = at_rest && !health_differs_since_ && now_ - last_event_ >= burst_quiet;
+  if (burst_.items.empty() || (!over && now_ - burst_began_ < burst_max)) return news;
+  Burst burst = std::exchange(burst_, {});
+  const bool fenced = std::ranges::count(burst.items, AlertKind::fencing, &Notification::kind) > 0;
+  if (std::exchange(burst_is_own_, false) || fenced || (speaks_ && !progress_.handed_over))
+    news.burst = std::move(burst);
+  return news;
+}
+
+}  // namespace duet::alertd

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tracker: turns duetd's views and events into notifications, and decides which of them this node sends
+// (docs/adr/0041-alerts.md). No I/O and no clock.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "daemon/alertd/notification.hpp"
+
+namespace duet::alertd {
+
+/// What has been reported so far. It is stored, so that a restart neither repeats nor skips anything.
+struct Progress {
+  bool started = false;
+  std::uint64_t event = 0;      ///< the last one that was looked at
+  std::int64_t event_ms = 0;    ///< its time, which shows whether that number still means the same event
+  std::string peer_state = {};  ///< "member", "lost", or empty
+  std::string health = {};
+  bool sent_unknown = false;  ///< then this node also sends the end of that state
+  bool handed_over = false;   ///< this node left the cluster cleanly, and the other one reports that
+  std::map<std::string, Attributes> attributes = {};  ///< by node
+  friend bool operator==(const Progress&, const Progress&) = default;
+};
+
+struct News {
+  std::vector<Notification> each = {};  ///< for destinations that get every notification
+  std::optional<Burst> burst = {};      ///< for those that get summaries
+};
+
+class Tracker {
+ public:
+  /// A health must last this long to be reported. UNKNOWN is normal while duetd restarts or the node boots.
+  static constexpr Duration health_hold = 3s;
+  static constexpr Duration unknown_hold = 15s;
+  /// A burst ends when the cluster is at rest and has had no event for so long, but no later than the second time.
+  static constexpr Duration burst_quiet = 3s;
+  static constexpr Duration burst_max = 60s;
+
+  Tracker() = default;
+  Tracker(Progress progress, std::vector<Notification> pending, Instant now);
+
+  /// `history` is all that duetd keeps. `reconnected`: it may not be the history of the previous call.
+  [[nodiscard]] News see(Instant now, const ClusterView& view, const std::vector<ClusterEvent>& history,
+                         bool reconnected);
+  /// To be called about once a second while duetd cannot be reached.
+  [[nodiscard]] News miss(Instant now, WallTime wall, const Origin& origin);
+
+  [[nodiscard]] const Progress& progress() const { return progress_; }
+  /// The burst so far.
+  [[nodiscard]] const std::vector<Notification>& pending() const { return burst_.items; }
+
+ private:
+  void place_cursor(const ClusterView& view, const std::vector<ClusterEvent>& history);
+  void take(const ClusterEvent& event, const ClusterView& view, const std::vector<ClusterEvent>& history);
+  void compare_attributes(const ClusterView& view);
+  void compare_health(WallTime wall, cli::Health health, const std::vector<cli::HealthReason>& reasons);
+  void describe_failover(const ClusterView& view, const std::vector<ClusterEvent>& history);
+  void add(const Notification& notification, bool send);
+  [[nodiscard]] News finish(bool at_rest);
+
+  Progress progress_;
+  Instant now_;
+  bool speaks_ = true;  ///< for the cluster as a whole
+  std::optional<Instant> health_differs_since_;
+  bool differs_as_unknown_ = false;
+  Burst burst_;
+  bool burst_is_own_ = false;  ///< it has a health change that only this node sees
+  Instant burst_began_;
+  Instant last_event_;
+  std::vector<Notification> each_;
+};
+
+}  // namespace duet::alertd

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// What duet-alertd and duet-webhook agree on. The body is the program's standard input, and an error its output.
+#pragma once
+
+#include <sysexits.h>
+
+namespace duet::alertd {
+
+// The environment, which other users cannot read. All but the URL may be missing.
+inline constexpr const char* webhook_url = "DUET_WEBHOOK_URL";
+inline constexpr const char* webhook_secret = "DUET_WEBHOOK_SECRET";
+inline constexpr const char* webhook_token = "DUET_WEBHOOK_TOKEN";
+inline constexpr const char* webhook_ca_file = "DUET_WEBHOOK_CA_FILE";
+inline constexpr const char* webhook_id = "DUET_WEBHOOK_ID";
+
+/// Exit status when the receiver rejects this notification itself, so that a retry would only block the next ones.
+inline constexpr int webhook_rejected = EX_DATAERR;
+
+}  // namespace duet::alertd

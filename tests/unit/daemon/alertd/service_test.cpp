@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// duet-alertd as a whole, between a played duetd and a real runner.
+#include "daemon/alertd/service.hpp"
+
+#include "tests/unit/daemon/alertd/rig.hpp"
+#include "tests/unit/daemon/alertd/told.hpp"
+#include "tests/unit/platform/follow/played_duetd.hpp"
+
+namespace duet::alertd {
+
+TEST_CASE("service: what is queued or happens while it is stopped is delivered later, once and in order", "[alertd]") {
+  Rig rig;
+  test::PlayedDuetd duetd{*rig.loop};
+  duetd.view.committed.position.index = 1;
+  duetd.view.effective.alerts = {
+      {"a", rig.agent(R"(echo "$CRM_alert_rsc" >>"$HOME/log")"), "", {}, {{"kinds", "resource"}}}};
+  duetd.start();
+  rig.settings.follow = {.path = duetd.path(), .owners = {geteuid()}, .pause = 5ms};
+  rig.settings.save_delay = 5ms;
+  rig.settings.fetch_setup = [&]() -> Result<AlertSetup> { return alert_setup(duetd.view, ""); };
+  const auto start = [&] {
+    return std::move(
+        *Service::create(*rig.loop, std::move(*ipc::listen_on_path(rig.directory + "/alertd", 0600)), rig.settings));
+  };
+  const auto stored = [&](const char* text) {
+    return rig.run_until([&] { return rig.file("state.json").find(text) != std::string::npos; });
+  };
+  Told told;
+
+  auto service = start();
+  REQUIRE(stored(R"("started":true)"));
+  duetd.events.push_back(told.start(server1, "queued"));
+  REQUIRE(stored("queued on server1"));
+  service.reset();
+  duetd.events.push_back(told.start(server1, "meanwhile"));
+
+  service = start();
+  REQUIRE(stored("meanwhile on server1"));
+  rig.start_runner();  // only now: the service would wait for its check in the loop that the runner shares here
+  REQUIRE(stored(R"("waiting":[])"));
+  CHECK(rig.file("log") == "queued\nmeanwhile\n");
+
+  duetd.view.effective.alerts.clear();
+  CHECK(rig.run_until([&] { return rig.file("state.json").empty(); }));
+}
+
+}  // namespace duet::alertd

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which node reports what, and when.
+#include "daemon/alertd/tracker.hpp"
+
+#include "tests/catch.hpp"
+#include "tests/unit/daemon/alertd/told.hpp"
+
+namespace duet::alertd {
+
+namespace {
+
+using Lines = std::vector<std::string>;
+
+/// One node's tracker, fed once a second as the follower does.
+struct Tracked {
+  explicit Tracked(NodeId self) {
+    view.self = self;
+    view.node_name = view.effective.node_name(self);
+    REQUIRE(view.state.coordinator() == server1);
+    told.start(self, "old", false);
+    run(1);
+  }
+  void run(int seconds, bool reachable = true) {
+    for (int second = 0; second < seconds; ++second) {
+      now = now + 1s;
+      const News news = reachable ? tracker.see(now, view, told.events, std::exchange(reconnected, false))
+                                  : tracker.miss(now, {view.now_unix_ms}, origin_of(view));
+      for (const Notification& notification : news.each) each.push_back(notification.text);
+      const auto summary = news.burst ? summarize(*news.burst, AlertDestination{}.kinds) : std::nullopt;
+      if (summary) summaries.push_back(summary->text);
+    }
+  }
+  void restart() {
+    tracker = Tracker{tracker.progress(), tracker.pending(), now};
+    reconnected = true;
+  }
+
+  ClusterView view = tutorial_view();
+  Told told;
+  Tracker tracker;
+  Instant now{100s};
+  bool reconnected = true;
+  Lines each;
+  Lines summaries;
+};
+
+void lose_server1(ClusterView& view) {
+  cli::test::run_on(view, "VIP", server4);
+  cli::test::run_on(view, "haproxy", server4);
+  view.state.nodes[server1].membership = Membership::absent;
+  view.state.nodes[server1].in_corosync = false;
+  for (auto& [id, resource] : view.state.resources) resource.on.erase(server1);
+}
+
+}  // namespace
+
+TEST_CASE("tracker: the survivor reports a failover once, and makes one summary of it", "[alertd]") {
+  Tracked survivor{server4};
+  survivor.told.failover();
+  lose_server1(survivor.view);
+  survivor.run(1);
+  if (GENERATE(false, true)) survivor.restart();
+  survivor.run(100);
+  CHECK(survivor.each == Lines{"server1: crashed, reported by its host", "server1: fenced: verified off",
+                               "VIP on server4: started", "haproxy on server4: started",
+                               "health is WARNING: server1 is offline: no failover"});
+  CHECK(survivor.summaries ==
+        Lines{"server1 was fenced after 0.320s; hagroup started on server4 after 0.520s; health is WARNING"});
+}
+
+TEST_CASE("tracker: an operation is reported by its node, and health and summaries by the coordinator", "[alertd]") {
+  Tracked coordinator{server1};
+  Tracked other{server4};
+  for (Tracked* node : {&coordinator, &other}) {
+    node->told.start(server4, "VIP");
+    node->view.effective.properties["maintenance-mode"] = "true";
+    node->run(10);
+  }
+  CHECK(coordinator.each == Lines{"health is WARNING: maintenance-mode=true: nothing is started or stopped"});
+  CHECK(other.each == Lines{"VIP on server4: started"});
+  CHECK(coordinator.summaries.size() == 1);
+  CHECK(other.summaries.empty());
+}
+
+TEST_CASE("tracker: the failure that has the peer fenced is reported by the node that fences", "[alertd]") {
+  Tracked node{server4};
+  node.told.add(EventKind::resource, server1, "VIP", {EventAction::stop, EventResult::failed, "", OpStatus::done, 1},
+                false);
+  node.told.fence(server1);
+  node.run(1);
+  CHECK(node.each == Lines{"VIP on server1: stop failed: error", "server1: fenced: verified off"});
+}
+
+TEST_CASE("tracker: a summary waits for running operations, but not for ever", "[alertd]") {
+  Tracked node{server1};
+  node.told.start(server1, "VIP");
+  node.view.state.resources["haproxy"].on[server4].pending = PendingOp{{1, 5, server1}, Action::probe, ""};
+  node.run(50);
+  CHECK(node.summaries.empty());
+  node.run(15);
+  CHECK(node.summaries.size() == 1);
+}
+
+TEST_CASE("tracker: a brief change of health is no news, and a changed attribute is", "[alertd]") {
+  Tracked node{server1};
+  node.view.effective.nodes[1].attributes["standby"] = "on";
+  node.run(2);
+  node.view.effective.nodes[1].attributes.erase("standby");
+  node.run(10);
+  CHECK(node.each == Lines{"server4: attribute standby is now on", "server4: attribute standby was removed"});
+}
+
+TEST_CASE("tracker: a duetd that stays away is reported, unless it left and the peer reports that", "[alertd]") {
+  Tracked node{server4};
+  const bool left = GENERATE(false, true);
+  node.view.state.nodes[server4].leaving = left;
+  node.run(1);
+  node.run(10, false);
+  CHECK(node.each.empty());
+  node.run(60, false);
+  node.view.state.nodes[server4].leaving = false;
+  node.run(10);
+  const Lines expected = left ? Lines{} : Lines{"health is UNKNOWN: duetd does not answer on server4", "health is OK"};
+  CHECK(node.each == expected);
+  CHECK(node.summaries == expected);
+}
+
+TEST_CASE("tracker: after a restart it continues where it was, also if numbers are used again", "[alertd]") {
+  Tracked node{server1};
+  node.told.start(server1, "first");
+  node.run(1);
+  node.restart();
+  if (GENERATE(false, true)) node.told.events.pop_back();  // by a power cut
+  node.told.start(server1, "second");
+  node.run(1);
+  CHECK(node.each == Lines{"first on server1: started", "second on server1: started"});
+}
+
+TEST_CASE("tracker: it begins after the commit that has started it", "[alertd]") {
+  Told told;
+  told.start(server1, "before");
+  told.add(EventKind::configuration, server1, "", {EventAction::commit, EventResult::ok});
+  told.start(server1, "after");
+  const News news = Tracker{}.see(Instant{1s}, tutorial_view(), told.events, true);
+  REQUIRE(news.each.size() == 1);
+  CHECK(news.each[0].text == "after on server1: started");
+}
+
+}  // namespace duet::alertd
