@@ -12,6 +12,7 @@ from unittest import mock
 from suite import lint, modes, parts
 
 BAD_CPP = "int* nothing() { return 0; }\n"
+BAD_HPP = "#pragma once\ninline int* none() { return 0; }\n"
 GOOD_CPP = "int* nothing() { return nullptr; }\n"
 UNTYPED = "def twice(value):\n    return 2 * value\n"
 UNQUOTED = "#!/bin/sh\nrm $1\n"
@@ -32,7 +33,7 @@ class Linters(unittest.TestCase):
         return {(verdict.linter, verdict.path): verdict.findings for verdict in found}
 
     def test_each_linter_finds_its_fault(self):
-        found = self.verdicts({"core/new.cpp": BAD_CPP, "core/new.hpp": "#pragma once\ninline " + BAD_CPP,
+        found = self.verdicts({"core/new.cpp": BAD_CPP, "core/new.hpp": BAD_HPP,
                                "tools/unused.py": "import os\n", "tools/untyped.py": UNTYPED, "tools/script": UNQUOTED,
                                "tools/program": "#!/usr/bin/python3\n" + UNTYPED})
         self.assertIn("modernize-use-nullptr", found["clang-tidy", "core/new.cpp"])
@@ -52,6 +53,14 @@ class Linters(unittest.TestCase):
         found = self.verdicts({"core/new.hpp": '#pragma once\n#include "core/base/error.hpp"\nNumber zero();\n',
                                "core/base/error.hpp": "#pragma once\nusing Number = int;\n"})
         self.assertEqual(found, {("clang-tidy", "core/new.hpp"): ""})
+
+    def test_files_that_are_read_together_keep_their_own_verdicts(self):
+        analyzed = "int half(int a) {\n  int zero = 0;\n  return a / zero;\n}\n"
+        found = self.verdicts({"core/a.cpp": GOOD_CPP, "core/b.cpp": analyzed,
+                               "cli/a.cpp": "static " + GOOD_CPP, "cli/b.cpp": "static " + BAD_CPP})
+        self.assertEqual((found["clang-tidy", "core/a.cpp"], found["clang-tidy", "cli/a.cpp"]), ("", ""))
+        self.assertIn("clang-analyzer-core.DivideZero", found["clang-tidy", "core/b.cpp"])
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "cli/b.cpp"])
 
     def test_files_of_the_first_release_are_not_checked(self):
         self.assertEqual(self.verdicts({"cli/main.cpp": BAD_CPP, "tools/lab/lab.py": UNTYPED, ".ci/run": UNQUOTED}), {})
@@ -78,7 +87,7 @@ class Linters(unittest.TestCase):
                                 capture_output=True, text=True, check=False)
         if listed.returncode != 0:
             self.skipTest("this checkout lacks the commit")
-        self.assertEqual(lint.unlinted() - set(listed.stdout.splitlines()), set())
+        self.assertEqual(set(lint.unlinted().values()) - set(listed.stdout.splitlines()), set())
 
 
 if __name__ == "__main__":

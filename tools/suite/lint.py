@@ -7,6 +7,7 @@ import os
 import re
 import shlex
 import subprocess
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
@@ -34,10 +35,11 @@ def language(path: Path) -> str | None:
     return next((name for name, pattern in _SHEBANGS.items() if pattern.match(first)), None)
 
 
-def unlinted() -> set[str]:
-    """The sources of the first release. A list and not a question to git: a shallow clone lacks that commit."""
+def unlinted() -> dict[str, str]:
+    """{path of a source of the first release: its path in that release}. A list and not a question to git: a shallow
+    clone lacks that commit."""
     lines = (HERE / "unlinted.txt").read_text(encoding="utf-8").splitlines()
-    return {line for line in lines if not line.startswith("#")}
+    return {line.split()[0]: line.split()[-1] for line in lines if not line.startswith("#")}
 
 
 def new_sources(root: Path) -> dict[str, str]:
@@ -77,22 +79,43 @@ def _findings(root: Path, argv: list[str]) -> str:
     return "" if done.returncode == 0 else (done.stdout + done.stderr).strip() or f"exit status {done.returncode}"
 
 
-def _clang_tidy(root: Path, path: str, options: list[str], cache: Path) -> str:
-    """A file takes many seconds, so a pass is remembered by a digest of all that clang-tidy would read."""
-    # A header is read as a source file: given -x c++-header, clang-tidy drops all options.
-    options = ["-x", "c++", "-Wno-pragma-once-outside-header", *options]
+def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path) -> dict[str, str]:
+    """{path: findings}. Most of the time goes to the libraries' headers, so the files are read as one translation unit.
+    A pass is remembered by a digest of all that clang-tidy would read."""
     rules = CONFIGURATION / ".clang-tidy"
-    text = subprocess.run(["clang++-14", "-E", "-P", "-frewrite-includes", *options, path], cwd=root,
-                          capture_output=True, timeout=_SECONDS, check=False)
-    read = text.stdout + shlex.join(options).encode() + rules.read_bytes()
-    passed = cache / hashlib.sha256(read.replace(bytes(root), b"")).hexdigest()
-    if text.returncode == 0 and passed.exists():
-        return ""
-    findings = _findings(root, ["clang-tidy-14", "--quiet", f"--config-file={rules}", path, "--", *options])
-    if not findings:
+    with tempfile.TemporaryDirectory() as folder:
+        # The static analyzer examines included sources only in a file of this name.
+        unit = Path(folder, "UnifiedSource.cpp")
+        unit.write_text("".join(f'#include "{root / path}"  // NOLINT\n' for path in paths), encoding="utf-8")
+        text = subprocess.run(["clang++-14", "-E", "-P", "-frewrite-includes", *options, str(unit)], cwd=root,
+                              capture_output=True, timeout=_SECONDS, check=False)
+        read = text.stdout + shlex.join(options).encode() + rules.read_bytes()
+        passed = cache / hashlib.sha256(read.replace(bytes(root), b"")).hexdigest()
+        if text.returncode == 0 and passed.exists():
+            return dict.fromkeys(paths, "")
+        names = "|".join(re.escape(path) for path in paths)
+        output = _findings(root, ["clang-tidy-14", "--quiet", f"--config-file={rules}", f"--header-filter=/({names})$",
+                                  str(unit), "--", *options])
+    found = dict.fromkeys(paths, "")
+    for finding in re.split(r"^(?=\S+: error: )", output, flags=re.MULTILINE):
+        if match := re.match(rf"\S*/({names}):\d+:\d+: error: ", finding):
+            found[match.group(1)] += finding
+    if output and ("clang-diagnostic-error" in output or not any(found.values())):
+        # Files that are fine on their own may define the same names.
+        found = {path: _clang_tidy(root, [path], options, cache)[path] if paths[1:] else output for path in paths}
+    if not any(found.values()):
         cache.mkdir(parents=True, exist_ok=True)
         passed.touch()
-    return findings
+    return found
+
+
+def _translation_units(root: Path, paths: list[str]) -> list[list[str]]:
+    """The files of each folder together, but each main() alone; the largest first."""
+    units: dict[str, list[str]] = {}
+    for path in paths:
+        is_program = b"\nint main(" in (root / path).read_bytes()
+        units.setdefault(path if is_program else os.path.dirname(path), []).append(path)
+    return sorted(units.values(), key=len, reverse=True)
 
 
 def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
@@ -102,15 +125,18 @@ def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
     commands = {"flake8": ["/usr/bin/flake8", "--config", settings],
                 "mypy": ["/usr/bin/mypy", "--config-file", settings, f"--cache-dir={os.devnull}"],
                 "shellcheck": ["/usr/bin/shellcheck", "--format=gcc", "--external-sources"]}
-    linters = {"c++": ["clang-tidy"], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
+    linters: dict[str, list[str]] = {"c++": [], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
 
-    def judge(work: tuple[str, str]) -> Verdict:
-        linter, path = work
+    def judge(work: tuple[str, list[str]]) -> list[Verdict]:
+        linter, paths = work
         if linter == "clang-tidy":
-            return Verdict(linter, path, _clang_tidy(root, path, options, cache))
-        return Verdict(linter, path, _findings(root, [*commands[linter], path]))
+            return [Verdict(linter, *item) for item in _clang_tidy(root, paths, options, cache).items()]
+        return [Verdict(linter, paths[0], _findings(root, [*commands[linter], *paths]))]
 
-    work = [(linter, path) for path, kind in new_sources(root).items() for linter in linters[kind]
-            if not (linter == "mypy" and path.startswith("tests/"))]
+    sources = new_sources(root)
+    units = _translation_units(root, [path for path, kind in sources.items() if kind == "c++"])
+    work = [("clang-tidy", unit) for unit in units]
+    work += [(linter, [path]) for path, kind in sources.items() for linter in linters[kind]
+             if not (linter == "mypy" and path.startswith("tests/"))]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        return list(pool.map(judge, work))
+        return [verdict for verdicts in pool.map(judge, work) for verdict in verdicts]
