@@ -7,7 +7,7 @@ duet_library(sim LAYER 9
   SOURCES admin.cpp by_hand.cpp changes.cpp corosync.cpp course.cpp coverage.cpp disk.cpp driver.cpp enumerate.cpp
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
-          world.cpp
+          world.cpp fingerprint.cpp
   DEPENDS checker ${core_library} policy setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.
@@ -23,7 +23,7 @@ if(NOT DUET_SANITIZE)
 endif()
 
 duet_test(sim_test LABEL sim
-  SOURCES enumerate_test.cpp plan_test.cpp requests_test.cpp run_test.cpp shrink_test.cpp
+  SOURCES enumerate_test.cpp fingerprint_test.cpp plan_test.cpp requests_test.cpp run_test.cpp shrink_test.cpp
   DEPENDS sim)
 # A fixed slice on every build; tools/test runs fresh seeds for minutes.
 add_test(NAME sim.seeds COMMAND duet-sim --seeds 1..60 --self-check)

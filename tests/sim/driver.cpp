@@ -187,7 +187,11 @@ void Driver::feed(const Event& event) {
   if (auto input = input_event(event)) emit(std::move(*input));
   const auto* refused = std::get_if<MessageRefused>(&event);
   const std::uint64_t before = refused == nullptr ? 0 : core_->state_digest();
-  std::vector<Command> commands = core_->step(node_.clock(), node_.world().wall(node_.index()), event);
+  const WallTime wall = node_.world().wall(node_.index());
+  std::vector<Command> commands = core_->step(node_.clock(), wall, event);
+  if (auto& fingerprint = node_.world().recorder.fingerprint()) {
+    fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
+  }
   if (refused != nullptr) trace_refusal(*refused, before);
   for (Command& command : commands) {
     perform(command);

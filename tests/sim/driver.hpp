@@ -12,6 +12,7 @@
 #include "core/node/node_core.hpp"
 #include "tests/sim/corosync.hpp"
 #include "tests/sim/exec.hpp"
+#include "tests/sim/fingerprint.hpp"
 
 namespace duet::sim {
 
@@ -83,6 +84,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   std::unique_ptr<NodeCore> core_;
   std::uint32_t start_ = 0;  ///< start counter, once execd has told it
   StoreTrace store_trace_;
+  Fingerprint::Cursor fingerprinted_;
   std::deque<std::shared_ptr<const StreamMessage>> outgoing_;
   bool flush_planned_ = false;
   bool attached_ = false;

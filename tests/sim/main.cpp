@@ -17,6 +17,7 @@
 #include "tests/sim/coverage.hpp"
 #include "tests/sim/enumerate.hpp"
 #include "tests/sim/farm.hpp"
+#include "tests/sim/fingerprint.hpp"
 #include "tests/sim/run.hpp"
 #include "tests/sim/story.hpp"
 
@@ -44,6 +45,7 @@ struct Arguments {
   std::string commit = "unknown";
   std::string stories;
   std::string coverage;
+  std::string fingerprint;
   std::size_t enumerate = 0;
   bool storm = false;
   bool rewrite = false;
@@ -208,6 +210,11 @@ int run(const Arguments& arguments) {
     return status_usage;
   }
 #endif
+  if (!arguments.fingerprint.empty() && !std::ofstream{arguments.fingerprint}) {
+    std::cerr << "--fingerprint: " << arguments.fingerprint << " cannot be written\n";
+    return status_usage;
+  }
+  write_fingerprints_to(arguments.fingerprint);
   if (!arguments.corpus.empty()) return run_corpus(arguments);
   if (!arguments.stories.empty()) return check_stories(arguments.stories, arguments.rewrite);
   if (!arguments.plan.empty()) {
@@ -252,6 +259,7 @@ int main(int argc, char** argv) {
       ->excludes("--enumerate");
   app.add_option("--step", arguments.step, "with --enumerate: only every so manieth combination");
   app.add_option("--coverage", arguments.coverage, "which fault met which state of the cluster is added there");
+  app.add_option("--fingerprint", arguments.fingerprint, "write a hash of all commands of each run to this file");
   app.add_flag("--canary", arguments.canary, "every 100th seed must show a mistake that was put into it");
   app.add_option("--print-plan", arguments.print_plan, "with --seed: its plan goes there");
   app.add_flag("--explain", arguments.explain, "with --seed or --plan: the story");

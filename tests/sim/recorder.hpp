@@ -7,6 +7,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "core/base/time.hpp"
 #include "core/trace/trace.hpp"
 #include "tests/checker/suite.hpp"
+#include "tests/sim/fingerprint.hpp"
 
 namespace duet::sim {
 
@@ -41,6 +43,8 @@ class Recorder {
   [[nodiscard]] std::uint64_t events() const { return events_; }
   /// The newest decisions and faults as sentences, oldest first.
   [[nodiscard]] std::vector<std::string> last() const;
+  /// Absent unless duet-sim was asked for fingerprints.
+  [[nodiscard]] std::optional<Fingerprint>& fingerprint() { return fingerprint_; }
 
  private:
   void add_to_hashes(Duration now, const TraceEvent& event);
@@ -54,6 +58,7 @@ class Recorder {
   std::function<void(Duration, const TraceEvent&)> on_event_;
   QuickDigest digest_;
   QuickDigest behaviour_;
+  std::optional<Fingerprint> fingerprint_;
   bool hashes_ = true;
   std::uint64_t events_ = 0;
   std::map<std::string, std::string> boot_names_;  ///< boot id -> "n1.b3"

@@ -21,7 +21,9 @@ namespace {
 Outcome run_recorded(const Plan& plan, const checker::Suite& suite, Recorder& recorder) {
   World world{plan, recorder};
   recorder.on_violation([&] { world.scheduler.stop(); });
+  if (fingerprints_are_wanted()) recorder.fingerprint().emplace();
   Scenario{world}.run();
+  if (recorder.fingerprint()) write_fingerprint(plan.seed, to_text(plan), *recorder.fingerprint());
   Outcome outcome;
   outcome.violation = suite.violation();
   outcome.trace_hash = recorder.hash();

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// A hash of everything that the cores of a run did. A refactoring must leave it unchanged (docs/simulator.md).
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+
+#include "core/base/digest.hpp"
+#include "core/node/node_core.hpp"
+
+namespace duet::sim {
+
+class Fingerprint {
+ public:
+  /// How much of one core has been added already.
+  struct Cursor {
+    std::uint64_t generation = 0;
+    std::uint64_t event = 0;
+  };
+
+  /// Adds the commands in their order and the next wake-up. If the core reports a change, also its view and its new
+  /// events. The number of the generation is left out: only its growth has a meaning.
+  void add_step(const NodeCore& core, std::span<const Command> commands, Instant now, WallTime wall, Cursor& cursor);
+  void add(const Command& command);
+  [[nodiscard]] std::uint64_t value() const { return digest_.value(); }
+
+ private:
+  QuickDigest digest_;
+};
+
+/// From now on each run of this process and of its children appends a line to this file. Empty: no run does.
+void write_fingerprints_to(std::string path);
+[[nodiscard]] bool fingerprints_are_wanted();
+/// The line has the seed, a hash of the plan, and the fingerprint.
+void write_fingerprint(std::uint64_t seed, const std::string& plan, const Fingerprint& fingerprint);
+
+}  // namespace duet::sim
