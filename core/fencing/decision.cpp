@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// Three questions: what forbids a fencing, which cause holds, and whether an attempt that has begun continues.
+#include "core/fencing/decision.hpp"
+
+#include <algorithm>
+
+#include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
+
+namespace duet {
+
+namespace {
+
+using Cause = std::optional<FenceRequest>;
+
+/// Slots that the node which is not the coordinator waits when both must be fenced: two more than the other (S5).
+constexpr int mutual_wait_slots = 3;
+
+// ---- what forbids it
+
+FenceVeto veto_of_any_fencing(const FenceInputs& in) {
+  if (in.self.receives_snapshot) return FenceVeto::receiving_snapshot;
+  if (in.self.records_evidence) return FenceVeto::recording_evidence;
+  return in.target.new_boot_spoke ? FenceVeto::peer_rebooted : FenceVeto::none;
+}
+
+FenceVeto veto_of_automatic_fencing(const FenceInputs& in) {
+  if (in.cancelled) return FenceVeto::cancelled;
+  // An attempt survives a new view, but not a pause.
+  if (!in.self.fresh && !in.self.solo && (in.self.just_woke || !in.begun)) return FenceVeto::not_fresh;
+  if (in.self.starts_nothing && !in.begun) return FenceVeto::starts_nothing;
+  return in.self.in_charge ? FenceVeto::none : FenceVeto::not_in_charge;
+}
+
+// ---- which cause holds
+
+FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why) {
+  return {in.target.id, in.target.name, in.target.state.incarnation.boot, cause, std::move(why)};
+}
+
+/// Causes (b) and (d): a failed stop, or on-fail=fence.
+Cause demanded_cause(const FenceInputs& in) {
+  if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
+  FenceRequest request{in.target.id, in.target.name, in.demand->boot, in.demand->cause, in.demand->why};
+  // If both have a failed stop, the one that failed first is being powered off by now. If it is not, the two must not
+  // strike at the same moment (S5).
+  request.delayed = in.self.is_targeted;
+  request.wait = (in.self.is_coordinator ? 1 : mutual_wait_slots) * slot_length(in.race);
+  // An order against this node that the peer cancelled when they met may still strike for F_max (S5). The peer's first
+  // message after that ends the wait; a timer could end it during a new cut.
+  const bool just_met = in.target.heard && *in.target.heard < in.self.group_changed_at + in.race.delay / 2;
+  if (just_met && !request.delayed && !in.begun) return std::nullopt;
+  return request;
+}
+
+/// Where the peer is, as far as causes (a), (c) and (e) depend on it.
+enum class Whereabouts : std::uint8_t {
+  member,        ///< it has said hello in this view
+  before_hello,  ///< it is back in the group, and its hello will tell which boot it is
+  daemon_gone,   ///< its duetd has left, and its machine has not
+  machine_back,  ///< its machine was lost, and corosync sees it again
+  machine_lost,
+  never_seen,  ///< since this process began, but the ledger has a boot of it
+  harmless,
+};
+
+Whereabouts whereabouts_of(const FenceTarget& target) {
+  const NodeState& node = target.state;
+  // Unreadable messages are no cause (SEC-CPG 4). The peer stays blocked until corosync loses its machine.
+  if (!target.has_had_a_boot || node.evidence || target.blocked) return Whereabouts::harmless;
+  if (node.membership != Membership::absent) return Whereabouts::member;
+  if (target.in_group) return Whereabouts::before_hello;
+  if (!node.unclean) return node.in_ledger ? Whereabouts::daemon_gone : Whereabouts::harmless;
+  if (!target.loss_witnessed) return Whereabouts::never_seen;
+  return target.in_ring && !mutant::active("M05") ? Whereabouts::machine_back : Whereabouts::machine_lost;
+}
+
+/// Its duetd has had its time to return, and this node would have heard it: an own message has been delivered since.
+bool stayed_away(const FenceInputs& in) {
+  return in.target.absent_since && in.self.heard_itself &&
+         *in.self.heard_itself >= *in.target.absent_since + limits::peer_silence;
+}
+
+/// A hello cannot arrive during a stall, so that time does not count.
+bool withholds_hello(const FenceInputs& in) {
+  const Instant since = std::max(in.self.group_changed_at, in.self.stalled_until);
+  return in.self.awaits_hellos && !in.self.stream_stalled && in.now - since >= limits::peer_silence;
+}
+
+bool is_silent_member(const FenceInputs& in) {
+  if (!in.target.heard || !in.target.in_group || !in.target.state.in_ledger) return false;
+  const Duration patience = mutant::active("M15") ? 2s : limits::peer_silence;
+  const bool stream_works = in.self.heard_itself && in.now - *in.self.heard_itself < 3 * limits::tick_interval;
+  return stream_works && in.self.fresh && !in.self.solo &&
+         in.now - std::max(*in.target.heard, in.self.stalled_until) >= patience;
+}
+
+/// Cause (c).
+Cause silence(const FenceInputs& in, bool holds, const char* why) {
+  if (!holds || in.target.in_maintenance) return std::nullopt;
+  FenceRequest request = request_for(in, CauseKind::silent, why);
+  wait_for_slot(in.race, request);
+  return request;
+}
+
+/// Cause (e).
+Cause startup_cause(const FenceInputs& in) {
+  const bool early = !in.self.quorate_since || in.now - *in.self.quorate_since < in.options.startup_fence_wait;
+  if ((early && !mutant::active("M16")) || (in.target.in_maintenance && in.target.in_ring)) return std::nullopt;
+  FenceRequest request = request_for(in, CauseKind::startup, "peer has not been seen by the cluster");
+  wait_for_slot(in.race, request);
+  return request;
+}
+
+/// Cause (a). It also holds for a node in maintenance.
+Cause lost_cause(const FenceInputs& in) {
+  FenceRequest request = request_for(in, CauseKind::lost, in.target.state.why);
+  wait_after_loss(in.race, in.now, request);
+  return request;
+}
+
+Cause membership_cause(const FenceInputs& in) {
+  switch (whereabouts_of(in.target)) {
+    case Whereabouts::member:
+      return silence(in, is_silent_member(in), "its duetd has been silent for 30s");
+    case Whereabouts::before_hello:
+      return silence(in, withholds_hello(in), "its duetd is a cluster member but has sent nothing for 30s");
+    case Whereabouts::daemon_gone:
+      return silence(in, stayed_away(in), "its duetd did not come back within 30s");
+    case Whereabouts::machine_back:
+      return silence(in, stayed_away(in) && in.self.fresh, "its machine is back, but its duetd is not running");
+    case Whereabouts::machine_lost:
+      return lost_cause(in);
+    case Whereabouts::never_seen:
+      return startup_cause(in);
+    case Whereabouts::harmless:
+      break;
+  }
+  return std::nullopt;
+}
+
+Cause current_cause(const FenceInputs& in) {
+  if (in.reported_off) return in.reported_off;  // first, because a machine that is off is not waited for
+  if (Cause demanded = demanded_cause(in)) return demanded;
+  return membership_cause(in);
+}
+
+// ---- whether an attempt continues
+
+/// During a stall the peer's duetd may have returned unheard, so no try begins for its silence alone (S4).
+bool silence_is_unproven(const FenceInputs& in, const Cause& cause) {
+  const Cause& next = in.begun ? in.begun : cause;
+  const bool only_silence = next && next->cause == CauseKind::silent && (!cause || cause->cause == CauseKind::silent);
+  return in.self.stream_stalled && only_silence && (!in.begun || in.backs_off);
+}
+
+/// The target may leave the group in an orderly way because it is being powered off. That removes no cause.
+bool attempt_continues(const FenceInputs& in, const Cause& cause) {
+  if (!in.begun || in.target.in_group || in.target.state.evidence) return false;
+  if (in.begun->target != in.target.id || in.begun->boot != in.target.state.incarnation.boot) return false;
+  // An administrator has had an answer by now, so it takes another cause to continue.
+  if (in.begun->cause == CauseKind::administrator) return false;
+  // Nobody can tell whether the duetd of a lost machine is still away.
+  return in.begun->cause != CauseKind::silent || !cause || cause->cause != CauseKind::lost;
+}
+
+}  // namespace
+
+bool may_fence_automatically(const ClusterConfig& config, const ClusterOptions& options, bool quorate) {
+  return options.stonith_enabled && (quorate || mutant::active("M16")) && !options.maintenance_mode &&
+         !config.primitives.empty();
+}
+
+FenceDecision decide_fencing(const FenceInputs& in) {
+  if (const FenceVeto veto = veto_of_any_fencing(in); veto != FenceVeto::none) return {std::nullopt, veto};
+  if (in.ordered) {
+    FenceRequest request = request_for(in, CauseKind::administrator, "an administrator asked for it");
+    request.action = *in.ordered;
+    return {std::move(request)};
+  }
+  if (const FenceVeto veto = veto_of_automatic_fencing(in); veto != FenceVeto::none) return {std::nullopt, veto};
+  Cause cause = current_cause(in);
+  if (silence_is_unproven(in, cause)) return {std::nullopt, FenceVeto::stream_stalled};
+  if (attempt_continues(in, cause)) return {in.begun};
+  if (!cause) return {};
+  // During a stall nobody knows since when the peer has been alone, so a node that may lose the race waits (S5).
+  if (cause->delayed && !in.begun && in.self.stream_stalled) return {std::nullopt, FenceVeto::stream_stalled};
+  cause->action = in.options.stonith_action;
+  cause->fallback_wait = fallback_wait(in.race, *cause);
+  return {std::move(cause)};
+}
+
+}  // namespace duet

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether the peer is to be fenced now, why, and after which wait: the closed list of causes of S4 as a pure function.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "core/fencing/race.hpp"
+#include "core/model/plan.hpp"
+
+namespace duet {
+
+/// What this node knows of the peer.
+struct FenceTarget {
+  NodeId id;
+  std::string name;
+  const NodeState& state;
+  bool has_had_a_boot = false;  ///< one that was heard, or an unknown one that counts as if it had joined
+  bool in_group = false;        ///< its duetd is a member
+  bool in_ring = false;         ///< corosync sees its machine
+  bool blocked = false;         ///< its messages cannot be read
+  bool in_maintenance = false;  ///< its duetd may be stopped on purpose
+  bool new_boot_spoke = false;  ///< a hello of another boot than that in `state` has been delivered
+  bool loss_witnessed = false;  ///< this process saw corosync lose its machine
+  std::optional<Instant> heard = {};
+  std::optional<Instant> absent_since = {};  ///< its duetd has left, and could have returned since then
+};
+
+/// The condition of this node, and of its connection to the group.
+struct FenceObserver {
+  bool receives_snapshot = false;
+  bool awaits_hellos = false;
+  bool solo = false;
+  bool records_evidence = false;  ///< evidence against the peer is being written
+  bool fresh = false;             ///< an own tick has been delivered since the last pause or new view
+  bool just_woke = false;         ///< this step follows a pause
+  bool stream_stalled = false;    ///< not even its own tick comes back
+  bool starts_nothing = false;    ///< corosync is unsafe, the store is corrupt, or the configuration has forked
+  bool in_charge = false;         ///< may_fence_automatically()
+  bool is_coordinator = false;
+  bool is_targeted = false;  ///< a failure here may have the peer fence this node
+  std::optional<Instant> heard_itself = {};
+  Instant stalled_until = {};  ///< the end of the last stall
+  Instant group_changed_at = {};
+  std::optional<Instant> quorate_since = {};
+};
+
+struct FenceInputs {
+  Instant now;
+  const ClusterOptions& options;
+  FenceTarget target;
+  FenceObserver self;
+  FenceRace race;
+  std::optional<FenceAction> ordered = {};        ///< by an administrator, against the target's current boot
+  bool cancelled = false;                         ///< by an administrator, likewise
+  std::optional<FenceRequest> reported_off = {};  ///< cause (g): its fence device says that it is off
+  const FenceDemand* demand = nullptr;            ///< causes (b) and (d): from the plan
+  std::optional<FenceRequest> begun = {};         ///< Fencer::begun()
+  bool backs_off = false;                         ///< Fencer::backs_off()
+};
+
+/// What forbids a fencing, whether or not there is a cause.
+enum class FenceVeto : std::uint8_t {
+  none,
+  receiving_snapshot,
+  recording_evidence,
+  peer_rebooted,  ///< nothing more is done because of its earlier boot (S8)
+  // An administrator's order overrides the rest.
+  cancelled,
+  not_fresh,       ///< the target may be back and active
+  starts_nothing,  ///< the peer's services would be gone for nothing; after a fork an administrator chooses (S3d)
+  not_in_charge,
+  stream_stalled,
+};
+
+struct FenceDecision {
+  std::optional<FenceRequest> request;  ///< empty if there is a veto, or no cause
+  FenceVeto veto = FenceVeto::none;
+};
+
+[[nodiscard]] bool may_fence_automatically(const ClusterConfig& config, const ClusterOptions& options, bool quorate);
+
+/// Level-triggered: a cause that has gone cancels its request (S4).
+[[nodiscard]] FenceDecision decide_fencing(const FenceInputs& inputs);
+
+}  // namespace duet
