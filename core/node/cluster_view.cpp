@@ -1,67 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the command line is shown: one consistent picture of configuration, shared state and what only this node knows.
+// See cluster_view.hpp.
+#include "core/node/cluster_view.hpp"
+
 #include <fmt/core.h>
 
 #include "core/message/ipc_compat.hpp"
-#include "core/node/impl.hpp"
-#include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
-ClusterView NodeCore::Impl::view(Instant now, WallTime wall) const {
-  ClusterView view;
-  view.generation = generation_;
-  view.self = identity_.id;
-  view.node_name = identity_.name;
-  view.version = identity_.version;
-  view.corosync_connected = stream_open_;
-  view.executor_connected = executor_.is_connected();
-  view.quorate = quorate_;
-  view.waiting_for_all = waiting_for_all_;
-  view.now_unix_ms = wall.unix_ms;
-  view.committed = chain_.committed();
-  view.state = state_;
-  view.effective = effective_;
-  view.overrides = overrides_;
-  if (auto progress = fencer_.progress(now); progress) view.fencing.push_back(std::move(*progress));
-  view.devices = device_health(now);
-  view.unsafe = unsafe_;
-  if (!transport_.encrypted && unsafe_.empty()) {
-    view.warnings.emplace_back(
+namespace {
+
+std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view) {
+  const LocalConfig& config = parts.services.config;
+  std::vector<std::string> all;
+  if (!parts.services.view.transport().encrypted && view.unsafe.empty()) {
+    all.emplace_back(
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anyone on its network "
         "can control this cluster");
   }
-  for (const auto& [node, block] : blocked_) view.warnings.push_back(block.text);
-  if (!damaged_.empty()) view.warnings.push_back("the configuration of this node is not usable: " + damaged_);
-  if (state_.prepared && tail_.retry()) {
-    view.warnings.push_back(
-        fmt::format("{} cannot store commit {} ({}): no change is possible until it can; free disk space there, the "
-                    "write is retried every second",
-                    identity_.name, state_.prepared->entry.position.index, tail_.retry()->error));
-  }
-  for (const ObjectId& id : orphans_) {
-    view.warnings.push_back(fmt::format("{} {}, then: duet resource refresh", id, orphan_text()));
-  }
-  if (state_.fork) view.warnings.push_back(*state_.fork);
-  if (const auto other = peer(); other && fencing_is_stopped(*other)) {
-    view.warnings.push_back(
+  for (const auto& [node, block] : parts.base.filter.blocked()) all.push_back(block.text);
+  if (!config.is_usable()) all.push_back("the configuration of this node is not usable: " + config.damage());
+  if (auto warning = parts.config.commits.warning()) all.push_back(std::move(*warning));
+  for (std::string& orphan : parts.config.resources.warnings()) all.push_back(std::move(orphan));
+  if (view.state.fork) all.push_back(*view.state.fork);
+  if (const auto other = config.peer(); other && config.fencing_is_cancelled(*other)) {
+    all.push_back(
         fmt::format("fencing of {0} was cancelled by an administrator; its resources stay blocked. To resume: duet "
                     "stonith fence {0}",
-                    name_of(*other)));
+                    view.effective.node_name(*other)));
   }
-  if (!overrides_.empty() && !gave_up_branch()) view.warnings.push_back(overrides_warning(view));
-  if (me_.boot.get().empty())
-    view.warnings.emplace_back("duet-execd has not connected yet: no resource can be managed");
-  for (std::string& problem : alert_problems_.current(state_)) view.warnings.push_back(std::move(problem));
+  if (!view.overrides.empty() && !config.gave_up_branch()) all.push_back(overrides_warning(view));
+  if (!parts.services.step.knows_boot()) {
+    all.emplace_back("duet-execd has not connected yet: no resource can be managed");
+  }
+  for (std::string& problem : parts.base.heartbeat.alert_problems()) all.push_back(std::move(problem));
+  return all;
+}
+
+}  // namespace
+
+ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
+  const Services& services = parts.services;
+  ClusterView view;
+  view.generation = services.step.generation();
+  view.self = services.step.identity().id;
+  view.node_name = services.step.identity().name;
+  view.version = services.step.identity().version;
+  view.corosync_connected = services.view.is_open();
+  view.executor_connected = services.executor.is_connected();
+  view.quorate = services.view.is_quorate();
+  view.waiting_for_all = services.view.waits_for_all();
+  view.now_unix_ms = wall.unix_ms;
+  view.committed = services.config.entry();
+  view.state = services.state;
+  view.effective = services.config.effective();
+  view.overrides = services.config.overrides();
+  if (auto progress = services.fencer.progress(now); progress) view.fencing.push_back(std::move(*progress));
+  view.devices = parts.fencing.devices.health(now);
+  view.unsafe = parts.base.transport.findings();
+  view.warnings = warnings_of(parts, view);
   return view;
 }
 
-void NodeCore::Impl::handle(const AlertsReported& event) {
-  if (alert_problems_.set_own(event.problems)) ++generation_;
-}
-
-std::vector<HistoryItem> NodeCore::Impl::history(std::uint32_t count) const {
-  const auto& entries = chain_.entries();
+std::vector<HistoryItem> commit_history(const ConfigChain& chain, std::uint32_t count) {
+  const auto& entries = chain.entries();
   const std::size_t skip = entries.size() > count ? entries.size() - count : 0;
   std::vector<HistoryItem> items;
   for (std::size_t i = skip; i < entries.size(); ++i) {
@@ -71,4 +73,4 @@ std::vector<HistoryItem> NodeCore::Impl::history(std::uint32_t count) const {
   return items;
 }
 
-}  // namespace duet
+}  // namespace duet::node

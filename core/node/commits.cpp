@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// Configuration commits: proposed, prepared on every required node, committed, acknowledged (protocol.md 5).
+// See commits.hpp.
+#include "core/node/commits.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
-#include "core/node/impl.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
 namespace {
 
@@ -19,177 +21,176 @@ constexpr const char* struck_off = "it is struck off";
 
 }  // namespace
 
-/// nullopt: a commit is possible. Decided from the shared state alone, so both nodes agree.
-std::optional<Error> NodeCore::Impl::commit_obstacle() const {
-  if (state_.fork) return Error{Errc::refused, "the configuration has forked", *state_.fork, "duet why health"};
-  if (!damaged_.empty()) {
-    return Error{Errc::storage, "the configuration of this node is not usable", damaged_, "start the other node"};
+std::vector<ObjectId> running_without(const ClusterConfig& now, const ClusterState& state, const ClusterConfig& after) {
+  std::vector<ObjectId> running;
+  for (const Primitive& primitive : now.primitives) {
+    const auto resource = state.resources.find(primitive.id);
+    if (!policy::is_deleted_by(after, primitive) || resource == state.resources.end()) continue;
+    const auto may_run = [&](const auto& item) { return prevents_deletion(resource->second, item.second); };
+    if (std::ranges::any_of(resource->second.on, may_run)) running.push_back(primitive.id);
   }
-  const bool somebody = !state_.joined().empty();
-  for (const auto& [id, node] : state_.nodes) {
-    if (node.membership == Membership::joined || (state_.solo && somebody)) continue;
-    if (mutant::active("M10")) continue;
-    const std::string name = effective_.node_name(id);
-    if (node.membership == Membership::present) {
-      return Error{Errc::busy, fmt::format("{} is still joining", name), node.why, "try again in a moment"};
+  return running;
+}
+
+void ConfigReplicator::load(const StoreImage& stored) {
+  if (!config_.is_usable() && !config_.gave_up_branch()) return;
+  auto entry = prepared_tail(stored, config_.chain());
+  if (!entry) return;
+  tail_.found(entry->hash);
+  state_.prepared = PreparedEntry{std::move(*entry), self(), 0, {}};
+}
+
+std::optional<Error> ConfigReplicator::running_obstacle(const ClusterConfig& after) const {
+  const std::vector<ObjectId> running = running_without(config_.committed(), state_, after);
+  if (running.empty()) return std::nullopt;
+  const ObjectId& id = running.front();
+  for (const auto& [node, on] : state_.resources.at(id).on) {
+    if (!prevents_deletion(state_.resources.at(id), on)) continue;
+    const std::string what = fmt::format("'{}' may be running on {}", id, name_of(node));
+    if (on.stop_failed) {
+      return Error{Errc::refused, what, "its stop failed there", fmt::format("duet resource cleanup {}", id)};
     }
-    return Error{Errc::no_quorum, fmt::format("{} is unreachable and not confirmed to be off", name),
-                 "a change saved on one node only could be lost or conflict with a change on the other",
-                 fmt::format("restore fencing, or if {} is really off: duet stonith confirm {}", name, name)};
+    return Error{Errc::refused, what, "it must be stopped first", fmt::format("duet resource disable {} --wait", id)};
   }
   return std::nullopt;
 }
 
-std::vector<NodeId> NodeCore::Impl::required_nodes() const {
-  if (mutant::active("M09")) return {identity_.id};
+std::vector<NodeId> ConfigReplicator::required_nodes() const {
+  if (mutant::active("M09")) return {self()};
   std::vector<NodeId> required = state_.joined();
   if (!state_.prepared) return required;
   for (const auto& [id, node] : state_.nodes) {
     if (node.membership != Membership::present) continue;
-    // Who tells the administrator that it is done has it on its own disk too, also while it is still joining. And who
-    // is in a ledger as a member may be the one that goes on alone: nothing is acknowledged without it (S3b).
+    // The node that answers the administrator must have the change, even while it is joining. A node that is in a
+    // ledger as a member may be the one that continues alone, so nothing is acknowledged without it (S3b).
     if (id == state_.prepared->origin || node.in_ledger) required.push_back(id);
   }
   return required;
 }
 
-void NodeCore::Impl::apply(NodeId sender, const Propose& body, const StreamMessage&) {
-  if (const auto* action = std::get_if<ClusterAction>(&body.body.body)) {
-    apply_action(sender, body, *action);
-  } else {
-    prepare(sender, body);
+Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) const {
+  if (auto obstacle = config_.commit_obstacle()) return tl::unexpected{std::move(*obstacle)};
+  const ConfigEntry& base = config_.entry();
+  if (request.based_on && *request.based_on != base.position) {
+    return fail(Errc::refused, "the configuration was changed in the meantime", {},
+                "review it and try again: duet config show");
   }
+  auto edited = changed_by(request, base.config, base.unconfirmed);
+  if (auto obstacle = edited ? running_obstacle(*edited) : std::nullopt) return tl::unexpected{std::move(*obstacle)};
+  return edited;
 }
 
-void NodeCore::Impl::prepare(NodeId origin, const Propose& body) {
-  const bool mine = origin == identity_.id;
-  const auto refuse = [&](Error error) {
-    if (mine) answer_request(origin, body.request, AdminReply{std::move(error), chain_.committed().position, {}, {}});
-  };
-  if (state_.prepared) {  // the other node was quicker: proposed again when its commit is through
-    const auto client = clients_.find(body.request);
-    if (!mine || client == clients_.end()) return;
-    client->second.in_flight = false;
-    if (client->second.client == 0) {  // overrides: which of them fit is looked at anew then
-      clients_.erase(client);
-      overrides_in_flight_ = 0;
-    }
+void ConfigReplicator::apply(NodeId origin, const Propose& proposal) {
+  const bool own = origin == self();
+  if (state_.prepared) {
+    if (own) requests_.defer(proposal.request);
+    if (own) overrides_.defer(proposal.request);
     return;
   }
-  if (auto obstacle = commit_obstacle(); obstacle) return refuse(std::move(*obstacle));
-  const ConfigEntry& base = chain_.committed();
-  if (body.body.based_on && *body.body.based_on != base.position) {
-    return refuse({Errc::refused,
-                   "the configuration was changed in the meantime",
-                   {},
-                   "review it and try again: duet config show"});
+  auto edited = edited_by(proposal.body);
+  if (!edited) {
+    if (own) finish(proposal.request, {edited.error(), config_.entry().position, {}, {}});
+    return;
   }
-  auto edited = changed_by(body.body, base.config, base.unconfirmed);
-  if (!edited) return refuse(edited.error());
-  if (auto obstacle = running_obstacle(*edited); obstacle) return refuse(std::move(*obstacle));
-  PreparedEntry prepared;
-  prepared.entry = chain_.next(std::move(*edited), body.body);
-  prepared.origin = origin;
-  prepared.request = body.request;
-  trace(TraceKind::commit_propose, {{"epoch", std::to_string(prepared.entry.position.epoch)},
-                                    {"index", std::to_string(prepared.entry.position.index)},
-                                    {"hash", prepared.entry.hash},
-                                    {"request", std::to_string(body.request)}});
+  PreparedEntry prepared{config_.chain().next(std::move(*edited), proposal.body), origin, proposal.request, {}};
+  step_.trace(TraceKind::commit_propose, {{"epoch", std::to_string(prepared.entry.position.epoch)},
+                                          {"index", std::to_string(prepared.entry.position.index)},
+                                          {"hash", prepared.entry.hash},
+                                          {"request", std::to_string(proposal.request)}});
   tail_.proposed(prepared.entry.hash);
   state_.prepared = std::move(prepared);
-  if (const auto client = clients_.find(body.request); mine && client != clients_.end()) client->second.accepted = true;
+  if (own) requests_.accept(proposal.request);
+  if (own) overrides_.accept(proposal.request);
 }
 
-void NodeCore::Impl::maintain_commit() {
-  if (!state_.prepared || syncing_ || chain_writes_owed_ > 0) return;
-  if (tail_.retry() && now_ < tail_.retry()->at) return wake_at(tail_.retry()->at);
+void ConfigReplicator::finish(std::uint64_t request, const AdminReply& reply) {
+  requests_.finish(request, reply);
+  overrides_.finish(request, reply.error);
+}
+
+void ConfigReplicator::poll() {
+  if (!state_.prepared || channel_.receives_snapshot() || writes_.lacks_committed_entry()) return;
+  if (tail_.retry() && now() < tail_.retry()->at) return step_.wake_at(tail_.retry()->at);
   const ConfigEntry& entry = state_.prepared->entry;
-  if (tail_.needs_write(entry.hash)) persist_prepared();
+  if (tail_.needs_write(entry.hash)) write_prepared();
   const bool settled = tail_.is_settled(entry.hash) || mutant::active("M08");
-  if (settled && prepared_said_ != entry.hash && send(Prepared{entry.position, entry.hash, tail_.error()})) {
-    prepared_said_ = entry.hash;
+  if (settled && reported_ != entry.hash && channel_.send(Prepared{entry.position, entry.hash, tail_.error()})) {
+    reported_ = entry.hash;
   }
 }
 
-void NodeCore::Impl::persist_prepared() {
+void ConfigReplicator::write_prepared() {
   const ConfigEntry& entry = state_.prepared->entry;
-  persist({StoreEntry{entry}}, [this, write = tail_.begin_write(entry.hash)](bool ok, const std::string& error) {
+  const auto done = [this, write = tail_.begin_write(entry.hash)](bool ok, const std::string& error) {
     if (ok) return tail_.write_done(write);
-    const bool told = tail_.retry().has_value();
-    tail_.write_failed(write, {now_ + write_retry, error});
-    if (told || !tail_.retry()) return;
-    log(Level::error, "cannot write a change to disk, retrying: " + error);
-    ++generation_;
-  });
+    const bool logged = tail_.retry().has_value();
+    tail_.write_failed(write, {now() + write_retry, error});
+    if (logged || !tail_.retry()) return;
+    step_.log(Level::error, "cannot write a change to disk, retrying: " + error);
+    step_.status_changed();
+  };
+  writes_.write_once({StoreEntry{entry}}, done);
 }
 
-void NodeCore::Impl::apply(NodeId sender, const Prepared& body, const StreamMessage&) {
-  if (body.error == struck_off) return note_struck_off(sender, body.hash);
-  if (!state_.prepared || state_.prepared->entry.hash != body.hash) return;
-  if (!body.error.empty()) {
-    withdraw_prepared(fmt::format("{} could not store it: {}", name_of(sender), body.error));
-    return;
+void ConfigReplicator::apply(NodeId sender, const Prepared& prepared) {
+  if (prepared.error == struck_off) return requests_.entry_removed(sender, prepared.hash);
+  if (!state_.prepared || state_.prepared->entry.hash != prepared.hash) return;
+  if (!prepared.error.empty()) {
+    return withdraw_prepared(fmt::format("{} could not store it: {}", name_of(sender), prepared.error));
   }
   auto& acked = state_.prepared->acked;
-  if (std::find(acked.begin(), acked.end(), sender) == acked.end()) acked.push_back(sender);
+  if (std::ranges::count(acked, sender) == 0) acked.push_back(sender);
 }
 
-/// Runs after every applied message, so that both nodes commit at the same place of the stream.
-void NodeCore::Impl::try_commit() {
-  if (!state_.prepared || state_.prepared->acked.empty()) return;
-  if (commit_obstacle()) return;
-  const auto& acked = state_.prepared->acked;
+void ConfigReplicator::try_commit() {
+  if (!state_.prepared || state_.prepared->acked.empty() || config_.commit_obstacle()) return;
   const auto required = required_nodes();
-  const bool all = !required.empty() && std::all_of(required.begin(), required.end(), [&](NodeId node) {
-    return std::find(acked.begin(), acked.end(), node) != acked.end();
-  });
-  if (all) commit_prepared();
+  const auto has_it = [this](NodeId node) { return std::ranges::count(state_.prepared->acked, node) > 0; };
+  if (!required.empty() && std::ranges::all_of(required, has_it)) commit_prepared();
 }
 
-void NodeCore::Impl::commit_prepared() {
+void ConfigReplicator::commit_prepared() {
   const std::vector<NodeId> required = required_nodes();
-  const PreparedEntry prepared = std::move(*state_.prepared);
-  state_.prepared.reset();
-  plan_dirty_ = true;
-  if (!chain_.follows(prepared.entry)) {
-    log(Level::error, "a prepared configuration does not follow the committed one; it is dropped");
-    return;
+  const PreparedEntry prepared = *std::exchange(state_.prepared, std::nullopt);
+  plan_status_.invalidate();
+  if (!config_.chain().follows(prepared.entry)) {
+    return step_.log(Level::error, "a prepared configuration does not follow the committed one; it is dropped");
   }
-  const ClusterConfig before = chain_.committed().config;
-  chain_.commit(prepared.entry);
-  // What is on both disks is found there by whoever starts again (prepared_tail): its answer need not wait for the
-  // marker. What is here alone must: a joiner that was cut off may hold another entry for the same place (S3c).
+  const ClusterConfig before = config_.committed();
+  config_.chain().commit(prepared.entry);
+  // A restart finds an entry that is on both disks, so its answer need not wait for the commit marker. An entry that is
+  // only here must: a joiner that was cut off may hold another one for the same position (S3c). Overrides need not,
+  // because they stay on the disk until the marker is there.
   const auto acknowledge = acknowledgement(prepared, required);
-  const auto client = clients_.find(prepared.request);
-  const bool asked = client != clients_.end() && client->second.client != 0;  // overrides stay on the disk until then
-  const bool waits = asked && state_.solo && required.size() == 1 && !mutant::active("PM10");
-  // Nothing is prepared before the marker is there: of two entries without one a restart would find only the first.
+  const bool waits =
+      requests_.contains(prepared.request) && state_.solo && required.size() == 1 && !mutant::active("PM10");
+  // Nothing is prepared before the marker is durable: of two entries without one, a restart would find only the first.
   std::vector<StoreRecord> records;
   if (!tail_.is_stored(prepared.entry.hash)) records.emplace_back(StoreEntry{prepared.entry});  // not required here
   records.emplace_back(StoreCommitted{prepared.entry.position});
-  owe_chain(std::move(records), waits ? acknowledge : nullptr);
-  refresh_effective();
-  sync_with_config(state_, effective_);
-  look_after_maintenance(state_, before, chain_.committed().config);
-  note_changed_parameters(before);
+  writes_.enqueue_committed(std::move(records), waits ? acknowledge : nullptr);
+  config_.refresh();
+  sync_with_config(state_, config_.effective());
+  look_after_maintenance(state_, before, config_.committed());
+  note_changed_resources(before);
   for (const Primitive& was : before.primitives) {  // a misconfigured one may be deleted with its failed stop
-    if (!state_.resources.contains(was.id)) note_stop_failed(was.id, false);
+    if (!state_.resources.contains(was.id)) failed_stops_.set(was.id, false);
   }
-  configuration_changed();
+  observers_.notify(&Observer::on_config_changed);
   const EventFacts facts{.action = EventAction::commit,
                          .result = EventResult::ok,
                          .detail = prepared.entry.command,
                          .commit = prepared.entry.position.index,
                          .author = prepared.entry.author};
-  log(Level::info, event_text(facts));
-  tell_turn({.kind = EventKind::configuration, .node = prepared.origin}, facts);
+  step_.log(Level::info, event_text(facts));
+  events_.record_trigger({.kind = EventKind::configuration, .node = prepared.origin}, facts);
   if (!waits) acknowledge();
 }
 
-/// Tells whoever has asked here, and still waits then, that it is done.
-std::function<void()> NodeCore::Impl::acknowledgement(const PreparedEntry& prepared,
-                                                      const std::vector<NodeId>& required) {
-  if (prepared.origin != identity_.id) return [] {};
+/// The function answers whoever asked on this node, if it still waits then.
+std::function<void()> ConfigReplicator::acknowledgement(const PreparedEntry& prepared,
+                                                        const std::vector<NodeId>& required) {
+  if (prepared.origin != self()) return [] {};
   std::string nodes;
   for (const NodeId node : required) nodes += (nodes.empty() ? "" : ",") + std::to_string(node.get());
   const TraceText text{{"epoch", std::to_string(prepared.entry.position.epoch)},
@@ -203,99 +204,82 @@ std::function<void()> NodeCore::Impl::acknowledgement(const PreparedEntry& prepa
   if (state_.solo)
     reply.notes.emplace_back("saved on this node only; the other node will receive the change when it rejoins");
   return [this, request = prepared.request, text, reply] {
-    if (!clients_.contains(request)) return;
-    trace(TraceKind::commit_ack, text);
-    answer_request(identity_.id, request, reply);
+    if (!requests_.contains(request) && !overrides_.is_proposal(request)) return;
+    step_.trace(TraceKind::commit_ack, text);
+    finish(request, reply);
   };
 }
 
-/// A resource runs with what its start was given; duet-execd stops it with that, too. So it is restarted. Nodes that
-/// are away tell by the probes of their join what they still run with.
-void NodeCore::Impl::note_changed_parameters(const ClusterConfig& before) {
-  const bool defaults_changed = before.operation_defaults != chain_.committed().config.operation_defaults;
-  for (const Primitive& now : chain_.committed().config.primitives) {
-    const Primitive* was = before.primitive(now.id);
-    const auto resource = state_.resources.find(now.id);
+/// A resource runs with the parameters of its start, and duet-execd stops it with them too, so a change restarts it.
+/// A node that is away reports by the probes of its join what it still runs with.
+void ConfigReplicator::note_changed_resources(const ClusterConfig& before) {
+  const bool defaults_changed = before.operation_defaults != config_.committed().operation_defaults;
+  for (const Primitive& primitive : config_.committed().primitives) {
+    const Primitive* was = before.primitive(primitive.id);
+    const auto resource = state_.resources.find(primitive.id);
     if (resource == state_.resources.end()) continue;
-    const bool changed = was == nullptr || was->agent != now.agent || was->parameters != now.parameters;
+    const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
     if (changed && !state_.first_release_rules) resource->second.unproven = true;
     if (was == nullptr) continue;
     if (changed) forget_changed(resource->second);
-    // Another service under the old name: nobody has looked whether that one runs (S10).
-    if (was->agent != now.agent) {
+    // Another service has the old name, and nobody has looked whether it runs (S10).
+    if (was->agent != primitive.agent) {
       for (auto& [node, place] : resource->second.on) place.probed = false;
     }
-    // A failure that was ignored up to now is told once only, and may ask for something from now on.
-    if (was->operations != now.operations || defaults_changed) executor_.tell_again(now.id);
+    // A failure is reported only once, and one that was ignored may require a recovery from now on.
+    if (was->operations != primitive.operations || defaults_changed) executor_.tell_again(primitive.id);
   }
 }
 
-void NodeCore::Impl::withdraw_prepared(const std::string& error) {
-  const PreparedEntry prepared = std::move(*state_.prepared);
-  state_.prepared.reset();
+void ConfigReplicator::withdraw_prepared(const std::string& why) {
+  const PreparedEntry prepared = *std::exchange(state_.prepared, std::nullopt);
   tail_.withdrawn(prepared.entry.hash);
-  prepared_said_.clear();
-  // Tried once: a late one would take away what was prepared after it. The next entry of this place replaces it anyway.
-  const Prepared gone{prepared.entry.position, prepared.entry.hash, struck_off};
-  persist({StoreAbandon{chain_.link().position}}, [this, gone](bool ok, const std::string&) {
-    if (ok || !tail_.was_written(gone.hash)) send(gone);
+  reported_.clear();
+  // Tried once: a late attempt would remove what was prepared after it. The next entry of this position replaces it.
+  const Prepared removed{prepared.entry.position, prepared.entry.hash, struck_off};
+  writes_.write_once({StoreAbandon{config_.entry().position}}, [this, removed](bool ok, const std::string& /*error*/) {
+    if (ok || !tail_.was_written(removed.hash)) channel_.send(removed);
   });
-  const auto client = clients_.find(prepared.request);
-  if (prepared.origin != identity_.id || client == clients_.end()) return;
-  Withdrawn withdrawn{gone.hash,
-                      {Errc::storage, "the change was not stored, nothing was changed", error,
-                       "free disk space on that node, then repeat the command"},
-                      {}};
-  if (client->second.client == 0) return answer_request(identity_.id, prepared.request, {withdrawn.error, {}, {}, {}});
-  // What a solo epoch has overtaken does not come back. A joiner that was lost amid that epoch may have it.
+  if (prepared.origin != self()) return;
+  RequestTable::Withdrawn withdrawn{removed.hash,
+                                    {Errc::storage, "the change was not stored, nothing was changed", why,
+                                     "free disk space on that node, then repeat the command"},
+                                    {}};
+  overrides_.finish(prepared.request, withdrawn.error);
+  // What a solo epoch has overtaken cannot come back. A joiner that was lost during that epoch may have the entry.
   for (const auto& [id, node] : state_.nodes) {
     if (node.membership != Membership::absent || !state_.solo || !node.evidence) withdrawn.holders.insert(id);
   }
-  client->second.withdrawn = std::move(withdrawn);
+  requests_.await_removal(prepared.request, std::move(withdrawn));
 }
 
-/// "Nothing was changed" is true when no disk has it: after a power cut it would be found there, and committed (S21).
-/// If that is not known in time the answer is "unknown".
-void NodeCore::Impl::note_struck_off(NodeId node, const std::string& hash) {
-  for (auto& [request, client] : clients_) {
-    if (!client.withdrawn || client.withdrawn->hash != hash) continue;
-    client.withdrawn->holders.erase(node);
-    if (client.withdrawn->holders.empty())
-      return answer_request(identity_.id, request, {client.withdrawn->error, {}, {}, {}});
-  }
+std::vector<StoreRecord> ConfigReplicator::adopt(const Snapshot& snapshot) {
+  // The prepared entry may have been acknowledged, so it must not be on only one disk even for a moment (S3a).
+  const auto& prepared = snapshot.state.prepared;
+  const bool keeps = prepared && tail_.is_stored(prepared->entry.hash) && config_.is_usable() &&
+                     config_.chain().follows(prepared->entry);
+  if (!keeps) tail_.abandoned();
+  std::vector<StoreRecord> records =
+      config_.chain().adopt(snapshot.entries, snapshot.solo_base, keeps ? Tail::keep : Tail::abandon);
+  // What was salvaged from a corrupt store may name another epoch.
+  if (!config_.is_usable()) records.emplace_back(config_.chain().solo_base_record());
+  return records;
 }
 
-void NodeCore::Impl::refresh_effective() {
-  effective_ = chain_.committed().config;
-  if (!identity_.cluster_name.empty()) effective_.name = identity_.cluster_name;  // corosync.conf may have been renamed
-  for (const AdminRequest& request : overrides_) {
-    const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body);
-    if (edits == nullptr) continue;
-    if (auto edited = apply_edits(effective_, *edits, true); edited) effective_ = std::move(*edited);
-  }
-  options_ = cluster_options(effective_);
-  plan_dirty_ = true;
-  ++generation_;
+void ConfigReplicator::state_replaced() {
+  tail_.begin_anew();
+  config_.refresh();
+  sync_with_config(state_, config_.effective());
+  observers_.notify(&Observer::on_config_changed);
+  executor_.void_unbegun(false, "requested before this node joined");
 }
 
-void NodeCore::Impl::configuration_changed() {
-  // Decided by the one before (S9). It may be maintenance that has begun.
-  executor_.void_unbegun(false, "the configuration was changed before it could begin");
-  for (auto item = known_agents_.begin(); item != known_agents_.end();) {
-    if (effective_.primitive(item->first) == nullptr) {
-      execute(ForgetResource{item->first, item->second});
-      std::erase_if(story_.orders, [&](const auto& order) { return order.first.first == item->first; });
-      item = known_agents_.erase(item);
-    } else {
-      ++item;
-    }
-  }
-  for (const Primitive& primitive : effective_.primitives)
-    known_agents_.insert_or_assign(primitive.id, primitive.agent);
-  std::erase_if(orphans_, [this](const ObjectId& id) { return known_agents_.contains(id); });  // a probe finds it
-  drop_devices();
-  follow_devices();
-  fencer_.retry_now(now_);
+std::optional<std::string> ConfigReplicator::warning() const {
+  if (!state_.prepared || !tail_.retry()) return std::nullopt;
+  return fmt::format(
+      "{} cannot store commit {} ({}): no change is possible until it can; free disk space there, the write is retried "
+      "every second",
+      step_.identity().name, state_.prepared->entry.position.index, tail_.retry()->error);
 }
 
-}  // namespace duet
+}  // namespace duet::node

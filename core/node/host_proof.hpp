@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// HostProof: the notices which show that both nodes run on one duet-virtd, under one lock (ADR 0024).
+// HostProof: the notices which show that both nodes run on one duet-virtd, under one lock (ADR 0039).
 #pragma once
 
 #include <cstdint>

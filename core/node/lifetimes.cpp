@@ -1,41 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
-// Bans and preferences that an administrator gave a lifetime: the coordinator's clock decides, an ordinary commit ends
-// them on both nodes. Counted from when this duetd learnt of them, so a restart prolongs them; no wall clock (S13).
+// See lifetimes.hpp.
+#include "core/node/lifetimes.hpp"
+
 #include <fmt/core.h>
 
 #include "core/base/duration_text.hpp"
-#include "core/node/impl.hpp"
-#include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
 namespace {
 
-constexpr Duration again = 5s;  ///< while the end of a lifetime cannot be committed, or its proposal was lost
+constexpr Duration deletion_retry = 5s;  ///< while nothing can be committed, or the proposal was lost
 
 }  // namespace
 
-void NodeCore::Impl::maintain_lifetimes() {
+void ConstraintLifetimes::poll() {
   std::map<std::pair<ObjectId, Duration>, Instant> counted;
-  for (const LocationConstraint& item : chain_.committed().config.locations) {
+  for (const LocationConstraint& item : config_.committed().locations) {
     if (item.lifetime == Duration{0}) continue;
     const auto key = std::pair{item.id, item.lifetime};
-    const auto known = lifetimes_.find(key);
-    Instant due = known != lifetimes_.end() ? known->second : now_ + item.lifetime;
-    if (now_ >= due) {
-      if (acting_coordinator(state_) == identity_.id && !state_.prepared && !commit_obstacle()) end_lifetime(item);
-      due = now_ + again;
+    const auto known = due_.find(key);
+    Instant due = known != due_.end() ? known->second : now() + item.lifetime;
+    if (now() >= due) {
+      if (requests_.may_propose_unattended()) {
+        requests_.propose_unattended(fmt::format("resource clear {} {} (its lifetime of {} has expired)", item.resource,
+                                                 name_of(item.node), format_duration(item.lifetime)),
+                                     {DeleteConstraints{{item.id}}}, Verdict::none);
+      }
+      due = now() + deletion_retry;
     }
     counted.emplace(key, due);
-    wake_at(due);
+    step_.wake_at(due);
   }
-  lifetimes_ = std::move(counted);
+  due_ = std::move(counted);
 }
 
-void NodeCore::Impl::end_lifetime(const LocationConstraint& item) {
-  propose_alone(fmt::format("resource clear {} {} (its lifetime of {} has expired)", item.resource,
-                            effective_.node_name(item.node), format_duration(item.lifetime)),
-                {DeleteConstraints{{item.id}}}, Verdict::none);
-}
-
-}  // namespace duet
+}  // namespace duet::node

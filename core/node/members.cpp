@@ -1,225 +1,189 @@
 // SPDX-License-Identifier: Apache-2.0
-// Views and quorum: who is here, who was lost, and whether we may decide at all.
+// See members.hpp.
+#include "core/node/members.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
-#include "core/node/impl.hpp"
 #include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
-std::optional<NodeId> NodeCore::Impl::peer() const {
-  for (const Node& node : effective_.nodes) {
-    if (node.id != identity_.id) return node.id;
-  }
-  return std::nullopt;
+namespace {
+
+bool lists_node(const std::vector<NodeId>& nodes, NodeId node) {
+  return std::ranges::count(nodes, node) > 0;
 }
 
-void NodeCore::Impl::handle(const ViewChanged& event) {
-  // Another duetd, or another view of corosync's: a new chance.
-  const auto gone = [&](NodeId node) {
-    return std::none_of(event.members.begin(), event.members.end(), [&](NodeId member) { return member == node; }) ||
-           std::any_of(event.left.begin(), event.left.end(), [&](const auto& left) { return left.node == node; }) ||
-           std::find(event.joined.begin(), event.joined.end(), node) != event.joined.end();
-  };
-  const auto freed = std::erase_if(blocked_, [&](const auto& item) { return gone(item.first); });
-  // Its silence was our own choice up to now; a duetd that is being restarted has its 30 s from here.
-  if (freed > 0) count_absence_anew();
-  std::erase_if(refused_lately_, [&](const auto& item) { return gone(item.first); });
-  ViewChanged seen = event;
-  std::erase_if(seen.members, [&](NodeId node) { return blocked_.contains(node); });
-  change_view(seen);
-}
+}  // namespace
 
-void NodeCore::Impl::change_view(const ViewChanged& event) {
-  const bool was_solo = solo_stream_;
-  ring_ = event.ring;
-  plan_dirty_ = true;
-  ++generation_;
-  note_favoured();
-  if (!event.left.empty()) give_up_proposals();
-  for (const auto& left : event.left) node_left(left);
-  const std::set<NodeId> members{event.members.begin(), event.members.end()};
-  for (const NodeId node : view_members_) {
-    const bool told = std::any_of(event.left.begin(), event.left.end(), [&](const auto& l) { return l.node == node; });
-    if (!members.contains(node) && !told) node_left({node, LeaveReason::process_down});
+void MembershipChanges::change_group(const ViewChanged& view) {
+  const bool was_solo = channel_.is_solo();
+  view_.enter_ring(view.ring);
+  plan_status_.invalidate();
+  step_.status_changed();
+  turns_.remember_favoured();
+  handle_departures(view);
+  // A duetd hears nobody before it has joined the group, and a corosync that stands still may delay that.
+  if (!view_.in_group(self())) {
+    peer_.restart_absence();
+    view_.restart_quorum_time(now());
   }
-  const bool gained = std::any_of(event.members.begin(), event.members.end(), [&](NodeId node) {
-    return !view_members_.contains(node) ||
-           std::find(event.joined.begin(), event.joined.end(), node) != event.joined.end();
-  });
-  // Not before its own join does a duetd hear anybody, and a corosync that stands still may put that off: silence up to
-  // here says nothing about the peer.
-  if (!in_view(identity_.id)) {
-    count_absence_anew();
-    if (quorate_since_) quorate_since_ = now_;
+  std::set<NodeId> members{view.members.begin(), view.members.end()};
+  const bool grew =
+      std::ranges::any_of(members, [&](NodeId node) { return !view_.in_group(node) || lists_node(view.joined, node); });
+  const bool same_members = members == view_.group() && !grew;
+  const bool alone = members == std::set{self()};
+  view_.set_group(std::move(members), now());
+  if (grew) shutdown_.peer_returned();
+  if (grew) evidence_.group_grew();
+  // The quorum service may have reported the loss and the return before the group did.
+  if (const auto other = config_.peer(); other && view_.in_group(*other)) {
+    view_.peer_is_in_group();
+    turns_.machine_seen();
   }
-  const bool same_members = std::exchange(view_members_, members) == members && !gained;
-  if (gained) forget_leave();
-  if (evidence_pending_ && gained && members.contains(evidence_pending_->evidence.node))
-    evidence_pending_->stale = true;
-  // It is back: quorum, which comes over another connection, may have told of loss and return before the view did.
-  if (const auto other = peer(); other && members.contains(*other)) {
-    quorum_is_behind_ = false;
-    if (loss_) loss_->peer_seen_since = true;
-  }
-  // The dead incarnation is gone from the view, or its node is back with a new one: the stream is corosync's again.
-  const bool dead_still_here = was_solo && peer() && members.contains(*peer()) &&
-                               std::find(event.joined.begin(), event.joined.end(), *peer()) == event.joined.end();
-  solo_stream_ = dead_still_here;
-  const bool alone = members.size() == 1 && members.contains(identity_.id);
-  awaiting_hellos_ = !alone && !solo_stream_;
-  // Also in a new ring of the same two: until the hellos each would apply only its own messages of the old one.
-  const bool meets_anew = awaiting_hellos_ && !mutant::active("PM12");
-  if (gained || !event.left.empty() || was_solo != solo_stream_ || meets_anew) next_epoch();
-  syncing_ = false;
-  held_back_.clear();
-  snapshot_bytes_.clear();
-  hellos_.clear();
-  early_hellos_.clear();
-  // What runs goes on; what was ordered by somebody who is gone has no effect any more. In solo a change of view that
-  // shows nobody new invalidates nothing.
+  channel_.enter(alone ? StreamPhase::agreed : phase_in(view));
+  // Also in a new ring of the same two nodes: until the hellos, each would apply only its own messages of the old one.
+  const bool meets_anew = channel_.awaits_hellos() && !mutant::active("PM12");
+  if (grew || !view.left.empty() || was_solo != channel_.is_solo() || meets_anew) channel_.next_epoch();
+  join_.abort();
+  // What a node that is gone has ordered must not begin. The end of solo changes nothing for a node that stays alone.
   if (!(was_solo && alone)) executor_.void_unbegun(false, "the membership changed before it could begin");
-  // Rings of this node alone may follow each other quickly: a fencing that waits must not begin anew with each.
-  if (!was_solo && !(alone && same_members)) must_prove_fresh_ = true;
-  tick_due_ = now_;
-  view_changed_ = now_;
-  if (me_.boot.get().empty()) return;
-  if (alone) become_member_alone();
-  if (awaiting_hellos_) say_hello();
+  // Rings of this node alone may follow each other quickly, and a fencing that waits must not begin anew with each.
+  if (!was_solo && !(alone && same_members)) heartbeat_.require_proof();
+  heartbeat_.send_now();
+  if (step_.knows_boot()) join_.begin();
 }
 
-void NodeCore::Impl::node_left(const ViewChanged::Left& left) {
-  if (left.node == identity_.id) return;
-  if (!view_members_.contains(left.node)) return;
-  // Its clean leave is on our disk. Only the message that says so went with the ring.
-  if (leave_evidence_) apply(identity_.id, LeaveRecorded{left.node, state_.nodes[left.node].incarnation}, {});
-  const bool gone_from_corosync = left.reason == LeaveReason::node_down || mutant::active("M05");
-  const std::string why = gone_from_corosync                  ? "peer is no longer part of the cluster"
-                          : left.reason == LeaveReason::leave ? "its duetd left without a clean shutdown"
-                                                              : "its duetd is gone; the machine is still there";
-  mark_lost(state_, left.node, gone_from_corosync, why);
-  // Nothing of its old life comes after this. The next one may have the same number: purged and installed again, duetd
-  // counts its starts from the beginning.
-  last_heard_.erase(left.node);
-  if (gone_from_corosync) {
-    note_loss(true);
-    lost_seen_ = true;
-    quorum_is_behind_ = quorum_members_.contains(left.node) && quorum_ring_ < ring_;  // else it is back already
-  }
-  daemon_gone_ = now_;
-  const NodeState& node = state_.nodes[left.node];
-  if (node.evidence) return;
-  log(Level::warning, fmt::format("{}: {}", name_of(left.node), why));
-  if (stream_open_) tell_lost(left.node, gone_from_corosync, why);
+/// Solo ends when the dead incarnation has left the group, or its node is back with a new one.
+StreamPhase MembershipChanges::phase_in(const ViewChanged& view) const {
+  const auto other = config_.peer();
+  const bool stays_solo = channel_.is_solo() && other && view_.in_group(*other) && !lists_node(view.joined, *other);
+  return stays_solo ? StreamPhase::solo : StreamPhase::awaiting_hellos;
 }
 
-/// Up to now the peer's duetd could not have come back, or this one could not have heard it: its 30 s begin again.
-void NodeCore::Impl::count_absence_anew() {
-  if (daemon_gone_) daemon_gone_ = now_;
-}
-
-/// No other node is in the group: this one is its own donor.
-void NodeCore::Impl::become_member_alone() {
-  NodeState& self = state_.nodes[identity_.id];
-  if (self.membership == Membership::absent || self.incarnation != me_) {
-    static_cast<void>(begin_incarnation(state_, identity_.id, me_));
-    after_new_state();
-  }
-  if (self.joined_at == 0) self.joined_at = ++state_.join_counter;
-}
-
-void NodeCore::Impl::handle(const QuorumChanged& event) {
-  if (event.quorate && !quorate_) quorate_since_ = now_;
-  if (!event.quorate) quorate_since_.reset();
-  if (event.quorate != quorate_) {
-    const EventFacts facts{EventAction::quorum, event.quorate ? EventResult::ok : EventResult::lost};
-    log(Level::notice, event_text(facts));
-    tell({.kind = EventKind::quorum, .node = identity_.id}, facts);
-  }
-  quorate_ = event.quorate;
-  waiting_for_all_ = event.waiting_for_all;
-  for (const NodeId node : event.members) {
-    // The machine is seen again: its duetd has its 30 s from now.
-    if (!quorum_members_.contains(node) && !in_view(node)) count_absence_anew();
-  }
-  // A machine that corosync sees again has its time to say hello: its silence counts from now.
-  const auto other = peer();
-  const bool was_there = other && quorum_members_.contains(*other);
-  const bool is_there = other && std::ranges::count(event.members, *other) != 0;
-  const bool reappeared = is_there && !was_there;
-  if (was_there && !is_there) note_loss(true);
-  if (reappeared && loss_) loss_->peer_seen_since = true;
-  if (reappeared) count_absence_anew();
-  if (reappeared) tell({.kind = EventKind::node, .node = other}, {EventAction::membership, EventResult::ok});
-  quorum_members_ = {event.members.begin(), event.members.end()};
-  quorum_ring_ = event.ring;
-  quorum_is_behind_ = false;
-  plan_dirty_ = true;
-  ++generation_;
-}
-
-/// CPG tells that a process left, quorum that a node did; they come over two connections in any order. A node whose
-/// process had gone before its machine is lost when corosync no longer sees it.
-void NodeCore::Impl::maintain_members() {
-  if (quorum_members_.empty() || awaiting_hellos_ || syncing_ || quorum_is_behind_) return;
-  for (const auto& [id, node] : state_.nodes) {
-    if (id == identity_.id || in_view(id) || quorum_members_.contains(id)) continue;
-    if (node.membership != Membership::absent || !node.in_corosync || lost_said_.contains(node.incarnation)) continue;
-    if (send(NodeLost{id, node.incarnation})) lost_said_.insert(node.incarnation);
+void MembershipChanges::handle_departures(const ViewChanged& view) {
+  if (!view.left.empty()) requests_.give_up_sent();
+  for (const auto& left : view.left) node_left(left.node, left.reason);
+  for (const NodeId node : view_.group()) {
+    const bool named = std::ranges::count(view.left, node, &ViewChanged::Left::node) > 0;
+    if (!named && !lists_node(view.members, node)) node_left(node, LeaveReason::process_down);
   }
 }
 
-void NodeCore::Impl::apply(NodeId, const NodeLost& body, const StreamMessage&) {
-  const NodeState& node = state_.nodes[body.node];
-  if (node.incarnation != body.incarnation || node.membership != Membership::absent) return;
-  mark_node_down(state_, body.node);
-  if (!node.evidence) tell_lost(body.node, true, {});
-  if (daemon_gone_) lost_seen_ = true;
-  note_loss(false);
+void MembershipChanges::node_left(NodeId node, LeaveReason reason) {
+  if (node == self() || !view_.in_group(node)) return;
+  shutdown_.peer_left_group(node);
+  const bool machine = reason == LeaveReason::node_down || mutant::active("M05");
+  const std::string why = machine                        ? "peer is no longer part of the cluster"
+                          : reason == LeaveReason::leave ? "its duetd left without a clean shutdown"
+                                                         : "its duetd is gone; the machine is still there";
+  mark_lost(state_, node, machine, why);
+  filter_.sender_left(node);
+  if (machine) {
+    turns_.machine_lost(true);
+    peer_.set_machine_lost(true);
+    view_.machine_left_group(node);
+  }
+  peer_.daemon_left();
+  if (state_.nodes[node].evidence) return;
+  step_.log(Level::warning, fmt::format("{}: {}", name_of(node), why));
+  if (!view_.is_open()) return;
+  machine ? events_.machine_lost(node, heartbeat_.silence_of(node)) : events_.daemon_lost(node, why);
 }
 
-void NodeCore::Impl::handle(const StreamOpened& event) {
-  stream_open_ = true;
-  tick_out_.reset();
-  transport_ = event.transport;
+void MembershipChanges::change_quorum(const QuorumChanged& quorum) {
+  if (quorum.quorate != view_.is_quorate()) {
+    const EventFacts facts{EventAction::quorum, quorum.quorate ? EventResult::ok : EventResult::lost};
+    step_.log(Level::notice, event_text(facts));
+    events_.record({.kind = EventKind::quorum, .node = self()}, facts);
+  }
+  // The duetd of a machine that corosync sees again gets its full time to say hello.
+  if (!std::ranges::all_of(quorum.members, [this](NodeId node) { return view_.sees(node); })) peer_.restart_absence();
+  const auto other = config_.peer();
+  const bool was_there = other && view_.has_machine(*other);
+  const bool is_there = other && lists_node(quorum.members, *other);
+  if (was_there && !is_there) turns_.machine_lost(true);
+  if (is_there && !was_there) {
+    turns_.machine_seen();
+    peer_.restart_absence();
+    events_.record({.kind = EventKind::node, .node = other}, {EventAction::membership, EventResult::ok});
+  }
+  view_.set_quorum(quorum, now());
+  plan_status_.invalidate();
+  step_.status_changed();
 }
 
-void NodeCore::Impl::handle(const DetectionChanged& event) {
-  transport_.gives_up_after = event.gives_up_after;
-}
-
-void NodeCore::Impl::handle(const StreamClosed&) {
-  if (!stream_open_) return;
-  stream_open_ = false;
+void MembershipChanges::stream_closed() {
+  if (!view_.is_open()) return;
+  view_.closed();
   const EventFacts facts{EventAction::corosync, EventResult::lost};
-  log(Level::warning, event_text(facts));
-  tell({.kind = EventKind::quorum, .node = identity_.id}, facts);
-  ++generation_;
-  note_favoured();  // while the last common state is at hand (S5)
-  // What that corosync told is out of date; the next one tells anew.
-  quorate_ = false;
-  quorate_since_.reset();
-  quorum_members_.clear();
-  if (solo_stream_) return;  // goes on alone: the peer is down by evidence
-  give_up_proposals();
-  for (const NodeId node : view_members_) {
-    if (node != identity_.id) node_left({node, LeaveReason::process_down});
-  }
-  view_members_.clear();
-  blocked_.clear();
-  refused_lately_.clear();
-  awaiting_hellos_ = false;
-  syncing_ = false;
-  held_back_.clear();
-  state_.nodes[identity_.id].membership = Membership::absent;
-  next_epoch();
+  step_.log(Level::warning, event_text(facts));
+  events_.record({.kind = EventKind::quorum, .node = self()}, facts);
+  turns_.remember_favoured();
+  if (channel_.is_solo()) return;  // it continues alone, because the peer is down by evidence
+  requests_.give_up_sent();
+  for (const NodeId node : view_.group()) node_left(node, LeaveReason::process_down);
+  view_.leave_group();
+  filter_.unblock_all();
+  channel_.enter(StreamPhase::agreed);
+  join_.abort_snapshot();
+  state_.nodes[self()].membership = Membership::absent;
+  channel_.next_epoch();
   executor_.void_unbegun(false, "the connection to corosync was lost before it could begin");
-  must_prove_fresh_ = true;
-  plan_dirty_ = true;
+  heartbeat_.require_proof();
 }
 
-}  // namespace duet
+/// The peer is told while it is still a member, because it may understand this node.
+void MembershipChanges::block(NodeId sender, const std::string& why) {
+  if (view_.in_group(sender) && !channel_.is_solo()) channel_.send(JoinRefused{sender, why, true});
+  part_from(sender,
+            {self(),
+             fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
+                         "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
+                         name_of(sender), why)});
+}
+
+void MembershipChanges::blocked_by(NodeId sender, const std::string& why) {
+  // It was sent before the sender saw this view, which is a new chance, so it was meant for an earlier duetd.
+  if (channel_.awaits_hellos() && !join_.has_hello_of(sender)) return;
+  part_from(sender, {sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
+                                         "last one because of {}; install the same version of duet on both nodes, then "
+                                         "on {}: systemctl restart duetd",
+                                         name_of(sender), why, step_.identity().name)});
+}
+
+/// As if its process had left the group: it may still run what it ran, nothing is decided with it, and it is not
+/// fenced. A message that only one side could read has made the states differ, so one node must join again.
+void MembershipChanges::part_from(NodeId other, MessageFilter::Block block) {
+  filter_.block(other, std::move(block));
+  if (!view_.in_group(other)) return;
+  step_.trace(TraceKind::join, {{"member", std::to_string(other.get())}, {"step", "parted"}});
+  ViewChanged without{view_.ring(), {view_.group().begin(), view_.group().end()}, {}, {}};
+  std::erase(without.members, other);
+  without.left.push_back({other, LeaveReason::process_down});
+  change_group(without);
+}
+
+void MembershipChanges::poll() {
+  if (!view_.knows_machines() || channel_.is_merging()) return;
+  for (const auto& [id, node] : state_.nodes) {
+    if (id == self() || view_.sees(id) || node.membership != Membership::absent || !node.in_corosync) continue;
+    if (!announced_.contains(node.incarnation) && channel_.send(NodeLost{id, node.incarnation})) {
+      announced_.insert(node.incarnation);
+    }
+  }
+}
+
+void MembershipChanges::apply(const NodeLost& lost) {
+  const NodeState& node = state_.nodes[lost.node];
+  if (node.incarnation != lost.incarnation || node.membership != Membership::absent) return;
+  mark_node_down(state_, lost.node);
+  if (!node.evidence) events_.machine_lost(lost.node, heartbeat_.silence_of(lost.node));
+  if (peer_.absent_since()) peer_.set_machine_lost(true);
+  turns_.machine_lost(false);
+}
+
+}  // namespace duet::node

@@ -1,269 +1,294 @@
 // SPDX-License-Identifier: Apache-2.0
-// Events in, commands out. After every event settle() compares what should be with what is, until nothing moves.
+// Routes each event and each message to its component. Then it polls all components, each of which compares what should
+// be with what is, until none has anything to do.
 #include "core/node/node_core.hpp"
 
 #include <algorithm>
 
-#include "core/base/digest.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
-#include "core/node/impl.hpp"
+#include "core/base/mutant.hpp"
+#include "core/node/cluster_view.hpp"
+#include "core/node/parts.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet {
 
 namespace {
 
-ClusterConfig genesis(const NodeIdentity& identity) {
-  ClusterConfig config;
-  config.name = identity.cluster_name;
-  config.nodes = identity.nodes;
-  return config;
-}
+using node::Level;
+using node::Observer;
 
 /// One round settles almost everything; each further one means that a message was applied locally (solo). The bound is
 /// a guard against a loop of our own making.
 constexpr int settle_rounds = 1000;
-/// More changes of membership than one life of duetd sees before systemd gives it up.
+/// More changes of membership than one duetd sees before systemd gives it up.
 constexpr std::uint32_t epochs_per_start = 1U << 12;
+
+template <class... Handlers>
+struct Cases : Handlers... {
+  using Handlers::operator()...;
+};
+template <class... Handlers>
+Cases(Handlers...) -> Cases<Handlers...>;
 
 }  // namespace
 
+class NodeCore::Impl : public node::Parts {
+ public:
+  Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events);
+  std::vector<Command> step(Instant now, WallTime wall, const Event& event);
+
+ private:
+  void handle(const Event& event);
+  void apply(const StreamMessage& message);
+  void executor_connected(const ExecWelcome& welcome);
+  void learn_boot(const ExecWelcome& welcome);
+  void executor_replied(const ExecReply& reply);
+  void settle();
+  void poll();
+  void poll_fencing();
+};
+
+NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events)
+    : Parts{{std::move(identity), stored, std::move(events)}, [this](const auto& message) { apply(message); }} {
+  services.state.fencing = stored.fencing;
+  base.fork.load(stored);
+  sync_with_config(services.state, services.config.effective());
+  fencing.devices.load(stored);
+  if (!mutant::active("M33")) {
+    fencing.evidence.load(stored);
+    fencing.causes.load(stored);
+    config.failed_stops.load(stored);
+  }
+  config.commits.load(stored);
+}
+
+std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Event& event) {
+  node::StepContext& context = services.step;
+  context.begin(now, wall);
+  if (context.follows_pause()) services.observers.notify(&Observer::on_pause);
+  handle(event);
+  if (!context.is_stopped()) settle();
+  // Twice as often as needed, so that a timer that is a little late is not taken for a pause.
+  if (!context.is_stopped()) context.wake_at(now + limits::loop_gap / 2);
+  base.self_fence.poll();
+  return context.take_commands();
+}
+
+void NodeCore::Impl::handle(const Event& event) {
+  std::visit(Cases{[&](const ViewChanged& view) { members.changes.change_group(base.filter.without_blocked(view)); },
+                   [&](const QuorumChanged& quorum) { members.changes.change_quorum(quorum); },
+                   [&](const StreamClosed&) { members.changes.stream_closed(); },
+                   [&](const StreamOpened& opened) {
+                     services.view.opened(opened.transport);
+                     base.heartbeat.stream_opened();
+                   },
+                   [&](const DetectionChanged& changed) { services.view.set_detection_time(changed.gives_up_after); },
+                   [&](const Delivered& delivered) { receiver.receive(delivered.message); },
+                   [&](const MessageRefused& refused) { receiver.receive_unreadable(refused); },
+                   [&](const Persisted& persisted) { services.writes.completed(persisted); },
+                   [&](const ExecConnected& connected) { executor_connected(connected.welcome); },
+                   [&](const ExecLost&) {
+                     services.observers.notify(&Observer::on_executor_lost);
+                     services.step.log(Level::warning, "duet-execd is gone; waiting for it to return");
+                     services.step.status_changed();
+                   },
+                   [&](const ExecReplied& replied) { executor_replied(replied.reply); },
+                   [&](const HostNoticed& host) {
+                     if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
+                     fencing.power.noticed(host.notice);
+                   },
+                   [&](const AdminAsked& asked) { handler.ask(asked.client, asked.request); },
+                   [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
+                   [&](const StopWanted&) { members.shutdown.begin(); },  //
+                   [&](const TimePassed&) {}},
+             event);
+}
+
+void NodeCore::Impl::apply(const StreamMessage& message) {
+  const NodeId sender = message.sender;
+  std::visit(Cases{[&](const Tick& tick) {
+                     if (sender != services.step.identity().id) base.turns.peer_ticked();
+                     base.heartbeat.apply(sender, tick);
+                   },
+                   [&](const Hello& hello) { members.join.apply(message, hello); },
+                   [&](const SnapshotChunk& chunk) {
+                     for (const StreamMessage& held : members.snapshots.apply(chunk)) receiver.deliver(held);
+                   },
+                   [&](const JoinRefused& refused) {
+                     if (refused.member != services.step.identity().id) return;
+                     if (refused.blocked) return members.changes.blocked_by(sender, refused.reason);
+                     members.snapshots.refused(refused.reason);
+                   },
+                   [&](const JoinReport& report) { members.reporter.apply(sender, report); },
+                   [&](const JoinRecorded& recorded) { members.reporter.apply(sender, recorded); },
+                   [&](const NodeLost& lost) { members.changes.apply(lost); },
+                   [&](const LeaveWanted& wanted) { members.shutdown.apply(sender, wanted); },
+                   [&](const CleanLeave& leave) { members.shutdown.apply(sender, leave); },
+                   [&](const LeaveRecorded& recorded) { members.shutdown.apply(recorded); },
+                   [&](const Order& order) {
+                     if (resources.orders.apply(message, order)) resources.operations.run(order);
+                   },
+                   [&](const OpResult& result) { resources.operations.apply(sender, result); },
+                   [&](const FailureExpired& expired) { resources.expiry.apply(expired); },
+                   [&](const Propose& proposal) {
+                     const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
+                     if (action != nullptr) return handler.apply(sender, proposal, *action);
+                     config.commits.apply(sender, proposal);
+                   },
+                   [&](const Prepared& prepared) { config.commits.apply(sender, prepared); },
+                   [&](const FenceReport& report) { fencing.history.apply(report.event); },
+                   [&](const DeviceReport& report) { fencing.devices.apply(sender, report); },
+                   [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
+                   [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
+             message.body);
+}
+
+void NodeCore::Impl::executor_connected(const ExecWelcome& welcome) {
+  const bool first = !services.step.knows_boot();
+  if (first) learn_boot(welcome);
+  services.observers.notify(&Observer::on_executor_connected, welcome);
+  if (!first) return;
+  // The group may have been reported before the boot was known.
+  if (services.view.is_open()) members.join.begin();
+  for (const StreamMessage& hello : members.join.take_early_hellos()) receiver.deliver(hello);
+  services.step.status_changed();
+}
+
+void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
+  services.step.set_incarnation({welcome.boot, welcome.duetd_start});
+  services.fence_runs.begin_process(welcome.duetd_start);
+  // Operation ids grow with the epoch, so it begins above everything that an earlier duetd of this boot ordered.
+  std::uint32_t& epoch = services.state.stream_epoch;
+  epoch = std::max(epoch, (welcome.duetd_start - 1) * epochs_per_start);
+  for (const KeptRun& kept : welcome.runs) epoch = std::max(epoch, kept.op.epoch + 1);
+  services.step.log(Level::info, "duet-execd is connected; boot " + welcome.boot.get().substr(0, 12));
+  services.observers.notify(&Observer::on_boot_known);
+}
+
+void NodeCore::Impl::executor_replied(const ExecReply& reply) {
+  if (const auto* hint = std::get_if<ResourceHint>(&reply)) return resources.operations.hinted(*hint);
+  const auto* ended = std::get_if<RunEnded>(&reply);
+  if (ended == nullptr) return;
+  if (node::FenceRuns::is_fence_run(ended->run)) {
+    services.observers.notify(&Observer::on_fence_agent_ended, *ended);
+  } else {
+    services.executor.ended(ended->run, ended->outcome, services.step.now());
+  }
+}
+
+void NodeCore::Impl::settle() {
+  for (int round = 0; round < settle_rounds; ++round) {
+    if (services.step.knows_boot()) poll();
+    if (services.step.is_stopped()) return;
+    const std::vector<StreamMessage> local = services.channel.take_local();
+    if (local.empty()) return;
+    for (const StreamMessage& message : local) receiver.deliver(message);
+  }
+  invariant_failed("settle() comes to rest", __FILE__, __LINE__);
+}
+
+void NodeCore::Impl::poll() {
+  services.step.forget_wakeup();
+  // 1. The disk and the stream, because everything below asks whether they are up to date.
+  services.writes.poll();
+  base.heartbeat.poll();
+  base.solo.poll();
+  // 2. Who is a member, and which configuration applies. This changes the policy's input, so it precedes the plan.
+  members.changes.poll();
+  fencing.evidence.poll_slow_disk();
+  base.transport.poll();  // after the evidence, which lifts a finding
+  base.fork.poll();       // before the join, so that no disk has a join and still a fork
+  members.reporter.poll(members.fence_controller.agent_may_still_strike());
+  config.commits.poll();
+  config.overrides.poll();
+  // 3. The plan. From here to end_round(), PlanStatus::is_new() tells whether its input has changed.
+  base.planner.poll();
+  // 4. Timers that only send a message or write a record. Their order does not matter.
+  resources.expiry.poll();
+  resources.retries.poll();
+  fencing.causes.poll();
+  config.lifetimes.poll();
+  config.rollback.poll();
+  // 5. Fencing, before anything else that would use a device or the evidence record.
+  poll_fencing();
+  fencing.trials.poll();
+  fencing.evidence.poll_refused();  // only one record is written at a time, and a new fencing must not be lost
+  // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
+  resources.orders.poll();
+  resources.monitors.poll();
+  services.plan_status.end_round();
+  resources.operations.poll();
+  // 7. Proposals follow the overrides and the results above (S21).
+  config.overrides.expire_proposal();
+  config.requests.poll();
+  // 8. The shutdown is last, because it may end the process.
+  members.shutdown.poll();
+}
+
+void NodeCore::Impl::poll_fencing() {
+  const auto peer = services.config.peer();
+  if (!peer || !services.executor.is_connected()) return;
+  fencing.agents.poll();
+  // A node that finds itself cut off reboots, and must not fence back (S5).
+  fencing.unfencing.poll(*peer);
+  if (services.step.is_stopped()) return;
+  // These two may yield a cause.
+  fencing.power.poll();
+  fencing.overdue.poll(*peer);
+  members.fence_controller.poll(*peer);
+  // After the fencer, so that a health check makes way for a fencing that has just begun.
+  fencing.devices.poll();
+}
+
 NodeCore::NodeCore(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events)
-    : impl_{std::make_unique<Impl>(std::move(identity), std::move(stored), std::move(events))} {}
+    : impl_{std::make_unique<Impl>(std::move(identity), stored, std::move(events))} {}
 NodeCore::~NodeCore() = default;
 
 std::vector<Command> NodeCore::step(Instant now, WallTime wall, const Event& event) {
   return impl_->step(now, wall, event);
 }
 std::optional<Instant> NodeCore::next_wakeup() const {
-  return impl_->next_wakeup();
+  const bool ended = impl_->services.step.is_stopped() && !impl_->base.self_fence.has_begun();
+  return ended ? std::nullopt : impl_->services.step.wakeup();
 }
 ClusterView NodeCore::view(Instant now, WallTime wall) const {
-  return impl_->view(now, wall);
+  return node::cluster_view(*impl_, now, wall);
 }
 std::uint64_t NodeCore::generation() const {
-  return impl_->generation();
+  return impl_->services.step.generation();
 }
 std::vector<ClusterEvent> NodeCore::events(std::uint64_t newer_than) const {
-  return impl_->timeline().after(newer_than);
+  return impl_->services.events.after(newer_than);
 }
-
 std::vector<HistoryItem> NodeCore::history(std::uint32_t count) const {
-  return impl_->history(count);
+  return node::commit_history(impl_->services.config.chain(), count);
 }
 std::uint64_t NodeCore::state_digest() const {
-  return impl_->state().digest();
-}
-TraceText NodeCore::resource_use() const {
-  return impl_->resource_use();
+  return state().digest();
 }
 const ClusterState& NodeCore::state() const {
-  return impl_->state();
+  return impl_->services.state;
 }
 const ConfigEntry& NodeCore::committed() const {
-  return impl_->chain().committed();
+  return impl_->services.config.entry();
+}
+void NodeCore::check() const {
+  impl_->services.observers.notify(&Observer::check);
 }
 
-NodeCore::Impl::Impl(NodeIdentity identity, StoreImage stored, std::vector<ClusterEvent> events)
-    : identity_{std::move(identity)},
-      chain_{stored, genesis(identity_)},
-      damaged_{stored.damaged.empty() ? "" : "its store is corrupt: " + stored.damaged},
-      timeline_{std::move(events)} {
-  overrides_ = stored.overrides;
-  if (damaged_.empty() && gave_up_branch()) damaged_ = "it was discarded in favour of the other node's";
-  state_.fencing = stored.fencing;
-  state_.fork = fork_mark_ = stored.fork;
-  refresh_effective();
-  sync_with_config(state_, effective_);
-  for (const ObjectId& device : stored.verified_devices) {
-    verified_here_.insert(device);
-    if (chain_.committed().config.device(device) != nullptr) state_.devices[device].verified = true;
-  }
-  load_ledger(stored);
-  load_prepared(stored);
-}
-
-std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Event& event) {
-  DUET_INVARIANT(now >= now_);
-  previous_step_ = now_;
-  now_ = now;
-  wall_ = wall;
-  wakeup_.reset();
-  // Paused: what was ordered before may be long out of date (S12). Nothing starts until an own message sent now has
-  // come back through the stream.
-  const bool paused = now_ - previous_step_ > limits::loop_gap && previous_step_ != Instant{};
-  if (paused) {
-    // Who sleeps hears nobody: silence is counted anew.
-    for (auto& [node, at] : heard_) at = now_;
-    count_absence_anew();
-    stays_since_.reset();
-    must_prove_fresh_ = true;
-    proving_tick_ = 0;
-    tick_due_ = now_;
-    executor_.void_unbegun(true, "duetd was not scheduled for more than 1s");
-    if (notice_) drop_notice("this node was paused, so the answer of the fence device may be stale");
-  }
-  std::visit([this](const auto& e) { handle(e); }, event);
-  if (!stopped_) settle();
-  // Twice as often as needed: a timer that is a little late is no pause.
-  if (!stopped_) wake_at(now_ + limits::loop_gap / 2);
-  if (self_fencing_) insist_on_self_fence();
-  return std::exchange(out_, {});
-}
-
-std::optional<Instant> NodeCore::Impl::next_wakeup() const {
-  return stopped_ && !self_fencing_ ? std::nullopt : wakeup_;
-}
-
-void NodeCore::Impl::wake_at(Instant at) {
-  if (at <= now_) return;  // everything is compared anew in each step: what is overdue waits for something else
-  if (!wakeup_ || at < *wakeup_) wakeup_ = at;
-}
-
-void NodeCore::Impl::end_process(std::string reason) {
-  if (!std::exchange(stopped_, true)) out_.emplace_back(Stopped{std::move(reason)});
-}
-
-void NodeCore::Impl::settle() {
-  for (int round = 0; round < settle_rounds; ++round) {
-    settle_once();
-    if (local_queue_.empty() || stopped_) return;
-    const auto messages = std::exchange(local_queue_, {});
-    for (const StreamMessage& message : messages) deliver(message);
-  }
-  invariant_failed("settle() comes to rest", __FILE__, __LINE__);
-}
-
-void NodeCore::Impl::settle_once() {
-  if (me_.boot.get().empty()) return;
-  wakeup_.reset();
-  maintain_writes();
-  maintain_ticks();
-  maintain_solo();
-  maintain_members();
-  maintain_evidence();
-  judge_transport();
-  maintain_fork_mark();  // before it: no join is on a disk that still tells of a fork
-  maintain_join();
-  maintain_commit();
-  maintain_overrides();
-  refresh_plan();
-  maintain_expiry();
-  maintain_retries();
-  maintain_causes_of_fencing();
-  maintain_lifetimes();
-  maintain_unconfirmed();
-  maintain_fencing();
-  maintain_trials();
-  insist_on_evidence();  // after it: of two records at a time the newer one would be lost
-  maintain_orders();
-  maintain_monitors();
-  plan_is_new_ = false;
-  maintain_executor();
-  maintain_clients();
-  maintain_leave();
-}
-
-void NodeCore::Impl::handle(const Delivered& event) {
-  if (const std::string why = stranger(event.message); !why.empty()) return reject(event.message, why);
-  // What has waited for this process, or in a corosync that stood still, may be of any age.
-  const bool fresh = !must_prove_fresh_ && !tick_is_overdue();
-  // In a ring that quorum has not told of yet the other machine may have been missing for long.
-  const bool ring_is_known = view_members_.size() > 1 || quorum_ring_ >= ring_;
-  if (fresh && ring_is_known) last_delivery_ = now_;
-  notice_gap(event.message);
-  deliver(event.message);
-}
-
-void NodeCore::Impl::handle(const Persisted& event) {
-  const auto found = continuations_.find(event.token);
-  if (found == continuations_.end()) return;
-  const Continuation then = std::move(found->second);
-  continuations_.erase(found);
-  then(event.ok, event.error);
-}
-
-void NodeCore::Impl::handle(const ExecConnected& event) {
-  const bool first = me_.boot.get().empty();
-  if (first) {
-    me_ = {event.welcome.boot, event.welcome.duetd_start};
-    fence_run_ = fence_run_bit | (std::uint64_t{me_.start} << 32);
-    // An entry that an earlier life has prepared, or a trial that it has asked for, answers nobody of this one.
-    QuickDigest life;
-    life.add(me_.boot.get());
-    life.add(me_.start);
-    request_number_ = life.value() << 32U;
-    // Operation ids grow with the epoch: begin above everything that an earlier duetd of this boot ordered.
-    state_.stream_epoch = std::max(state_.stream_epoch, (me_.start - 1) * epochs_per_start);
-    for (const KeptRun& kept : event.welcome.runs) {
-      state_.stream_epoch = std::max(state_.stream_epoch, kept.op.epoch + 1);
-    }
-    log(Level::info, "duet-execd is connected; boot " + me_.boot.get().substr(0, 12));
-    resume_solo();
-  }
-  executor_.connected(event.welcome, now_);
-  fence_agent_at_large_ = false;
-  self_fence_due_ = now_;
-  watched_.clear();
-  plan_is_new_ = true;
-  asked_agents_.clear();
-  for (auto& [id, device] : devices_) {
-    device.run = 0;
-    device.listing = false;
-  }
-  for (Trial& trial : trials_) trial.run = 0;  // it was lost: the question is put again
-  if (notice_) notice_->run = 0;
-  machine_uuid_ = event.welcome.machine_uuid;
-  if (!first) return;
-  tick_due_ = now_;
-  std::erase_if(stop_failed_, [this](const auto& mark) { return mark.second != me_.boot; });
-  if (stream_open_ && !view_members_.empty()) say_hello();
-  for (const StreamMessage& message : std::exchange(early_hellos_, {})) deliver(message);
-  ++generation_;
-}
-
-void NodeCore::Impl::handle(const ExecLost&) {
-  executor_.lost();
-  fence_agent_at_large_ = fencer_.begun().has_value();
-  // Its turn may pass before anything can be done again (S5).
-  if (!fencer_.begun()) fencer_.want(std::nullopt, {}, now_);
-  fencer_.executor_lost(now_);
-  unfencer_.executor_lost();
-  log(Level::warning, "duet-execd is gone; waiting for it to return");
-  ++generation_;
-}
-
-void NodeCore::Impl::handle(const ExecReplied& event) {
-  if (const auto* ended = std::get_if<RunEnded>(&event.reply)) {
-    if ((ended->run & fence_run_bit) == 0) {
-      executor_.ended(ended->run, ended->outcome, now_);
-    } else if (!fencer_.ended(ended->run, ended->outcome, now_)) {
-      device_monitor_ended(ended->run, *ended);
-    }
-  } else if (const auto* hinted = std::get_if<ResourceHint>(&event.reply)) {
-    if (hinted->network_back) return note_network_back(hinted->resource);
-    log(Level::notice, hinted->resource + ": " + hinted->what + "; checking");
-    tell_hint(*hinted);
-    executor_.hint(hinted->resource, now_);
-  }
-}
-
-void NodeCore::Impl::handle(const TimePassed&) {}
-
-void NodeCore::Impl::trace(TraceKind kind, TraceText text) {
-  TraceEvent event;
-  event.kind = kind;
-  event.node = identity_.id.get();
-  event.boot = me_.boot.get();
-  event.start = me_.start;
-  event.text = std::move(text);
-  out_.emplace_back(Trace{std::move(event)});
-}
-
-void NodeCore::Impl::persist(std::vector<StoreRecord> records, Continuation then) {
-  continuations_[++persist_token_] = std::move(then);
-  out_.emplace_back(Persist{persist_token_, std::move(records)});
+TraceText NodeCore::resource_use() const {
+  node::ResourceUse use;
+  impl_->services.observers.notify(&Observer::add_use, use);
+  using std::to_string;
+  return {{"writes", to_string(use.writes)},     {"requests", to_string(use.requests)},
+          {"messages", to_string(use.messages)}, {"orders", to_string(use.orders)},
+          {"results", to_string(use.results)},   {"resources", to_string(use.resources)},
+          {"lanes", to_string(use.lanes)},       {"agents", to_string(use.agents)},
+          {"watches", to_string(use.watches)},   {"expiries", to_string(use.expiries)},
+          {"causes", to_string(use.causes)},     {"commits", to_string(use.commits)},
+          {"events", to_string(use.events)},     {"fencings", to_string(state().fencing.size())}};
 }
 
 }  // namespace duet

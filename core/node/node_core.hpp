@@ -48,6 +48,8 @@ class NodeCore {
   [[nodiscard]] TraceText resource_use() const;
   [[nodiscard]] const ClusterState& state() const;
   [[nodiscard]] const ConfigEntry& committed() const;
+  /// Aborts if a component's invariant is broken. The simulator and the unit tests call it after every step.
+  void check() const;
 
  private:
   class Impl;

@@ -1,154 +1,164 @@
 // SPDX-License-Identifier: Apache-2.0
-// Notices of hosts (S4(g), protocol.md 7). "Its machine has ended" is a reason to ask the fence device, and nothing
-// else: only "off" from every supply is a cause, and only the verified off that follows is evidence. Who forges notices
-// gets one question a second.
+// See notices.hpp.
+#include "core/node/notices.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/model/fence_cover.hpp"
-#include "core/node/impl.hpp"
 
-namespace duet {
+namespace duet::node {
 
 namespace {
 
-constexpr Duration notice_rest = 1s;   ///< between two that are looked into, whoever sends how many
-constexpr Duration notice_holds = 1s;  ///< "off" is no news after that: the machine may have been started again
+constexpr Duration notice_rest = 1s;  ///< between two checks, however many notices arrive
+constexpr Duration off_holds = 1s;    ///< after that the machine may have been started again
 
 }  // namespace
 
-void NodeCore::Impl::follow_notices() {
-  if (!plan_is_new_) return;  // what changes the configuration changes the plan
+void PowerStateCheck::follow_hosts() {
+  if (!plan_status_.is_new()) return;
   std::vector<Attributes> wanted;
-  for (const FenceDevice& device : effective_.devices) {
+  for (const FenceDevice& device : config_.effective().devices) {
     if (sends_notices(device)) wanted.push_back(device.parameters);
   }
   if (wanted == followed_) return;
   followed_ = wanted;
-  out_.emplace_back(FollowNotices{std::move(wanted)});
+  step_.emit(FollowNotices{std::move(wanted)});
 }
 
-/// What is to be asked about the machine that the notice names: every supply of the level in which its device is, for a
-/// node with two of them is off when both are. Nothing if no device knows the peer by that name.
-std::vector<DeviceStep> NodeCore::Impl::noticed_steps(const Node& target, const xvm::Notice& notice) const {
+/// Every supply of the level that has the notice's device, because a node with two supplies is off when both are.
+/// Empty if no device knows the peer by that name.
+std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const xvm::Notice& notice) const {
   const auto is_named = [&](const DeviceStep& step) {
-    const FenceDevice* device = effective_.device(step.device);
+    const FenceDevice* device = config_.effective().device(step.device);
     return device != nullptr && sends_notices(*device) &&
            (same_word(step.plug, notice.domain) || same_word(step.plug, notice.uuid));
   };
-  for (DeviceLevel& level : device_levels(effective_, target, {}, state_, fencer_.agents())) {
-    if (std::any_of(level.steps.begin(), level.steps.end(), is_named)) return std::move(level.steps);
+  for (DeviceLevel& level : device_levels(config_.effective(), target, {}, state_, fencer_.agents())) {
+    if (std::ranges::any_of(level.steps, is_named)) return std::move(level.steps);
   }
   return {};
 }
 
-void NodeCore::Impl::handle(const HostNoticed& event) {
-  if (event.notice.running_in_lane) {
-    if (host_proof_) host_proof_->heard(event.notice);
-    return;
-  }
-  const auto target = peer();
-  const Node* config = target ? effective_.node(*target) : nullptr;
+void PowerStateCheck::noticed(const xvm::Notice& notice) {
+  const auto target = config_.peer();
+  const Node* config = target ? config_.effective().node(*target) : nullptr;
   if (config == nullptr) return;
-  auto steps = noticed_steps(*config, event.notice);
+  auto steps = noticed_steps(*config, notice);
   if (steps.empty()) return;  // another machine of that host
-  const std::string text = fmt::format("{}, reported by its host", xvm::to_string(event.notice.how));
-  next_notice_ = HostNotice{*target, state_.nodes[*target].incarnation.boot, text, now_, std::move(steps)};
+  const std::string text = fmt::format("{}, reported by its host", xvm::to_string(notice.how));
+  next_ = Suspicion{*target, state_.nodes[*target].incarnation.boot, text, now(), std::move(steps)};
 }
 
-/// That boot is down by evidence, as after a leave in order, or another one is there; or it is being switched off just
-/// now, which its host tells as well.
-bool NodeCore::Impl::is_settled(const HostNotice& notice) const {
-  const NodeState& node = state_.nodes.at(notice.target);
-  return notice.boot.get().empty() || node.incarnation.boot != notice.boot || node.evidence || evidence_pending_;
+/// That boot is down by evidence, as after a clean leave, or another boot is there. Or it has just been fenced, which
+/// its host reports as well.
+bool PowerStateCheck::is_settled(const Suspicion& suspicion) const {
+  const NodeState& node = state_.nodes.at(suspicion.target);
+  return suspicion.boot.get().empty() || node.incarnation.boot != suspicion.boot || node.evidence ||
+         evidence_.is_pending();
 }
 
-void NodeCore::Impl::maintain_notice() {
-  const bool is_cause = notice_ && notice_->steps.empty();
-  if (is_cause && fencer_.begun()) notice_->acted_on = true;
-  // Nothing could be done about it while it was true, for want of quorum perhaps; or its fencing was cancelled, and the
-  // device may have said "on" in that (S4).
-  const bool stale = is_cause && !fencer_.begun() && (notice_->acted_on || now_ > notice_->came + notice_holds);
+bool PowerStateCheck::is_over(const Check& check) const {
+  if (is_settled(check)) return true;
+  // No fencing began while the answer held, perhaps for lack of quorum. Or the fencing was cancelled, and the device
+  // may have said "on" during it (S4).
+  if (check.steps.empty()) return !fencer_.begun() && (check.acted_on || now() > check.since + off_holds);
   // Once corosync has lost the peer, the fencer needs the device. A host's notice is newer than the open question.
-  const bool overtaken =
-      notice_ && notice_->by_silence && !is_cause && (!in_view(notice_->target) || fencer_.begun() || next_notice_);
-  if (notice_ && (stale || overtaken || is_settled(*notice_))) {
-    if (notice_->run != 0) execute(CancelRun{notice_->run});
-    notice_.reset();
+  return check.by_silence && (!view_.in_group(check.target) || fencer_.begun() || next_);
+}
+
+void PowerStateCheck::poll() {
+  follow_hosts();
+  if (check_ && check_->steps.empty() && fencer_.begun()) check_->acted_on = true;
+  if (check_ && is_over(*check_)) end_check();
+  if (next_ && (is_settled(*next_) || fencer_.begun())) next_.reset();
+  if (!check_ && next_) {
+    if (now() < rest_until_ && !mutant::active("PM5")) return step_.wake_at(rest_until_);
+    rest_until_ = now() + notice_rest;
+    begin(*std::exchange(next_, std::nullopt));
   }
-  if (next_notice_ && (is_settled(*next_notice_) || fencer_.begun())) next_notice_.reset();
-  if (!notice_ && next_notice_) {
-    if (now_ < notice_rest_ && !mutant::active("PM5")) return wake_at(notice_rest_);
-    notice_rest_ = now_ + notice_rest;
-    look_into(*std::exchange(next_notice_, std::nullopt));
+  if (check_ && check_->run == 0 && !check_->steps.empty()) ask_next_supply();
+}
+
+void PowerStateCheck::begin(Suspicion suspicion) {
+  DUET_INVARIANT(!check_ && !suspicion.steps.empty());
+  check_ = Check{std::move(suspicion), 0, heartbeat_.next_number()};
+  heartbeat_.send_now();
+  heartbeat_.poll();
+  ask_next_supply();
+}
+
+void PowerStateCheck::ask_next_supply() {
+  const DeviceStep& step = check_->steps.front();
+  check_->run = runs_.take();
+  const Duration timeout = check_->by_silence ? step.status_timeout : limits::fence_status_timeout;
+  step_.execute(agent_call(step, name_of(check_->target), step.status_action, timeout, check_->run));
+}
+
+void PowerStateCheck::on_fence_agent_ended(const RunEnded& ended) {
+  if (!check_ || check_->run != ended.run) return;
+  check_->run = 0;
+  if (!exited_with(ended.outcome, status_off) && !mutant::active(check_->by_silence ? "PM14" : "PM4")) {
+    return dismiss(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
+                                                         : "its fence device does not report it as off");
   }
-  if (notice_ && notice_->run == 0 && !notice_->steps.empty()) ask_about_notice();
+  check_->steps.erase(check_->steps.begin());
+  if (!check_->steps.empty()) return;
+  step_.log(Level::warning, fmt::format("{} {}", name_of(check_->target), check_->text));
+  events_.reported_off(check_->target, now() - check_->since, check_->text);
+  check_->since = now();
 }
 
-void NodeCore::Impl::look_into(HostNotice notice) {
-  notice_ = std::move(notice);
-  notice_->tick = tick_number_ + 1;
-  tick_due_ = now_;
-  maintain_ticks();
-  ask_about_notice();
+/// A message needs corosync's token, and with both machines in the ring that comes from the peer. One message may still
+/// have had it. A second one, sent after the first came back, has it from a machine that is alive. Then the device
+/// speaks of another machine: its host map is wrong, or it lies.
+void PowerStateCheck::own_tick_delivered(std::uint64_t number) {
+  if (!check_ || number < check_->tick || channel_.is_solo()) return;
+  // Its duetd may be away while its machine and its resources run.
+  const bool in_ring = view_.knows_machines() && view_.has_machine(check_->target);
+  if (!view_.in_group(check_->target) && !in_ring) return;
+  if (check_->one_tick_back) return dismiss("its corosync is still responding");
+  check_->one_tick_back = true;
+  check_->tick = heartbeat_.next_number();
+  heartbeat_.send_now();
 }
 
-/// One supply after the other.
-void NodeCore::Impl::ask_about_notice() {
-  const DeviceStep& step = notice_->steps.front();
-  notice_->run = fence_run_++;
-  const Duration timeout = notice_->by_silence ? step.status_timeout : limits::fence_status_timeout;
-  execute(agent_call(step, name_of(notice_->target), step.status_action, timeout, notice_->run));
+void PowerStateCheck::dismiss(const std::string& why) {
+  const std::string name = name_of(check_->target);
+  step_.log(Level::notice, check_->by_silence
+                               ? fmt::format("the heartbeat of {} was overdue, but {}", name, why)
+                               : fmt::format("ignoring a notice that {} {}: {}", name, check_->text, why));
+  end_check();
 }
 
-bool NodeCore::Impl::notice_answered(std::uint64_t run, const RunEnded& ended) {
-  if (!notice_ || notice_->run != run) return false;
-  notice_->run = 0;
-  if (!exited_with(ended.outcome, status_off) && !mutant::active(notice_->by_silence ? "PM14" : "PM4")) {
-    drop_notice(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
-                                                      : "its fence device does not report it as off");
-    return true;
-  }
-  notice_->steps.erase(notice_->steps.begin());
-  if (!notice_->steps.empty()) return true;
-  const NodeId target = notice_->target;
-  log(Level::warning, fmt::format("{} {}", name_of(target), notice_->text));
-  story_.nodes[target].lost = tell({.took_ms = (now_ - notice_->came) / 1ms, .kind = EventKind::node, .node = target},
-                                   {EventAction::power, EventResult::lost, notice_->text});
-  notice_->came = now_;
-  return true;
+void PowerStateCheck::end_check() {
+  if (check_->run != 0) step_.execute(CancelRun{check_->run});
+  check_.reset();
 }
 
-/// A message of ours needs corosync's token, and with both machines in the ring that comes from the peer's. One message
-/// may still have had it; a second one, sent after the first had come back, has it from a machine that lives. Then the
-/// device speaks of another machine: its host map is wrong, or it lies.
-void NodeCore::Impl::notice_outlived(std::uint64_t tick) {
-  if (!notice_ || tick < notice_->tick || solo_stream_) return;
-  // Its duetd may be away while its machine, and what runs there, goes on.
-  const bool in_ring = quorum_members_.contains(notice_->target) && !quorum_is_behind_;
-  if (!in_view(notice_->target) && !in_ring) return;
-  if (notice_->tick_came) return drop_notice("its corosync is still responding");
-  notice_->tick_came = true;
-  notice_->tick = tick_number_ + 1;
-  tick_due_ = now_;
+std::optional<FenceRequest> PowerStateCheck::cause() const {
+  if (!check_ || !check_->steps.empty()) return std::nullopt;
+  return FenceRequest{check_->target, name_of(check_->target), check_->boot, CauseKind::notice, check_->text};
 }
 
-void NodeCore::Impl::drop_notice(const std::string& why) {
-  const std::string name = name_of(notice_->target);
-  log(Level::notice, notice_->by_silence ? fmt::format("the heartbeat of {} was overdue, but {}", name, why)
-                                         : fmt::format("ignoring a notice that {} {}: {}", name, notice_->text, why));
-  if (notice_->run != 0) execute(CancelRun{notice_->run});
-  notice_.reset();
+void PowerStateCheck::on_executor_connected(const ExecWelcome& /*welcome*/) {
+  if (check_) check_->run = 0;
 }
 
-std::optional<FenceRequest> NodeCore::Impl::notice_cause() const {
-  if (!notice_ || !notice_->steps.empty()) return std::nullopt;
-  return FenceRequest{notice_->target, name_of(notice_->target), notice_->boot, CauseKind::notice, notice_->text};
+void PowerStateCheck::on_pause() {
+  if (check_) dismiss("this node was paused, so the answer of the fence device may be stale");
 }
 
-}  // namespace duet
+void PowerStateCheck::check() const {
+  DUET_INVARIANT(!check_ || (check_->steps.empty() ? check_->run == 0 : !check_->acted_on));
+  DUET_INVARIANT(!next_ || (!next_->steps.empty() && !next_->by_silence));
+}
+
+}  // namespace duet::node

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Emergency changes (S3b): valid on this node while the peer is in doubt, one commit as soon as that is possible.
+// See overrides.hpp.
+#include "core/node/overrides.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -7,10 +9,9 @@
 #include "core/admin/admin.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
-#include "core/node/impl.hpp"
 #include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
 namespace {
 
@@ -57,82 +58,105 @@ bool fits_one_commit(const AdminRequest& all) {
 
 }  // namespace
 
-bool NodeCore::Impl::try_override(std::uint64_t client, const AdminRequest& request, const ClusterConfig& edited) {
+bool OverrideCommitter::allows(const AdminRequest& request, const ClusterConfig& edited) const {
   const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
-  const bool emergency = std::all_of(
-      edits.begin(), edits.end(), [&](const ConfigEdit& edit) { return is_emergency(edit, effective_, identity_.id); });
-  if (!emergency || edits.empty() || !damaged_.empty() || state_.fork) return false;
+  const bool emergency = std::ranges::all_of(
+      edits, [this](const ConfigEdit& edit) { return is_emergency(edit, config_.effective(), self()); });
+  if (!emergency || edits.empty() || !config_.is_usable() || state_.fork) return false;
   if (request.confirm_within || request.verdict != Verdict::none) return false;  // only a commit can be taken back
   if (request.based_on) return false;  // one of several steps, and the next would be refused: it would stay stopped
-  // Probes have to follow the end of a maintenance, and beside another node only the stream can ask for them (S11).
-  const auto maintained = [&](const ClusterConfig& in) { return node_options(*in.node(identity_.id)).maintenance; };
-  if (maintained(effective_) && !maintained(edited) && present_nodes(state_).size() > 1) return false;
-  if (request.dry_run) {
-    dry_run(client, edits);
-    return true;
-  }
-  // The one that it is laid upon: by the time it is stored a join may have brought a newer one that is not on disk yet.
-  AdminReply reply;
-  reply.position = chain_.committed().position;
+  // Probes must follow the end of a maintenance, and beside another node only the stream can order them (S11).
+  const auto maintained = [this](const ClusterConfig& in) { return node_options(*in.node(self())).maintenance; };
+  return !maintained(config_.effective()) || maintained(edited) || present_nodes(state_).size() <= 1;
+}
+
+void OverrideCommitter::add(ClientId client, const AdminRequest& request, const ClusterConfig& edited) {
+  // The position is taken now: by the time the change is stored, a join may have brought one that is not durable yet.
+  AdminReply reply = new_reply();
   reply.emergency = true;
   reply.notes.emplace_back("applied on this node only; it will be committed once the other node is fenced or back");
-  // What changes nothing here is kept, too, but once: the other node may bring a configuration in which it does.
-  if (edited == effective_ && std::ranges::count(overrides_, request.command, &AdminRequest::command) > 0) {
+  std::vector<AdminRequest> all = config_.overrides();
+  // A request that changes nothing here is kept once: it may change the configuration that the peer brings.
+  if (edited == config_.effective() && std::ranges::count(all, request.command, &AdminRequest::command) > 0) {
     reply.error = Error{Errc::unchanged, "unchanged"};
-    answer(client, std::move(reply));
-    return true;
+    return answer(client, std::move(reply));
   }
-  std::vector<AdminRequest> then = overrides_;
-  then.push_back(request);
-  if (!fits_one_commit(as_one(then, identity_.name))) {
-    answer_error(client, {Errc::limit, "too many emergency changes are pending on this node, nothing was changed",
-                          "all of them must fit into one commit", "bring the other node back, or restore fencing"});
-    return true;
+  all.push_back(request);
+  if (!fits_one_commit(as_one(all, step_.identity().name))) {
+    return answer_error(client,
+                        {Errc::limit, "too many emergency changes are pending on this node, nothing was changed",
+                         "all of them must fit into one commit", "bring the other node back, or restore fencing"});
   }
-  persist({StoreOverride{request}}, [this, client, request, reply](bool ok, const std::string& error) {
+  writes_.write_once({StoreOverride{request}}, [this, client, request, reply](bool ok, const std::string& error) {
     if (!ok) return answer_error(client, {Errc::storage, "the change was not stored, nothing was changed", error, {}});
-    overrides_.push_back(request);
-    if (!owed_.empty()) store_overrides();  // perhaps after what is on its way: that earlier ones are gone
-    tell_request(identity_.id, request);
-    const ClusterConfig before = effective_;
-    refresh_effective();
-    if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, effective_);
-    configuration_changed();
+    apply_stored(request);
     answer(client, reply);
   });
-  return true;
 }
 
-void NodeCore::Impl::store_overrides() {
-  std::vector<StoreRecord> records{StoreClearOverrides{}};
-  for (const AdminRequest& left : overrides_) records.emplace_back(StoreOverride{left});
-  owe(std::move(records));
+void OverrideCommitter::apply_stored(const AdminRequest& request) {
+  config_.add_override(request);
+  events_.request(self(), request);
+  const ClusterConfig before = config_.effective();
+  config_.refresh();
+  if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, config_.effective());
+  observers_.notify(&Observer::on_config_changed);
 }
 
-void NodeCore::Impl::maintain_overrides() {
-  if (overrides_.empty() || overrides_in_flight_ > 0 || state_.prepared || commit_obstacle() || !can_send()) return;
-  resume_fencing();  // the other node is back, or known to be down
-  if (overrides_.empty()) return;
+void OverrideCommitter::poll() {
+  const std::vector<AdminRequest>& overrides = config_.overrides();
+  if (overrides.empty() || (proposal_ && proposal_->sent)) return;
+  if (state_.prepared || config_.commit_obstacle() || !channel_.can_send()) return;
+  config_.resume_fencing();  // the peer is back, or known to be down
+  if (overrides.empty()) return;
   std::vector<AdminRequest> fitting;
-  ClusterConfig config = chain_.committed().config;
-  for (const AdminRequest& request : overrides_) {
+  ClusterConfig config = config_.committed();
+  for (const AdminRequest& request : overrides) {
     if (auto edited = changed_by(request, config, std::nullopt); edited) {
       config = std::move(*edited);
-    } else if (edited.error().code != Errc::unchanged) {  // a commit is all or nothing: the others would fail with it
-      log(Level::error, fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
+    } else if (edited.error().code != Errc::unchanged) {  // a commit is atomic: the others would fail with it
+      step_.log(Level::error,
+                fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
       continue;
     }
     fitting.push_back(request);
   }
-  // An earlier proposal of them that was prepared, and then overtaken by a join, gets no answer any more.
-  std::erase_if(clients_, [](const auto& item) { return item.second.overrides > 0; });
-  Client client;
-  client.request = as_one(fitting, identity_.name);
-  client.deadline = now_ + 1h;
-  client.overrides = overrides_.size();
-  client.in_flight = send(Propose{++request_number_, client.request});
-  overrides_in_flight_ = client.in_flight ? overrides_.size() : 0;
-  clients_.emplace(request_number_, std::move(client));
+  // This replaces a proposal that was prepared and then overtaken by a join, which would never be answered.
+  proposal_ = Proposal{requests_.take_number(), overrides.size(), now() + 1h};
+  proposal_->sent = channel_.send(Propose{proposal_->number, as_one(fitting, step_.identity().name)});
 }
 
-}  // namespace duet
+void OverrideCommitter::expire_proposal() {
+  if (proposal_ && now() >= proposal_->deadline) proposal_.reset();
+  if (proposal_) step_.wake_at(proposal_->deadline);
+}
+
+void OverrideCommitter::defer(std::uint64_t number) {
+  if (is_proposal(number)) proposal_.reset();
+}
+
+void OverrideCommitter::accept(std::uint64_t number) {
+  if (is_proposal(number)) proposal_->accepted = true;
+}
+
+void OverrideCommitter::finish(std::uint64_t number, const std::optional<Error>& error) {
+  if (!is_proposal(number)) return;
+  // The overrides stay until they are committed, so a disk that is full is tried again in a moment.
+  if (error && error->code == Errc::storage) {
+    proposal_->deadline = now() + write_retry;
+    return requests_.refuse_unsent_edits(*error);  // they wait behind the overrides, and would fare no better
+  }
+  if (error && error->code != Errc::unchanged) {
+    step_.log(Level::error, "an emergency change could not be committed: " + error->what);
+  }
+  config_.remove_oldest_overrides(std::exchange(proposal_, std::nullopt)->count);
+  config_.refresh();
+  observers_.notify(&Observer::on_config_changed);
+}
+
+void OverrideCommitter::on_new_epoch() {
+  if (proposal_ && !proposal_->accepted) proposal_.reset();
+  if (proposal_) proposal_->sent = false;
+}
+
+}  // namespace duet::node

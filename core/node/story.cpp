@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `duet events` tells, and which event follows from which: a node is lost, so it is fenced, so its resources start
-// here. Told where it becomes known; no decision reads any of it.
-#include <algorithm>
+// See story.hpp.
+#include "core/node/story.hpp"
 
-#include "core/node/impl.hpp"
-
-namespace duet {
+namespace duet::node {
 
 namespace {
 
-/// A monitor that a hint has begun has ended by then, as a rule.
+/// A monitor that a hint has triggered has usually ended by then.
 constexpr Duration hint_counts = 1min;
 
 EventAction event_action(Action action) {
@@ -63,67 +60,71 @@ EventFacts fencing_facts(const FencerNote& note) {
 
 }  // namespace
 
-std::uint64_t NodeCore::Impl::tell(ClusterEvent event, EventFacts facts) {
-  event.unix_ms = wall_.unix_ms;
+std::uint64_t EventLog::record(ClusterEvent event, EventFacts facts) {
+  event.unix_ms = step_.wall().unix_ms;
   event.text = event_text(facts);
   event.step = event_step(facts);
   event.facts = std::move(facts);
-  ++generation_;  // who follows the events waits for it
+  step_.status_changed();
   return timeline_.add(std::move(event));
 }
 
-void NodeCore::Impl::tell_turn(ClusterEvent event, EventFacts facts) {
-  story_.turn = tell(std::move(event), std::move(facts));
+void EventLog::record_trigger(ClusterEvent event, EventFacts facts) {
+  trigger_ = record(std::move(event), std::move(facts));
 }
 
-/// How long corosync has heard nothing of a node that it gives up now: token and consensus time-out. They may have been
-/// changed since they were read, so what is known for certain bounds it: the node's last message, and the first own one
-/// that did not come back because the token was lost.
-Duration NodeCore::Impl::silence_of(NodeId lost) const {
-  Duration silence = transport_.gives_up_after;
-  if (const auto heard = heard_.find(lost); heard != heard_.end()) silence = std::min(silence, now_ - heard->second);
-  return tick_out_ ? std::max(silence, now_ - tick_out_->second) : silence;
+void EventLog::machine_lost(NodeId node, Duration silence) {
+  lost(node, silence, {EventAction::membership, EventResult::lost});
 }
 
-void NodeCore::Impl::tell_lost(NodeId node, bool machine, const std::string& why) {
-  const std::int64_t took = machine ? silence_of(node) / 1ms : 0;
-  NodeStory& story = story_.nodes[node];
-  // A node that is switched off because somebody asked for it is lost for that reason; a machine after its duetd.
-  const std::uint64_t cause = story.fencing != 0 ? story.fencing : story.lost;
-  story.lost = tell({.cause = cause, .took_ms = took, .kind = EventKind::node, .node = node},
-                    machine ? EventFacts{EventAction::membership, EventResult::lost}
-                            : EventFacts{EventAction::daemon, EventResult::lost, why});
+void EventLog::daemon_lost(NodeId node, const std::string& why) {
+  lost(node, Duration{0}, {EventAction::daemon, EventResult::lost, why});
 }
 
-void NodeCore::Impl::tell_joined(NodeId node) {
-  story_.nodes[node] = {};
-  tell_turn({.kind = EventKind::node, .node = node}, {EventAction::join, EventResult::ok});
+/// A node that is being fenced is lost for that reason, and the loss of a machine follows from that of its duetd.
+void EventLog::lost(NodeId node, Duration took, EventFacts facts) {
+  NodeEvents& earlier = nodes_[node];
+  const std::uint64_t cause = earlier.fencing != 0 ? earlier.fencing : earlier.lost;
+  earlier.lost =
+      record({.cause = cause, .took_ms = took / 1ms, .kind = EventKind::node, .node = node}, std::move(facts));
 }
 
-void NodeCore::Impl::tell_left(NodeId node) {
-  tell({.cause = story_.nodes[node].lost, .kind = EventKind::node, .node = node},
-       {EventAction::leave, EventResult::ok});
+void EventLog::reported_off(NodeId node, Duration took, const std::string& text) {
+  nodes_[node].lost = record({.took_ms = took / 1ms, .kind = EventKind::node, .node = node},
+                             {EventAction::power, EventResult::lost, text});
 }
 
-void NodeCore::Impl::tell_evidence(const Evidence& evidence) {
-  const NodeStory& story = story_.nodes[evidence.node];
-  const bool fenced = evidence.kind == EvidenceKind::fenced;
-  tell_turn({.cause = fenced ? story.fencing : story.lost, .kind = EventKind::fencing, .node = evidence.node},
-            evidence_facts(evidence));
+void EventLog::joined(NodeId node) {
+  nodes_[node] = {};
+  record_trigger({.kind = EventKind::node, .node = node}, {EventAction::join, EventResult::ok});
 }
 
-void NodeCore::Impl::tell_fencing(const FencerNote& note) {
-  NodeStory& story = story_.nodes[note.request.target];
+void EventLog::leaving(NodeId node) {
+  record_trigger({.kind = EventKind::node, .node = node}, {EventAction::leave, EventResult::requested});
+  nodes_[node].lost = trigger_;
+}
+
+void EventLog::left(NodeId node) {
+  record({.cause = nodes_[node].lost, .kind = EventKind::node, .node = node}, {EventAction::leave, EventResult::ok});
+}
+
+void EventLog::evidence(const Evidence& evidence) {
+  const NodeEvents& earlier = nodes_[evidence.node];
+  const std::uint64_t cause = evidence.kind == EvidenceKind::fenced ? earlier.fencing : earlier.lost;
+  record_trigger({.cause = cause, .kind = EventKind::fencing, .node = evidence.node}, evidence_facts(evidence));
+}
+
+void EventLog::fencing(const FencerNote& note) {
+  NodeEvents& earlier = nodes_[note.request.target];
   const CauseKind kind = note.request.cause;
-  if (note.kind == FencerNote::Kind::dispatch) return;  // the device's answer tells it, with its duration
+  if (note.kind == FencerNote::Kind::dispatch) return;  // the device's answer is recorded, with its duration
   const bool first = note.kind == FencerNote::Kind::cause;
   const bool of_device = !first && note.kind != FencerNote::Kind::delay && note.kind != FencerNote::Kind::cancelled;
-  // What the node's own state demands follows from what was told last: a failed stop, somebody's word.
+  // These follow from the last trigger: a failed operation, or an administrator's request.
   const bool demanded =
       kind == CauseKind::stop_failed || kind == CauseKind::resource_rule || kind == CauseKind::administrator;
-  ClusterEvent event{.cause = !first     ? story.fencing
-                              : demanded ? story_.turn
-                                         : story.lost,
+  const std::uint64_t cause_of_first = demanded ? trigger_ : earlier.lost;
+  ClusterEvent event{.cause = first ? cause_of_first : earlier.fencing,
                      .took_ms = note.took / 1ms,
                      .kind = EventKind::fencing,
                      .node = note.request.target,
@@ -131,17 +132,17 @@ void NodeCore::Impl::tell_fencing(const FencerNote& note) {
   EventFacts facts = fencing_facts(note);
   event.text = event_text(facts);
   if (first) event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
-  if (note.attempt > 1 && timeline_.has(event)) return;  // it is tried for ever, each failure is told once
-  const std::uint64_t number = tell(std::move(event), std::move(facts));
-  if (first) story.fencing = number;
+  if (note.attempt > 1 && timeline_.has(event)) return;  // fencing is retried without end; each failure shows once
+  const std::uint64_t number = record(std::move(event), std::move(facts));
+  if (first) earlier.fencing = number;
 }
 
-void NodeCore::Impl::tell_order(const Order& order) {
-  story_.orders[{order.resource, order.node}] = story_.turn;
+void EventLog::ordered(const Order& order) {
+  orders_[{order.resource, order.node}] = trigger_;
 }
 
-/// Monitors and probes that find what was expected are no news.
-void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const FailureEffect& effect) {
+/// Monitors and probes that find what was expected are not recorded.
+void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect& effect) {
   ClusterEvent event{
       .took_ms = result.outcome.took_ms, .kind = EventKind::resource, .node = node, .subject = result.resource};
   EventFacts facts{.action = event_action(result.action),
@@ -151,42 +152,51 @@ void NodeCore::Impl::tell_outcome(NodeId node, const OpResult& result, const Fai
                    .exit_code = result.outcome.exit_code,
                    .interval = result.interval};
   if (result.id.valid()) {
-    const auto order = story_.orders.extract({result.resource, node});
-    event.cause = order ? order.mapped() : story_.turn;
+    const auto order = orders_.extract({result.resource, node});
+    event.cause = order ? order.mapped() : trigger_;
   }
   const bool looked = result.action == Action::monitor || result.action == Action::probe;
   if (effect.unavailable) {
     facts.result = EventResult::unavailable;
-    tell(std::move(event), std::move(facts));
+    record(std::move(event), std::move(facts));
     return;
   }
   if (!effect.failure) {
     const bool news = result.action != Action::monitor && !(looked && effect.activity != Activity::running);
-    if (news) tell(std::move(event), std::move(facts));
+    if (news) record(std::move(event), std::move(facts));
     return;
   }
   facts.result = EventResult::failed;
-  const auto hint = story_.hints.find(result.resource);
-  if (node == identity_.id && looked && hint != story_.hints.end()) event.cause = hint->second.first;
-  tell_turn(std::move(event), std::move(facts));
+  const auto hinted = hints_.find(result.resource);
+  if (node == step_.identity().id && looked && hinted != hints_.end()) event.cause = hinted->second.first;
+  record_trigger(std::move(event), std::move(facts));
 }
 
-void NodeCore::Impl::tell_hint(const ResourceHint& hint) {
-  std::erase_if(story_.hints, [this](const auto& item) { return now_ - item.second.second > hint_counts; });
-  const std::uint64_t number = tell({.kind = EventKind::resource, .node = identity_.id, .subject = hint.resource},
-                                    {EventAction::check, EventResult::requested, hint.what});
-  story_.hints[hint.resource] = {number, now_};
+void EventLog::hint(const ResourceHint& hint) {
+  std::erase_if(hints_, [this](const auto& item) { return step_.now() - item.second.second > hint_counts; });
+  const std::uint64_t number =
+      record({.kind = EventKind::resource, .node = step_.identity().id, .subject = hint.resource},
+             {EventAction::check, EventResult::requested, hint.what});
+  hints_[hint.resource] = {number, step_.now()};
 }
 
-/// Of an action: who wants what. Commits have their own line.
-void NodeCore::Impl::tell_request(NodeId origin, const AdminRequest& request) {
+void EventLog::request(NodeId origin, const AdminRequest& request) {
   const auto* action = std::get_if<ClusterAction>(&request.body);
   const bool fences = action != nullptr && std::holds_alternative<FenceNode>(*action);
-  tell_turn({.kind = fences ? EventKind::fencing : EventKind::configuration, .node = origin},
-            {.action = EventAction::request,
-             .result = EventResult::requested,
-             .detail = request.command,
-             .author = request.author});
+  record_trigger({.kind = fences ? EventKind::fencing : EventKind::configuration, .node = origin},
+                 {.action = EventAction::request,
+                  .result = EventResult::requested,
+                  .detail = request.command,
+                  .author = request.author});
 }
 
-}  // namespace duet
+void EventLog::resource_deleted(const ObjectId& resource) {
+  std::erase_if(orders_, [&](const auto& order) { return order.first.first == resource; });
+}
+
+void EventLog::add_use(ResourceUse& use) const {
+  use.causes += orders_.size();
+  use.events += timeline_.size();
+}
+
+}  // namespace duet::node

@@ -1,85 +1,129 @@
 // SPDX-License-Identifier: Apache-2.0
-// How far corosync and the peer's messages can be trusted: assumptions that are checked at each connection (A9, R5),
-// and a peer that sends what cannot be understood (SEC-CPG 4).
-#include <fmt/core.h>
+// See trust.hpp.
+#include "core/node/trust.hpp"
 
 #include <algorithm>
 
+#include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
-#include "core/node/impl.hpp"
+#include "core/base/mutant.hpp"
+#include "core/replica/membership.hpp"
 
-namespace duet {
+namespace duet::node {
 
-/// Level-triggered: the configuration and who is here may change what is acceptable.
-void NodeCore::Impl::judge_transport() {
-  std::vector<Finding> found;
-  if (!transport_.encrypted && options_.require_encryption) {
-    found.push_back({true, "corosync",
-                     "Resource start-up disabled since corosync's messages are neither encrypted nor authenticated",
-                     "set crypto_cipher: aes256 and crypto_hash: sha256 in corosync.conf of both nodes, or accept it: "
-                     "duet property set require-encryption=false"});
+namespace {
+
+constexpr std::size_t incarnations_remembered = 8;  ///< more than systemd starts in five minutes (StartLimitBurst)
+
+}  // namespace
+
+bool MessageFilter::admit(const StreamMessage& message) {
+  const auto has_sender = [&](const std::vector<Node>& nodes) {
+    return std::ranges::find(nodes, message.sender, &Node::id) != nodes.end();
+  };
+  if (message.sender != self() && !has_sender(config_.committed().nodes) && !has_sender(step_.identity().nodes)) {
+    reject(message, "a node that does not belong to this cluster");
+    return false;
   }
-  // Without wait_for_all a node that boots with its links cut is quorate at once: it would fence the node that serves.
-  const auto other = peer();
-  const bool alone = other && !joined_with_peer_ && !state_.nodes[*other].evidence;
-  if (!transport_.waits_for_all && alone) {
-    found.push_back({true, "corosync",
-                     fmt::format("Resource start-up disabled until {} has joined, since corosync has wait_for_all: 0",
-                                 name_of(*other)),
-                     fmt::format("remove wait_for_all: 0 from corosync.conf of both nodes; if {} is really off: duet "
-                                 "stonith confirm {}",
-                                 name_of(*other), name_of(*other))});
+  const bool passes = (mutant::active("M17") && std::holds_alternative<Order>(message.body)) ||
+                      (mutant::active("PM2") && std::holds_alternative<OpResult>(message.body));
+  if (!is_duplicate(message) || passes) return true;
+  reject(message, "a message that has come already");
+  return false;
+}
+
+/// Tracked for each incarnation, so that a copy from an earlier one does not erase how far the current one is.
+bool MessageFilter::is_duplicate(const StreamMessage& message) {
+  std::vector<Newest>& known = newest_[message.sender];
+  const auto last = std::ranges::find(known, message.incarnation, &Newest::incarnation);
+  if (last != known.end() && message.sequence <= last->sequence) return true;
+  if (last != known.end()) known.erase(last);
+  if (known.size() == incarnations_remembered) known.erase(known.begin());
+  known.push_back({message.incarnation, message.sequence});
+  return false;
+}
+
+bool MessageFilter::is_current(const StreamMessage& message) {
+  const char* reason = reason_to_reject(message);
+  if (reason != nullptr) reject(message, reason);
+  return reason == nullptr;
+}
+
+const char* MessageFilter::reason_to_reject(const StreamMessage& message) {
+  const NodeState& sender = state_.nodes[message.sender];
+  const bool from_peer = message.sender != self();
+  if (blocked_.contains(message.sender)) return "the sender is blocked";
+  if (channel_.is_solo() && from_peer) return "the sender is down by evidence";
+  // These two have no common epoch with this node.
+  if (std::holds_alternative<Hello>(message.body) || std::holds_alternative<JoinRefused>(message.body)) {
+    return message.ring == view_.ring() && view_.in_group(message.sender) ? nullptr : "hello of another view";
   }
-  const auto same = [](const Finding& a, const Finding& b) { return a.text == b.text; };
-  if (std::equal(found.begin(), found.end(), unsafe_.begin(), unsafe_.end(), same)) return;
-  for (const Finding& finding : found) log(Level::error, finding.text + ": " + finding.fix);
-  unsafe_ = std::move(found);
-  plan_dirty_ = true;
-  ++generation_;
-}
-
-void NodeCore::Impl::handle(const MessageRefused& event) {
-  heard_[event.sender] = now_;  // it is there; what it says is another matter
-  if (event.sender == identity_.id || blocked_.contains(event.sender)) return;
-  auto& lately = refused_lately_[event.sender];
-  std::erase_if(lately, [&](Instant at) { return now_ - at > limits::refused_window; });
-  lately.push_back(now_);
-  if (lately.size() >= limits::refused_messages) block(event.sender, event.why);
-}
-
-/// It is told, while it still is a member: perhaps it understands us.
-void NodeCore::Impl::block(NodeId sender, const std::string& why) {
-  if (in_view(sender) && !solo_stream_) send(JoinRefused{sender, why, true});
-  part_from(sender,
-            {identity_.id,
-             fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
-                         "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
-                         name_of(sender), why)});
-}
-
-/// As if its process had left the group: what it runs it may still run, nothing is decided with it, and it is no cause
-/// for fencing. A message that only one side could read has made the two states differ: one of them must join again.
-void NodeCore::Impl::part_from(NodeId other, Block block) {
-  log(Level::error, block.text);
-  refused_lately_.erase(other);
-  const bool member = view_members_.contains(other);
-  blocked_.insert_or_assign(other, std::move(block));
-  ++generation_;
-  if (!member) return;
-  trace(TraceKind::join, {{"member", std::to_string(other.get())}, {"step", "parted"}});
-  ViewChanged without;
-  without.ring = ring_;
-  for (const NodeId node : view_members_) {
-    if (node != other) without.members.push_back(node);
+  if (channel_.awaits_hellos()) {
+    if (from_peer) return "the sender has not said hello in this view";
+    // In a new ring of the same two nodes the peer still counts as a member, and it rejects this message.
+    const bool changes_state = !std::holds_alternative<Tick>(message.body) && !mutant::active("PM12");
+    if (changes_state && present_nodes(state_).size() > 1) return "the other node has not said hello in this view";
   }
-  without.left.push_back({other, LeaveReason::process_down});
-  change_view(without);
+  if (mutant::active("PM1")) return nullptr;
+  if (message.incarnation != sender.incarnation) return "an incarnation that is not current";
+  if (sender.evidence && sender.evidence->boot == message.incarnation.boot) return "the sender is down by evidence";
+  return message.epoch == state_.stream_epoch ? nullptr : "an older stream epoch";
 }
 
-/// Nobody says hello to a node that he blocks: it was meant for an earlier duetd, and came late.
-bool NodeCore::Impl::lifts_its_block(const StreamMessage& message) const {
-  const auto block = blocked_.find(message.sender);
-  return std::holds_alternative<Hello>(message.body) && block != blocked_.end() && block->second.by == message.sender;
+void MessageFilter::reject(const StreamMessage& message, const std::string& why) {
+  const bool operation = std::holds_alternative<Order>(message.body) || std::holds_alternative<OpResult>(message.body);
+  step_.trace(
+      TraceKind::msg_reject,
+      {{"from", std::to_string(message.sender.get())}, {"of", operation ? "operation" : "other"}, {"why", why}});
 }
 
-}  // namespace duet
+bool MessageFilter::count_unreadable(NodeId sender) {
+  if (sender == self() || blocked_.contains(sender)) return false;
+  auto& times = unreadable_[sender];
+  std::erase_if(times, [this](Instant at) { return now() - at > limits::refused_window; });
+  times.push_back(now());
+  return times.size() >= limits::refused_messages;
+}
+
+bool MessageFilter::had_unreadable_in_this_view(NodeId sender) const {
+  const auto times = unreadable_.find(sender);
+  return times != unreadable_.end() && times->second.back() >= view_.group_changed_at();
+}
+
+void MessageFilter::block(NodeId node, Block block) {
+  step_.log(Level::error, block.text);
+  unreadable_.erase(node);
+  blocked_.insert_or_assign(node, std::move(block));
+  step_.status_changed();
+}
+
+ViewChanged MessageFilter::without_blocked(const ViewChanged& view) {
+  const auto is_gone = [&](const auto& item) {
+    return std::ranges::count(view.members, item.first) == 0 ||
+           std::ranges::count(view.left, item.first, &ViewChanged::Left::node) > 0 ||
+           std::ranges::count(view.joined, item.first) > 0;
+  };
+  // Its silence was this node's choice until now, so a duetd that is being restarted gets its full time.
+  if (std::erase_if(blocked_, is_gone) > 0) peer_.restart_absence();
+  std::erase_if(unreadable_, is_gone);
+  ViewChanged filtered = view;
+  std::erase_if(filtered.members, [this](NodeId node) { return blocked_.contains(node); });
+  return filtered;
+}
+
+void MessageFilter::unblock_all() {
+  blocked_.clear();
+  unreadable_.clear();
+}
+
+bool MessageFilter::lifts_block(const StreamMessage& message) const {
+  const auto found = blocked_.find(message.sender);
+  return std::holds_alternative<Hello>(message.body) && found != blocked_.end() && found->second.by == message.sender;
+}
+
+void MessageFilter::check() const {
+  for (const auto& [node, block] : blocked_) DUET_INVARIANT(!view_.in_group(node));
+  for (const auto& [node, times] : unreadable_) DUET_INVARIANT(!times.empty() && !blocked_.contains(node));
+}
+
+}  // namespace duet::node

@@ -1,61 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
-// Changes that an administrator made on trial (--confirm-within): if nobody confirms them in time, an ordinary commit
-// takes them back on both nodes. The coordinator's clock decides; a restart of duetd lets the time begin anew. No wall
-// clock (S13).
+// See unconfirmed.hpp.
+#include "core/node/unconfirmed.hpp"
+
 #include <fmt/core.h>
 
 #include "core/base/duration_text.hpp"
-#include "core/node/impl.hpp"
-#include "core/replica/membership.hpp"
+#include "core/node/commits.hpp"
 
-namespace duet {
+namespace duet::node {
 
 namespace {
 
-constexpr Duration expiry_retry = 1s;  ///< while resources stop, nothing can be committed, or the proposal was lost
+constexpr Duration rollback_retry = 1s;  ///< while resources stop, nothing can be committed, or the proposal was lost
 
 }  // namespace
 
-void NodeCore::Impl::maintain_unconfirmed() {
-  const auto& waits = chain_.committed().unconfirmed;
-  if (!waits) return unconfirmed_due_.reset();
-  if (!unconfirmed_due_ || unconfirmed_due_->first != waits->since) {
-    unconfirmed_due_ = {waits->since, now_ + waits->within};
+void TrialRollback::poll() {
+  const auto& change = config_.entry().unconfirmed;
+  if (!change) return since_.reset();
+  if (std::exchange(since_, change->since) != change->since) due_ = now() + change->within;
+  if (now() >= due_) {
+    if (requests_.may_propose_unattended()) take_back(*change);
+    due_ = now() + rollback_retry;
   }
-  Instant& due = unconfirmed_due_->second;
-  if (now_ >= due) {
-    if (acting_coordinator(state_) == identity_.id && !state_.prepared && !commit_obstacle()) take_back(*waits);
-    due = now_ + expiry_retry;
-  }
-  wake_at(due);
+  step_.wake_at(due_);
 }
 
-/// What runs and was not there before is stopped first, as before any deletion.
-void NodeCore::Impl::take_back(const Unconfirmed& waits) {
+/// As before any deletion, resources that run and did not exist before are stopped first.
+void TrialRollback::take_back(const Unconfirmed& change) {
   const std::string reason =
-      fmt::format("commit {} was not confirmed within {}", waits.since.index, format_duration(waits.within));
-  const std::vector<ObjectId> running = running_without(waits.before);
-  if (running.empty()) return propose_alone("rolled back: " + reason, {}, Verdict::take_back);
+      fmt::format("commit {} was not confirmed within {}", change.since.index, format_duration(change.within));
+  const std::vector<ObjectId> running = running_without(config_.committed(), state_, change.before);
+  if (running.empty()) return requests_.propose_unattended("rolled back: " + reason, {}, Verdict::take_back);
   std::vector<ConfigEdit> stops;
   std::string names;
   for (const ObjectId& id : running) {
-    const Attributes& meta = chain_.committed().config.primitive(id)->meta;
+    const Attributes& meta = config_.committed().primitive(id)->meta;
     if (const auto role = meta.find("target-role"); role != meta.end() && role->second == "Stopped") continue;
     stops.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
     names += ' ' + id;
   }
-  if (!stops.empty()) propose_alone(fmt::format("resource disable{} ({})", names, reason), std::move(stops), {});
+  if (stops.empty()) return;
+  requests_.propose_unattended(fmt::format("resource disable{} ({})", names, reason), std::move(stops), {});
 }
 
-/// A commit that no client waits for; lost, it is proposed again by whoever finds that it is still due.
-void NodeCore::Impl::propose_alone(std::string command, std::vector<ConfigEdit> edits, Verdict verdict) {
-  AdminRequest request;
-  request.author = fmt::format("duetd@{}", identity_.name);
-  request.command = std::move(command);
-  request.unix_ms = wall_.unix_ms;
-  request.body = std::move(edits);
-  request.verdict = verdict;
-  static_cast<void>(send(Propose{++request_number_, std::move(request)}));
-}
-
-}  // namespace duet
+}  // namespace duet::node

@@ -1,58 +1,82 @@
 // SPDX-License-Identifier: Apache-2.0
-// What must reach the disk, whatever it says now: written in order, one after the other, again until it is there.
-#include "core/base/limits.hpp"
-#include "core/node/impl.hpp"
+// See writes.hpp.
+#include "core/node/writes.hpp"
 
-namespace duet {
+#include "core/base/invariant.hpp"
+#include "core/base/limits.hpp"
+
+namespace duet::node {
 
 namespace {
-/// Each resource may fail to stop, and be cleaned up, while the disk refuses.
-constexpr std::size_t owed_max = 4 * limits::resources;
+
+/// Each resource may fail to stop, and be cleaned up, while the disk refuses writes.
+constexpr std::size_t queued_writes_max = 4 * limits::resources;
+
 }  // namespace
 
-void NodeCore::Impl::owe(std::vector<StoreRecord> records, std::function<void()> then) {
-  // Nothing relies on what is owed: the next duetd gets it again from duet-execd and from the other node.
-  if (owed_.size() == owed_max) return end_process("too many writes to the disk have failed");
-  owed_.push_back({std::move(records), std::move(then)});
-  write_owed();
+void WriteQueue::write_once(std::vector<StoreRecord> records, Completion done) {
+  completions_[++last_token_] = std::move(done);
+  step_.emit(Persist{last_token_, std::move(records)});
 }
 
-void NodeCore::Impl::owe_chain(std::vector<StoreRecord> records, std::function<void()> then) {
-  ++chain_writes_owed_;
-  owe(std::move(records), [this, then = std::move(then)] {
-    --chain_writes_owed_;
-    if (then) then();
+void WriteQueue::enqueue(std::vector<StoreRecord> records, std::function<void()> durable) {
+  // Nothing relies on a queued write: the next duetd gets it again from duet-execd and from the peer.
+  if (queue_.size() == queued_writes_max) return step_.end_process("too many writes to the disk have failed");
+  queue_.push_back({std::move(records), std::move(durable)});
+  write_first();
+}
+
+void WriteQueue::enqueue_committed(std::vector<StoreRecord> records, std::function<void()> durable) {
+  ++committed_entries_;
+  enqueue(std::move(records), [this, durable = std::move(durable)] {
+    --committed_entries_;
+    if (durable) durable();
   });
 }
 
-void NodeCore::Impl::write_owed() {
-  if (owed_.empty() || owed_in_flight_ || evidence_pending_ || (owed_retry_ && now_ < *owed_retry_)) return;
-  owed_in_flight_ = true;
-  persist(owed_.front().records, [this](bool ok, const std::string& error) {
-    owed_in_flight_ = false;
-    if (!ok) {
-      if (!owed_retry_) log(Level::error, "cannot write the cluster state to disk, retrying: " + error);
-      owed_retry_ = now_ + write_retry;
-      return;
-    }
-    owed_retry_.reset();
-    const Owed done = std::move(owed_.front());
-    owed_.pop_front();
-    if (done.then) done.then();
-    // A join takes the evidence against its boot away. This one had to wait: the evidence is newer.
-    for (const StoreRecord& record : done.records) {
-      const auto* join = std::get_if<StoreJoin>(&record);
-      if (join == nullptr) continue;
-      const auto& evidence = state_.nodes[join->node].evidence;
-      if (evidence && evidence->boot == join->incarnation.boot) owe({StoreEvidence{*evidence}});
-    }
-    write_owed();
+void WriteQueue::completed(const Persisted& event) {
+  if (const auto completion = completions_.extract(event.token)) completion.mapped()(event.ok, event.error);
+}
+
+void WriteQueue::poll() {
+  write_first();
+  if (retry_at_) step_.wake_at(*retry_at_);
+}
+
+void WriteQueue::write_first() {
+  if (queue_.empty() || writing_first_ || held_ || (retry_at_ && step_.now() < *retry_at_)) return;
+  writing_first_ = true;
+  write_once(queue_.front().records, [this](bool ok, const std::string& error) {
+    writing_first_ = false;
+    if (ok) return first_is_durable();
+    if (!retry_at_) step_.log(Level::error, "cannot write the cluster state to disk, retrying: " + error);
+    retry_at_ = step_.now() + write_retry;
   });
 }
 
-void NodeCore::Impl::maintain_writes() {
-  write_owed();
-  if (owed_retry_) wake_at(*owed_retry_);
+void WriteQueue::first_is_durable() {
+  retry_at_.reset();
+  const Queued done = std::move(queue_.front());
+  queue_.pop_front();
+  if (done.durable) done.durable();
+  // A join record removes the evidence against its boot from the disk. Evidence that came while it waited is newer.
+  for (const StoreRecord& record : done.records) {
+    const auto* join = std::get_if<StoreJoin>(&record);
+    if (join == nullptr) continue;
+    const auto& evidence = state_.nodes[join->node].evidence;
+    if (evidence && evidence->boot == join->incarnation.boot) enqueue({StoreEvidence{*evidence}});
+  }
+  write_first();
 }
 
-}  // namespace duet
+void WriteQueue::add_use(ResourceUse& use) const {
+  use.writes += queue_.size() + completions_.size();
+}
+
+void WriteQueue::check() const {
+  DUET_INVARIANT(!queue_.empty() || (!writing_first_ && !retry_at_));
+  DUET_INVARIANT(!writing_first_ || !completions_.empty());
+  DUET_INVARIANT(committed_entries_ <= queue_.size() || step_.is_stopped());
+}
+
+}  // namespace duet::node

@@ -189,6 +189,7 @@ void Driver::feed(const Event& event) {
   const std::uint64_t before = refused == nullptr ? 0 : core_->state_digest();
   const WallTime wall = node_.world().wall(node_.index());
   std::vector<Command> commands = core_->step(node_.clock(), wall, event);
+  core_->check();
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
   }

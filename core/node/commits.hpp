@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// ConfigReplicator: a change is proposed, prepared on the disk of every required node, committed, and then acknowledged
+// (protocol.md 5).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/node/failed_stops.hpp"
+#include "core/node/overrides.hpp"
+#include "core/replica/disk_tail.hpp"
+
+namespace duet::node {
+
+/// Resources that may be running, and that `after` deletes or gives another agent: nobody could stop them any more.
+[[nodiscard]] std::vector<ObjectId> running_without(const ClusterConfig& now, const ClusterState& state,
+                                                    const ClusterConfig& after);
+
+class ConfigReplicator : public Component {
+ public:
+  ConfigReplicator(Services& services, RequestTable& requests, OverrideCommitter& overrides, FailedStopLedger& stops)
+      : Component{services},
+        executor_{services.executor},
+        requests_{requests},
+        overrides_{overrides},
+        failed_stops_{stops} {}
+
+  /// A prepared entry on the disk may have been acknowledged. It is committed when that is possible again, or given up
+  /// if the peer has continued without it.
+  void load(const StoreImage& stored);
+  /// Why the change to `after` must wait until something has been stopped.
+  [[nodiscard]] std::optional<Error> running_obstacle(const ClusterConfig& after) const;
+
+  /// For a proposal of edits.
+  void apply(NodeId origin, const Propose& proposal);
+  void apply(NodeId sender, const Prepared& prepared);
+  /// Writes the prepared entry, and then reports that to the stream.
+  void poll();
+  /// Call it after every applied message, so that both nodes commit at the same place of the stream.
+  void try_commit();
+  /// Without waiting for any node.
+  void commit_prepared();
+
+  /// Replaces the chain with that of a snapshot. Returns what must be stored.
+  [[nodiscard]] std::vector<StoreRecord> adopt(const Snapshot& snapshot);
+  /// The shared state was replaced or begun, so everything that is derived from it is rebuilt.
+  void state_replaced();
+  /// For the status.
+  [[nodiscard]] std::optional<std::string> warning() const;
+
+  void on_new_epoch() override { reported_.clear(); }
+
+ private:
+  [[nodiscard]] std::vector<NodeId> required_nodes() const;
+  [[nodiscard]] Result<ClusterConfig> edited_by(const AdminRequest& request) const;
+  void write_prepared();
+  void withdraw_prepared(const std::string& why);
+  void finish(std::uint64_t request, const AdminReply& reply);
+  [[nodiscard]] std::function<void()> acknowledgement(const PreparedEntry& prepared,
+                                                      const std::vector<NodeId>& required);
+  void note_changed_resources(const ClusterConfig& before);
+
+  Executor& executor_;
+  RequestTable& requests_;
+  OverrideCommitter& overrides_;
+  FailedStopLedger& failed_stops_;
+  DiskTail tail_;         ///< what this node's disk has beyond the committed entry
+  std::string reported_;  ///< the hash for which a Prepared was sent in the current epoch
+};
+
+}  // namespace duet::node

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// See fence_facts.hpp.
+#include "core/node/fence_facts.hpp"
+
+#include <algorithm>
+
+#include "core/base/limits.hpp"
+#include "core/replica/membership.hpp"
+
+namespace duet::node {
+
+FenceTarget FenceFacts::of_target(NodeId id, const NodeState& node) const {
+  const Node* config = config_.effective().node(id);
+  return {.id = id,
+          .name = name_of(id),
+          .state = node,
+          .has_had_a_boot = has_had_a_boot(node),
+          .in_group = view_.in_group(id),
+          .in_ring = view_.has_machine(id),
+          .blocked = filter_.blocked().contains(id),
+          .in_maintenance = config != nullptr && node_options(*config).maintenance,
+          .new_boot_spoke = join_.has_hello_of_other_boot(id, node.incarnation.boot),
+          .loss_witnessed = peer_.saw_machine_loss(),
+          .heard = peer_.last_heard(id),
+          .absent_since = peer_.absent_since()};
+}
+
+FenceObserver FenceFacts::of_this_node() const {
+  return {.receives_snapshot = channel_.receives_snapshot(),
+          .awaits_hellos = channel_.awaits_hellos(),
+          .solo = channel_.is_solo(),
+          .records_evidence = evidence_.is_pending(),
+          .fresh = heartbeat_.is_fresh(),
+          .just_woke = step_.follows_pause(),
+          .stream_stalled = heartbeat_.is_stalled(),
+          .starts_nothing = !transport_.findings().empty() || !config_.is_usable() || state_.fork,
+          .in_charge = may_fence_automatically(config_.effective(), config_.options(), view_.may_decide()),
+          .is_coordinator = acting_coordinator(state_) == self(),
+          .is_targeted = planner_.is_targeted(),
+          .heard_itself = peer_.last_heard(self()),
+          .stalled_until = heartbeat_.stalled_until(),
+          .group_changed_at = view_.group_changed_at(),
+          .quorate_since = view_.quorate_since()};
+}
+
+std::optional<FenceRequest> FenceFacts::cause() {
+  const auto target = config_.peer();
+  const auto node = target ? state_.nodes.find(*target) : state_.nodes.end();
+  if (node == state_.nodes.end()) return std::nullopt;
+  return decide_fencing({.now = now(),
+                         .options = config_.options(),
+                         .target = of_target(*target, node->second),
+                         .self = of_this_node(),
+                         .race = turns_.race_against(*target),
+                         .ordered = manual_.action_against(*target, node->second.incarnation.boot),
+                         .cancelled = config_.fencing_is_cancelled(*target),
+                         .reported_off = power_.cause(),
+                         .demand = planner_.demand_against(*target),
+                         .begun = fencer_.begun(),
+                         .backs_off = fencer_.backs_off()})
+      .request;
+}
+
+void FenceFacts::wake_for_causes(NodeId target) {
+  if (const auto absent = peer_.absent_since()) step_.wake_at(*absent + limits::peer_silence);
+  if (channel_.awaits_hellos()) {
+    step_.wake_at(std::max(view_.group_changed_at(), heartbeat_.stalled_until()) + limits::peer_silence);
+  }
+  if (const auto until = manual_.valid_until()) step_.wake_at(*until);
+  if (const auto heard = peer_.last_heard(target); heard && view_.in_group(target)) {
+    step_.wake_at(*heard + limits::peer_silence);
+  }
+  if (view_.is_quorate() && state_.nodes[target].unclean && !peer_.saw_machine_loss()) {
+    step_.wake_at(*view_.quorate_since() + config_.options().startup_fence_wait);
+  }
+}
+
+}  // namespace duet::node

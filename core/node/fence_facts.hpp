@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// FenceFacts: collects from the components what decide_fencing() needs. It has no state and decides nothing.
+#pragma once
+
+#include "core/fencing/decision.hpp"
+#include "core/node/join.hpp"
+#include "core/node/notices.hpp"
+#include "core/node/trust.hpp"
+
+namespace duet::node {
+
+class FenceFacts : public Component {
+ public:
+  FenceFacts(Services& services, const MessageFilter& filter, const TransportGuard& transport, const Planner& planner,
+             const Heartbeat& heartbeat, FenceTurns& turns, const ManualFencing& manual, const EvidenceLog& evidence,
+             const PowerStateCheck& power, const JoinProtocol& join)
+      : Component{services},
+        fencer_{services.fencer},
+        filter_{filter},
+        transport_{transport},
+        planner_{planner},
+        heartbeat_{heartbeat},
+        turns_{turns},
+        manual_{manual},
+        evidence_{evidence},
+        power_{power},
+        join_{join} {}
+
+  /// The cause that holds against the peer now.
+  [[nodiscard]] std::optional<FenceRequest> cause();
+  /// Asks for a step at each time at which a cause may arise.
+  void wake_for_causes(NodeId target);
+
+ private:
+  [[nodiscard]] FenceTarget of_target(NodeId id, const NodeState& node) const;
+  [[nodiscard]] FenceObserver of_this_node() const;
+
+  const Fencer& fencer_;
+  const MessageFilter& filter_;
+  const TransportGuard& transport_;
+  const Planner& planner_;
+  const Heartbeat& heartbeat_;
+  FenceTurns& turns_;
+  const ManualFencing& manual_;
+  const EvidenceLog& evidence_;
+  const PowerStateCheck& power_;
+  const JoinProtocol& join_;
+};
+
+}  // namespace duet::node

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// FenceHistory: puts the outcome of each fencing into the shared state and onto the disk, and answers who waits for it.
+#pragma once
+
+#include "core/node/manual_fencing.hpp"
+#include "core/node/request_table.hpp"
+
+namespace duet::node {
+
+class FenceHistory : public Component {
+ public:
+  FenceHistory(Services& services, RequestTable& requests, ManualFencing& manual)
+      : Component{services}, requests_{requests}, manual_{manual} {}
+
+  /// For a fencing by this node.
+  void publish(const FenceEvent& event);
+  void apply(const FenceEvent& event);
+
+ private:
+  RequestTable& requests_;
+  ManualFencing& manual_;
+};
+
+}  // namespace duet::node

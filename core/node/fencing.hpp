@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// FenceController: gives the current cause to the fencer, runs its agents, and turns its success into evidence.
+#pragma once
+
+#include "core/node/common_host.hpp"
+#include "core/node/devices.hpp"
+#include "core/node/fence_facts.hpp"
+
+namespace duet::node {
+
+class FenceController : public Component {
+ public:
+  FenceController(Services& services, FenceHistory& history, EvidenceLog& evidence, DeviceMonitor& devices,
+                  CommonHostCheck& common_host, FenceFacts& facts)
+      : Component{services},
+        fencer_{services.fencer},
+        runs_{services.fence_runs},
+        history_{history},
+        evidence_{evidence},
+        devices_{devices},
+        common_host_{common_host},
+        facts_{facts} {}
+
+  void poll(NodeId target);
+  [[nodiscard]] bool agent_may_still_strike() const { return agent_unsupervised_; }
+
+  void on_executor_connected(const ExecWelcome& /*welcome*/) override { agent_unsupervised_ = false; }
+  void on_executor_lost() override;
+  void on_config_changed() override { fencer_.retry_now(now()); }
+  void on_fence_agent_ended(const RunEnded& ended) override { fencer_.ended(ended.run, ended.outcome, now()); }
+
+ private:
+  void record_evidence(NodeId target);
+  void report(const FencerNote& note);
+  [[nodiscard]] FenceEvent history_event(const FencerNote& note, FenceOutcome outcome) const;
+
+  Fencer& fencer_;
+  FenceRuns& runs_;
+  FenceHistory& history_;
+  EvidenceLog& evidence_;
+  DeviceMonitor& devices_;
+  CommonHostCheck& common_host_;
+  FenceFacts& facts_;
+  bool agent_unsupervised_ = false;  ///< duet-execd ended during a fencing, and only the next one kills the agent
+};
+
+}  // namespace duet::node

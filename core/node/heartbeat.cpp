@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// See heartbeat.hpp.
+#include "core/node/heartbeat.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
+#include "core/replica/membership.hpp"
+
+namespace duet::node {
+
+namespace {
+
+constexpr std::size_t ticks_kept = 16;  ///< the peer's comparison arrives within a few ticks
+constexpr Duration tick_soon = 50ms;    ///< so that many results at once cause only one early tick
+
+}  // namespace
+
+void Heartbeat::poll() {
+  if (channel_.is_solo()) fresh_ = true;
+  if (!channel_.can_send() || channel_.is_solo()) return;
+  if (now() >= due_) send_tick();
+  step_.wake_at(due_);
+}
+
+void Heartbeat::send_tick() {
+  Tick tick;
+  tick.number = ++last_number_;
+  tick.alert_problems = alert_problems_.own();
+  if (!ticks_.empty()) {
+    tick.digest_sender = ticks_.back().sender;
+    tick.digest_number = ticks_.back().number;
+    tick.digest = ticks_.back().digest;
+    tick.digest_form = state_.digest_form();
+  }
+  if (channel_.send(tick) && !unanswered_) unanswered_ = SentTick{tick.number, now()};
+  if (!fresh_ && proving_tick_ == 0) proving_tick_ = tick.number;
+  due_ = now() + limits::tick_interval;
+}
+
+void Heartbeat::send_soon() {
+  due_ = std::min(due_, now() + tick_soon);
+}
+
+void Heartbeat::note_delivery() {
+  // A message that has waited for this process, or in a corosync that stood still, may be of any age.
+  if (fresh_ && !is_stalled() && view_.ring_is_confirmed()) last_delivery_ = now();
+}
+
+void Heartbeat::note_own_message(const StreamMessage& message) {
+  // Nobody could join during the stall. The first message after it need not be the tick.
+  if (is_stalled()) {
+    stalled_until_ = now();
+    peer_.restart_absence();
+  }
+  const auto* tick = std::get_if<Tick>(&message.body);
+  if (tick != nullptr && unanswered_ && tick->number >= unanswered_->number) unanswered_.reset();
+}
+
+void Heartbeat::apply(NodeId sender, const Tick& tick) {
+  if (sender == self()) {
+    if (!fresh_ && proving_tick_ != 0 && tick.number >= proving_tick_) {
+      fresh_ = true;
+      plan_status_.invalidate();
+    }
+  } else {
+    if (alert_problems_.set_peer(sender, tick.alert_problems)) step_.status_changed();
+    compare_digests(sender, tick);
+    for (AppliedTick& named : ticks_) {
+      if (named.sender == tick.digest_sender && named.number == tick.digest_number) named.peer_has_it = true;
+    }
+  }
+  const NodeId favoured = planner_.favoured();
+  ticks_.push_back({sender, tick.number, state_.digest(), favoured});
+  if (ticks_.size() > ticks_kept) ticks_.erase(ticks_.begin());
+  if (favoured != NodeId{} && !is_agreed(favoured)) send_soon();
+}
+
+/// Both nodes took the digest at the same place of the stream: right after the tick that the sender names (S16).
+void Heartbeat::compare_digests(NodeId sender, const Tick& tick) {
+  if (tick.digest_number == 0 || tick.digest_form != state_.digest_form()) return;
+  const auto own = std::ranges::find_if(ticks_, [&](const AppliedTick& named) {
+    return named.sender == tick.digest_sender && named.number == tick.digest_number;
+  });
+  if (own == ticks_.end() || own->digest == tick.digest) return;
+  step_.log(Level::error, fmt::format("the shared state differs from {}'s", name_of(sender)));
+  step_.trace(TraceKind::assert_fail, {{"what", "state digests differ"}, {"with", std::to_string(sender.get())}});
+  ticks_.clear();
+  if (acting_coordinator(state_) == self()) return;
+  step_.end_process("the shared state differs from the coordinator's: joining again");
+}
+
+bool Heartbeat::allows_starts() const {
+  return fresh_ || channel_.is_solo() || mutant::active("M12");
+}
+
+bool Heartbeat::is_stalled() const {
+  return unanswered_ && now() - unanswered_->sent > limits::tick_interval;
+}
+
+/// The token and consensus timeouts may have changed since they were read, so they are bounded by what is certain: the
+/// node's last message, and the first own one that did not come back because the token was lost.
+Duration Heartbeat::silence_of(NodeId lost) const {
+  Duration silence = view_.transport().gives_up_after;
+  if (const auto heard = peer_.last_heard(lost)) silence = std::min(silence, now() - *heard);
+  return unanswered_ ? std::max(silence, now() - unanswered_->sent) : silence;
+}
+
+bool Heartbeat::is_agreed(NodeId favoured) const {
+  for (auto tick = ticks_.rbegin(); tick != ticks_.rend() && tick->favoured == favoured; ++tick) {
+    if (tick->peer_has_it) return true;
+  }
+  return false;
+}
+
+bool Heartbeat::is_accepted_by(NodeId other) const {
+  const auto own = std::ranges::find_if(
+      ticks_, [this](const AppliedTick& tick) { return tick.sender == self() && tick.number >= proving_tick_; });
+  const auto heard = peer_.last_heard(other);
+  return fresh_ && heard && now() - *heard < 2 * limits::tick_interval &&
+         std::any_of(own, ticks_.end(), [&](const AppliedTick& tick) { return tick.sender == other; });
+}
+
+void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {
+  if (alert_problems_.set_own(problems)) step_.status_changed();
+}
+
+void Heartbeat::on_pause() {
+  fresh_ = false;
+  proving_tick_ = 0;
+  send_now();
+}
+
+void Heartbeat::on_new_epoch() {
+  proving_tick_ = 0;
+  if (!fresh_) send_now();  // the tick that would have been the proof is lost
+}
+
+void Heartbeat::check() const {
+  DUET_INVARIANT(ticks_.size() <= ticks_kept && proving_tick_ <= last_number_);
+  DUET_INVARIANT(!unanswered_ || unanswered_->number <= last_number_);
+  DUET_INVARIANT(due_ <= now() + limits::tick_interval);
+}
+
+}  // namespace duet::node

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Heartbeat: sends ticks, and concludes from them whether the stream works, whether this node is up to date, and
+// whether both nodes have the same state (S12, S16).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/node/alert_problems.hpp"
+#include "core/node/planner.hpp"
+
+namespace duet::node {
+
+class Heartbeat : public Component {
+ public:
+  Heartbeat(Services& services, Planner& planner) : Component{services}, planner_{planner} {}
+
+  void poll();
+  void send_now() { due_ = now(); }
+  /// Who is favoured changes with what runs where, and a cut costs more time until ticks have settled that.
+  void send_soon();
+  [[nodiscard]] std::uint64_t next_number() const { return last_number_ + 1; }
+  void stream_opened() { unanswered_.reset(); }
+
+  /// For each admitted message from corosync.
+  void note_delivery();
+  /// For each message of this process, whether or not it is applied.
+  void note_own_message(const StreamMessage& message);
+  void apply(NodeId sender, const Tick& tick);
+
+  /// After a pause or a new view, nothing starts until a tick that is sent from now on has been delivered.
+  void require_proof() { fresh_ = false; }
+  [[nodiscard]] bool is_fresh() const { return fresh_; }
+  /// A node that has just been paused may be out of date about everything (S12).
+  [[nodiscard]] bool allows_starts() const;
+  /// Not even this node's own tick comes back, so the peer's silence says nothing.
+  [[nodiscard]] bool is_stalled() const;
+  [[nodiscard]] Instant stalled_until() const { return stalled_until_; }
+  [[nodiscard]] Instant last_delivery() const { return last_delivery_; }
+  /// How long corosync has not heard a node that it gives up now.
+  [[nodiscard]] Duration silence_of(NodeId lost) const;
+
+  /// The favoured node has been this one since the newest tick that the peer is known to have received.
+  [[nodiscard]] bool is_agreed(NodeId favoured) const;
+  /// A node that has fenced its peer multicasts nothing more. So a recent tick of the peer that follows an own one,
+  /// sent since the last pause, shows that it had not fenced this node by then.
+  [[nodiscard]] bool is_accepted_by(NodeId other) const;
+  void forget_ticks() { ticks_.clear(); }
+
+  /// They travel with the ticks.
+  void report_alert_problems(const std::vector<std::string>& problems);
+  [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
+
+  void on_boot_known() override { send_now(); }
+  void on_pause() override;
+  void on_new_epoch() override;
+  void check() const override;
+
+ private:
+  struct SentTick {
+    std::uint64_t number = 0;
+    Instant sent;
+  };
+  struct AppliedTick {
+    NodeId sender;
+    std::uint64_t number = 0;
+    std::uint64_t digest = 0;  ///< of the shared state right after it
+    NodeId favoured;           ///< at that point
+    bool peer_has_it = false;  ///< a tick of the peer has named it
+  };
+  void send_tick();
+  void compare_digests(NodeId sender, const Tick& tick);
+
+  Planner& planner_;
+  Instant due_;  ///< of the next tick
+  std::uint64_t last_number_ = 0;
+  std::optional<SentTick> unanswered_;  ///< the oldest tick that has not been delivered
+  Instant stalled_until_;               ///< when the last stall ended
+  Instant last_delivery_;               ///< of any message that was certainly recent; a pause does not move it
+  bool fresh_ = false;
+  std::uint64_t proving_tick_ = 0;  ///< its delivery makes this node fresh; 0: none has been sent yet
+  std::vector<AppliedTick> ticks_;  ///< the newest of both nodes, in stream order
+  AlertProblems alert_problems_;
+};
+
+}  // namespace duet::node

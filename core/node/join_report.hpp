@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// JoinReporter: the second half of a join (protocol.md 6). A node reports what only it knows, and once its probes have
+// ended, every member records the join durably.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "core/node/failed_stops.hpp"
+#include "core/node/fencing_causes.hpp"
+
+namespace duet::node {
+
+class JoinReporter : public Component {
+ public:
+  JoinReporter(Services& services, FailedStopLedger& stops, const FencingCauses& causes)
+      : Component{services}, executor_{services.executor}, failed_stops_{stops}, causes_{causes} {}
+
+  /// Call it before a snapshot replaces the state: only this node knows what failed here while the peer was away.
+  void keep_own_failures();
+  /// A fence agent that may still strike must not find its target serving (S8), so no join completes meanwhile.
+  void poll(bool agent_may_still_strike);
+  void apply(NodeId sender, const JoinReport& report);
+  void apply(NodeId sender, const JoinRecorded& recorded);
+
+  void on_new_epoch() override;
+  void add_use(ResourceUse& use) const override { use.writes += recording_.size(); }
+
+ private:
+  [[nodiscard]] JoinReport whole_report() const;
+  void send_report();
+  void record_join(NodeId member);
+
+  Executor& executor_;
+  FailedStopLedger& failed_stops_;
+  const FencingCauses& causes_;
+  bool report_sent_ = false;                           ///< in the current epoch, and not delivered yet
+  std::map<ObjectId, ReportedFailures> own_failures_;  ///< until the report has been delivered
+  std::set<Incarnation> recording_;                    ///< joins in the write queue
+  std::set<Incarnation> recorded_;                     ///< joins that are durable and were announced in this epoch
+};
+
+/// For the checkers.
+void trace_join(StepContext& step, NodeId member, const BootId& boot, const char* stage);
+
+}  // namespace duet::node

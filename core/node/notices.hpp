@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// PowerStateCheck: asks the fence device whether the peer is off, before corosync has lost it (S4(g), protocol.md 7).
+// A host's notice is only a reason to ask. "Off" from every supply is a cause, and only the verified fencing that
+// follows is evidence. Forged notices get one question a second.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/node/evidence.hpp"
+
+namespace duet::node {
+
+class PowerStateCheck : public Component {
+ public:
+  struct Suspicion {
+    NodeId target;
+    BootId boot;  ///< of the target when the suspicion arose
+    std::string text;
+    Instant since;                  ///< of the notice or the last heartbeat; once all supplies are off, of that answer
+    std::vector<DeviceStep> steps;  ///< the supplies that have yet to answer; none: all are off
+    bool by_silence = false;        ///< no host has sent a notice
+  };
+
+  PowerStateCheck(Services& services, Heartbeat& heartbeat, const EvidenceLog& evidence)
+      : Component{services},
+        fencer_{services.fencer},
+        runs_{services.fence_runs},
+        heartbeat_{heartbeat},
+        evidence_{evidence} {}
+
+  /// A host says that a machine has ended.
+  void noticed(const xvm::Notice& notice);
+  [[nodiscard]] bool is_idle() const { return !check_ && !next_; }
+  void begin(Suspicion suspicion);
+  void poll();
+  void own_tick_delivered(std::uint64_t number);
+  [[nodiscard]] std::optional<FenceRequest> cause() const;
+
+  void on_executor_connected(const ExecWelcome& welcome) override;
+  void on_pause() override;
+  void on_fence_agent_ended(const RunEnded& ended) override;
+  void check() const override;
+
+ private:
+  struct Check : Suspicion {
+    std::uint64_t run = 0;   ///< the open question; 0: none
+    std::uint64_t tick = 0;  ///< the first own tick that is sent after the check, or its second round, began
+    bool one_tick_back = false;
+    bool acted_on = false;  ///< a fencing has begun since all supplies were off
+  };
+  void follow_hosts();
+  [[nodiscard]] std::vector<DeviceStep> noticed_steps(const Node& target, const xvm::Notice& notice) const;
+  [[nodiscard]] bool is_settled(const Suspicion& suspicion) const;
+  [[nodiscard]] bool is_over(const Check& check) const;
+  void ask_next_supply();
+  void dismiss(const std::string& why);
+  void end_check();
+
+  const Fencer& fencer_;
+  FenceRuns& runs_;
+  Heartbeat& heartbeat_;
+  const EvidenceLog& evidence_;
+  std::optional<Check> check_;        ///< in progress, or a cause
+  std::optional<Suspicion> next_;     ///< the newest notice that has arrived meanwhile
+  Instant rest_until_;                ///< no notice is checked before this
+  std::vector<Attributes> followed_;  ///< the hosts of the last FollowNotices
+};
+
+}  // namespace duet::node

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// See operation_result.hpp. classify() says what an exit code means; this adds what depends on the operation's history.
+#include "core/node/operation_result.hpp"
+
+#include <algorithm>
+
+#include "core/agentapi/ocf_agent.hpp"
+#include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
+#include "core/model/members.hpp"
+#include "core/policy/monitors.hpp"
+#include "core/replica/membership.hpp"
+
+namespace duet::node {
+
+namespace {
+
+/// A result that counts, with the state that it concerns.
+struct Applied {
+  ClusterState& state;
+  const ClusterConfig& config;
+  NodeId node;
+  const OpResult& result;
+  const OpOutcome& outcome;
+  ResourceState& resource;
+  ResourceOnNode& on;
+  ResultEffects effects;
+
+  [[nodiscard]] bool found(Activity activity) const { return effects.meaning.activity == activity; }
+  [[nodiscard]] bool was_ordered() const { return result.id.valid(); }
+};
+
+bool is_outdated(const ResourceOnNode& on, const OpResult& result) {
+  if (result.id.valid()) return (!on.pending || on.pending->id != result.id) && !mutant::active("PM2");
+  // An order has overtaken this monitor. Or a probe must come first: in maintenance it may have been moved (S11).
+  return on.pending || result.highest < on.highest_op || !on.probed;
+}
+
+Circumstances circumstances_of(const ClusterState& state, const ClusterConfig& config, const ResourceState& resource,
+                               NodeId node) {
+  const ResourceOnNode& on = resource.on.at(node);
+  const Node* configured = config.node(node);
+  // Of a node that joins anew only the last place is known; two copies may have been seen running.
+  const bool seen_up = on.activity == Activity::unknown ? resource.last_node == node : on.activity != Activity::stopped;
+  return {.unmanaged = configured != nullptr && node_options(*configured).maintenance,
+          .ran = on.may_run && (seen_up || on.stop_failed),
+          .idle = is_idle(on),
+          .first_release_rules = state.first_release_rules};
+}
+
+/// After a start that was never begun, or whose result was lost, only a probe can tell what runs.
+void settle_unfinished_start(ResourceOnNode& on, const OpResult& result) {
+  if (result.outcome.status == OpStatus::cancelled) on.probed = false;
+  if (result.outcome.status == OpStatus::voided && on.may_run && on.may_run->since == result.id) {
+    on.may_run.reset();
+    on.probed = false;
+  }
+}
+
+void count_quick_failure(Applied& at) {
+  const std::int32_t counts = at.effects.meaning.counts;
+  at.effects.restarts = counts > 0 && counts < Score::infinite && !at.state.first_release_rules;
+  if (!at.effects.restarts) return;
+  const bool quick = at.result.action == Action::start || at.result.soon_after_start;
+  at.on.quick_failures = quick ? std::min<std::uint32_t>(at.on.quick_failures + 1, Score::infinite) : 0;
+}
+
+/// What a probe missed on that node may have come with the resource that has started there, such as a file system.
+void probe_dependants_again(const Applied& at) {
+  const auto probe_again = [&](const ObjectId& id) {
+    ResourceOnNode& on = at.state.resources[id].on[at.node];
+    if (on.unavailable) on.probed = false;
+  };
+  const ObjectId& started = at.result.resource;
+  const Group* group = at.config.group_of(started);
+  if (group != nullptr) std::for_each(std::ranges::find(group->members, started), group->members.end(), probe_again);
+  for (const OrderConstraint& order : at.config.orders) {
+    const bool first = order.first == started || (group != nullptr && order.first == group->id);
+    if (first) std::ranges::for_each(primitives_of(at.config, order.then), probe_again);
+  }
+}
+
+/// A move is one decision and not a rule: it is not tried again when the failure is forgotten. A group moves together.
+void give_up_move(const Applied& at) {
+  for (const ObjectId& member : with_its_group(at.config, at.result.resource)) {
+    const auto resource = at.state.resources.find(member);
+    if (resource != at.state.resources.end() && resource->second.preferred == at.node) {
+      resource->second.preferred.reset();
+    }
+  }
+}
+
+/// Evidence E1 and E2: an ordered stop or probe, newer than the last order to start, has found it stopped.
+void accept_proof_of_stop(Applied& at) {
+  if (!at.found(Activity::stopped) || !at.was_ordered()) return;
+  if (!at.on.may_run || at.result.highest >= at.on.may_run->since || mutant::active("PM2")) {
+    at.on.may_run.reset();
+    at.on.stop_failed = false;
+    at.effects.stop_failed = false;
+  }
+  // It was looked for as it had been started. Somebody may have started it by hand as it is configured now.
+  if (at.outcome.other_parameters && exited_with(at.outcome, static_cast<int>(OcfExit::not_running))) {
+    at.on.probed = false;
+  }
+}
+
+void after_start(Applied& at) {
+  if (at.found(Activity::running)) {
+    probe_dependants_again(at);
+  } else if (at.effects.meaning.failure) {
+    give_up_move(at);
+  }
+}
+
+void after_stop(Applied& at) {
+  if (!at.effects.meaning.stop_failed) return accept_proof_of_stop(at);
+  at.effects.stop_failed = true;
+  // Instead of a fencing, a probe can show that the failed start has left nothing running (E2).
+  if (is_misconfigured(at.resource, at.on)) at.on.probed = false;
+}
+
+void after_probe(Applied& at) {
+  accept_proof_of_stop(at);
+  // It was cleaned up, probed again, and runs: it may be stopped once more. It stays in the may-run set (S2).
+  if (at.was_ordered() && at.on.failures.empty() && at.on.stop_failed && at.found(Activity::running)) {
+    at.on.stop_failed = false;
+    at.effects.stop_failed = false;
+  }
+  if (at.state.nodes[at.node].membership == Membership::present && !at.found(Activity::running)) {
+    look_beside_joiner(at.state, at.config, at.result.resource, at.node);
+  }
+}
+
+void after_any_action(Applied& at) {
+  // It is down, but nothing proves that: it died while unmanaged, or its agent is missing. No stop follows, so a probe
+  // must tell, or it could run nowhere else.
+  if (at.on.activity == Activity::stopped && at.on.may_run && !at.on.needs_stop) at.on.probed = false;
+  if ((at.found(Activity::running) || at.found(Activity::failed)) && !at.on.may_run) {
+    at.on.may_run = MayRun{at.state.nodes[at.node].incarnation.boot, at.on.highest_op};
+  }
+  if (!at.found(Activity::running)) return;
+  if (at.outcome.other_parameters) at.on.needs_stop = true;
+  if (at.resource.preferred == at.node) at.resource.preferred.reset();
+}
+
+}  // namespace
+
+std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConfig& config, NodeId node,
+                                          const OpResult& result) {
+  const auto found = state.resources.find(result.resource);
+  const Primitive* primitive = config.primitive(result.resource);
+  if (found == state.resources.end() || primitive == nullptr) return std::nullopt;
+  ResourceOnNode& on = found->second.on[node];
+  if (is_outdated(on, result)) return std::nullopt;
+  on.highest_op = std::max(on.highest_op, result.highest);
+  if (result.id.valid()) on.pending.reset();
+  const OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
+  const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome,
+                                         circumstances_of(state, config, found->second, node));
+  if (result.action == Action::start) settle_unfinished_start(on, result);
+  if (!meaning.applies) return std::nullopt;
+  apply_effect(found->second, node, result.action, result.interval, outcome, meaning);
+  Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
+  count_quick_failure(at);
+  switch (result.action) {
+    case Action::start:
+      after_start(at);
+      break;
+    case Action::stop:
+      after_stop(at);
+      break;
+    case Action::probe:
+      after_probe(at);
+      break;
+    case Action::monitor:
+      break;
+  }
+  after_any_action(at);
+  return at.effects;
+}
+
+}  // namespace duet::node

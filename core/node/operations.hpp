@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// OperationRunner: has the executor run this node's orders, sends their results, and applies the results of both nodes.
+#pragma once
+
+#include "core/node/failed_stops.hpp"
+#include "core/node/retries.hpp"
+#include "core/node/unfencing.hpp"
+
+namespace duet::node {
+
+/// What duet-execd needs to run an action of the resource on the node with that name.
+[[nodiscard]] RunAgent job_for(const Primitive& primitive, const std::string& node, Action action, Duration interval,
+                               Duration timeout);
+
+class OperationRunner : public Component {
+ public:
+  OperationRunner(Services& services, Heartbeat& heartbeat, FailedStopLedger& stops, const UnfenceController& unfencing,
+                  RetryTimers& retries)
+      : Component{services},
+        executor_{services.executor},
+        heartbeat_{heartbeat},
+        failed_stops_{stops},
+        unfencing_{unfencing},
+        retries_{retries} {}
+
+  /// For an order that has become pending, on whichever node.
+  void run(const Order& order);
+  void apply(NodeId sender, const OpResult& result);
+  void hinted(const ResourceHint& hint);
+  void poll();
+
+  void on_executor_connected(const ExecWelcome& welcome) override { executor_.connected(welcome, now()); }
+  void on_executor_lost() override { executor_.lost(); }
+  void on_pause() override { executor_.void_unbegun(true, "duetd was not scheduled for more than 1s"); }
+  void on_new_epoch() override { executor_.forget_in_flight(); }
+  /// The orders were decided under the old configuration (S9), and maintenance may have begun.
+  void on_config_changed() override {
+    executor_.void_unbegun(false, "the configuration was changed before it could begin");
+  }
+  void add_use(ResourceUse& use) const override;
+
+ private:
+  [[nodiscard]] bool is_overridden(const Primitive& primitive, Action action) const;
+  void trace(const ExecutorNote& note);
+  [[nodiscard]] std::string evidence_ids() const;
+
+  Executor& executor_;
+  Heartbeat& heartbeat_;
+  FailedStopLedger& failed_stops_;
+  const UnfenceController& unfencing_;
+  RetryTimers& retries_;
+};
+
+}  // namespace duet::node

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// See orders.hpp.
+#include "core/node/orders.hpp"
+
+#include <fmt/core.h>
+
+#include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
+#include "core/policy/starting.hpp"
+#include "core/replica/membership.hpp"
+
+namespace duet::node {
+
+void OrderDispatcher::poll() {
+  if (planner_.is_known_to_be_idle() || !undelivered_.empty() || acting_coordinator(state_) != self()) return;
+  if (!channel_.can_send() || channel_.is_merging() || state_.fork || !config_.is_usable()) return;
+  for (const PlannedOp& op : planner_.plan().operations) {
+    if (may_give(op)) give(op);
+  }
+}
+
+bool OrderDispatcher::may_give(const PlannedOp& op) {
+  const bool start = op.action == Action::start;
+  const bool out_of_turn = (mutant::active("M27") && op.action == Action::stop) ||
+                           (mutant::active("M18") && start && !op.ready && op.waits_for.front().rule == "stop");
+  if (!op.ready && !out_of_turn) return false;
+  if (start && (!heartbeat_.allows_starts() || retries_.delays(op))) return false;
+  const NodeState& target = state_.nodes[op.node];
+  return target.reported && (start ? target.membership == Membership::joined : target.membership != Membership::absent);
+}
+
+void OrderDispatcher::give(const PlannedOp& op) {
+  const OpId id{state_.stream_epoch, ++sequence_, self()};
+  if (!channel_.send(Order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text})) return;
+  undelivered_.insert({op.resource, op.node});
+  step_.trace(TraceKind::decision,
+              {{"rule", op.why.rule},
+               {"why", op.why.text},
+               {"what", fmt::format("{} {} on {}", to_string(op.action), op.resource, op.node.get())}});
+}
+
+const char* OrderDispatcher::obstacle_to_start(const Order& order) {
+  // Its sender did not know yet that the node is leaving, and nothing may begin there after the clean leave.
+  if (state_.nodes[order.node].leaving) return "the node is leaving";
+  const bool deleted = policy::is_being_deleted(state_, *config_.committed().primitive(order.resource));
+  return deleted ? "the resource is being deleted" : nullptr;
+}
+
+bool OrderDispatcher::apply(const StreamMessage& message, const Order& order) {
+  if (message.sender == self()) undelivered_.erase({order.resource, order.node});
+  const auto found = state_.resources.find(order.resource);
+  const bool superseded = order.config != config_.entry().position || acting_coordinator(state_) != message.sender;
+  if (found == state_.resources.end() || config_.committed().primitive(order.resource) == nullptr || superseded) {
+    filter_.reject(message, "an order that was given before a change of the configuration or of the coordinator");
+    return false;
+  }
+  ResourceOnNode& on = found->second.on[order.node];
+  if (on.pending) return false;  // one operation at a time (S9)
+  if (order.action == Action::start) {
+    if (const char* obstacle = obstacle_to_start(order)) {
+      filter_.reject(message, obstacle);
+      return false;
+    }
+    on.needs_stop = false;  // from here on it refers to what this start makes
+    on.may_run = MayRun{state_.nodes[order.node].incarnation.boot, order.id};
+  }
+  on.pending = PendingOp{order.id, order.action, order.why};
+  events_.ordered(order);
+  return true;
+}
+
+void OrderDispatcher::on_new_epoch() {
+  sequence_ = 0;
+  undelivered_.clear();
+}
+
+void OrderDispatcher::check() const {
+  DUET_INVARIANT(undelivered_.size() <= sequence_);
+}
+
+}  // namespace duet::node

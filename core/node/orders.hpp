@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// OrderDispatcher: the coordinator turns the ready operations of the plan into orders, and both nodes enter each order
+// into the shared state.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <utility>
+
+#include "core/node/heartbeat.hpp"
+#include "core/node/retries.hpp"
+#include "core/node/trust.hpp"
+
+namespace duet::node {
+
+class OrderDispatcher : public Component {
+ public:
+  OrderDispatcher(Services& services, MessageFilter& filter, Planner& planner, const Heartbeat& heartbeat,
+                  RetryTimers& retries)
+      : Component{services}, filter_{filter}, planner_{planner}, heartbeat_{heartbeat}, retries_{retries} {}
+
+  /// The orders of one round are given together. The next round waits until all have been delivered, so no decision is
+  /// made beside an order that is on its way.
+  void poll();
+  /// True: the operation is pending now.
+  [[nodiscard]] bool apply(const StreamMessage& message, const Order& order);
+
+  void on_new_epoch() override;
+  void add_use(ResourceUse& use) const override { use.orders += undelivered_.size(); }
+  void check() const override;
+
+ private:
+  [[nodiscard]] bool may_give(const PlannedOp& op);
+  void give(const PlannedOp& op);
+  /// Null: there is none.
+  [[nodiscard]] const char* obstacle_to_start(const Order& order);
+
+  MessageFilter& filter_;
+  Planner& planner_;
+  const Heartbeat& heartbeat_;
+  RetryTimers& retries_;
+  std::uint32_t sequence_ = 0;                         ///< of the last order in the current epoch
+  std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< orders of the current epoch
+};
+
+}  // namespace duet::node

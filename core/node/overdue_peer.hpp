@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// OverduePeerCheck: an overdue heartbeat is a reason to ask the fence device, long before corosync gives the peer up
+// (S4(g)). PowerStateCheck judges the answer.
+#pragma once
+
+#include <vector>
+
+#include "core/fencing/query_budget.hpp"
+#include "core/node/notices.hpp"
+
+namespace duet::node {
+
+class OverduePeerCheck : public Component {
+ public:
+  OverduePeerCheck(Services& services, const Heartbeat& heartbeat, PowerStateCheck& power)
+      : Component{services}, fencer_{services.fencer}, heartbeat_{heartbeat}, power_{power} {}
+
+  void poll(NodeId target);
+
+ private:
+  /// The supplies of the first level that can tell whether the machine has power; empty if there is none.
+  [[nodiscard]] std::vector<DeviceStep> power_state_steps(const Node& target) const;
+
+  const Fencer& fencer_;
+  const Heartbeat& heartbeat_;
+  PowerStateCheck& power_;
+  QueryBudget queries_;  ///< keeps a management controller from being flooded
+};
+
+}  // namespace duet::node

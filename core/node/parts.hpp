@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// All components of a node, in the order of their construction. Each uses only those above it.
+#pragma once
+
+#include "core/node/failure_expiry.hpp"
+#include "core/node/fencing.hpp"
+#include "core/node/lifetimes.hpp"
+#include "core/node/monitor_scheduler.hpp"
+#include "core/node/operations.hpp"
+#include "core/node/orders.hpp"
+#include "core/node/overdue_peer.hpp"
+#include "core/node/requests.hpp"
+#include "core/node/stream.hpp"
+#include "core/node/unconfirmed.hpp"
+
+namespace duet::node {
+
+/// What this node may trust: messages, corosync, its own knowledge.
+struct BaseParts {
+  Services& services;
+  MessageFilter filter{services};
+  TransportGuard transport{services};
+  Planner planner{services, transport};
+  Heartbeat heartbeat{services, planner};
+  FenceTurns turns{services, planner, heartbeat};
+  SelfFence self_fence{services};
+  SoloWatch solo{services};
+  ForkRecord fork{services};
+};
+
+/// The configuration and its changes.
+struct ConfigParts {
+  Services& services;
+  LocalResources resources{services};
+  FailedStopLedger failed_stops{services};
+  RequestTable requests{services};
+  OverrideCommitter overrides{services, requests};
+  ConfigReplicator commits{services, requests, overrides, failed_stops};
+  ConstraintLifetimes lifetimes{services, requests};
+  TrialRollback rollback{services, requests};
+};
+
+/// Evidence and fence devices.
+struct FencingParts {
+  Services& services;
+  BaseParts& base;
+  ConfigParts& config;
+  FencingCauses causes{services, base.planner};
+  ManualFencing manual{services};
+  FenceHistory history{services, config.requests, manual};
+  EvidenceLog evidence{services, base.fork, base.turns, config.commits, causes, history};
+  AgentCatalog agents{services};
+  DeviceMonitor devices{services, agents};
+  UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
+  PowerStateCheck power{services, base.heartbeat, evidence};
+  OverduePeerCheck overdue{services, base.heartbeat, power};
+  CommonHostCheck common_host{services};
+  DeviceTester trials{services, config.requests};
+};
+
+/// Operations of resources.
+struct ResourceParts {
+  Services& services;
+  BaseParts& base;
+  ConfigParts& config;
+  FencingParts& fencing;
+  RetryTimers retries{services};
+  FailureExpiry expiry{services};
+  OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries};
+  OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, retries};
+  MonitorScheduler monitors{services, config.resources};
+};
+
+/// Nodes that join, leave or are lost, and what depends on that.
+struct MemberParts {
+  Services& services;
+  BaseParts& base;
+  ConfigParts& config;
+  FencingParts& fencing;
+  ShutdownProtocol shutdown{services, config.resources, fencing.evidence};
+  JoinReporter reporter{services, config.failed_stops, fencing.causes};
+  SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};
+  JoinProtocol join{services,       base.heartbeat,   base.turns, base.self_fence, config.commits, fencing.causes,
+                    fencing.manual, fencing.evidence, shutdown,   reporter,        snapshots};
+  MembershipChanges changes{services,        base.filter,      base.heartbeat, base.turns,
+                            config.requests, fencing.evidence, shutdown,       join};
+  FenceFacts fence_facts{services,   base.filter,    base.transport,   base.planner,  base.heartbeat,
+                         base.turns, fencing.manual, fencing.evidence, fencing.power, join};
+  FenceController fence_controller{services,        fencing.history,     fencing.evidence,
+                                   fencing.devices, fencing.common_host, fence_facts};
+  EmergencyCommands emergency{services, fencing.evidence, fence_facts};
+};
+
+struct Parts {
+  Services services;
+  StreamReceiver::Route route;
+  BaseParts base{services};
+  ConfigParts config{services};
+  FencingParts fencing{services, base, config};
+  ResourceParts resources{services, base, config, fencing};
+  MemberParts members{services, base, config, fencing};
+  StreamReceiver receiver{services,      base.filter,       base.heartbeat, base.solo,       config.commits,
+                          fencing.power, members.snapshots, members.join,   members.changes, route};
+  RequestHandler handler{services,         config.requests, config.overrides, config.commits,
+                         config.resources, fencing.manual,  fencing.trials,   members.emergency};
+};
+
+}  // namespace duet::node

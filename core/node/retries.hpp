@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// RetryTimers: when a failed resource is tried again: later in a crash loop, and at once when its network is back.
+#pragma once
+
+#include <map>
+#include <utility>
+
+#include "core/model/plan.hpp"
+#include "core/node/component.hpp"
+
+namespace duet::node {
+
+class RetryTimers : public Component {
+ public:
+  explicit RetryTimers(Services& services) : Component{services} {}
+
+  void start_ended(const ObjectId& resource) { started_.insert_or_assign(resource, now()); }
+  void restart_is_due(const ObjectId& resource, NodeId node) { failed_.insert_or_assign({resource, node}, now()); }
+  void network_is_back(const ObjectId& resource);
+
+  [[nodiscard]] bool is_soon_after_start(const ObjectId& resource) const;
+  /// Only the coordinator's clock decides: the delay is not part of the shared state. Asks for a step at its end.
+  [[nodiscard]] bool delays(const PlannedOp& start);
+  void poll();
+
+ private:
+  void follow_state();
+
+  std::map<ObjectId, Instant> started_;                    ///< when the last start on this node ended
+  std::map<std::pair<ObjectId, NodeId>, Instant> failed_;  ///< the last failure that leads to a restart
+  std::map<ObjectId, Instant> stable_at_;                  ///< runs here after quick failures, which end then
+  std::map<ObjectId, Instant> network_back_;               ///< hints of duet-execd, and when they lapse
+};
+
+}  // namespace duet::node

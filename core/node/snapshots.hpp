@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// SnapshotTransfer: the donor sends its configuration and the shared state, and the joiner installs them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/node/commits.hpp"
+#include "core/node/local_resources.hpp"
+
+namespace duet::node {
+
+class SnapshotTransfer : public Component {
+ public:
+  SnapshotTransfer(Services& services, FailedStopLedger& stops, ConfigReplicator& commits, LocalResources& resources)
+      : Component{services}, failed_stops_{stops}, commits_{commits}, resources_{resources} {}
+
+  /// Refuses the joiner instead if its configuration has forked from this one.
+  void send(NodeId joiner, const Hello& hello);
+  /// `first_release_rules`: see ClusterState; a donor of that release does not say so.
+  void expect(NodeId donor, bool first_release_rules);
+  [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
+  /// The messages that follow the snapshot's place in the stream wait for it. None may be dropped.
+  void hold_back(const StreamMessage& message);
+  /// After the last chunk it returns the messages that were held back, for delivery.
+  [[nodiscard]] std::vector<StreamMessage> apply(const SnapshotChunk& chunk);
+  /// The donor has found a fork.
+  void refused(const std::string& reason);
+  void abort();
+
+  void add_use(ResourceUse& use) const override { use.messages += held_back_.size(); }
+
+ private:
+  /// False: the process has ended.
+  [[nodiscard]] bool install(const Bytes& bytes);
+  void note_fork(const std::string& text);
+
+  FailedStopLedger& failed_stops_;
+  ConfigReplicator& commits_;
+  LocalResources& resources_;
+  std::uint64_t sent_ = 0;  ///< the number of this process's last snapshot
+  // Of the snapshot that is expected.
+  NodeId donor_;
+  bool first_release_rules_ = false;
+  Bytes received_;  ///< its chunks so far, without a gap
+  std::vector<StreamMessage> held_back_;
+};
+
+}  // namespace duet::node

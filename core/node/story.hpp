@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// EventLog: records what `duet events` shows, and which event caused which. No decision reads it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/fencing/fencer.hpp"
+#include "core/node/observer.hpp"
+#include "core/node/step_context.hpp"
+#include "core/node/timeline.hpp"
+#include "core/policy/failure.hpp"
+
+namespace duet::node {
+
+class EventLog : public Observer {
+ public:
+  EventLog(Observers& observers, StepContext& step, std::vector<ClusterEvent> earlier)
+      : Observer{observers}, step_{step}, timeline_{std::move(earlier)} {}
+
+  /// Returns the event's number.
+  std::uint64_t record(ClusterEvent event, EventFacts facts);
+  /// For an event that changes what should run where: it is the cause of the operations that are ordered next.
+  void record_trigger(ClusterEvent event, EventFacts facts);
+
+  /// `silence`: how long the node had not been heard.
+  void machine_lost(NodeId node, Duration silence);
+  void daemon_lost(NodeId node, const std::string& why);
+  void reported_off(NodeId node, Duration took, const std::string& text);
+  void joined(NodeId node);
+  void leaving(NodeId node);
+  void left(NodeId node);
+  void evidence(const Evidence& evidence);
+  void fencing(const FencerNote& note);
+  void ordered(const Order& order);
+  void outcome(NodeId node, const OpResult& result, const FailureEffect& effect);
+  void hint(const ResourceHint& hint);
+  /// For actions and emergency changes; a commit has its own event.
+  void request(NodeId origin, const AdminRequest& request);
+  void resource_deleted(const ObjectId& resource);
+
+  [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const { return timeline_.after(number); }
+  void add_use(ResourceUse& use) const override;
+
+ private:
+  /// Event numbers since the node last joined; 0: there is none.
+  struct NodeEvents {
+    std::uint64_t lost = 0;     ///< its loss, or its request to leave
+    std::uint64_t fencing = 0;  ///< the decision to fence it
+  };
+  void lost(NodeId node, Duration took, EventFacts facts);
+
+  StepContext& step_;
+  Timeline timeline_;
+  std::uint64_t trigger_ = 0;  ///< the last event of record_trigger()
+  std::map<NodeId, NodeEvents> nodes_;
+  std::map<std::pair<ObjectId, NodeId>, std::uint64_t> orders_;  ///< the cause of each operation in progress
+  std::map<ObjectId, std::pair<std::uint64_t, Instant>> hints_;  ///< number and time of each resource's last hint
+};
+
+}  // namespace duet::node

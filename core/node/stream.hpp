@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// StreamReceiver: notes what the arrival of a message shows, and decides whether it is applied now, later or never.
+#pragma once
+
+#include <functional>
+
+#include "core/node/members.hpp"
+#include "core/node/notices.hpp"
+#include "core/node/solo_watch.hpp"
+
+namespace duet::node {
+
+class StreamReceiver : public Component {
+ public:
+  /// Gives a message to the component that applies it.
+  using Route = std::function<void(const StreamMessage&)>;
+
+  StreamReceiver(Services& services, MessageFilter& filter, Heartbeat& heartbeat, SoloWatch& solo,
+                 ConfigReplicator& commits, PowerStateCheck& power, SnapshotTransfer& snapshots, JoinProtocol& join,
+                 MembershipChanges& members, Route route)
+      : Component{services},
+        fencer_{services.fencer},
+        filter_{filter},
+        heartbeat_{heartbeat},
+        solo_{solo},
+        commits_{commits},
+        power_{power},
+        snapshots_{snapshots},
+        join_{join},
+        members_{members},
+        route_{std::move(route)} {}
+
+  /// From corosync.
+  void receive(const StreamMessage& message);
+  void receive_unreadable(const MessageRefused& refused);
+  /// For a message that was sent in solo, or that was received earlier and had to wait.
+  void deliver(const StreamMessage& message);
+
+ private:
+  void note_own(const StreamMessage& message);
+  void note_from_peer(const StreamMessage& message);
+  /// Why this process must end and join again; empty if it need not.
+  [[nodiscard]] std::string reason_to_rejoin(const StreamMessage& message);
+  void apply(const StreamMessage& message);
+
+  Fencer& fencer_;
+  MessageFilter& filter_;
+  Heartbeat& heartbeat_;
+  SoloWatch& solo_;
+  ConfigReplicator& commits_;
+  PowerStateCheck& power_;
+  SnapshotTransfer& snapshots_;
+  JoinProtocol& join_;
+  MembershipChanges& members_;
+  Route route_;
+};
+
+}  // namespace duet::node

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// WriteQueue: writes to the store, either tried once or repeated in order until they are durable.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/node/observer.hpp"
+#include "core/node/step_context.hpp"
+
+namespace duet::node {
+
+/// The pause before a failed write is repeated.
+inline constexpr Duration write_retry = 1s;
+
+class WriteQueue : public Observer {
+ public:
+  using Completion = std::function<void(bool ok, const std::string& error)>;
+
+  WriteQueue(Observers& observers, StepContext& step, ClusterState& state)
+      : Observer{observers}, step_{step}, state_{state} {}
+
+  /// Is not queued, so it may overtake the queue.
+  void write_once(std::vector<StoreRecord> records, Completion done);
+  /// Stored in the order of the calls, and repeated until the disk accepts it. Then `durable` is called.
+  void enqueue(std::vector<StoreRecord> records, std::function<void()> durable = {});
+  /// As enqueue(), for configuration entries that are committed already.
+  void enqueue_committed(std::vector<StoreRecord> records, std::function<void()> durable = {});
+  /// While the queue is held it begins no write.
+  void hold(bool held) { held_ = held; }
+
+  void completed(const Persisted& event);
+  void poll();
+
+  [[nodiscard]] bool is_empty() const { return queue_.empty(); }
+  [[nodiscard]] bool lacks_committed_entry() const { return committed_entries_ > 0; }
+  /// Nothing may rely on a disk that lacks a committed entry or refuses writes.
+  [[nodiscard]] bool is_behind() const { return lacks_committed_entry() || retry_at_.has_value(); }
+
+  void add_use(ResourceUse& use) const override;
+  void check() const override;
+
+ private:
+  struct Queued {
+    std::vector<StoreRecord> records;
+    std::function<void()> durable;
+  };
+  void write_first();
+  void first_is_durable();
+
+  StepContext& step_;
+  ClusterState& state_;
+  std::uint64_t last_token_ = 0;
+  std::map<std::uint64_t, Completion> completions_;  ///< of the writes that the driver has not answered, by token
+  std::deque<Queued> queue_;                         ///< an entry leaves it only when it is durable
+  bool writing_first_ = false;                       ///< the first entry of the queue is among `completions_`
+  bool held_ = false;                                ///< evidence is being written, which must not be overtaken
+  std::optional<Instant> retry_at_;                  ///< set from a failure of the first entry until its success
+  std::size_t committed_entries_ = 0;                ///< entries of the queue from enqueue_committed()
+};
+
+}  // namespace duet::node
