@@ -24,7 +24,7 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
   const auto step = std::find_if(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
     return op.resource == id && !op.ready && !op.waits_for.empty();
   });
-  const Why lost{"node_unclean", lost_node_clause(view)};
+  const Why lost{Reason::node_unclean, lost_node_clause(view)};
   if (step != plan.operations.end()) return lost.text.empty() ? step->waits_for.front() : lost;
   const auto placed = plan.placement.find(ObjectId{id});
   if (placed == plan.placement.end()) return lost;
@@ -33,8 +33,8 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
   if (!lost.text.empty()) return lost;
   // Why it stays on its node does not explain why it is not running there.
   const ResourceOnNode* on = view.state.find(id, *decision.node);
-  if (on != nullptr && ((decision.why.rule == "active" && on->fail_count() > 0) || is_crash_looping(*on))) {
-    return {"recover",
+  if (on != nullptr && ((decision.why.reason == Reason::active && on->fail_count() > 0) || is_crash_looping(*on))) {
+    return {Reason::recover,
             fmt::format("it is being restarted on {} after a failure", view.effective.node_name(*decision.node))};
   }
   return decision.why;
@@ -127,7 +127,7 @@ class Judge {
       if (unsure) continue;  // said once for the whole node
       add(Health::down, sentence(name, *item), fmt::format("duet why {}", name));
       const bool with_reason = !item->blocked && item->role != "Starting";
-      if (with_reason && stopped_why(view_, plan_, item->id).rule == "no_fencing") no_fencing_reported_ = true;
+      if (with_reason && stopped_why(view_, plan_, item->id).reason == Reason::no_fencing) no_fencing_reported_ = true;
     }
   }
 
@@ -267,7 +267,7 @@ class Judge {
     const bool free = node->online && !node->standby && !node->maintenance && !node->leaving;
     const bool here = std::find(item.nodes.begin(), item.nodes.end(), node->name) != item.nodes.end();
     // Who must be with another goes where that one goes: what bars it is told of the other.
-    if (!free || here || verdict.why.front().rule == "colocation") return false;
+    if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
     add(Health::warning,
         fmt::format("{} cannot run on {}: {}", group.id.empty() ? item.id : group.id, node->name,
                     escape_line(verdict.why.front().text, clause_length)),

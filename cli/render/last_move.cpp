@@ -106,8 +106,9 @@ void add_commit(const ClusterView& view, const HistoryReply& history, const Move
 }
 
 bool is_failure(const Why& why) {
-  constexpr std::array<std::string_view, 4> rules{"hard_failure", "start_failed", "migration_threshold", "on_fail_ban"};
-  return std::find(rules.begin(), rules.end(), why.rule) != rules.end();
+  constexpr std::array failures{Reason::hard_failure, Reason::start_failed, Reason::migration_threshold,
+                                Reason::on_fail_ban};
+  return std::ranges::count(failures, why.reason) > 0;
 }
 
 /// Failures there, of the resource or of others in its group, that keep it away from there until now.

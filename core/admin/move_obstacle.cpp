@@ -23,7 +23,7 @@ std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterSta
         std::any_of(verdicts.begin(), verdicts.end(), [](const auto& item) { return item.second.allowed; });
     if (id != members.front() && !elsewhere) continue;
     for (const Why& why : there->second.why) {
-      if (why.rule == "colocation" || why.rule == "disabled") continue;
+      if (why.reason == Reason::colocation || why.reason == Reason::disabled) continue;
       const auto& fixes = there->second.fix;
       return Error{Errc::refused,
                    fmt::format("{} cannot run on {}: {}", id, config.node_name(move.target), why.text),

@@ -7,13 +7,14 @@
 #include <string>
 #include <vector>
 
+#include "core/model/reason.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
 
-/// A reason: `rule` is a stable word for programs and golden files, `text` a sentence for people.
+/// Code may test `reason`; `text` is a sentence for people.
 struct Why {
-  std::string rule;
+  Reason reason{};
   std::string text;
   friend bool operator==(const Why&, const Why&) = default;
 };

@@ -22,7 +22,7 @@ void OrderDispatcher::poll() {
 bool OrderDispatcher::may_give(const PlannedOp& op) {
   const bool start = op.action == Action::start;
   const bool out_of_turn = (mutant::active("M27") && op.action == Action::stop) ||
-                           (mutant::active("M18") && start && !op.ready && op.waits_for.front().rule == "stop");
+                           (mutant::active("M18") && start && !op.ready && op.waits_for.front().reason == Reason::stop);
   if (!op.ready && !out_of_turn) return false;
   if (start && (!heartbeat_.allows_starts() || retries_.delays(op))) return false;
   const NodeState& target = state_.nodes[op.node];
@@ -34,7 +34,7 @@ void OrderDispatcher::give(const PlannedOp& op) {
   if (!channel_.send(Order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text})) return;
   undelivered_.insert({op.resource, op.node});
   step_.trace(TraceKind::decision,
-              {{"rule", op.why.rule},
+              {{"rule", std::string{to_string(op.why.reason)}},
                {"why", op.why.text},
                {"what", fmt::format("{} {} on {}", to_string(op.action), op.resource, op.node.get())}});
 }

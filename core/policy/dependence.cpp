@@ -22,7 +22,9 @@ bool runs(const Picture& picture, const Resource& resource) {
 
 /// It has failed where it is, or may run twice, and stays so until people do something: nothing can start after it.
 bool left_failed(const Picture& picture, const Resource& first) {
-  if (first.blocked && (first.blocked->rule == "multiple_active" || first.blocked->rule == "second_copy")) return true;
+  if (first.blocked &&
+      (first.blocked->reason == Reason::multiple_active || first.blocked->reason == Reason::second_copy))
+    return true;
   const auto node = pinned_node(picture, first);
   if (!node || !picture.active(first, *node) || first.on[*node]->pending) return false;
   return (first.blocked || picture.hands_off(first, *node)) && !picture.carries(first, *node);
@@ -47,7 +49,8 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
     const bool left = left_failed(picture, first) || (left_behind(picture, first) && !left_behind(picture, resource));
     if (!left && !down(edge.first)) continue;
     if (runs(picture, resource) && (left || !edge.symmetrical || first.people_decide())) continue;
-    return Why{edge.group ? "group" : "order", fmt::format("it starts after {}, which is not running", first.id())};
+    return Why{edge.group ? Reason::group : Reason::order,
+               fmt::format("it starts after {}, which is not running", first.id())};
   }
   for (const auto* edges : {&resource.colocations, &resource.group_colocations}) {
     for (const std::size_t index : *edges) {
@@ -59,7 +62,7 @@ std::optional<Why> dependence(const Picture& picture, std::size_t i, const Down&
       });
       if (!down(edge.with) && front == edge.front.end()) continue;
       const Resource& missing = picture.resources[down(edge.with) ? edge.with : *front];
-      return Why{"colocation", fmt::format("it is colocated with {}, which is not running", missing.id())};
+      return Why{Reason::colocation, fmt::format("it is colocated with {}, which is not running", missing.id())};
     }
   }
   return std::nullopt;

@@ -40,7 +40,7 @@ OrderEdge inverse_of(const OrderEdge& edge) {
 Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options(from.config)} {
   if (options.stonith_enabled && duet::fencing_missing(input.config, input.state)) {
     const auto findings = fencing_findings(input.config, input.state);
-    fencing_missing = Why{"no_fencing", findings.empty() ? "no fence device" : findings.front().text};
+    fencing_missing = Why{Reason::no_fencing, findings.empty() ? "no fence device" : findings.front().text};
   }
   add_nodes();
   add_resources();

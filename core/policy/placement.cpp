@@ -131,8 +131,8 @@ class Placer {
     return !joining && picture_.current(resource(i), node);
   }
 
-  [[nodiscard]] bool is_blocked_by(std::size_t i, std::string_view rule) const {
-    return resource(i).blocked && resource(i).blocked->rule == rule;
+  [[nodiscard]] bool is_blocked_by(std::size_t i, Reason rule) const {
+    return resource(i).blocked && resource(i).blocked->reason == rule;
   }
 
   /// It runs here and may run on a node that is not joined, and one that is blocked on both keeps it from stopping.
@@ -144,7 +144,7 @@ class Placer {
     after[i] = true;
     for (const std::size_t k : picture_.start_order) {
       if (!after[k]) continue;
-      if (k != i && (is_blocked_by(k, "second_copy") || is_blocked_by(k, "multiple_active"))) return true;
+      if (k != i && (is_blocked_by(k, Reason::second_copy) || is_blocked_by(k, Reason::multiple_active))) return true;
       for (const std::size_t index : resource(k).after) {
         if (picture_.orders[index].pulls_down()) after[picture_.orders[index].then] = true;
       }
@@ -205,7 +205,7 @@ class Placer {
     const std::string fix = fmt::format("duet constraint delete {}", edge.source->id);
     const std::optional<std::size_t> holder = picture_.held(resource(base));
     // Of two copies it was the other one, perhaps, that counted as its place.
-    const bool either_copy = is_blocked_by(base, "second_copy") || may_be_held_twice(base);
+    const bool either_copy = is_blocked_by(base, Reason::second_copy) || may_be_held_twice(base);
     for (std::size_t n = 0; n < nodes(); ++n) {
       if ((holder && stays_in_doubt(i, n, *holder)) || (either_copy && is_up_or_starting(i, n))) continue;
       const bool wished = edge.score < Score{0} && leader == n && only_wished(base, n);
@@ -213,12 +213,13 @@ class Placer {
       NodeVerdict& verdict = placed_[i].verdicts[n];
       if (edge.score.is_infinity() && leader != n) {
         forbid(verdict,
-               {"colocation",
+               {Reason::colocation,
                 leader ? fmt::format("it is colocated with {}, which is on {}", with, picture_.nodes[*leader].name)
                        : fmt::format("it is colocated with {}, which is not running", with)},
                fix);
       } else if (edge.score.is_minus_infinity() && leader == n) {
-        forbid(verdict, {"colocation", fmt::format("it is anti-colocated with {}, which is on this node", with)}, fix);
+        forbid(verdict, {Reason::colocation, fmt::format("it is anti-colocated with {}, which is on this node", with)},
+               fix);
       } else if (!edge.score.is_infinity() && !edge.score.is_minus_infinity() && leader == n) {
         company_[i][n] = company_[i][n] + edge.score;
       }
@@ -295,7 +296,7 @@ class Placer {
       return;
     }
     const std::string& before = resource(cut).id();
-    placed_[i].why = Why{"group", fmt::format("it starts after {}, which is not running", before)};
+    placed_[i].why = Why{Reason::group, fmt::format("it starts after {}, which is not running", before)};
     if (!people_decide) return;
     // What people have taken out of our hands takes nothing down with it: what runs behind it stays, together.
     for (std::size_t n = 0; n < nodes(); ++n) {
@@ -305,27 +306,27 @@ class Placer {
         continue;
       }
       if (others_on && n != *others_on) {
-        placed_[i].why = Why{"group", fmt::format("its group is on {}, and no member can start after {}",
-                                                  picture_.nodes[*others_on].name, before)};
+        placed_[i].why = Why{Reason::group, fmt::format("its group is on {}, and no member can start after {}",
+                                                        picture_.nodes[*others_on].name, before)};
         continue;
       }
-      fix_at(i, n, {"group", fmt::format("it stays in place while {} is unmanaged", before)});
+      fix_at(i, n, {Reason::group, fmt::format("it stays in place while {} is unmanaged", before)});
       return;
     }
   }
 
   [[nodiscard]] Why unmanaged_why(const Resource& member) const {
-    if (picture_.options.maintenance_mode) return {"maintenance", "the cluster is in maintenance"};
-    return {"unmanaged", fmt::format("{} is not managed", member.id())};
+    if (picture_.options.maintenance_mode) return {Reason::maintenance, "the cluster is in maintenance"};
+    return {Reason::unmanaged, fmt::format("{} is not managed", member.id())};
   }
   [[nodiscard]] Why pinned_why(const Resource& member, std::size_t node) const {
     if (member.blocked) return *member.blocked;
     if (member.unmanaged) return unmanaged_why(member);
     if (picture_.hands_off(member, node)) {
-      return {"maintenance", fmt::format("{} is in maintenance", picture_.nodes[node].name)};
+      return {Reason::maintenance, fmt::format("{} is in maintenance", picture_.nodes[node].name)};
     }
     if (!picture_.active(member, node)) return may_run_why(picture_.nodes[node]);
-    return {"held", fmt::format("it is on {}, which is joining", picture_.nodes[node].name)};
+    return {Reason::held, fmt::format("it is on {}, which is joining", picture_.nodes[node].name)};
   }
 
   void fix_at(std::size_t i, std::size_t node, Why why) {
@@ -535,7 +536,7 @@ class Placer {
       const auto obstacles = start_obstacles(picture_, resource(i), node, *current);
       if (obstacles.empty()) continue;
       return {*current,
-              {"stays_for_now",
+              {Reason::stays_for_now,
                fmt::format("it would move to {}, but {}", picture_.nodes[node].name, obstacles.front().text)}};
     }
     return {node, why};
@@ -574,7 +575,7 @@ class Placer {
   std::pair<std::size_t, Why> best(const std::vector<std::size_t>& chain, const Nodes& set,
                                    std::optional<std::size_t> current) {
     if (const auto wanted = preferred(chain, set)) {
-      return {*wanted, {"moved", fmt::format("it was moved to {}", picture_.nodes[*wanted].name)}};
+      return {*wanted, {Reason::moved, fmt::format("it was moved to {}", picture_.nodes[*wanted].name)}};
     }
     const std::vector<Score> totals = sums(chain, set);
     std::vector<std::size_t> top;
@@ -589,15 +590,16 @@ class Placer {
     const auto name = [&](std::size_t n) { return picture_.nodes[n].name; };
     if (usable == 1 && !outscored_) {
       const std::string what = drawn_by_ ? fmt::format("it and {}", resource(*drawn_by_).id()) : "it";
-      return {top.front(), {"only_node", fmt::format("{} is the only node for {}", name(top.front()), what)}};
+      return {top.front(), {Reason::only_node, fmt::format("{} is the only node for {}", name(top.front()), what)}};
     }
-    if (top.size() == 1) return {top.front(), {"score", fmt::format("{} has the higher score", name(top.front()))}};
+    if (top.size() == 1)
+      return {top.front(), {Reason::score, fmt::format("{} has the higher score", name(top.front()))}};
     if (current && std::find(top.begin(), top.end(), *current) != top.end()) {
-      return {*current, {"active", fmt::format("it is on {}, and no node is better", name(*current))}};
+      return {*current, {Reason::active, fmt::format("it is on {}, and no node is better", name(*current))}};
     }
     if (const auto spared = spares_followers(chain, top)) {
       return {*spared,
-              {"company", fmt::format("{} was chosen so that no colocated resource has to move", name(*spared))}};
+              {Reason::company, fmt::format("{} was chosen so that no colocated resource has to move", name(*spared))}};
     }
     std::size_t chosen = top.front();
     bool balanced = false;
@@ -605,21 +607,21 @@ class Placer {
       if (load_[n] != load_[top.front()]) balanced = true;
       if (load_[n] < load_[chosen]) chosen = n;
     }
-    if (balanced) return {chosen, {"balance", fmt::format("{} has fewer resources", name(chosen))}};
-    return {chosen, {"lowest_id", fmt::format("the nodes are equal; {} has the lower id", name(chosen))}};
+    if (balanced) return {chosen, {Reason::balance, fmt::format("{} has fewer resources", name(chosen))}};
+    return {chosen, {Reason::lowest_id, fmt::format("the nodes are equal; {} has the lower id", name(chosen))}};
   }
 
   void put(const std::vector<std::size_t>& chain, std::size_t node, const Why& why) {
     std::optional<std::size_t> missing;
     for (const std::size_t i : chain) {
       if (missing) {
-        placed_[i].why = Why{"group", fmt::format("it starts after {}, which cannot run on {}", resource(*missing).id(),
-                                                  picture_.nodes[node].name)};
+        placed_[i].why = Why{Reason::group, fmt::format("it starts after {}, which cannot run on {}",
+                                                        resource(*missing).id(), picture_.nodes[node].name)};
       } else if (placed_[i].verdicts[node].allowed) {
         fix_at(i, node, why);
       } else {
-        placed_[i].why = Why{"no_node", fmt::format("its group is on {}: {}", picture_.nodes[node].name,
-                                                    placed_[i].verdicts[node].why.front().text)};
+        placed_[i].why = Why{Reason::no_node, fmt::format("its group is on {}: {}", picture_.nodes[node].name,
+                                                          placed_[i].verdicts[node].why.front().text)};
         missing = i;
       }
     }
@@ -628,9 +630,9 @@ class Placer {
   void nobody(const std::vector<std::size_t>& chain, std::optional<std::size_t> pin) {
     for (std::size_t k = 0; k < chain.size(); ++k) {
       placed_[chain[k]].why =
-          k > 0 ? Why{"group", fmt::format("it starts after {}, which is not running", resource(chain[0]).id())}
-          : pin ? Why{"no_node", held_text(chain[k], *pin)}
-                : Why{"no_node", obstacles_of(chain[k])};
+          k > 0 ? Why{Reason::group, fmt::format("it starts after {}, which is not running", resource(chain[0]).id())}
+          : pin ? Why{Reason::no_node, held_text(chain[k], *pin)}
+                : Why{Reason::no_node, obstacles_of(chain[k])};
     }
   }
 

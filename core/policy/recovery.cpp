@@ -77,9 +77,9 @@ class Finder {
     const ResourceOnNode& place = *resource(i).on[n];
     const std::string& name = picture_.nodes[n].name;
     // A failure makes it failed or stopped: what runs and is to be stopped all the same was changed.
-    if (place.activity == Activity::running) return {"changed", "its parameters were changed"};
-    if (place.failures.empty()) return {"recover", fmt::format("it must be restarted on {}", name)};
-    return {"recover", describe(place.failures.back(), name)};
+    if (place.activity == Activity::running) return {Reason::changed, "its parameters were changed"};
+    if (place.failures.empty()) return {Reason::recover, fmt::format("it must be restarted on {}", name)};
+    return {Reason::recover, describe(place.failures.back(), name)};
   }
 
   /// Why a copy is in the wrong place: the reason against this node if there is one, else the one for the other.
@@ -107,7 +107,7 @@ class Finder {
       if (!picture_.to_stop(resource(i), n) || !ours(i, n)) continue;
       const ResourceOnNode& place = *resource(i).on[n];
       if (need.all_at_once) {
-        need.stop[n] = Why{"multiple_active", "it is active on more than one node"};
+        need.stop[n] = Why{Reason::multiple_active, "it is active on more than one node"};
       } else if (placed_[i].node != n) {
         need.stop[n] = misplaced_why(i, n);
       } else if (place.activity == Activity::failed || place.needs_stop) {
@@ -125,9 +125,9 @@ class Finder {
       for (std::size_t n = 0; n < nodes(); ++n) {
         if (need.stop[n] || !picture_.active(resource(i), n) || !ours(i, n)) continue;
         const bool restarts = placed_[edge.first].node.has_value();
-        need.stop[n] =
-            Why{edge.group ? "group" : "order", fmt::format("{}, which starts before it, {}", resource(edge.first).id(),
-                                                            restarts ? "is restarted" : "is stopped")};
+        need.stop[n] = Why{edge.group ? Reason::group : Reason::order,
+                           fmt::format("{}, which starts before it, {}", resource(edge.first).id(),
+                                       restarts ? "is restarted" : "is stopped")};
       }
     }
   }
@@ -154,11 +154,11 @@ class Finder {
     if (picture_.healthy(resource(i), n) && !need.stop[n]) return;
     if (picture_.held(resource(i)) == n && !need.stop[n]) return;  // it is found there, or proven not to be
     need.starts = true;
-    need.start_why = need.stop[n] ? Why{"recover", fmt::format("restart: {}", need.stop[n]->text)} : place.why;
+    need.start_why = need.stop[n] ? Why{Reason::recover, fmt::format("restart: {}", need.stop[n]->text)} : place.why;
     need.start_waits = start_obstacles(picture_, resource(i), n);
     // What this plan itself removes is no lasting obstacle.
     const bool only_steps = std::all_of(need.start_waits.begin(), need.start_waits.end(),
-                                        [](const Why& why) { return why.rule == "stop"; });
+                                        [](const Why& why) { return why.reason == Reason::stop; });
     need.comes = only_steps && !resource(i).on[n]->pending && firsts_come(i);
   }
 

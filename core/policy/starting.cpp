@@ -18,25 +18,25 @@ bool in_place(const Resource& resource, const NodeInfo& node, const ResourceOnNo
 
 void whole_cluster(const Picture& picture, const Resource& resource, std::size_t node, std::vector<Why>& out) {
   if (picture.fencing_missing && !mutant::active("M37")) out.push_back(*picture.fencing_missing);
-  if (!picture.input.unsafe.empty()) out.push_back({"unsafe", picture.input.unsafe});
-  if (picture.input.state.fork) out.push_back({"fork", *picture.input.state.fork});
+  if (!picture.input.unsafe.empty()) out.push_back({Reason::unsafe, picture.input.unsafe});
+  if (picture.input.state.fork) out.push_back({Reason::fork, *picture.input.state.fork});
   if (is_being_deleted(picture.input.state, *resource.primitive)) {
-    out.push_back({"deletion", "a pending change deletes it"});
+    out.push_back({Reason::deletion, "a pending change deletes it"});
   }
   if (picture.held_by_quorum() && !in_place(resource, picture.nodes[node], *resource.on[node])) {
-    out.push_back({"no_quorum", "no quorum: only resources that already ran on this node are started"});
+    out.push_back({Reason::no_quorum, "no quorum: only resources that already ran on this node are started"});
   }
 }
 
 void own_node(const Picture& picture, const Resource& resource, std::size_t node, std::vector<Why>& out) {
   const NodeInfo& info = picture.nodes[node];
   const ResourceOnNode& place = *resource.on[node];
-  if (!info.joined) out.push_back({"node_joining", fmt::format("{} has not joined yet", info.name)});
-  if (info.fenced_soon) out.push_back({"to_be_fenced", fmt::format("{} is going to be fenced", info.name)});
+  if (!info.joined) out.push_back({Reason::node_joining, fmt::format("{} has not joined yet", info.name)});
+  if (info.fenced_soon) out.push_back({Reason::to_be_fenced, fmt::format("{} is going to be fenced", info.name)});
   if (!place.probed || place.activity == Activity::unknown) {
-    out.push_back({"probe", fmt::format("it has not been probed on {} yet", info.name)});
+    out.push_back({Reason::probe, fmt::format("it has not been probed on {} yet", info.name)});
   } else if (picture.to_stop(resource, node) || place.stop_failed) {
-    out.push_back({"stop", fmt::format("it must be stopped on {} first", info.name)});
+    out.push_back({Reason::stop, fmt::format("it must be stopped on {} first", info.name)});
   }
 }
 
@@ -47,19 +47,19 @@ std::optional<Why> other_node(const Picture& picture, const Resource& resource, 
   const bool present = info.state->membership == Membership::present;
   if (mutant::active("M34") && place.pending && place.pending->action == Action::stop) return std::nullopt;
   if (picture.active(resource, other) || (place.pending && place.pending->action != Action::probe)) {
-    return Why{"stop", fmt::format("it must be stopped on {} first", info.name)};
+    return Why{Reason::stop, fmt::format("it must be stopped on {} first", info.name)};
   }
   if (place.may_run) {
     if (info.live)
-      return Why{"may_run", fmt::format("it may be active on {}: it is not confirmed stopped there", info.name)};
+      return Why{Reason::may_run, fmt::format("it may be active on {}: it is not confirmed stopped there", info.name)};
     return may_run_why(info);
   }
   if ((info.joined || present) && picture.unknown(resource, other)) {  // it may have run alone, in a solo of its own
-    return Why{"probe", fmt::format("it has not been probed on {} yet", info.name)};
+    return Why{Reason::probe, fmt::format("it has not been probed on {} yet", info.name)};
   }
   const bool proven = info.state->evidence && info.state->evidence->boot == info.state->incarnation.boot;
   if (present && !proven && !info.state->reported) {
-    return Why{"node_joining", fmt::format("{} is joining and has not reported its resources yet", info.name)};
+    return Why{Reason::node_joining, fmt::format("{} is joining and has not reported its resources yet", info.name)};
   }
   return std::nullopt;
 }
@@ -77,11 +77,12 @@ bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {
 
 Why may_run_why(const NodeInfo& node) {
   const bool present = node.state->membership == Membership::present;
-  return {"may_run", fmt::format("{} may still run it: {}", node.name,
-                                 present                ? "it is joining"
-                                 : node.state->evidence ? "it was left running there, not managed, when the node left"
-                                 : node.state->unclean  ? "unreachable and not confirmed to be off"
-                                                        : "its duetd is gone, but the node is still up")};
+  return {Reason::may_run,
+          fmt::format("{} may still run it: {}", node.name,
+                      present                ? "it is joining"
+                      : node.state->evidence ? "it was left running there, not managed, when the node left"
+                      : node.state->unclean  ? "unreachable and not confirmed to be off"
+                                             : "its duetd is gone, but the node is still up")};
 }
 
 std::vector<Why> start_obstacles(const Picture& picture, const Resource& resource, std::size_t node,

@@ -51,7 +51,7 @@ class Stepper {
       // Who is to be fenced may end its join: if the fencing fails, only a commit takes its cause away.
       if (!picture_.unknown(resource(i), n) || resource(i).on[n]->pending || (node.fenced_soon && node.joined))
         continue;
-      add(i, n, Action::probe, {"probe", fmt::format("its state on {} is unknown", node.name)}, {});
+      add(i, n, Action::probe, {Reason::probe, fmt::format("its state on {} is unknown", node.name)}, {});
     }
   }
 
@@ -245,7 +245,7 @@ class Stepper {
       if ((coming || edge.kind == OrderKind::optional) && !awaits_stop(edge, spot.resource)) continue;
       const bool held = out_of_hands(spot);
       if (held && (coming || edge.kind == OrderKind::optional)) continue;
-      waits.push_back({edge.group ? "group" : "order",
+      waits.push_back({edge.group ? Reason::group : Reason::order,
                        fmt::format("{} must be stopped on {} first{}", resource(spot.resource).id(),
                                    picture_.nodes[spot.node].name, held ? ", but it is unmanaged or blocked" : "")});
     }
@@ -265,7 +265,7 @@ class Stepper {
     const ClusterConfig& next = prepared->entry.config;
     if (!is_left_alone(next, cluster_options(next), resource(i).id(), picture_.nodes[n].id)) return;
     waits.push_back(
-        {"maintenance",
+        {Reason::maintenance,
          fmt::format("a pending change puts it in maintenance and may take effect when {} has joined", node->name)});
   }
 
@@ -276,7 +276,7 @@ class Stepper {
     for (std::size_t m = 0; m < nodes(); ++m) {
       if (m == n || !picture_.unknown(resource(i), m)) continue;
       waits.push_back(
-          {"probe", fmt::format("{} has not been probed on {} yet", resource(i).id(), picture_.nodes[m].name)});
+          {Reason::probe, fmt::format("{} has not been probed on {} yet", resource(i).id(), picture_.nodes[m].name)});
     }
   }
 
@@ -289,7 +289,7 @@ class Stepper {
       const bool held = std::any_of(waits.begin(), waits.end(), [](const auto& list) { return !list.empty(); });
       for (std::size_t n = 0; n < nodes(); ++n) {
         if (!held || !needs_[i].stop[n] || !waits[n].empty()) continue;
-        waits[n].push_back({"multiple_active", "all copies are stopped together"});
+        waits[n].push_back({Reason::multiple_active, "all copies are stopped together"});
       }
     }
     for (std::size_t n = 0; n < nodes(); ++n) {
@@ -301,9 +301,9 @@ class Stepper {
   [[nodiscard]] std::vector<Why> stop_waits(std::size_t i, std::size_t n) const {
     std::vector<Why> waits;
     const NodeInfo& node = picture_.nodes[n];
-    if (!node.joined) waits.push_back({"node_joining", fmt::format("{} has not joined yet", node.name)});
+    if (!node.joined) waits.push_back({Reason::node_joining, fmt::format("{} has not joined yet", node.name)});
     if (!resource(i).on[n]->probed) {
-      waits.push_back({"probe", fmt::format("it has not been probed on {} yet", node.name)});
+      waits.push_back({Reason::probe, fmt::format("it has not been probed on {} yet", node.name)});
     }
     wait_for_second_copy(i, n, waits);
     wait_for_maintenance(i, n, waits);
@@ -314,10 +314,10 @@ class Stepper {
       const bool both_stop = edge.first_action == OrderAction::stop && edge.then_action == OrderAction::stop;
       if (edge.kind == OrderKind::serialize) continue;
       if (mixed && awaits_named_start(edge, n)) {
-        waits.push_back({"order", fmt::format("{} must be started first", resource(edge.first).id())});
+        waits.push_back({Reason::order, fmt::format("{} must be started first", resource(edge.first).id())});
       }
       if (both_stop && awaits_named_stop(edge)) {
-        waits.push_back({"order", fmt::format("{} must be stopped first", resource(edge.first).id())});
+        waits.push_back({Reason::order, fmt::format("{} must be stopped first", resource(edge.first).id())});
       }
     }
     return waits;
@@ -347,8 +347,8 @@ class Stepper {
   /// Of two resources that must not share a node, the one that leaves stops before the other starts.
   void wait_for_room(std::size_t other, std::size_t n, std::vector<Why>& waits) const {
     if (!leaves(other, n)) return;
-    waits.push_back({"colocation", fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
-                                               resource(other).id(), picture_.nodes[n].name)});
+    waits.push_back({Reason::colocation, fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
+                                                     resource(other).id(), picture_.nodes[n].name)});
   }
 
   /// Who is started without the one he must be with, or where one comes whom he must not be with, is stopped again.
@@ -358,17 +358,18 @@ class Stepper {
     const bool together = edge.score.is_infinity() && !picture_.carries(other, n);
     const bool apart = edge.score.is_minus_infinity() && placed_[edge.with].node == n;
     if (doubtful_[edge.with] && (together || apart)) {
-      waits.push_back({"colocation", fmt::format("it is {}colocated with {}, which may not be able to run",
-                                                 apart ? "anti-" : "", other.id())});
+      waits.push_back({Reason::colocation, fmt::format("it is {}colocated with {}, which may not be able to run",
+                                                       apart ? "anti-" : "", other.id())});
     } else if (const NodeInfo* node = joining(); node != nullptr && together && !up(edge.with, n)) {
-      waits.push_back({"colocation", fmt::format("it is colocated with {}, which is not placed until {} has joined",
-                                                 other.id(), node->name)});
+      waits.push_back(
+          {Reason::colocation,
+           fmt::format("it is colocated with {}, which is not placed until {} has joined", other.id(), node->name)});
     }
   }
 
   void wait_for_first(const OrderEdge& edge, std::size_t n, std::vector<Why>& waits) const {
     const std::string& id = resource(edge.first).id();
-    const char* rule = edge.group ? "group" : "order";
+    Reason rule = edge.group ? Reason::group : Reason::order;
     if (edge.kind == OrderKind::serialize || edge.then_action == OrderAction::stop) return;
     if (edge.first_action == OrderAction::stop) {
       if (awaits_named_stop(edge)) waits.push_back({rule, fmt::format("{} must be stopped first", id)});
@@ -420,7 +421,8 @@ class Stepper {
   }
   static void wait(PlannedOp& step, const std::string& other) {
     step.ready = false;
-    step.waits_for.push_back({"serialize", fmt::format("{} has an operation in progress (kind=Serialize)", other)});
+    step.waits_for.push_back(
+        {Reason::serialize, fmt::format("{} has an operation in progress (kind=Serialize)", other)});
   }
 
   const Picture& picture_;

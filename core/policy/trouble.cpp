@@ -21,27 +21,28 @@ namespace {
 
 void judge_node(NodeInfo& node) {
   const NodeState& state = *node.state;
-  const auto set = [&](const char* rule, std::string text, std::string fix = {}) {
+  const auto set = [&](Reason rule, std::string text, std::string fix = {}) {
     node.obstacle = Why{rule, std::move(text)};
     node.obstacle_fix = std::move(fix);
   };
   if (state.membership == Membership::absent) {
     if (state.evidence) {
-      set("node_down", fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
+      set(Reason::node_down, fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
     } else if (state.unclean) {
-      set("node_unclean", fmt::format("{} is unreachable and not confirmed to be off", node.name),
+      set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
           fmt::format("duet stonith confirm {}", node.name));
     } else {
-      set("node_absent", fmt::format("{} is not in the cluster", node.name));
+      set(Reason::node_absent, fmt::format("{} is not in the cluster", node.name));
     }
   } else if (state.membership == Membership::present) {
-    set("node_joining", fmt::format("{} is joining: its resources are not all probed yet", node.name));
+    set(Reason::node_joining, fmt::format("{} is joining: its resources are not all probed yet", node.name));
   } else if (state.unclean) {
-    set("node_unclean", fmt::format("{} is unclean", node.name), fmt::format("duet stonith confirm {}", node.name));
+    set(Reason::node_unclean, fmt::format("{} is unclean", node.name),
+        fmt::format("duet stonith confirm {}", node.name));
   } else if (state.leaving) {
-    set("node_leaving", fmt::format("{} is leaving the cluster", node.name));
+    set(Reason::node_leaving, fmt::format("{} is leaving the cluster", node.name));
   } else if (node.options.standby) {
-    set("standby", fmt::format("{} is in standby", node.name), fmt::format("duet node unstandby {}", node.name));
+    set(Reason::standby, fmt::format("{} is in standby", node.name), fmt::format("duet node unstandby {}", node.name));
   }
 }
 
@@ -90,17 +91,17 @@ class Assessor {
     const std::string text = fmt::format("{} on {}: {}", resource.id(), node.name, what);
     demands_.push_back({node.id, node.state->incarnation.boot, cause, resource.id(), text});
     node.fenced_soon = true;
-    if (!node.obstacle || node.obstacle->rule != "to_be_fenced") {
-      node.obstacle = Why{"to_be_fenced", fmt::format("{} must be fenced: {}", node.name, text)};
+    if (!node.obstacle || node.obstacle->reason != Reason::to_be_fenced) {
+      node.obstacle = Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", node.name, text)};
       node.obstacle_fix.clear();
     }
   }
 
-  void block(Resource& resource, const char* rule, std::string text) {
+  void block(Resource& resource, Reason rule, std::string text) {
     if (!resource.blocked) resource.blocked = Why{rule, std::move(text)};
   }
 
-  void nowhere(Resource& resource, const char* rule, std::string text, std::string fix) {
+  void nowhere(Resource& resource, Reason rule, std::string text, std::string fix) {
     if (resource.nowhere) return;
     resource.nowhere = Why{rule, std::move(text)};
     resource.nowhere_fix = std::move(fix);
@@ -109,12 +110,13 @@ class Assessor {
   void failed_stop(Resource& resource, std::size_t n) {
     const NodeInfo& node = picture_.nodes[n];
     if (picture_.hands_off(resource, n)) {
-      block(resource, "stop_failed", fmt::format("its stop failed on {} and it is not managed", node.name));
+      block(resource, Reason::stop_failed, fmt::format("its stop failed on {} and it is not managed", node.name));
       return;
     }
     // Cleaned up, or the node joins anew: a probe tells first if it still runs. One that is being fenced has none.
     if (!resource.on[n]->probed) {
-      block(resource, "stop_failed", fmt::format("its stop failed on {}, and it is being probed again", node.name));
+      block(resource, Reason::stop_failed,
+            fmt::format("its stop failed on {}, and it is being probed again", node.name));
       return;
     }
     const FailureRecord* record = nullptr;
@@ -128,7 +130,7 @@ class Assessor {
     if (obstacle.empty()) {
       fence(n, CauseKind::stop_failed, resource, record);
     } else {
-      block(resource, "stop_failed",
+      block(resource, Reason::stop_failed,
             fmt::format("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
                         "cleanup {}'",
                         node.name, obstacle, resource.id()));
@@ -146,14 +148,14 @@ class Assessor {
     if (stop != place.failures.end() && !place.stop_failed && place.activity == Activity::failed &&
         stop->last.status == OpStatus::not_installed) {
       return block(
-          resource, "not_executed",
+          resource, Reason::not_executed,
           fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
     }
     if (place.caused_fencing) {
       // It was not started there, so this is a probe. Its stop would fail as before, and would take the copy that
       // serves on the other node down with it.
       if (place.activity != Activity::failed) return;
-      return block(resource, "caused_fencing",
+      return block(resource, Reason::caused_fencing,
                    fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then '{}'",
                                describe(place.failures.back(), node.name), node.name, cleanup));
     }
@@ -175,19 +177,19 @@ class Assessor {
           break;
         case OnFail::standby:
           if (!node.obstacle) {
-            node.obstacle = Why{"standby_on_fail", fmt::format("{} is in standby (on-fail) because of {}: {}",
-                                                               node.name, resource.id(), what)};
+            node.obstacle = Why{Reason::standby_on_fail, fmt::format("{} is in standby (on-fail) because of {}: {}",
+                                                                     node.name, resource.id(), what)};
             node.obstacle_fix = cleanup;
           }
           break;
         case OnFail::stop:
-          nowhere(resource, "on_fail_stop",
+          nowhere(resource, Reason::on_fail_stop,
                   unable.empty() ? fmt::format("{} (on-fail=stop)", what)
                                  : fmt::format("{} (on-fail=fence, but {})", what, unable),
                   cleanup);
           break;
         case OnFail::block:
-          block(resource, "on_fail_block", fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
+          block(resource, Reason::on_fail_block, fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
           break;
         case OnFail::ignore:
         case OnFail::restart:
@@ -213,18 +215,19 @@ class Assessor {
   void switches(Resource& resource) {
     const std::string& id = resource.id();
     if (picture_.options.stop_all_resources) {
-      nowhere(resource, "stop_all", "stop-all-resources is set", "duet property set stop-all-resources=false");
+      nowhere(resource, Reason::stop_all, "stop-all-resources is set", "duet property set stop-all-resources=false");
     }
     if (resource.options.stopped) {
       const bool by_group = resource.group != nullptr && is_disabled(*resource.group);
       const std::string& who = by_group ? resource.group->id : id;
-      nowhere(resource, "disabled", fmt::format("{} is disabled", who), fmt::format("duet resource enable {}", who));
+      nowhere(resource, Reason::disabled, fmt::format("{} is disabled", who),
+              fmt::format("duet resource enable {}", who));
     }
     if (resource.state->fatal) {
-      nowhere(resource, "fatal", fatal_text(resource), fmt::format("duet resource cleanup {}", id));
+      nowhere(resource, Reason::fatal, fatal_text(resource), fmt::format("duet resource cleanup {}", id));
     }
     if (!picture_.input.quorate && picture_.options.no_quorum_policy == NoQuorumPolicy::stop) {
-      nowhere(resource, "no_quorum", "no quorum, and no-quorum-policy is stop", {});
+      nowhere(resource, Reason::no_quorum, "no quorum, and no-quorum-policy is stop", {});
     }
   }
 
@@ -233,7 +236,7 @@ class Assessor {
     if (resource.options.multiple_active != MultipleActive::block || resource.options.stopped) return;
     std::size_t copies = 0;
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) copies += picture_.active(resource, n) ? 1U : 0U;
-    if (copies > 1) block(resource, "multiple_active", "it is active on two nodes, and multiple-active is block");
+    if (copies > 1) block(resource, Reason::multiple_active, "it is active on two nodes, and multiple-active is block");
     if (copies == 1 && !resource.nowhere) second_copy_in_doubt(resource);
   }
 
@@ -248,7 +251,7 @@ class Assessor {
       if (expected && resource.on[n]->may_run && resource.on[n]->activity == Activity::unknown) away = n;
     }
     if (!away) return;
-    block(resource, "second_copy",
+    block(resource, Reason::second_copy,
           fmt::format(
               "multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
               picture_.nodes[*away].name));

@@ -29,26 +29,27 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   if (!place.hard_ban && place.failures.empty()) return;
   const std::string& name = picture.nodes[node].name;
   const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
-  if (place.hard_ban) forbid(verdict, {"hard_failure", last_failure(place, name)}, cleanup);
+  if (place.hard_ban) forbid(verdict, {Reason::hard_failure, last_failure(place, name)}, cleanup);
   const std::int32_t threshold = resource.options.migration_threshold;
   const std::int32_t count = place.fail_count();
   if (threshold > 0 && count >= threshold) {
     const FailureRecord* start = failure_with(place, Action::start);
     if (start != nullptr && start->count >= Score::infinite) {
       forbid(verdict,
-             {"start_failed", describe(*start, name) + " (start-failure-is-fatal: no retry until a cleanup or expiry)"},
+             {Reason::start_failed,
+              describe(*start, name) + " (start-failure-is-fatal: no retry until a cleanup or expiry)"},
              cleanup);
     } else {
       forbid(verdict,
-             {"migration_threshold", fmt::format("it failed {} times on {}, migration-threshold is {}",
-                                                 Score{count}.text(), name, Score{threshold}.text())},
+             {Reason::migration_threshold, fmt::format("it failed {} times on {}, migration-threshold is {}",
+                                                       Score{count}.text(), name, Score{threshold}.text())},
              cleanup);
     }
   }
   const bool banned = !place.failures.empty() && !picture.hands_off(resource, node) &&
                       worst_on_fail(picture.input.config, *resource.primitive, place) == OnFail::ban;
   if (banned) {
-    forbid(verdict, {"on_fail_ban", last_failure(place, name) + " (on-fail=ban)"}, cleanup);
+    forbid(verdict, {Reason::on_fail_ban, last_failure(place, name) + " (on-fail=ban)"}, cleanup);
   }
 }
 
@@ -58,14 +59,15 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
   const std::string& name = picture.nodes[node].name;
   const auto cleanup = [&] { return fmt::format("duet resource cleanup {}", resource.id()); };
   if (place.unavailable) {
-    forbid(verdict, {"unavailable", describe({Action::probe, Duration{0}, 0, *place.unavailable}, name)}, cleanup());
+    forbid(verdict, {Reason::unavailable, describe({Action::probe, Duration{0}, 0, *place.unavailable}, name)},
+           cleanup());
   }
   if (place.caused_fencing) {
-    forbid(verdict, {"caused_fencing", fmt::format("{} was fenced because of this resource", name)}, cleanup());
+    forbid(verdict, {Reason::caused_fencing, fmt::format("{} was fenced because of this resource", name)}, cleanup());
   }
   if (should_leave_crash_loop(picture, resource, node)) {
     forbid(verdict,
-           {"crash_loop",
+           {Reason::crash_loop,
             fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
            cleanup());
   }
@@ -91,7 +93,7 @@ void locations(const Picture& picture, const Resource& resource, std::size_t nod
     named = true;
     if (constraint->score.is_minus_infinity()) {
       forbid(verdict,
-             {"location",
+             {Reason::location,
               fmt::format("constraint {} keeps {} away from {}", constraint->id, constraint->resource, info.name)},
              end_of_constraint(*constraint, info.name));
     } else if (counts_here(resource, *constraint)) {
@@ -99,7 +101,7 @@ void locations(const Picture& picture, const Resource& resource, std::size_t nod
     }
   }
   if (!picture.options.symmetric_cluster && !named) {
-    forbid(verdict, {"opt_in", fmt::format("symmetric-cluster is false and no constraint allows {}", info.name)},
+    forbid(verdict, {Reason::opt_in, fmt::format("symmetric-cluster is false and no constraint allows {}", info.name)},
            fmt::format("duet constraint location {} prefers {}=0", resource.id(), info.name));
   }
 }
@@ -126,7 +128,8 @@ NodeVerdict own_verdict(const Picture& picture, const Resource& resource, std::s
   if (info.maintenance && !picture.active(resource, node)) {
     const bool cluster = picture.options.maintenance_mode;
     forbid(verdict,
-           {"maintenance", cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
+           {Reason::maintenance,
+            cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
   failures(picture, resource, node, verdict);

@@ -313,24 +313,26 @@ std::string print_plan(const PolicyCase& input) {
   std::string out;
   for (const Primitive& primitive : config.primitives) {
     const PlacementDecision& decision = plan.placement.at(primitive.id);
-    out += fmt::format("place {} {} ({}) {}\n", primitive.id, name_of(config, decision.node), decision.why.rule,
-                       decision.why.text);
+    out += fmt::format("place {} {} ({}) {}\n", primitive.id, name_of(config, decision.node),
+                       to_string(decision.why.reason), decision.why.text);
     for (const auto& [node, verdict] : decision.verdicts) {
       for (std::size_t i = 0; i < verdict.why.size(); ++i) {
-        out += fmt::format("  not {} ({}) {}\n", config.node_name(node), verdict.why[i].rule, verdict.why[i].text);
+        out += fmt::format("  not {} ({}) {}\n", config.node_name(node), to_string(verdict.why[i].reason),
+                           verdict.why[i].text);
       }
       for (const std::string& fix : verdict.fix) out += fmt::format("  fix {}\n", fix);
     }
   }
-  for (const auto& [id, why] : plan.blocked) out += fmt::format("blocked {} ({}) {}\n", id, why.rule, why.text);
+  for (const auto& [id, why] : plan.blocked)
+    out += fmt::format("blocked {} ({}) {}\n", id, to_string(why.reason), why.text);
   for (const FenceDemand& demand : plan.fences) {
     out += fmt::format("fence {} {} for {}: {}\n", config.node_name(demand.target), to_string(demand.cause),
                        demand.resource, demand.why);
   }
   for (const PlannedOp& step : plan.operations) {
     out += fmt::format("{} {} {} {} ({}) {}\n", step.ready ? "now " : "wait", to_string(step.action), step.resource,
-                       config.node_name(step.node), step.why.rule, step.why.text);
-    for (const Why& why : step.waits_for) out += fmt::format("  for ({}) {}\n", why.rule, why.text);
+                       config.node_name(step.node), to_string(step.why.reason), step.why.text);
+    for (const Why& why : step.waits_for) out += fmt::format("  for ({}) {}\n", to_string(why.reason), why.text);
   }
   if (input.run) print_forecast(input, out);
   return out;

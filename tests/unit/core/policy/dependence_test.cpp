@@ -15,8 +15,8 @@ TEST_CASE("dependence: goes through orders and colocations to the end", "[policy
   const Plan plan = scene.plan();
   for (const auto* id : {"A", "B", "C", "D"}) CHECK_FALSE(plan.placement.at(id).node);
   CHECK(plan.placement.at("E").node);
-  CHECK(plan.placement.at("B").why.rule == "order");
-  CHECK(plan.placement.at("C").why.rule == "colocation");
+  CHECK(plan.placement.at("B").why.reason == Reason::order);
+  CHECK(plan.placement.at("C").why.reason == Reason::colocation);
 }
 
 TEST_CASE("dependence: what comes after one that finds no node keeps nobody from a node", "[policy][L7]") {
@@ -27,7 +27,7 @@ TEST_CASE("dependence: what comes after one that finds no node keeps nobody from
     CAPTURE(why_not);
     const Plan plan = Scene{rest + why_not}.plan();
     CHECK_FALSE(plan.placement.at("A").node);
-    CHECK(plan.placement.at("B").why.rule == "order");
+    CHECK(plan.placement.at("B").why.reason == Reason::order);
     CHECK(plan.placement.at("C").node == NodeId{4});
     CHECK(plan.operations.empty());
   }

@@ -14,7 +14,7 @@ std::string winner(const Scene& scene) {
   const auto other = favoured(scene.input.config, scene.input.state, NodeId{4}, NodeId{1});
   CHECK(one.node == other.node);
   CHECK(one.why == other.why);
-  return one.why.rule + " " + scene.input.config.node_name(one.node);
+  return std::string{to_string(one.why.reason)} + " " + scene.input.config.node_name(one.node);
 }
 
 }  // namespace

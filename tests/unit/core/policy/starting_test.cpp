@@ -15,7 +15,7 @@ std::vector<std::string> obstacles(const std::string& text, std::optional<std::s
   static_cast<void>(policy::assess(scene.picture));
   std::vector<std::string> rules;
   for (const Why& why : policy::start_obstacles(scene.picture, scene.resource("R"), 0, leaving))
-    rules.push_back(why.rule);
+    rules.push_back(std::string{to_string(why.reason)});
   return rules;
 }
 

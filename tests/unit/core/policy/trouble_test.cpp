@@ -37,7 +37,7 @@ TEST_CASE("trouble: no fencing where none may be, then the resource is blocked",
   CHECK(policy::assess(scene.picture).empty());
   CHECK_FALSE(scene.picture.nodes[0].fenced_soon);
   REQUIRE(scene.resource("R").blocked);
-  CHECK(scene.resource("R").blocked->rule == "stop_failed");
+  CHECK(scene.resource("R").blocked->reason == Reason::stop_failed);
 }
 
 TEST_CASE("trouble: what a node that is away has left behind demands nothing", "[policy]") {

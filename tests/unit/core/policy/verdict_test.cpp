@@ -48,7 +48,7 @@ TEST_CASE("verdict: each obstacle has its rule and its way out", "[policy]") {
   CHECK_FALSE(result.allowed);
   CHECK(result.score.is_minus_infinity());
   REQUIRE(result.why.size() == 1);
-  CHECK(result.why[0].rule == row.rule);
+  CHECK(std::string{to_string(result.why[0].reason)} == row.rule);
   CHECK_FALSE(result.why[0].text.empty());
   if (*row.fix == '\0') {
     CHECK(result.fix.empty());

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// The reasons that the policy gives for a decision.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace duet {
+
+enum class Reason : std::uint8_t {
+  // The state of a node.
+  node_down,
+  node_unclean,
+  node_absent,  ///< it is not in the cluster, and is not known to be down
+  node_joining,
+  node_leaving,
+  standby,
+  standby_on_fail,
+  to_be_fenced,
+  maintenance,  ///< of the cluster or the node, or by a pending change
+  // A resource must not run on a node.
+  location,
+  opt_in,  ///< symmetric-cluster is false
+  hard_failure,
+  start_failed,
+  migration_threshold,
+  on_fail_ban,
+  unavailable,  ///< a probe found its software missing
+  caused_fencing,
+  crash_loop,
+  // A resource must run nowhere.
+  disabled,
+  stop_all,
+  fatal,  ///< an operation failed with 6, or multiple-active=stop_only
+  on_fail_stop,
+  no_quorum,
+  no_node,
+  // A resource is left to the administrator.
+  unmanaged,
+  stop_failed,
+  not_executed,  ///< its stop could not be run
+  on_fail_block,
+  multiple_active,
+  second_copy,  ///< it may be active on a node that has not joined, too
+  // Why a node was chosen.
+  moved,
+  only_node,
+  score,
+  active,   ///< it is there, and no node is better
+  company,  ///< no colocated resource has to move
+  balance,
+  lowest_id,
+  stays_for_now,  ///< it would move, but could not start at once
+  held,           ///< it is on a node that is joining
+  priority,       ///< of the preferred survivor
+  // Why an operation is needed, or waits.
+  probe,
+  recover,
+  changed,  ///< its parameters were changed
+  stop,     ///< it must be stopped first
+  may_run,  ///< it is not confirmed to be stopped on the other node (S1)
+  no_fencing,
+  unsafe,  ///< corosync is configured unsafely
+  fork,
+  deletion,
+  // Another resource.
+  group,
+  order,
+  colocation,
+  serialize,
+};
+
+/// The enumerator's name. Programs rely on these words, so none is ever renamed.
+[[nodiscard]] std::string_view to_string(Reason reason);
+
+}  // namespace duet
