@@ -10,11 +10,11 @@ namespace duet::policy {
 
 /// Per resource: it cannot run on any node, whatever is placed where; because of itself, or because of what it comes
 /// after or must be with. Only the verdicts of `placed` are read, as own_verdict() made them.
-[[nodiscard]] std::vector<bool> cannot_run(const Picture& picture, const std::vector<Placed>& placed);
+[[nodiscard]] std::vector<bool> cannot_run(const Assessment& facts, const Placement& placed);
 
 /// Takes the node from every resource whose mandatory order, group or colocation INFINITY cannot be met, until nothing
 /// changes any more. What people have taken out of our hands (unmanaged, blocked) takes down nothing that runs. Returns
 /// those that have lost their node.
-[[nodiscard]] std::vector<std::size_t> spread_nowhere(const Picture& picture, std::vector<Placed>& placed);
+[[nodiscard]] std::vector<std::size_t> spread_nowhere(const Assessment& facts, Placement& placed);
 
 }  // namespace duet::policy

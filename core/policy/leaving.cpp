@@ -5,8 +5,7 @@
 #include <algorithm>
 
 #include "core/model/options.hpp"
-#include "core/policy/picture.hpp"
-#include "core/policy/trouble.hpp"
+#include "core/policy/assessment.hpp"
 
 namespace duet {
 
@@ -14,27 +13,25 @@ namespace {
 
 using policy::OrderEdge;
 using policy::Picture;
-using policy::Resource;
 
 /// It is up there and stays so.
-bool stays(const Picture& picture, const Resource& resource, std::size_t n) {
-  const ResourceOnNode& place = *resource.on[n];
-  const bool up = picture.to_stop(resource, n) || (picture.nodes[n].live && place.may_run);
-  return up && !place.stop_failed && (picture.hands_off(resource, n) || resource.blocked);
+bool stays(const policy::Copy& copy) {
+  const bool up = copy.occupies() || (copy.presence != policy::Presence::unreported && copy.state->may_run);
+  return up && !copy.state->stop_failed && copy.is_manual();
 }
 
 }  // namespace
 
 std::vector<ObjectId> left_running(const PolicyInput& input, NodeId node) {
-  Picture picture{input};
-  static_cast<void>(policy::assess(picture));
+  const Picture picture{input};
+  const policy::Assessment facts = policy::assess(picture);
   const auto leaver = picture.node_index(node);
   if (!leaver) return {};
   // Per resource and node: it stays there, or something that comes after it does.
   std::vector<std::vector<bool>> held(picture.resources.size(), std::vector<bool>(picture.nodes.size(), false));
   for (auto it = picture.start_order.rbegin(); it != picture.start_order.rend(); ++it) {
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
-      held[*it][n] = stays(picture, picture.resources[*it], n);
+      held[*it][n] = stays(facts.at(*it, n));
       for (const std::size_t index : picture.resources[*it].after) {
         const OrderEdge& edge = picture.orders[index];
         for (std::size_t m = 0; edge.pulls_down() && m < picture.nodes.size(); ++m) {

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/mutant.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet::policy {
@@ -224,62 +223,6 @@ void Picture::sort_by_orders() {
   for (std::size_t i = 0; i < resources.size(); ++i) {
     if (!done[i]) start_order.push_back(i);
   }
-}
-
-bool Picture::active(const Resource& resource, std::size_t node) const {
-  if (!nodes[node].live) return false;
-  const Activity activity = resource.on[node]->activity;
-  return activity == Activity::running || activity == Activity::failed;
-}
-
-bool Picture::to_stop(const Resource& resource, std::size_t node) const {
-  return active(resource, node) || (nodes[node].live && resource.on[node]->needs_stop);
-}
-
-bool Picture::healthy(const Resource& resource, std::size_t node) const {
-  const ResourceOnNode& place = *resource.on[node];
-  return nodes[node].live && place.activity == Activity::running && !place.needs_stop && !place.stop_failed &&
-         !(place.pending && place.pending->action == Action::stop);
-}
-
-bool Picture::hands_off(const Resource& resource, std::size_t node) const {
-  return (resource.unmanaged || nodes[node].maintenance) && !mutant::active("M24");
-}
-
-bool Picture::carries(const Resource& resource, std::size_t node) const {
-  const ResourceOnNode& place = *resource.on[node];
-  const bool left_alone = hands_off(resource, node) && nodes[node].live && place.activity == Activity::running &&
-                          !place.stop_failed && !place.pending;
-  return healthy(resource, node) || left_alone;
-}
-
-bool Picture::unknown(const Resource& resource, std::size_t node) const {
-  return nodes[node].live && (!resource.on[node]->probed || resource.on[node]->activity == Activity::unknown);
-}
-
-bool Picture::starting(const Resource& resource, std::size_t node) const {
-  const auto& pending = resource.on[node]->pending;
-  return nodes[node].live && pending && pending->action == Action::start;
-}
-
-bool Picture::current(const Resource& resource, std::size_t node) const {
-  if (to_stop(resource, node) || starting(resource, node)) return true;
-  for (std::size_t other = 0; other < nodes.size(); ++other) {
-    if (to_stop(resource, other) || starting(resource, other)) return false;
-  }
-  return resource.state->last_node == nodes[node].id;
-}
-
-std::optional<std::size_t> Picture::held(const Resource& resource) const {
-  std::optional<std::size_t> holder;
-  for (std::size_t n = 0; n < nodes.size(); ++n) {
-    if (nodes[n].joined) {
-      if (to_stop(resource, n) || starting(resource, n)) return std::nullopt;
-    } else if (active(resource, n) || (resource.on[n]->may_run && current(resource, n))) {
-      holder = n;
-    }
-  }
-  return holder;
 }
 
 std::optional<std::size_t> Picture::node_index(NodeId id) const {

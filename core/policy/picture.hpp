@@ -20,11 +20,8 @@ struct NodeInfo {
   NodeOptions options;
   const NodeState* state = nullptr;  ///< never null
   bool joined = false;
-  bool live = false;            ///< joined, or present with its report: what it runs is known
-  bool fenced_soon = false;     ///< a fencing is demanded: no operation there, what it runs ends with it
-  bool maintenance = false;     ///< of the node or the cluster
-  std::optional<Why> obstacle;  ///< why nothing may be placed here
-  std::string obstacle_fix;     ///< command that ends it, may be empty
+  bool live = false;         ///< joined, or present with its report: what it runs is known
+  bool maintenance = false;  ///< of the node or the cluster
 };
 
 /// One side of an order between two primitives: groups are resolved to members.
@@ -70,14 +67,8 @@ struct Resource {
   std::vector<std::size_t> before;     ///< order edges in which it is `then`
   std::vector<std::size_t> after;      ///< order edges in which it is `first`
   std::vector<std::size_t> apart;      ///< resources with which it must not share a node, whichever of them follows
-  bool leaves_crash_loop = true;       ///< false: it can run nowhere else, so it stays where it keeps failing
   bool unmanaged = false;              ///< everywhere: is-managed, maintenance of resource or cluster
-  std::optional<Why> nowhere;          ///< must not run on any node
-  std::string nowhere_fix;
-  std::optional<Why> blocked;  ///< no operation until people act
   [[nodiscard]] const ObjectId& id() const { return primitive->id; }
-  /// Wherever it is, it is neither started nor stopped.
-  [[nodiscard]] bool people_decide() const { return blocked || unmanaged; }
 };
 
 /// What is placed together: a group, or a primitive of no group.
@@ -100,24 +91,6 @@ class Picture {
   std::vector<std::size_t> start_order;  ///< resources so that `first` comes before `then`
   std::optional<Why> fencing_missing;    ///< S18: why nothing may be started
 
-  /// Running or possibly running there, as far as a node that reports knows.
-  [[nodiscard]] bool active(const Resource& resource, std::size_t node) const;
-  /// Active, or must be stopped although it was seen stopped.
-  [[nodiscard]] bool to_stop(const Resource& resource, std::size_t node) const;
-  /// Running there, healthy.
-  [[nodiscard]] bool healthy(const Resource& resource, std::size_t node) const;
-  /// No start or stop of it on this node: unmanaged, or the node is in maintenance.
-  [[nodiscard]] bool hands_off(const Resource& resource, std::size_t node) const;
-  /// What needs it may run: it is healthy, or it runs and nobody is going to restart it, whatever it was started with.
-  [[nodiscard]] bool carries(const Resource& resource, std::size_t node) const;
-  /// Nothing is known yet on a node that reports: no probe has ended.
-  [[nodiscard]] bool unknown(const Resource& resource, std::size_t node) const;
-  /// The node where it is active, being started, or (if nowhere) was last. For stickiness and ties.
-  [[nodiscard]] bool current(const Resource& resource, std::size_t node) const;
-  /// The node that is not joined and holds it: seen running there, or it was there last and may still run. Until a
-  /// probe or evidence says otherwise it counts as being there: no other node may start it, so nothing else makes room
-  /// for it or is restarted because of it. Nullopt if a joined node runs or starts it.
-  [[nodiscard]] std::optional<std::size_t> held(const Resource& resource) const;
   [[nodiscard]] std::optional<std::size_t> node_index(NodeId id) const;
   /// Without quorum, and the policy for that is not to go on: no start, no voluntary move.
   [[nodiscard]] bool held_by_quorum() const;
@@ -130,8 +103,6 @@ class Picture {
   void add_order(std::string_view first_id, std::string_view then_id, OrderEdge edge);
   void add_colocations();
   void sort_by_orders();
-  /// A start of it is under way there.
-  [[nodiscard]] bool starting(const Resource& resource, std::size_t node) const;
   [[nodiscard]] std::vector<std::size_t> members(std::string_view id) const;
 
   std::map<std::string_view, std::size_t> index_;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Where each resource should be, and why (cluster-semantics 7). Pure function of the picture.
+// Stage 2 of a decision: where each resource should be, and why (cluster-semantics 7).
 #pragma once
 
 #include <optional>
 #include <vector>
 
-#include "core/policy/picture.hpp"
+#include "core/policy/assessment.hpp"
 
 namespace duet::policy {
 
@@ -16,6 +16,8 @@ struct Placed {
 };
 
 /// One entry for each resource of the picture.
-[[nodiscard]] std::vector<Placed> place_all(const Picture& picture);
+using Placement = std::vector<Placed>;
+
+[[nodiscard]] Placement place_all(const Assessment& facts);
 
 }  // namespace duet::policy

@@ -1,51 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
-// Troubles, then places, then steps.
+// The stages of a decision. Each reads the results of the earlier ones and changes none of them.
 #include "core/policy/plan.hpp"
 
 #include <algorithm>
 
-#include "core/policy/placement.hpp"
-#include "core/policy/steps.hpp"
+#include "core/policy/action_graph.hpp"
 #include "core/policy/trouble.hpp"
-#include "core/policy/verdict.hpp"
 
 namespace duet {
 
-namespace {
-
-/// A crash loop bans a resource from a node only if it then runs elsewhere: restarts with a delay are better than none.
-std::vector<policy::Placed> place_with_crash_loops(policy::Picture& picture) {
-  for (;;) {
-    std::vector<policy::Placed> placed = policy::place_all(picture);
-    bool again = false;
-    for (std::size_t i = 0; i < placed.size(); ++i) {
-      for (std::size_t n = 0; n < picture.nodes.size() && !placed[i].node; ++n) {
-        if (!policy::should_leave_crash_loop(picture, picture.resources[i], n)) continue;
-        picture.resources[i].leaves_crash_loop = false;
-        again = true;
-      }
-    }
-    if (!again) return placed;
-  }
-}
-
-}  // namespace
-
 Plan make_plan(const PolicyInput& input) {
-  policy::Picture picture{input};
+  const policy::Picture picture{input};
+  const policy::Assessment facts = policy::assess(picture);
+  policy::Placement placed = policy::place_all(facts);
+  const std::vector<policy::Need> needs = policy::find_needs(facts, placed);
   Plan plan;
-  plan.fences = policy::assess(picture);
-  std::vector<policy::Placed> placed = place_with_crash_loops(picture);
-  plan.operations = policy::plan_operations(picture, placed);
+  plan.fences = facts.fences;
+  plan.operations = policy::operations_of(picture, policy::build_graph(facts, placed, needs));
   for (std::size_t i = 0; i < placed.size(); ++i) {
-    const policy::Resource& resource = picture.resources[i];
-    PlacementDecision& decision = plan.placement[resource.id()];
+    const ObjectId& id = picture.resources[i].id();
+    PlacementDecision& decision = plan.placement[id];
     if (placed[i].node) decision.node = picture.nodes[*placed[i].node].id;
     decision.why = std::move(placed[i].why);
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
       decision.verdicts.emplace(picture.nodes[n].id, std::move(placed[i].verdicts[n]));
     }
-    if (resource.blocked) plan.blocked.emplace(resource.id(), *resource.blocked);
+    if (const auto& blocked = facts.resources[i].blocked) plan.blocked.emplace(id, *blocked);
   }
   return plan;
 }
@@ -54,16 +34,17 @@ std::vector<FenceDemand> fence_demands(const PolicyInput& input) {
   const auto has_failed = [](const auto& place) { return place.second.stop_failed || !place.second.failures.empty(); };
   const auto anywhere = [&](const auto& resource) { return std::ranges::any_of(resource.second.on, has_failed); };
   if (std::ranges::none_of(input.state.resources, anywhere)) return {};
-  policy::Picture picture{input};
-  return policy::assess(picture);
+  const policy::Picture picture{input};
+  return policy::assess(picture).fences;
 }
 
 std::vector<ObjectId> causes_of_fencing(const PolicyInput& input, NodeId node) {
   const policy::Picture picture{input};
+  const policy::Assessment facts = policy::assess(picture);
   const auto n = picture.node_index(node);
   std::vector<ObjectId> causes;
-  for (const policy::Resource& resource : picture.resources) {
-    if (n && policy::calls_for_fencing(picture, resource, *n)) causes.push_back(resource.id());
+  for (std::size_t i = 0; n && i < picture.resources.size(); ++i) {
+    if (policy::calls_for_fencing(facts, i, *n)) causes.push_back(picture.resources[i].id());
   }
   return causes;
 }

@@ -16,14 +16,10 @@ namespace duet::policy {
 
 namespace {
 
-bool pending_is(const ResourceOnNode& place, Action action) {
-  return place.pending && place.pending->action == action;
-}
-
 class Finder {
  public:
-  Finder(const Picture& picture, const std::vector<Placed>& placed)
-      : picture_{picture}, placed_{placed}, needs_(picture.resources.size()) {}
+  Finder(const Assessment& facts, const Placement& placed)
+      : facts_{facts}, picture_{facts.picture}, placed_{placed}, needs_(placed.size()) {}
 
   std::vector<Need> run() {
     for (const std::size_t i : picture_.start_order) {
@@ -41,16 +37,14 @@ class Finder {
   [[nodiscard]] const Resource& resource(std::size_t i) const { return picture_.resources[i]; }
 
   /// Stops there are ours to order. On a node that will be fenced they are implied, and never attempted.
-  [[nodiscard]] bool ours(std::size_t i, std::size_t n) const {
-    return !picture_.hands_off(resource(i), n) && !resource(i).blocked && !picture_.nodes[n].fenced_soon;
-  }
+  [[nodiscard]] bool ours(std::size_t i, std::size_t n) const { return facts_.at(i, n).control == Control::managed; }
 
   /// One copy cannot be stopped, and is left; another one can, and does not wait for it.
   [[nodiscard]] bool one_is_held(std::size_t i) const {
     bool held = false;
     bool free = false;
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (picture_.active(resource(i), n)) (is_held(i, n) ? held : free) = true;
+      if (facts_.at(i, n).is_active()) (is_held(i, n) ? held : free) = true;
     }
     return held && free;
   }
@@ -64,7 +58,7 @@ class Finder {
       for (const std::size_t index : resource(i).after) {
         const OrderEdge& edge = picture_.orders[index];
         for (std::size_t m = 0; edge.pulls_down() && m < nodes(); ++m) {
-          if ((m != n && edge.group) || !picture_.active(resource(edge.then), m)) continue;
+          if ((m != n && edge.group) || !facts_.at(edge.then, m).is_active()) continue;
           if (!ours(edge.then, m)) return true;
           if (seen.insert({edge.then, m}).second) open.emplace_back(edge.then, m);
         }
@@ -96,7 +90,7 @@ class Finder {
     std::size_t copies = 0;
     bool all_ours = true;
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (!picture_.active(resource(i), n)) continue;
+      if (!facts_.at(i, n).is_active()) continue;
       ++copies;
       all_ours = all_ours && ours(i, n);
     }
@@ -104,7 +98,7 @@ class Finder {
     const bool keep_expected = rule == MultipleActive::stop_unexpected;
     need.all_at_once = copies > 1 && all_ours && !keep_expected && rule != MultipleActive::block && !one_is_held(i);
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (!picture_.to_stop(resource(i), n) || !ours(i, n)) continue;
+      if (!facts_.at(i, n).occupies() || !ours(i, n)) continue;
       const ResourceOnNode& place = *resource(i).on[n];
       if (need.all_at_once) {
         need.stop[n] = Why{Reason::multiple_active, "it is active on more than one node"};
@@ -120,10 +114,11 @@ class Finder {
     Need& need = needs_[i];
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
-      if (!edge.pulls_down() || !(needs_[edge.first].goes_down() || stopping(edge.first))) continue;
-      need.below_goes_down = need.below_goes_down || !active_somewhere(i);
+      if (!edge.pulls_down() || !(needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop)))
+        continue;
+      need.below_goes_down = need.below_goes_down || !facts_.resources[i].is_active;
       for (std::size_t n = 0; n < nodes(); ++n) {
-        if (need.stop[n] || !picture_.active(resource(i), n) || !ours(i, n)) continue;
+        if (need.stop[n] || !facts_.at(i, n).is_active() || !ours(i, n)) continue;
         const bool restarts = placed_[edge.first].node.has_value();
         need.stop[n] = Why{edge.group ? Reason::group : Reason::order,
                            fmt::format("{}, which starts before it, {}", resource(edge.first).id(),
@@ -132,30 +127,16 @@ class Finder {
     }
   }
 
-  [[nodiscard]] bool active_somewhere(std::size_t i) const {
-    for (std::size_t n = 0; n < nodes(); ++n) {
-      if (picture_.active(resource(i), n)) return true;
-    }
-    return false;
-  }
-
-  [[nodiscard]] bool stopping(std::size_t i) const {
-    for (std::size_t n = 0; n < nodes(); ++n) {
-      if (picture_.nodes[n].live && pending_is(*resource(i).on[n], Action::stop)) return true;
-    }
-    return false;
-  }
-
   void start(std::size_t i) {
     Need& need = needs_[i];
     const Placed& place = placed_[i];
     if (!place.node || !ours(i, *place.node)) return;
     const std::size_t n = *place.node;
-    if (picture_.healthy(resource(i), n) && !need.stop[n]) return;
-    if (picture_.held(resource(i)) == n && !need.stop[n]) return;  // it is found there, or proven not to be
+    if (facts_.at(i, n).presence == Presence::running && !need.stop[n]) return;
+    if (facts_.resources[i].holder == n && !need.stop[n]) return;  // it is found there, or proven not to be
     need.starts = true;
     need.start_why = need.stop[n] ? Why{Reason::recover, fmt::format("restart: {}", need.stop[n]->text)} : place.why;
-    need.start_waits = start_obstacles(picture_, resource(i), n);
+    need.start_waits = start_obstacles(facts_, i, n);
     // What this plan itself removes is no lasting obstacle.
     const bool only_steps = std::all_of(need.start_waits.begin(), need.start_waits.end(),
                                         [](const Why& why) { return why.reason == Reason::stop; });
@@ -171,7 +152,7 @@ class Finder {
 
   [[nodiscard]] bool is_founded(std::size_t i) const {
     const auto node = placed_[i].node;
-    if (!node || needs_[i].stop[*node] || !picture_.carries(resource(i), *node)) return false;
+    if (!node || needs_[i].stop[*node] || !facts_.at(i, *node).serves) return false;
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
       const bool torn = edge.group && placed_[edge.first].node != node;  // by hand, where nobody manages it
@@ -179,8 +160,9 @@ class Finder {
     });
   }
 
+  const Assessment& facts_;
   const Picture& picture_;
-  const std::vector<Placed>& placed_;
+  const Placement& placed_;
   std::vector<Need> needs_;
 };
 
@@ -191,8 +173,8 @@ bool Need::goes_down() const {
   return stops || comes || below_goes_down;
 }
 
-std::vector<Need> find_needs(const Picture& picture, const std::vector<Placed>& placed) {
-  return Finder{picture, placed}.run();
+std::vector<Need> find_needs(const Assessment& facts, const Placement& placed) {
+  return Finder{facts, placed}.run();
 }
 
 }  // namespace duet::policy

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which copies must be stopped: wrong place, failed, active twice, or because something they depend on goes down.
+// Stage 3 of a decision: which resources must start, and which copies must stop because they are in the wrong place,
+// have failed, are active twice, or depend on something that goes down.
 #pragma once
 
 #include <optional>
@@ -23,6 +24,6 @@ struct Need {
   [[nodiscard]] bool goes_down() const;
 };
 
-[[nodiscard]] std::vector<Need> find_needs(const Picture& picture, const std::vector<Placed>& placed);
+[[nodiscard]] std::vector<Need> find_needs(const Assessment& facts, const Placement& placed);
 
 }  // namespace duet::policy

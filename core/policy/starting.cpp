@@ -11,60 +11,110 @@ namespace duet::policy {
 
 namespace {
 
-/// S6(ii): without quorum only a restart in place of what was nowhere else.
-bool in_place(const Resource& resource, const NodeInfo& node, const ResourceOnNode& place) {
-  return place.may_run.has_value() || resource.state->last_node == node.id;
+/// S1 and S10.
+Claim claim_of(const NodeInfo& node, const Copy& copy) {
+  const auto& pending = copy.state->pending;
+  if (mutant::active("M34") && pending && pending->action == Action::stop) return Claim::none;
+  if (copy.is_active() || copy.is_changing()) return Claim::active;
+  if (copy.state->may_run) return node.live ? Claim::unconfirmed : Claim::unreachable;
+  if (copy.needs_probe) return Claim::unprobed;
+  const NodeState& state = *node.state;
+  const bool proven = state.evidence && state.evidence->boot == state.incarnation.boot;
+  return state.membership == Membership::present && !proven && !state.reported ? Claim::unreported : Claim::none;
 }
 
-void whole_cluster(const Picture& picture, const Resource& resource, std::size_t node, std::vector<Why>& out) {
-  if (picture.fencing_missing && !mutant::active("M37")) out.push_back(*picture.fencing_missing);
-  if (!picture.input.unsafe.empty()) out.push_back({Reason::unsafe, picture.input.unsafe});
-  if (picture.input.state.fork) out.push_back({Reason::fork, *picture.input.state.fork});
-  if (is_being_deleted(picture.input.state, *resource.primitive)) {
-    out.push_back({Reason::deletion, "a pending change deletes it"});
-  }
-  if (picture.held_by_quorum() && !in_place(resource, picture.nodes[node], *resource.on[node])) {
-    out.push_back({Reason::no_quorum, "no quorum: only resources that already ran on this node are started"});
-  }
+Why must_stop_why(const NodeInfo& node) {
+  return {Reason::stop, fmt::format("it must be stopped on {} first", node.name)};
 }
 
-void own_node(const Picture& picture, const Resource& resource, std::size_t node, std::vector<Why>& out) {
-  const NodeInfo& info = picture.nodes[node];
-  const ResourceOnNode& place = *resource.on[node];
-  if (!info.joined) out.push_back({Reason::node_joining, fmt::format("{} has not joined yet", info.name)});
-  if (info.fenced_soon) out.push_back({Reason::to_be_fenced, fmt::format("{} is going to be fenced", info.name)});
-  if (!place.probed || place.activity == Activity::unknown) {
-    out.push_back({Reason::probe, fmt::format("it has not been probed on {} yet", info.name)});
-  } else if (picture.to_stop(resource, node) || place.stop_failed) {
-    out.push_back({Reason::stop, fmt::format("it must be stopped on {} first", info.name)});
-  }
+Why unprobed_why(const NodeInfo& node) {
+  return {Reason::probe, fmt::format("it has not been probed on {} yet", node.name)};
 }
 
-/// S1 and S10 for one other node.
-std::optional<Why> other_node(const Picture& picture, const Resource& resource, std::size_t other) {
-  const NodeInfo& info = picture.nodes[other];
-  const ResourceOnNode& place = *resource.on[other];
-  const bool present = info.state->membership == Membership::present;
-  if (mutant::active("M34") && place.pending && place.pending->action == Action::stop) return std::nullopt;
-  if (picture.active(resource, other) || (place.pending && place.pending->action != Action::probe)) {
-    return Why{Reason::stop, fmt::format("it must be stopped on {} first", info.name)};
+Why why_of(StartBlocker blocker, const Picture& picture, const NodeInfo& node) {
+  switch (blocker) {
+    case StartBlocker::no_fencing:
+      return *picture.fencing_missing;
+    case StartBlocker::unsafe:
+      return {Reason::unsafe, picture.input.unsafe};
+    case StartBlocker::fork:
+      return {Reason::fork, *picture.input.state.fork};
+    case StartBlocker::deletion:
+      return {Reason::deletion, "a pending change deletes it"};
+    case StartBlocker::no_quorum:
+      return {Reason::no_quorum, "no quorum: only resources that already ran on this node are started"};
+    case StartBlocker::node_joining:
+      return {Reason::node_joining, fmt::format("{} has not joined yet", node.name)};
+    case StartBlocker::to_be_fenced:
+      return {Reason::to_be_fenced, fmt::format("{} is going to be fenced", node.name)};
+    case StartBlocker::unprobed:
+      return unprobed_why(node);
+    case StartBlocker::must_stop:
+      break;
   }
-  if (place.may_run) {
-    if (info.live)
-      return Why{Reason::may_run, fmt::format("it may be active on {}: it is not confirmed stopped there", info.name)};
-    return may_run_why(info);
-  }
-  if ((info.joined || present) && picture.unknown(resource, other)) {  // it may have run alone, in a solo of its own
-    return Why{Reason::probe, fmt::format("it has not been probed on {} yet", info.name)};
-  }
-  const bool proven = info.state->evidence && info.state->evidence->boot == info.state->incarnation.boot;
-  if (present && !proven && !info.state->reported) {
-    return Why{Reason::node_joining, fmt::format("{} is joining and has not reported its resources yet", info.name)};
+  return must_stop_why(node);
+}
+
+std::optional<Why> why_of(Claim claim, const NodeInfo& node) {
+  switch (claim) {
+    case Claim::active:
+      return must_stop_why(node);
+    case Claim::unconfirmed:
+      return Why{Reason::may_run, fmt::format("it may be active on {}: it is not confirmed stopped there", node.name)};
+    case Claim::unreachable:
+      return may_run_why(node);
+    case Claim::unprobed:
+      return unprobed_why(node);
+    case Claim::unreported:
+      return Why{Reason::node_joining, fmt::format("{} is joining and has not reported its resources yet", node.name)};
+    case Claim::none:
+      break;
   }
   return std::nullopt;
 }
 
 }  // namespace
+
+void find_start_blockers(Assessment& facts, std::size_t resource) {
+  const Picture& picture = facts.picture;
+  const Resource& info = picture.resources[resource];
+  const bool deleted = is_being_deleted(picture.input.state, *info.primitive);
+  for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+    const NodeInfo& node = picture.nodes[n];
+    Copy& copy = facts.at(resource, n);
+    const ResourceOnNode& state = *copy.state;
+    const auto set = [&](StartBlocker blocker, bool holds) {
+      copy.start_blockers[static_cast<std::size_t>(blocker)] = holds;
+    };
+    set(StartBlocker::no_fencing, picture.fencing_missing && !mutant::active("M37"));
+    set(StartBlocker::unsafe, !picture.input.unsafe.empty());
+    set(StartBlocker::fork, picture.input.state.fork.has_value());
+    set(StartBlocker::deletion, deleted);
+    // S6(ii): without quorum only a restart in place of what was nowhere else.
+    set(StartBlocker::no_quorum, picture.held_by_quorum() && !state.may_run && info.state->last_node != node.id);
+    set(StartBlocker::node_joining, !node.joined);
+    set(StartBlocker::to_be_fenced, facts.nodes[n].to_be_fenced);
+    const bool unprobed = !state.probed || state.activity == Activity::unknown;
+    set(StartBlocker::unprobed, unprobed);
+    set(StartBlocker::must_stop, !unprobed && (copy.occupies() || state.stop_failed));
+    copy.claim = claim_of(node, copy);
+  }
+}
+
+std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, std::size_t node,
+                                 std::optional<std::size_t> leaving) {
+  const Picture& picture = facts.picture;
+  std::vector<Why> out;
+  for (std::size_t bit = 0; bit < start_blocker_count; ++bit) {
+    if (!facts.at(resource, node).start_blockers[bit]) continue;
+    out.push_back(why_of(static_cast<StartBlocker>(bit), picture, picture.nodes[node]));
+  }
+  for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
+    if (other == node || leaving == other) continue;
+    if (auto why = why_of(facts.at(resource, other).claim, picture.nodes[other])) out.push_back(std::move(*why));
+  }
+  return out;
+}
 
 bool is_deleted_by(const ClusterConfig& after, const Primitive& primitive) {
   const Primitive* then = after.primitive(primitive.id);
@@ -83,18 +133,6 @@ Why may_run_why(const NodeInfo& node) {
                       : node.state->evidence ? "it was left running there, not managed, when the node left"
                       : node.state->unclean  ? "unreachable and not confirmed to be off"
                                              : "its duetd is gone, but the node is still up")};
-}
-
-std::vector<Why> start_obstacles(const Picture& picture, const Resource& resource, std::size_t node,
-                                 std::optional<std::size_t> leaving) {
-  std::vector<Why> out;
-  whole_cluster(picture, resource, node, out);
-  own_node(picture, resource, node, out);
-  for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
-    if (other == node || leaving == other) continue;
-    if (auto why = other_node(picture, resource, other)) out.push_back(std::move(*why));
-  }
-  return out;
 }
 
 }  // namespace duet::policy

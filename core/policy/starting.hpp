@@ -5,14 +5,17 @@
 #include <optional>
 #include <vector>
 
-#include "core/policy/picture.hpp"
+#include "core/policy/assessment.hpp"
 
 namespace duet::policy {
+
+/// The last part of assess(): fills Copy::start_blockers and Copy::claim.
+void find_start_blockers(Assessment& facts, std::size_t resource);
 
 /// Empty: the start may begin as far as other nodes and the cluster as a whole are concerned. With `leaving` a copy
 /// that is active on that node is not counted: the question is then whether it could start here once it has been
 /// stopped there.
-[[nodiscard]] std::vector<Why> start_obstacles(const Picture& picture, const Resource& resource, std::size_t node,
+[[nodiscard]] std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, std::size_t node,
                                                std::optional<std::size_t> leaving = std::nullopt);
 
 /// `after` lacks it, or has its name for another agent: by that configuration nobody could stop it.

@@ -19,11 +19,11 @@ namespace duet::policy {
 
 namespace {
 
-void judge_node(NodeInfo& node) {
+void judge_node(const NodeInfo& node, NodeStatus& status) {
   const NodeState& state = *node.state;
   const auto set = [&](Reason rule, std::string text, std::string fix = {}) {
-    node.obstacle = Why{rule, std::move(text)};
-    node.obstacle_fix = std::move(fix);
+    status.obstacle = Why{rule, std::move(text)};
+    status.obstacle_fix = std::move(fix);
   };
   if (state.membership == Membership::absent) {
     if (state.evidence) {
@@ -55,18 +55,15 @@ std::string why_fencing_is_useless(const Resource& resource, const NodeInfo& nod
 
 class Assessor {
  public:
-  explicit Assessor(Picture& picture) : picture_{picture} {}
+  explicit Assessor(Assessment& facts) : facts_{facts}, picture_{facts.picture} {}
 
-  std::vector<FenceDemand> run() {
-    for (NodeInfo& node : picture_.nodes) judge_node(node);
-    for (Resource& resource : picture_.resources) {
-      for (std::size_t n = 0; n < picture_.nodes.size(); ++n) node_failures(resource, n);
+  void run() {
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) judge_node(picture_.nodes[n], facts_.nodes[n]);
+    for (std::size_t i = 0; i < picture_.resources.size(); ++i) {
+      for (std::size_t n = 0; n < picture_.nodes.size(); ++n) node_failures(i, n);
+      switches(i);
+      multiple_active(i);
     }
-    for (Resource& resource : picture_.resources) {
-      switches(resource);
-      multiple_active(resource);
-    }
-    return std::move(demands_);
   }
 
  private:
@@ -86,37 +83,40 @@ class Assessor {
   }
 
   void fence(std::size_t n, CauseKind cause, const Resource& resource, const FailureRecord* failure) {
-    NodeInfo& node = picture_.nodes[n];
+    const NodeInfo& node = picture_.nodes[n];
     const std::string what = failure != nullptr ? describe(*failure) : "its stop failed";
     const std::string text = fmt::format("{} on {}: {}", resource.id(), node.name, what);
-    demands_.push_back({node.id, node.state->incarnation.boot, cause, resource.id(), text});
-    node.fenced_soon = true;
-    if (!node.obstacle || node.obstacle->reason != Reason::to_be_fenced) {
-      node.obstacle = Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", node.name, text)};
-      node.obstacle_fix.clear();
+    facts_.fences.push_back({node.id, node.state->incarnation.boot, cause, resource.id(), text});
+    NodeStatus& status = facts_.nodes[n];
+    status.to_be_fenced = true;
+    if (!status.obstacle || status.obstacle->reason != Reason::to_be_fenced) {
+      status.obstacle = Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", node.name, text)};
+      status.obstacle_fix.clear();
     }
   }
 
-  void block(Resource& resource, Reason rule, std::string text) {
+  void block(std::size_t i, Reason rule, std::string text) {
+    ResourceStatus& resource = facts_.resources[i];
     if (!resource.blocked) resource.blocked = Why{rule, std::move(text)};
   }
 
-  void nowhere(Resource& resource, Reason rule, std::string text, std::string fix) {
+  void nowhere(std::size_t i, Reason rule, std::string text, std::string fix) {
+    ResourceStatus& resource = facts_.resources[i];
     if (resource.nowhere) return;
     resource.nowhere = Why{rule, std::move(text)};
     resource.nowhere_fix = std::move(fix);
   }
 
-  void failed_stop(Resource& resource, std::size_t n) {
+  void failed_stop(std::size_t i, std::size_t n) {
+    const Resource& resource = picture_.resources[i];
     const NodeInfo& node = picture_.nodes[n];
-    if (picture_.hands_off(resource, n)) {
-      block(resource, Reason::stop_failed, fmt::format("its stop failed on {} and it is not managed", node.name));
+    if (facts_.at(i, n).is_unmanaged()) {
+      block(i, Reason::stop_failed, fmt::format("its stop failed on {} and it is not managed", node.name));
       return;
     }
     // Cleaned up, or the node joins anew: a probe tells first if it still runs. One that is being fenced has none.
     if (!resource.on[n]->probed) {
-      block(resource, Reason::stop_failed,
-            fmt::format("its stop failed on {}, and it is being probed again", node.name));
+      block(i, Reason::stop_failed, fmt::format("its stop failed on {}, and it is being probed again", node.name));
       return;
     }
     const FailureRecord* record = nullptr;
@@ -130,32 +130,33 @@ class Assessor {
     if (obstacle.empty()) {
       fence(n, CauseKind::stop_failed, resource, record);
     } else {
-      block(resource, Reason::stop_failed,
+      block(i, Reason::stop_failed,
             fmt::format("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
                         "cleanup {}'",
                         node.name, obstacle, resource.id()));
     }
   }
 
-  void node_failures(Resource& resource, std::size_t n) {
-    NodeInfo& node = picture_.nodes[n];
+  void node_failures(std::size_t i, std::size_t n) {
+    const Resource& resource = picture_.resources[i];
+    const NodeInfo& node = picture_.nodes[n];
     const ResourceOnNode& place = *resource.on[n];
     if (!node.live) return;
-    if (place.stop_failed) failed_stop(resource, n);
-    if (place.failures.empty() || picture_.hands_off(resource, n)) return;
+    if (place.stop_failed) failed_stop(i, n);
+    if (place.failures.empty() || facts_.at(i, n).is_unmanaged()) return;
     const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
     const auto stop = std::ranges::find(place.failures, Action::stop, &FailureRecord::action);
     if (stop != place.failures.end() && !place.stop_failed && place.activity == Activity::failed &&
         stop->last.status == OpStatus::not_installed) {
       return block(
-          resource, Reason::not_executed,
+          i, Reason::not_executed,
           fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
     }
     if (place.caused_fencing) {
       // It was not started there, so this is a probe. Its stop would fail as before, and would take the copy that
       // serves on the other node down with it.
       if (place.activity != Activity::failed) return;
-      return block(resource, Reason::caused_fencing,
+      return block(i, Reason::caused_fencing,
                    fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then '{}'",
                                describe(place.failures.back(), node.name), node.name, cleanup));
     }
@@ -176,20 +177,20 @@ class Assessor {
           fence(n, CauseKind::resource_rule, resource, &failure);
           break;
         case OnFail::standby:
-          if (!node.obstacle) {
-            node.obstacle = Why{Reason::standby_on_fail, fmt::format("{} is in standby (on-fail) because of {}: {}",
-                                                                     node.name, resource.id(), what)};
-            node.obstacle_fix = cleanup;
+          if (NodeStatus& status = facts_.nodes[n]; !status.obstacle) {
+            status.obstacle = Why{Reason::standby_on_fail, fmt::format("{} is in standby (on-fail) because of {}: {}",
+                                                                       node.name, resource.id(), what)};
+            status.obstacle_fix = cleanup;
           }
           break;
         case OnFail::stop:
-          nowhere(resource, Reason::on_fail_stop,
+          nowhere(i, Reason::on_fail_stop,
                   unable.empty() ? fmt::format("{} (on-fail=stop)", what)
                                  : fmt::format("{} (on-fail=fence, but {})", what, unable),
                   cleanup);
           break;
         case OnFail::block:
-          block(resource, Reason::on_fail_block, fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
+          block(i, Reason::on_fail_block, fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
           break;
         case OnFail::ignore:
         case OnFail::restart:
@@ -212,53 +213,55 @@ class Assessor {
                : "an operation failed with 6 (not configured)";
   }
 
-  void switches(Resource& resource) {
+  void switches(std::size_t i) {
+    const Resource& resource = picture_.resources[i];
     const std::string& id = resource.id();
     if (picture_.options.stop_all_resources) {
-      nowhere(resource, Reason::stop_all, "stop-all-resources is set", "duet property set stop-all-resources=false");
+      nowhere(i, Reason::stop_all, "stop-all-resources is set", "duet property set stop-all-resources=false");
     }
     if (resource.options.stopped) {
       const bool by_group = resource.group != nullptr && is_disabled(*resource.group);
       const std::string& who = by_group ? resource.group->id : id;
-      nowhere(resource, Reason::disabled, fmt::format("{} is disabled", who),
-              fmt::format("duet resource enable {}", who));
+      nowhere(i, Reason::disabled, fmt::format("{} is disabled", who), fmt::format("duet resource enable {}", who));
     }
     if (resource.state->fatal) {
-      nowhere(resource, Reason::fatal, fatal_text(resource), fmt::format("duet resource cleanup {}", id));
+      nowhere(i, Reason::fatal, fatal_text(resource), fmt::format("duet resource cleanup {}", id));
     }
     if (!picture_.input.quorate && picture_.options.no_quorum_policy == NoQuorumPolicy::stop) {
-      nowhere(resource, Reason::no_quorum, "no quorum, and no-quorum-policy is stop", {});
+      nowhere(i, Reason::no_quorum, "no quorum, and no-quorum-policy is stop", {});
     }
   }
 
-  void multiple_active(Resource& resource) {
+  void multiple_active(std::size_t i) {
+    const Resource& resource = picture_.resources[i];
     // Disabled: an administrator wants all copies down, which ends the trouble.
     if (resource.options.multiple_active != MultipleActive::block || resource.options.stopped) return;
     std::size_t copies = 0;
-    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) copies += picture_.active(resource, n) ? 1U : 0U;
-    if (copies > 1) block(resource, Reason::multiple_active, "it is active on two nodes, and multiple-active is block");
-    if (copies == 1 && !resource.nowhere) second_copy_in_doubt(resource);
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) copies += facts_.at(i, n).is_active() ? 1U : 0U;
+    if (copies > 1) block(i, Reason::multiple_active, "it is active on two nodes, and multiple-active is block");
+    if (copies == 1 && !facts_.resources[i].nowhere) second_copy_in_doubt(i);
   }
 
   /// The restart of a duetd must not end the block (L6), and what ran on its node is not known until the probes of its
   /// join. A machine that is lost is not waited for, nor does a mere doubt keep a copy up on a node that leaves.
-  void second_copy_in_doubt(Resource& resource) {
+  void second_copy_in_doubt(std::size_t i) {
+    const Resource& resource = picture_.resources[i];
     std::optional<std::size_t> away;
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
       const NodeInfo& node = picture_.nodes[n];
-      if (node.state->leaving && picture_.active(resource, n)) return;
+      if (node.state->leaving && facts_.at(i, n).is_active()) return;
       const bool expected = !node.joined && !node.state->unclean && !node.state->evidence;
       if (expected && resource.on[n]->may_run && resource.on[n]->activity == Activity::unknown) away = n;
     }
     if (!away) return;
-    block(resource, Reason::second_copy,
+    block(i, Reason::second_copy,
           fmt::format(
               "multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
               picture_.nodes[*away].name));
   }
 
-  Picture& picture_;
-  std::vector<FenceDemand> demands_;
+  Assessment& facts_;
+  const Picture& picture_;
 };
 
 }  // namespace
@@ -293,10 +296,12 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
   return text;
 }
 
-bool calls_for_fencing(const Picture& picture, const Resource& resource, std::size_t node) {
+bool calls_for_fencing(const Assessment& facts, std::size_t i, std::size_t node) {
+  const Picture& picture = facts.picture;
+  const Resource& resource = picture.resources[i];
   const ResourceOnNode& place = *resource.on[node];
   const ClusterConfig& config = picture.input.config;
-  if (picture.hands_off(resource, node)) return false;
+  if (facts.at(i, node).is_unmanaged()) return false;
   if (place.stop_failed && on_fail(config, *resource.primitive, "stop", Duration{0}) == OnFail::fence &&
       why_fencing_is_useless(resource, picture.nodes[node], place).empty()) {
     return true;
@@ -307,8 +312,8 @@ bool calls_for_fencing(const Picture& picture, const Resource& resource, std::si
   });
 }
 
-std::vector<FenceDemand> assess(Picture& picture) {
-  return Assessor{picture}.run();
+void find_trouble(Assessment& facts) {
+  Assessor{facts}.run();
 }
 
 }  // namespace duet::policy

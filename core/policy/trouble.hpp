@@ -5,19 +5,18 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "core/policy/picture.hpp"
+#include "core/policy/assessment.hpp"
 
 namespace duet::policy {
 
-/// Fills NodeInfo::obstacle and fenced_soon, Resource::nowhere and blocked; returns the fencings to ask for.
-[[nodiscard]] std::vector<FenceDemand> assess(Picture& picture);
+/// The middle part of assess(): fills the NodeStatus, ResourceStatus::nowhere and blocked, and the fences.
+void find_trouble(Assessment& facts);
 
 /// For display: `start failed with 1 (error) on NODE: "the agent's reason"`; without a node if none is given.
 [[nodiscard]] std::string describe(const FailureRecord& failure, std::string_view node = {});
 
 /// By its failures there and by its configuration, whether or not the node can be fenced at the moment.
-[[nodiscard]] bool calls_for_fencing(const Picture& picture, const Resource& resource, std::size_t node);
+[[nodiscard]] bool calls_for_fencing(const Assessment& facts, std::size_t i, std::size_t node);
 
 }  // namespace duet::policy

@@ -24,7 +24,9 @@ std::string last_failure(const ResourceOnNode& place, const std::string& node) {
   return place.failures.empty() ? "a failure on " + node : describe(place.failures.back(), node);
 }
 
-void failures(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
+void failures(const Assessment& facts, std::size_t i, std::size_t node, NodeVerdict& verdict) {
+  const Picture& picture = facts.picture;
+  const Resource& resource = picture.resources[i];
   const ResourceOnNode& place = *resource.on[node];
   if (!place.hard_ban && place.failures.empty()) return;
   const std::string& name = picture.nodes[node].name;
@@ -46,7 +48,7 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
              cleanup);
     }
   }
-  const bool banned = !place.failures.empty() && !picture.hands_off(resource, node) &&
+  const bool banned = !place.failures.empty() && !facts.at(i, node).is_unmanaged() &&
                       worst_on_fail(picture.input.config, *resource.primitive, place) == OnFail::ban;
   if (banned) {
     forbid(verdict, {Reason::on_fail_ban, last_failure(place, name) + " (on-fail=ban)"}, cleanup);
@@ -54,7 +56,8 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
 }
 
 /// Bans that hold without a failure on record.
-void lasting_bans(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
+void lasting_bans(const Picture& picture, const Resource& resource, std::size_t node, bool leaves_crash_loop,
+                  NodeVerdict& verdict) {
   const ResourceOnNode& place = *resource.on[node];
   const std::string& name = picture.nodes[node].name;
   const auto cleanup = [&] { return fmt::format("duet resource cleanup {}", resource.id()); };
@@ -65,7 +68,7 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
   if (place.caused_fencing) {
     forbid(verdict, {Reason::caused_fencing, fmt::format("{} was fenced because of this resource", name)}, cleanup());
   }
-  if (should_leave_crash_loop(picture, resource, node)) {
+  if (leaves_crash_loop) {
     forbid(verdict,
            {Reason::crash_loop,
             fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
@@ -115,40 +118,32 @@ void forbid(NodeVerdict& verdict, Why why, std::string fix) {
   if (!fix.empty()) verdict.fix.push_back(std::move(fix));
 }
 
-bool should_leave_crash_loop(const Picture& picture, const Resource& resource, std::size_t node) {
-  return resource.on[node]->quick_failures >= quick_failures_to_move && resource.leaves_crash_loop &&
-         !resource.options.has_migration_threshold && !picture.hands_off(resource, node);
+bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t node) {
+  const Resource& resource = facts.picture.resources[i];
+  return resource.on[node]->quick_failures >= quick_failures_to_move && !resource.options.has_migration_threshold &&
+         !facts.at(i, node).is_unmanaged();
 }
 
-NodeVerdict own_verdict(const Picture& picture, const Resource& resource, std::size_t node) {
+NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, bool stays_in_crash_loop) {
+  const Picture& picture = facts.picture;
+  const Resource& resource = picture.resources[i];
+  const NodeStatus& status = facts.nodes[node];
   const NodeInfo& info = picture.nodes[node];
   NodeVerdict verdict;
   verdict.allowed = true;
-  if (info.obstacle) forbid(verdict, *info.obstacle, info.obstacle_fix);
-  if (info.maintenance && !picture.active(resource, node)) {
+  if (status.obstacle) forbid(verdict, *status.obstacle, status.obstacle_fix);
+  if (info.maintenance && !facts.at(i, node).is_active()) {
     const bool cluster = picture.options.maintenance_mode;
     forbid(verdict,
            {Reason::maintenance,
             cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
-  failures(picture, resource, node, verdict);
-  lasting_bans(picture, resource, node, verdict);
-  if (verdict.allowed && picture.current(resource, node)) verdict.score = verdict.score + resource.options.stickiness;
+  failures(facts, i, node, verdict);
+  lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
+  if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);
   return verdict;
-}
-
-std::optional<std::size_t> pinned_node(const Picture& picture, const Resource& resource) {
-  std::optional<std::size_t> banned;  // a copy there must not draw the group away from the node that serves
-  for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
-    const bool ours = picture.hands_off(resource, n) || resource.blocked.has_value();
-    if (!ours || !picture.active(resource, n) || picture.nodes[n].fenced_soon) continue;
-    if (!resource.on[n]->caused_fencing) return n;
-    if (!banned) banned = n;
-  }
-  if (banned) return banned;
-  return resource.nowhere ? std::nullopt : picture.held(resource);
 }
 
 }  // namespace duet::policy

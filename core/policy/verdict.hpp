@@ -2,22 +2,18 @@
 // May this resource be on that node, with which score: everything that does not depend on where others are placed.
 #pragma once
 
-#include <optional>
-
-#include "core/policy/picture.hpp"
+#include "core/policy/assessment.hpp"
 
 namespace duet::policy {
 
-[[nodiscard]] NodeVerdict own_verdict(const Picture& picture, const Resource& resource, std::size_t node);
+/// `stays_in_crash_loop`: the resource can run nowhere else, so a crash loop does not ban it.
+[[nodiscard]] NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node,
+                                      bool stays_in_crash_loop = false);
 
 /// Adds an obstacle: not allowed any more, score -INFINITY.
 void forbid(NodeVerdict& verdict, Why why, std::string fix = {});
 
-/// The node where it is not for the policy to place it elsewhere: people decide about it (it is active there and
-/// unmanaged, in maintenance or blocked), or the node is not joined and holds it.
-[[nodiscard]] std::optional<std::size_t> pinned_node(const Picture& picture, const Resource& resource);
-
 /// It keeps failing right after its start there, and is to try the other node.
-[[nodiscard]] bool should_leave_crash_loop(const Picture& picture, const Resource& resource, std::size_t node);
+[[nodiscard]] bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t node);
 
 }  // namespace duet::policy

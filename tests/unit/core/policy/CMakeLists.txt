@@ -4,5 +4,12 @@ duet_test(policy_test LABEL unit
   SOURCES case_file.cpp dependence_test.cpp failure_test.cpp favoured_test.cpp forecast_test.cpp
           golden_test.cpp leaving_test.cpp monitors_test.cpp picture_test.cpp placement_test.cpp plan_test.cpp
           recovery_test.cpp rest_test.cpp starting_test.cpp steps_test.cpp trouble_test.cpp verdict_test.cpp
+          assessment_test.cpp action_graph_test.cpp
   DEPENDS policy)
 target_compile_definitions(policy_test PRIVATE DUET_GOLDEN_POLICY="${PROJECT_SOURCE_DIR}/tests/golden/policy")
+
+# The previous planner, as an oracle for the new one.
+file(GLOB oracle oracle/*.cpp)
+add_executable(policy_oracle EXCLUDE_FROM_ALL ${oracle})
+target_link_libraries(policy_oracle PRIVATE duet_policy)
+set_property(TARGET policy_oracle PROPERTY UNITY_BUILD_BATCH_SIZE 20)

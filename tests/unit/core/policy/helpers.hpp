@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/policy/picture.hpp"
+#include "core/policy/assessment.hpp"
 #include "core/policy/plan.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
@@ -30,10 +30,15 @@ struct Scene {
     return 0;
   }
   [[nodiscard]] const policy::Resource& resource(const std::string& id) const { return picture.resources[at(id)]; }
+  [[nodiscard]] const policy::ResourceStatus& status(const std::string& id) const { return facts.resources[at(id)]; }
+  [[nodiscard]] const policy::Copy& copy(const std::string& id, std::size_t node) const {
+    return facts.at(at(id), node);
+  }
   [[nodiscard]] Plan plan() const { return make_plan({input.config, input.state, input.quorate, {}}); }
 
   PolicyCase input;
   policy::Picture picture;
+  policy::Assessment facts = policy::assess(picture);
 };
 
 }  // namespace duet::test

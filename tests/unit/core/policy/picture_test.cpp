@@ -35,21 +35,21 @@ TEST_CASE("picture: a cycle loses no resource", "[policy]") {
 
 TEST_CASE("picture: current is where it is active, being started, or was last", "[policy]") {
   const Scene active{"primitive R\non R server4 running\nlast R server1\n"};
-  CHECK(active.picture.current(active.resource("R"), 1));
-  CHECK_FALSE(active.picture.current(active.resource("R"), 0));
+  CHECK(active.copy("R", 1).is_current);
+  CHECK_FALSE(active.copy("R", 0).is_current);
   const Scene starting{"primitive R\non R server4 stopped pending=start\nlast R server1\n"};
-  CHECK(starting.picture.current(starting.resource("R"), 1));
-  CHECK_FALSE(starting.picture.current(starting.resource("R"), 0));
+  CHECK(starting.copy("R", 1).is_current);
+  CHECK_FALSE(starting.copy("R", 0).is_current);
   const Scene between{"primitive R\nlast R server1\n"};
-  CHECK(between.picture.current(between.resource("R"), 0));
-  CHECK_FALSE(between.picture.current(between.resource("R"), 1));
+  CHECK(between.copy("R", 0).is_current);
+  CHECK_FALSE(between.copy("R", 1).is_current);
 }
 
 TEST_CASE("picture: what a lost node ran is neither active nor known", "[policy][S1]") {
   const Scene scene{"primitive R\nstate server4 absent unclean\non R server4 running\n"};
-  CHECK_FALSE(scene.picture.active(scene.resource("R"), 1));
-  CHECK_FALSE(scene.picture.healthy(scene.resource("R"), 1));
-  CHECK_FALSE(scene.picture.unknown(scene.resource("R"), 1));
+  CHECK_FALSE(scene.copy("R", 1).is_active());
+  CHECK_FALSE(scene.copy("R", 1).serves);
+  CHECK_FALSE(scene.copy("R", 1).needs_probe);
 }
 
 TEST_CASE("picture: a node that is not joined holds what it ran and may still run", "[policy][S1]") {
@@ -73,13 +73,13 @@ TEST_CASE("picture: a node that is not joined holds what it ran and may still ru
   }));
   CAPTURE(row.text);
   const Scene scene{std::string{"primitive R\n"} + row.text};
-  CHECK(scene.picture.held(scene.resource("R")) == row.node);
+  CHECK(scene.status("R").holder == row.node);
 }
 
 TEST_CASE("picture: objects that the state does not know count as not known", "[policy][S10]") {
   Scene scene{"primitive R\n"};
   scene.input.state.resources.clear();
   const duet::policy::Picture fresh{duet::PolicyInput{scene.input.config, scene.input.state, true, {}}};
-  CHECK(fresh.unknown(fresh.resources[0], 0));
-  CHECK_FALSE(fresh.active(fresh.resources[0], 0));
+  CHECK(assess(fresh).at(0, 0).needs_probe);
+  CHECK_FALSE(assess(fresh).at(0, 0).is_active());
 }

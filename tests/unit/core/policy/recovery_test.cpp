@@ -13,9 +13,8 @@ using duet::test::Scene;
 namespace {
 
 std::vector<policy::Need> needs(Scene& scene) {
-  static_cast<void>(policy::assess(scene.picture));
-  const auto placed = policy::place_all(scene.picture);
-  return policy::find_needs(scene.picture, placed);
+  const auto placed = policy::place_all(scene.facts);
+  return policy::find_needs(scene.facts, placed);
 }
 
 }  // namespace

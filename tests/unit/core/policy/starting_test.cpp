@@ -12,9 +12,8 @@ namespace {
 
 std::vector<std::string> obstacles(const std::string& text, std::optional<std::size_t> leaving = {}) {
   Scene scene{text};
-  static_cast<void>(policy::assess(scene.picture));
   std::vector<std::string> rules;
-  for (const Why& why : policy::start_obstacles(scene.picture, scene.resource("R"), 0, leaving))
+  for (const Why& why : policy::start_obstacles(scene.facts, scene.at("R"), 0, leaving))
     rules.push_back(std::string{to_string(why.reason)});
   return rules;
 }

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Steps: shape and order of the list.
-#include "core/policy/steps.hpp"
-
 #include <algorithm>
 #include <set>
 

@@ -15,15 +15,15 @@ const std::string failed_stop = "primitive R\non R server1 failed stop-failed fa
 
 TEST_CASE("trouble: a failed stop demands fencing, aimed at the boot", "[policy][S2][S4]") {
   Scene scene{failed_stop};
-  const auto demands = policy::assess(scene.picture);
+  const auto demands = scene.facts.fences;
   REQUIRE(demands.size() == 1);
   CHECK(demands[0].target == NodeId{1});
   CHECK(demands[0].boot == BootId{"boot-server1"});
   CHECK(demands[0].cause == CauseKind::stop_failed);
   CHECK(demands[0].resource == "R");
   CHECK(demands[0].why.find("stop timed out") != std::string::npos);
-  CHECK(scene.picture.nodes[0].fenced_soon);
-  CHECK_FALSE(scene.picture.nodes[1].fenced_soon);
+  CHECK(scene.facts.nodes[0].to_be_fenced);
+  CHECK_FALSE(scene.facts.nodes[1].to_be_fenced);
 }
 
 TEST_CASE("trouble: no fencing where none may be, then the resource is blocked", "[policy][S2][S4][S11]") {
@@ -34,16 +34,16 @@ TEST_CASE("trouble: no fencing where none may be, then the resource is blocked",
                std::string{"defaults is-managed=false\n"});
   CAPTURE(reason);
   Scene scene{reason + failed_stop};
-  CHECK(policy::assess(scene.picture).empty());
-  CHECK_FALSE(scene.picture.nodes[0].fenced_soon);
-  REQUIRE(scene.resource("R").blocked);
-  CHECK(scene.resource("R").blocked->reason == Reason::stop_failed);
+  CHECK(scene.facts.fences.empty());
+  CHECK_FALSE(scene.facts.nodes[0].to_be_fenced);
+  REQUIRE(scene.status("R").blocked);
+  CHECK(scene.status("R").blocked->reason == Reason::stop_failed);
 }
 
 TEST_CASE("trouble: what a node that is away has left behind demands nothing", "[policy]") {
   Scene scene{"state server1 absent unclean\n" + failed_stop};
-  CHECK(policy::assess(scene.picture).empty());
-  CHECK_FALSE(scene.resource("R").blocked);
+  CHECK(scene.facts.fences.empty());
+  CHECK_FALSE(scene.status("R").blocked);
 }
 
 TEST_CASE("trouble: failures are described for people, one line", "[policy]") {
@@ -68,8 +68,7 @@ TEST_CASE("trouble: failures are described for people, one line", "[policy]") {
 TEST_CASE("trouble: multiple-active=block holds while the duetd of the other copy is restarted", "[policy][L6]") {
   const auto blocked = [](const std::string& meta, const std::string& rest) {
     Scene scene{"primitive R " + meta + "\non R server1 running\n" + rest};
-    static_cast<void>(policy::assess(scene.picture));
-    return scene.resource("R").blocked.has_value();
+    return scene.status("R").blocked.has_value();
   };
   const std::string block = "multiple-active=block";
   const std::string doubt = "on R server4 unknown unprobed may-run\n";

@@ -12,8 +12,7 @@ namespace {
 
 NodeVerdict verdict(const std::string& text, std::size_t node = 0) {
   Scene scene{text};
-  static_cast<void>(policy::assess(scene.picture));
-  return policy::own_verdict(scene.picture, scene.resource("R"), node);
+  return policy::own_verdict(scene.facts, scene.at("R"), node);
 }
 
 }  // namespace
@@ -76,8 +75,7 @@ TEST_CASE("verdict: scores add up: locations, stickiness where it is", "[policy]
 TEST_CASE("verdict: people's nodes: pinned while it is active there", "[policy][S11]") {
   const auto pinned = [](const std::string& text) {
     Scene scene{text};
-    static_cast<void>(policy::assess(scene.picture));
-    return policy::pinned_node(scene.picture, scene.resource("R"));
+    return scene.status("R").pinned;
   };
   CHECK(pinned("primitive R is-managed=false\non R server4 running\n") == 1U);
   CHECK(pinned("primitive R\nnode server4 maintenance=on\non R server4 failed\n") == 1U);

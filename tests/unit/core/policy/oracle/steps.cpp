@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Orders between steps. Nothing is remembered from the plan before: what is pending is in the state.
-#include "core/policy/steps.hpp"
+#include "tests/unit/core/policy/oracle/steps.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/model/maintenance.hpp"
-#include "core/policy/recovery.hpp"
+#include "tests/unit/core/policy/oracle/recovery.hpp"
 
-namespace duet::policy {
+namespace duet::oracle {
 
 namespace {
 
@@ -441,4 +441,4 @@ std::vector<PlannedOp> plan_operations(const Picture& picture, const std::vector
   return Stepper{picture, placed}.run();
 }
 
-}  // namespace duet::policy
+}  // namespace duet::oracle

@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "core/policy/placement.hpp"
+#include "tests/unit/core/policy/oracle/placement.hpp"
 
-namespace duet::policy {
+namespace duet::oracle {
 
 /// Probes in configuration order, then stops (what starts last stops first), then starts.
 [[nodiscard]] std::vector<PlannedOp> plan_operations(const Picture& picture, const std::vector<Placed>& placed);
 
-}  // namespace duet::policy
+}  // namespace duet::oracle

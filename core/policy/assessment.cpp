@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// First what was observed, then what failures demand (trouble.cpp), then what follows from both.
+#include "core/policy/assessment.hpp"
+
+#include "core/base/mutant.hpp"
+#include "core/policy/starting.hpp"
+#include "core/policy/trouble.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+Presence presence_of(const ResourceOnNode& state) {
+  if (state.activity == Activity::failed) return Presence::failed;
+  if (state.activity != Activity::running) return state.needs_stop ? Presence::leftover : Presence::stopped;
+  const bool stopping = state.pending && state.pending->action == Action::stop;
+  return state.needs_stop || state.stop_failed || stopping ? Presence::degraded : Presence::running;
+}
+
+void observe(const Resource& resource, const NodeInfo& node, const ResourceOnNode& state, Copy& copy) {
+  copy.state = &state;
+  if ((resource.unmanaged || node.maintenance) && !mutant::active("M24")) copy.control = Control::unmanaged;
+  if (!node.live) return;
+  copy.presence = presence_of(state);
+  if (state.pending) copy.in_progress = state.pending->action;
+  copy.needs_probe = !state.probed || state.activity == Activity::unknown;
+  const bool left_alone = copy.is_unmanaged() && !state.stop_failed && !state.pending;
+  copy.serves = copy.presence == Presence::running || (copy.presence == Presence::degraded && left_alone);
+}
+
+void locate(Assessment& facts, std::size_t i) {
+  const Picture& picture = facts.picture;
+  ResourceStatus& status = facts.resources[i];
+  bool anywhere = false;
+  bool on_member = false;
+  for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+    Copy& copy = facts.at(i, n);
+    copy.is_current = copy.occupies() || copy.in_progress == Action::start;
+    anywhere = anywhere || copy.is_current;
+    on_member = on_member || (copy.is_current && picture.nodes[n].joined);
+    status.is_active = status.is_active || copy.is_active();
+    status.is_active_on_member = status.is_active_on_member || (copy.is_active() && picture.nodes[n].joined);
+  }
+  for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+    Copy& copy = facts.at(i, n);
+    if (!anywhere) copy.is_current = picture.resources[i].state->last_node == picture.nodes[n].id;
+    const bool may_be_there = copy.is_active() || (copy.state->may_run && copy.is_current);
+    if (!on_member && !picture.nodes[n].joined && may_be_there) status.holder = n;
+  }
+}
+
+std::optional<std::size_t> pinned_node(const Assessment& facts, std::size_t i) {
+  std::optional<std::size_t> banned;  // a copy there must not draw its group away from the node that serves
+  for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+    const Copy& copy = facts.at(i, n);
+    if (!copy.is_manual() || !copy.is_active() || facts.nodes[n].to_be_fenced) continue;
+    if (!copy.state->caused_fencing) return n;
+    if (!banned) banned = n;
+  }
+  if (banned) return banned;
+  return facts.resources[i].nowhere ? std::nullopt : facts.resources[i].holder;
+}
+
+void conclude(Assessment& facts, std::size_t i) {
+  ResourceStatus& status = facts.resources[i];
+  status.is_manual = status.blocked || facts.picture.resources[i].unmanaged;
+  for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+    Copy& copy = facts.at(i, n);
+    if (copy.is_unmanaged()) continue;
+    if (facts.nodes[n].to_be_fenced) copy.control = Control::node_being_fenced;
+    if (status.blocked) copy.control = Control::blocked;
+  }
+  status.pinned = pinned_node(facts, i);
+  find_start_blockers(facts, i);
+}
+
+}  // namespace
+
+bool Assessment::is_in_progress(std::size_t resource, Action action) const {
+  for (std::size_t n = 0; n < nodes.size(); ++n) {
+    if (at(resource, n).in_progress == action) return true;
+  }
+  return false;
+}
+
+Assessment assess(const Picture& picture) {
+  Assessment facts{picture,
+                   std::vector<NodeStatus>(picture.nodes.size()),
+                   std::vector<ResourceStatus>(picture.resources.size()),
+                   std::vector<Copy>(picture.resources.size() * picture.nodes.size()),
+                   {}};
+  for (std::size_t i = 0; i < picture.resources.size(); ++i) {
+    const Resource& resource = picture.resources[i];
+    for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+      observe(resource, picture.nodes[n], *resource.on[n], facts.at(i, n));
+    }
+    locate(facts, i);
+  }
+  find_trouble(facts);
+  for (std::size_t i = 0; i < picture.resources.size(); ++i) conclude(facts, i);
+  return facts;
+}
+
+}  // namespace duet::policy

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// See colocation_filter.hpp. A colocation with a group may concern several of its members, because a group can be torn
+// apart where a member is unmanaged, blocked or on a node that has not joined.
+#include "core/policy/colocation_filter.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/policy/starting.hpp"
+#include "core/policy/verdict.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+class ColocationFilter {
+ public:
+  ColocationFilter(Board& board, std::size_t follower, const ColocationEdge& edge)
+      : board_{board}, facts_{board.facts}, follower_{follower}, edge_{edge} {}
+
+  void run() {
+    const std::size_t leader = avoids_group() ? visible_member() : edge_.with;
+    follow(leader);
+    if (const auto cut_off = member_apart_from_last()) follow(*cut_off);
+    if (const auto torn = avoids_group() ? member_apart_from(leader) : std::nullopt) follow(*torn);
+  }
+
+ private:
+  [[nodiscard]] bool avoids_group() const {
+    const Group* group = board_.resource(edge_.with).group;
+    return group != nullptr && edge_.source->with == group->id && edge_.score.is_minus_infinity();
+  }
+
+  template <class Test>
+  [[nodiscard]] static std::optional<std::size_t> first_of(const std::vector<std::size_t>& members, Test test) {
+    const auto found = std::ranges::find_if(members, test);
+    return found == members.end() ? std::nullopt : std::optional{*found};
+  }
+
+  /// While the group's first member is blocked, or may run on a node that is gone, the others may keep running.
+  [[nodiscard]] std::size_t visible_member() const {
+    const bool held = board_.status(edge_.with).holder.has_value();
+    if (board_.placed[edge_.with].node && !held) return edge_.with;
+    const auto is_up = [&](std::size_t m) {
+      return board_.placed[m].node && (!held || board_.status(m).is_active_on_member);
+    };
+    return first_of(board_.unit_of(edge_.with).members, is_up).value_or(edge_.with);
+  }
+
+  /// A resource that must be with a group has no node if the group's last member is apart from one in front.
+  [[nodiscard]] std::optional<std::size_t> member_apart_from_last() const {
+    const auto last = board_.placed[edge_.with].node;
+    return first_of(edge_.front, [&](std::size_t m) {
+      return last && !board_.status(m).is_manual && board_.placed[m].node != last;
+    });
+  }
+
+  [[nodiscard]] std::optional<std::size_t> member_apart_from(std::size_t leader) const {
+    return first_of(board_.unit_of(leader).members, [&](std::size_t m) {
+      const auto node = board_.placed[m].node;
+      if (!node || board_.stays_down[m] || !board_.picture.nodes[*node].joined || !facts_.at(m, *node).is_active())
+        return false;
+      return node != board_.placed[leader].node || is_only_planned(leader, *node);
+    });
+  }
+
+  /// It is not there, and cannot be started there now.
+  [[nodiscard]] bool is_only_planned(std::size_t leader, std::size_t node) const {
+    const Copy& copy = facts_.at(leader, node);
+    if (copy.occupies() || copy.is_changing()) return false;
+    return board_.stays_down[leader] || !start_obstacles(facts_, leader, node).empty();
+  }
+
+  /// It runs here and may run on a node that has not joined, and a dependant that is blocked on both keeps it up.
+  [[nodiscard]] bool may_stay_active_twice(std::size_t i) const {
+    const Picture& picture = board_.picture;
+    bool away = false;
+    for (std::size_t n = 0; n < board_.nodes(); ++n) {
+      away = away || (!picture.nodes[n].joined && facts_.at(i, n).state->may_run);
+    }
+    if (!away || !board_.status(i).is_active_on_member) return false;
+    std::vector<bool> depends(picture.resources.size(), false);
+    depends[i] = true;
+    for (const std::size_t k : picture.start_order) {
+      if (!depends[k]) continue;
+      const ResourceStatus& status = board_.status(k);
+      if (k != i && (status.is_blocked_by(Reason::second_copy) || status.is_blocked_by(Reason::multiple_active)))
+        return true;
+      for (const std::size_t index : picture.resources[k].after) {
+        if (picture.orders[index].pulls_down()) depends[picture.orders[index].then] = true;
+      }
+    }
+    return false;
+  }
+
+  /// The follower makes no room on this node for a leader whose place is in doubt.
+  [[nodiscard]] bool stays_in_doubt(std::size_t leader, std::size_t node, bool either_copy) const {
+    const Copy& copy = facts_.at(follower_, node);
+    const bool up = copy.occupies() || (copy.state->pending && copy.state->pending->action == Action::start);
+    const auto holder = board_.status(leader).holder;
+    if (up) return holder || either_copy;
+    // What ran here last may come back while nobody can tell what a lost node runs. A join tells in a moment.
+    return holder && copy.is_current && board_.picture.nodes[*holder].state->membership != Membership::present;
+  }
+
+  void follow(std::size_t leader) {
+    const std::optional<std::size_t> place = board_.placed[leader].node;
+    // Of two copies it may have been the other one that counted as the leader's place.
+    const bool either_copy = board_.status(leader).is_blocked_by(Reason::second_copy) || may_stay_active_twice(leader);
+    for (std::size_t n = 0; n < board_.nodes(); ++n) {
+      if (stays_in_doubt(leader, n, either_copy)) continue;
+      const bool planned = edge_.score < Score{0} && place == n && is_only_planned(leader, n);
+      if (planned && (board_.stays_down[leader] || facts_.at(follower_, n).is_current)) continue;
+      apply(leader, n);
+    }
+  }
+
+  void apply(std::size_t leader, std::size_t node) {
+    const std::optional<std::size_t> place = board_.placed[leader].node;
+    const ObjectId& with = board_.resource(leader).id();
+    const auto ban = [&](std::string text) {
+      forbid(board_.placed[follower_].verdicts[node], {Reason::colocation, std::move(text)},
+             fmt::format("duet constraint delete {}", edge_.source->id));
+    };
+    if (edge_.score.is_infinity()) {
+      if (place == node) return;
+      ban(place ? fmt::format("it is colocated with {}, which is on {}", with, board_.node_name(*place))
+                : fmt::format("it is colocated with {}, which is not running", with));
+    } else if (place == node && edge_.score.is_minus_infinity()) {
+      ban(fmt::format("it is anti-colocated with {}, which is on this node", with));
+    } else if (place == node) {
+      Score& score = board_.colocation_scores[follower_][node];
+      score = score + edge_.score;
+    }
+  }
+
+  Board& board_;
+  const Assessment& facts_;
+  std::size_t follower_;
+  const ColocationEdge& edge_;
+};
+
+}  // namespace
+
+void apply_colocations(Board& board, std::size_t resource, const std::vector<std::size_t>& edges) {
+  for (const std::size_t edge : edges) ColocationFilter{board, resource, board.picture.colocations[edge]}.run();
+}
+
+}  // namespace duet::policy

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: Apache-2.0
+// An order is one of two things, whichever actions it names. A mandatory order between starts is a prerequisite:
+// `first` must run. Any other order is a sequence: if the first action is under way, the second waits for it.
+#include "core/policy/edges.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/model/maintenance.hpp"
+#include "core/policy/progress.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+Action action_of(OrderAction action) {
+  switch (action) {
+    case OrderAction::start:
+      return Action::start;
+    case OrderAction::stop:
+      break;
+  }
+  return Action::stop;
+}
+
+const char* participle(OrderAction action) {
+  switch (action) {
+    case OrderAction::start:
+      return "started";
+    case OrderAction::stop:
+      break;
+  }
+  return "stopped";
+}
+
+Reason reason_of(const OrderEdge& order) {
+  return order.group ? Reason::group : Reason::order;
+}
+
+class EdgeFinder {
+ public:
+  EdgeFinder(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs)
+      : facts_{facts}, picture_{facts.picture}, placed_{placed}, needs_{needs}, progress_{facts, placed, needs} {
+    const auto joins = [](const NodeInfo& node) { return node.state->membership == Membership::present; };
+    const auto found = std::ranges::find_if(picture_.nodes, joins);
+    if (found != picture_.nodes.end()) joining_ = &*found;
+  }
+
+  void add_to(Vertex& vertex) const {
+    switch (vertex.step.action) {
+      case Action::start:
+        for (const Why& why : needs_[vertex.step.resource].start_waits)
+          vertex.edges.push_back({EdgeKind::gate, {}, why});
+        add_colocations(vertex);
+        break;
+      case Action::stop:
+        add_stop_gate(vertex);
+        break;
+      case Action::probe:
+      case Action::monitor:
+        return;  // they change nothing, so nothing holds them
+    }
+    add_pending_maintenance(vertex);
+    add_orders(vertex);
+    add_dependants(vertex);
+  }
+
+ private:
+  [[nodiscard]] const std::string& id(std::size_t i) const { return picture_.resources[i].id(); }
+  [[nodiscard]] const std::string& name(std::size_t node) const { return picture_.nodes[node].name; }
+
+  void add_stop_gate(Vertex& vertex) const {
+    const std::size_t i = vertex.step.resource;
+    const std::size_t n = vertex.node;
+    if (!picture_.nodes[n].joined) {
+      vertex.edges.push_back(
+          {EdgeKind::gate, {}, {Reason::node_joining, fmt::format("{} has not joined yet", name(n))}});
+    }
+    if (!facts_.at(i, n).state->probed) {
+      vertex.edges.push_back({EdgeKind::gate,
+                              Step{i, Action::probe},
+                              {Reason::probe, fmt::format("it has not been probed on {} yet", name(n))}});
+    }
+    add_second_copy(vertex, EdgeKind::gate, i, n);
+  }
+
+  /// With multiple-active=block a copy on another node than `node` would block the resource, and what comes after it.
+  /// That holds while the other node joins anew, too.
+  void add_second_copy(Vertex& vertex, EdgeKind kind, std::size_t i, std::size_t node) const {
+    if (picture_.resources[i].options.multiple_active != MultipleActive::block) return;
+    for (std::size_t m = 0; m < picture_.nodes.size(); ++m) {
+      if (m == node || !facts_.at(i, m).needs_probe) continue;
+      vertex.edges.push_back({kind,
+                              Step{i, Action::probe},
+                              {Reason::probe, fmt::format("{} has not been probed on {} yet", id(i), name(m))}});
+    }
+  }
+
+  /// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
+  void add_pending_maintenance(Vertex& vertex) const {
+    const auto& prepared = picture_.input.state.prepared;
+    if (!prepared || joining_ == nullptr) return;
+    const ClusterConfig& next = prepared->entry.config;
+    if (!is_left_alone(next, cluster_options(next), id(vertex.step.resource), picture_.nodes[vertex.node].id)) return;
+    vertex.edges.push_back(
+        {EdgeKind::pending_maintenance,
+         {},
+         {Reason::maintenance,
+          fmt::format("a pending change puts it in maintenance and may take effect when {} has joined",
+                      joining_->name)}});
+  }
+
+  /// An optional order applies only to two actions that happen together, not to one that may wait for ever.
+  [[nodiscard]] bool awaits(const OrderEdge& order, std::size_t i, OrderAction action) const {
+    const ActionProgress& progress = progress_.of(i, action);
+    return progress.under_way && (order.kind == OrderKind::mandatory || !progress.held_up);
+  }
+
+  void add_orders(Vertex& vertex) const {
+    for (const std::size_t index : picture_.resources[vertex.step.resource].before) {
+      const OrderEdge& order = picture_.orders[index];
+      if (order.kind == OrderKind::serialize || action_of(order.then_action) != vertex.step.action) continue;
+      auto text = order.holds_back() ? unmet_prerequisite(vertex, order) : unfinished_sequence(vertex, order);
+      if (!text) continue;
+      vertex.edges.push_back(
+          {EdgeKind::order, Step{order.first, action_of(order.first_action)}, {reason_of(order), std::move(*text)}});
+    }
+  }
+
+  [[nodiscard]] std::optional<std::string> unfinished_sequence(const Vertex& vertex, const OrderEdge& order) const {
+    if (order.between_starts()) {
+      // The stop of a restart belongs to its start.
+      if (!awaits(order, order.first, OrderAction::start) && !awaits(order, order.first, OrderAction::stop)) return {};
+      return fmt::format("{} is started first", id(order.first));
+    }
+    const bool stuck = order.kind == OrderKind::mandatory && progress_.of(order.first, order.first_action).stuck;
+    if ((!stuck && !awaits(order, order.first, order.first_action)) || would_deadlock(vertex, order)) return {};
+    return fmt::format("{} must be {} first", id(order.first), participle(order.first_action));
+  }
+
+  /// An order gives way where its first action itself waits for this one.
+  [[nodiscard]] bool would_deadlock(const Vertex& vertex, const OrderEdge& order) const {
+    if (order.first_action != OrderAction::start) return false;
+    const bool needs_room = placed_[order.first].node == vertex.node &&
+                            std::ranges::count(picture_.resources[order.first].apart, order.then) > 0;
+    return needs_room || (order.inverse && progress_.of(order.first, OrderAction::stop).under_way);
+  }
+
+  [[nodiscard]] std::optional<std::string> unmet_prerequisite(Vertex& vertex, const OrderEdge& order) const {
+    const std::size_t first = order.first;
+    const auto place = placed_[first].node;
+    if (place) add_second_copy(vertex, EdgeKind::order, first, *place);
+    const bool right_node = !order.group || place == vertex.node;
+    if (needs_[first].founded && right_node) {
+      // The stop of another copy would take this resource down again, for as long as that stop is held up.
+      if (!order.pulls_down() || !progress_.of(first, OrderAction::stop).under_way) return {};
+      return fmt::format("the second copy of {} must be stopped first", id(first));
+    }
+    const bool runs = place && facts_.at(first, *place).serves && !needs_[first].stop[*place];
+    return runs && right_node ? fmt::format("the resources ordered before {} must run first", id(first))
+                              : fmt::format("{} must run first", id(first));
+  }
+
+  /// A stop waits until its mandatory dependants are down. Everything else waits only for stops that will happen.
+  void add_dependants(Vertex& vertex) const {
+    for (const auto& [order, i, node] : progress_.dependants(vertex.step.resource, vertex.node)) {
+      const bool manual = facts_.at(i, node).is_manual();
+      const bool strict = vertex.step.action == Action::stop && order.kind == OrderKind::mandatory;
+      if (!strict && (manual || !awaits(order, i, OrderAction::stop))) continue;
+      vertex.edges.push_back({EdgeKind::dependant,
+                              Step{i, Action::stop},
+                              {reason_of(order), fmt::format("{} must be stopped on {} first{}", id(i), name(node),
+                                                             manual ? ", but it is unmanaged or blocked" : "")}});
+    }
+  }
+
+  void add_colocations(Vertex& vertex) const {
+    const Resource& resource = picture_.resources[vertex.step.resource];
+    for (const std::size_t index : resource.colocations) {
+      auto text = unsettled_leader(picture_.colocations[index], vertex.node);
+      if (text) vertex.edges.push_back({EdgeKind::colocation, {}, {Reason::colocation, std::move(*text)}});
+    }
+    // Of two resources that must not share a node, the one that leaves stops before the other starts.
+    for (const std::size_t other : resource.apart) {
+      if (!progress_.leaves(other, vertex.node)) continue;
+      vertex.edges.push_back(
+          {EdgeKind::colocation,
+           Step{other, Action::stop},
+           {Reason::colocation, fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
+                                            id(other), name(vertex.node))}});
+    }
+  }
+
+  /// A resource that starts before the place of its leader is certain may have to stop again. The place of a leader
+  /// that is down may change when a join ends, which can be later than the leader's own probes.
+  [[nodiscard]] std::optional<std::string> unsettled_leader(const ColocationEdge& edge, std::size_t node) const {
+    const bool together = edge.score.is_infinity() && !facts_.at(edge.with, node).serves;
+    const bool apart = edge.score.is_minus_infinity() && placed_[edge.with].node == node;
+    if (progress_.is_doubtful(edge.with) && (together || apart)) {
+      return fmt::format("it is {}colocated with {}, which may not be able to run", apart ? "anti-" : "",
+                         id(edge.with));
+    }
+    if (joining_ == nullptr || !together || progress_.is_up(edge.with, node)) return {};
+    return fmt::format("it is colocated with {}, which is not placed until {} has joined", id(edge.with),
+                       joining_->name);
+  }
+
+  const Assessment& facts_;
+  const Picture& picture_;
+  const Placement& placed_;
+  const std::vector<Need>& needs_;
+  const Progress progress_;
+  const NodeInfo* joining_ = nullptr;  ///< a node whose join is not complete
+};
+
+void stop_copies_together(std::size_t resource, ActionGraph& graph) {
+  const Step stop{resource, Action::stop};
+  if (std::ranges::none_of(graph, [&](const Vertex& one) { return one.step == stop && !one.edges.empty(); })) return;
+  for (Vertex& vertex : graph) {
+    if (vertex.step != stop || !vertex.edges.empty()) continue;
+    vertex.edges.push_back({EdgeKind::all_copies, stop, {Reason::multiple_active, "all copies are stopped together"}});
+  }
+}
+
+/// Of two ready operations the later one waits, and both wait for one that is in progress.
+void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& graph) {
+  const auto wait = [&](Vertex& vertex, Step other) {
+    const std::string& id = facts.picture.resources[other.resource].id();
+    vertex.edges.push_back({EdgeKind::serialize,
+                            other,
+                            {Reason::serialize, fmt::format("{} has an operation in progress (kind=Serialize)", id)}});
+  };
+  std::optional<Step> chosen;
+  for (Vertex& vertex : graph) {
+    const std::size_t own = vertex.step.resource;
+    if (vertex.deferred || vertex.step.action == Action::probe || (own != order.first && own != order.then)) continue;
+    const std::size_t other = own == order.first ? order.then : order.first;
+    for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+      const Copy& copy = facts.at(other, n);
+      if (copy.is_changing()) wait(vertex, {other, copy.state->pending->action});
+    }
+    if (!vertex.edges.empty()) continue;
+    if (!chosen) chosen = vertex.step;
+    if (chosen->resource != own) wait(vertex, *chosen);
+  }
+}
+
+}  // namespace
+
+void add_edges(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs, ActionGraph& graph) {
+  const EdgeFinder finder{facts, placed, needs};
+  for (Vertex& vertex : graph) finder.add_to(vertex);
+  // These two depend on which vertices are still ready.
+  for (std::size_t i = 0; i < needs.size(); ++i) {
+    if (needs[i].all_at_once) stop_copies_together(i, graph);
+  }
+  for (const OrderEdge& order : facts.picture.orders) {
+    if (order.kind == OrderKind::serialize) serialize(facts, order, graph);
+  }
+}
+
+}  // namespace duet::policy

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// See group_placer.hpp. The first member that must not run, or that is left to the administrator, cuts the group: the
+// members in front of it form the chain, and those behind it cannot start.
+#include "core/policy/group_placer.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/policy/colocation_filter.hpp"
+#include "core/policy/node_chooser.hpp"
+#include "core/policy/starting.hpp"
+#include "core/policy/verdict.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+class GroupPlacer {
+ public:
+  GroupPlacer(Board& board, const Unit& unit) : board_{board}, unit_{unit} {}
+
+  void run() {
+    for (const std::size_t i : unit_.members) apply_colocations(board_, i, board_.resource(i).colocations);
+    for (const std::size_t i : unit_.members) sort_member(i);
+    if (chain_.empty()) return;
+    follow_for_group(chain_.front());
+    Nodes candidates(board_.nodes(), !pin_.has_value());
+    if (pin_) candidates[*pin_] = true;
+    const auto choice = choose_node(board_, chain_, candidates);
+    choice ? place_chain(*choice) : explain_no_node();
+  }
+
+ private:
+  void sort_member(std::size_t i) {
+    const ResourceStatus& status = board_.status(i);
+    if (status.pinned && !is_only_held(i)) {
+      if (!pin_) pin_ = status.pinned;
+      put(i, *status.pinned, pinned_why(i, *status.pinned));
+    } else if (cut_) {
+      place_behind_cut(i);
+    } else if (status.nowhere) {
+      forbid_everywhere(i);
+      cut_ = i;
+    } else if (status.is_manual) {
+      board_.placed[i].why = status.blocked ? *status.blocked : unmanaged_why(i);
+      cut_ = i;
+    } else {
+      chain_.push_back(i);
+    }
+  }
+
+  /// A member that a node which has not joined may run does not draw the group away from where it serves: it waits.
+  [[nodiscard]] bool is_only_held(std::size_t i) const {
+    const ResourceStatus& status = board_.status(i);
+    if (status.holder != status.pinned) return false;
+    // For a member in front of a gap, what runs behind the gap does not count: moving the member would stop that for
+    // good.
+    const auto gap = board_.gap_of(unit_);
+    const bool in_front = std::find(unit_.members.begin(), gap, i) != gap;
+    return std::any_of(unit_.members.begin(), in_front ? gap : unit_.members.end(),
+                       [this](std::size_t m) { return board_.status(m).is_active_on_member; });
+  }
+
+  /// A group follows others by its first member. If that one is not managed, the first managed one takes its place, and
+  /// so does each member that stays behind it.
+  void follow_for_group(std::size_t i) { apply_colocations(board_, i, board_.resource(i).group_colocations); }
+
+  void place_behind_cut(std::size_t i) {
+    const bool manual_cut = !board_.status(*cut_).nowhere;
+    if (manual_cut) follow_for_group(i);
+    if (board_.status(i).nowhere) return forbid_everywhere(i);
+    Placed& placed = board_.placed[i];
+    const std::string& before = board_.resource(*cut_).id();
+    placed.why = Why{Reason::group, fmt::format("it starts after {}, which is not running", before)};
+    if (!manual_cut) return;
+    // A member that is left to the administrator takes nothing down with it: what runs behind it stays, together.
+    for (std::size_t n = 0; n < board_.nodes(); ++n) {
+      if (!board_.facts.at(i, n).is_active()) continue;
+      if (const NodeVerdict& verdict = placed.verdicts[n]; !verdict.allowed) {
+        if (!verdict.why.empty()) placed.why = verdict.why.front();
+      } else if (behind_cut_on_ && n != *behind_cut_on_) {
+        placed.why = Why{Reason::group, fmt::format("its group is on {}, and no member can start after {}",
+                                                    board_.node_name(*behind_cut_on_), before)};
+      } else {
+        behind_cut_on_ = n;
+        return put(i, n, {Reason::group, fmt::format("it stays in place while {} is unmanaged", before)});
+      }
+    }
+  }
+
+  [[nodiscard]] Why unmanaged_why(std::size_t i) const {
+    if (board_.picture.options.maintenance_mode) return {Reason::maintenance, "the cluster is in maintenance"};
+    return {Reason::unmanaged, fmt::format("{} is not managed", board_.resource(i).id())};
+  }
+
+  [[nodiscard]] Why pinned_why(std::size_t i, std::size_t node) const {
+    if (const auto& blocked = board_.status(i).blocked) return *blocked;
+    if (board_.resource(i).unmanaged) return unmanaged_why(i);
+    const Copy& copy = board_.facts.at(i, node);
+    if (copy.is_unmanaged()) return {Reason::maintenance, fmt::format("{} is in maintenance", board_.node_name(node))};
+    if (!copy.is_active()) return may_run_why(board_.picture.nodes[node]);
+    return {Reason::held, fmt::format("it is on {}, which is joining", board_.node_name(node))};
+  }
+
+  void put(std::size_t i, std::size_t node, Why why) {
+    board_.placed[i].node = node;
+    board_.placed[i].why = std::move(why);
+    ++board_.load[node];
+  }
+
+  void forbid_everywhere(std::size_t i) {
+    const ResourceStatus& status = board_.status(i);
+    board_.placed[i].why = *status.nowhere;
+    for (NodeVerdict& verdict : board_.placed[i].verdicts) forbid(verdict, *status.nowhere, status.nowhere_fix);
+  }
+
+  void place_chain(const Choice& choice) {
+    const std::string& name = board_.node_name(choice.node);
+    std::optional<std::size_t> missing;
+    for (const std::size_t i : chain_) {
+      Placed& placed = board_.placed[i];
+      if (missing) {
+        placed.why = Why{Reason::group, fmt::format("it starts after {}, which cannot run on {}",
+                                                    board_.resource(*missing).id(), name)};
+      } else if (board_.is_allowed(i, choice.node)) {
+        put(i, choice.node, choice.why);
+      } else {
+        placed.why = Why{Reason::no_node,
+                         fmt::format("its group is on {}: {}", name, placed.verdicts[choice.node].why.front().text)};
+        missing = i;
+      }
+    }
+  }
+
+  void explain_no_node() {
+    const std::size_t first = chain_.front();
+    board_.placed[first].why = Why{Reason::no_node, pin_ ? obstacle_at_pin(first) : obstacles_of(first)};
+    for (std::size_t k = 1; k < chain_.size(); ++k) {
+      board_.placed[chain_[k]].why =
+          Why{Reason::group, fmt::format("it starts after {}, which is not running", board_.resource(first).id())};
+    }
+  }
+
+  [[nodiscard]] std::string obstacle_at_pin(std::size_t i) const {
+    const NodeVerdict& verdict = board_.placed[i].verdicts[*pin_];
+    return fmt::format("its group is pinned to {}{}", board_.node_name(*pin_),
+                       verdict.why.empty() ? "" : ": " + verdict.why.front().text);
+  }
+
+  [[nodiscard]] std::string obstacles_of(std::size_t i) const {
+    std::string text;
+    for (std::size_t n = 0; n < board_.nodes(); ++n) {
+      const NodeVerdict& verdict = board_.placed[i].verdicts[n];
+      if (!text.empty()) text += "; ";
+      text += verdict.why.empty() ? fmt::format("the score for {} is negative", board_.node_name(n))
+                                  : verdict.why.front().text;
+    }
+    return text.empty() ? "there is no node" : text;
+  }
+
+  Board& board_;
+  const Unit& unit_;
+  Chain chain_;
+  std::optional<std::size_t> pin_;            ///< the node of the first pinned member; the chain can only go there
+  std::optional<std::size_t> cut_;            ///< the member that cuts the group
+  std::optional<std::size_t> behind_cut_on_;  ///< the node of the members that stay behind it
+};
+
+}  // namespace
+
+void place_unit(Board& board, const Unit& unit) {
+  GroupPlacer{board, unit}.run();
+}
+
+}  // namespace duet::policy

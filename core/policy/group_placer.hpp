@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// Places the members of one unit: those that the policy cannot move stay, and the others go to one node together.
+#pragma once
+
+#include "core/policy/board.hpp"
+
+namespace duet::policy {
+
+/// The units that it is colocated with have been placed.
+void place_unit(Board& board, const Unit& unit);
+
+}  // namespace duet::policy

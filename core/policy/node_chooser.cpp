@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+// See node_chooser.hpp.
+#include "core/policy/node_chooser.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "core/policy/starting.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+enum class ColocationScores : std::uint8_t { count, ignore };
+
+bool has_node(const Nodes& set) {
+  return std::find(set.begin(), set.end(), true) != set.end();
+}
+
+// ---- scores
+
+/// The scores of the resources that want to be with this one, each in proportion to its colocation.
+Score add_follower_scores(const Board& board, std::size_t i, std::size_t node, Score total) {
+  for (const std::size_t index : board.resource(i).followers) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    const NodeVerdict& wish = board.placed[edge.resource].verdicts[node];
+    if (board.status(edge.resource).nowhere || !(edge.score > Score{0}) || !wish.allowed) continue;
+    total = total + Score{std::int64_t{wish.score.value()} * edge.score.value() / Score::infinite};
+  }
+  return total;
+}
+
+/// Of the members that can run there, from the front.
+Score total_score(const Board& board, const Chain& chain, std::size_t node, ColocationScores scores) {
+  Score total;
+  for (const std::size_t i : chain) {
+    if (!board.is_allowed(i, node)) break;
+    total = total + board.placed[i].verdicts[node].score;
+    if (scores == ColocationScores::ignore) continue;
+    total = add_follower_scores(board, i, node, total + board.colocation_scores[i][node]);
+  }
+  return total;
+}
+
+// ---- the nodes that fit
+
+struct Fit {
+  Nodes nodes;
+  std::size_t missing = 0;              ///< members and bound resources that cannot run there
+  bool outscored = false;               ///< a node was excluded for its negative score
+  std::optional<std::size_t> drawn_by;  ///< the resource because of which a node was excluded
+
+  /// Keeps the nodes that pass the test, unless none does; then it returns false.
+  template <class Test>
+  bool narrow(Test test, std::optional<std::size_t> because_of = std::nullopt) {
+    Nodes fewer = nodes;
+    for (std::size_t n = 0; n < fewer.size(); ++n) fewer[n] = fewer[n] && test(n);
+    if (!has_node(fewer)) return false;
+    if (because_of && fewer != nodes) drawn_by = because_of;
+    nodes = std::move(fewer);
+    return true;
+  }
+};
+
+bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
+  if (board.unit_is_placed[board.resource(i).unit]) return board.placed[i].node == node;
+  return board.is_allowed(i, node) &&
+         !(total_score(board, board.unit_of(i).members, node, ColocationScores::ignore) < Score{0});
+}
+
+/// All resources that are bound to the chain, directly or not, share its node or do not run. If they cannot agree, the
+/// nearer one decides.
+void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
+  std::vector<bool> met(board.placed.size(), false);
+  for (const std::size_t i : board.unit_of(chain.front()).members) met[i] = true;
+  std::vector<std::size_t> queue = chain;
+  for (std::size_t k = 0; k < queue.size(); ++k) {
+    const std::size_t one = queue[k];
+    if (k >= chain.size() && !fit.narrow([&](std::size_t n) { return can_be_on(board, one, n); }, one)) {
+      ++fit.missing;
+      continue;
+    }
+    for (const std::size_t other : board.bound[one]) {
+      if (met[other] || board.is_immobile(other) || board.cannot_run[other]) continue;
+      met[other] = true;
+      queue.push_back(other);
+    }
+  }
+}
+
+/// If it has the choice, a resource that a group follows goes where a member that runs behind the group's gap can stay.
+void spare_stranded_member(const Board& board, const ColocationEdge& edge, Fit& fit) {
+  const Group* group = board.resource(edge.resource).group;
+  const bool mandatory = edge.score.is_infinity() || edge.score.is_minus_infinity();
+  if (!mandatory || group == nullptr || edge.source->resource != group->id) return;
+  const Unit& unit = board.unit_of(edge.resource);
+  const auto member = std::find_if(board.gap_of(unit), unit.members.end(), [&](std::size_t m) {
+    const ResourceStatus& status = board.status(m);
+    return status.is_active_on_member && board.resource(m).options.critical && !status.is_manual &&
+           !board.cannot_run[m];
+  });
+  if (member == unit.members.end()) return;
+  const auto spares = [&](std::size_t n) {
+    return (board.facts.at(*member, n).is_active() && board.is_allowed(*member, n)) == edge.score.is_infinity();
+  };
+  fit.narrow(spares, *member);
+}
+
+Fit fit_of(const Board& board, const Chain& chain, const Nodes& candidates, ColocationScores scores) {
+  Fit fit{candidates, 0, false, std::nullopt};
+  // Negative scores first: a node that nobody may choose must not displace one that serves.
+  for (std::size_t n = 0; n < board.nodes(); ++n) {
+    if (!fit.nodes[n]) continue;
+    const bool allowed = board.is_allowed(chain.front(), n);
+    const bool negative = allowed && total_score(board, chain, n, scores) < Score{0};
+    fit.nodes[n] = allowed && !negative;
+    fit.outscored = fit.outscored || negative;
+  }
+  if (!has_node(fit.nodes)) {
+    fit.missing = board.placed.size();  // worse than anything else
+    return fit;
+  }
+  for (std::size_t k = 1; k < chain.size(); ++k) {
+    if (!board.resource(chain[k]).options.critical) continue;
+    if (!fit.narrow([&](std::size_t n) { return board.is_allowed(chain[k], n); })) ++fit.missing;
+  }
+  narrow_by_bound(board, chain, fit);
+  for (const std::size_t i : chain) {
+    for (const std::size_t edge : board.resource(i).followers) {
+      spare_stranded_member(board, board.picture.colocations[edge], fit);
+    }
+  }
+  return fit;
+}
+
+Fit best_fit(const Board& board, const Chain& chain, const Nodes& candidates) {
+  Fit fit = fit_of(board, chain, candidates, ColocationScores::count);
+  if (fit.missing == 0) return fit;
+  // An optional colocation that would keep a service down does not count.
+  Fit other = fit_of(board, chain, candidates, ColocationScores::ignore);
+  return other.missing < fit.missing ? other : fit;
+}
+
+// ---- tie-breakers
+
+struct Contest {
+  const Board& board;
+  const Chain& chain;
+  const Fit& fit;
+  std::optional<std::size_t> current;  ///< where most of the chain is now
+  std::vector<std::size_t> best;       ///< the fitting nodes with the highest score; never empty
+
+  [[nodiscard]] Choice choose(std::size_t node, Reason reason, fmt::format_string<const std::string&> text) const {
+    return {node, {reason, fmt::format(text, board.node_name(node))}};
+  }
+};
+
+/// The target of a move of a member, or of a resource that can only run where the chain does.
+std::optional<Choice> by_move(const Contest& contest) {
+  const Board& board = contest.board;
+  std::vector<std::size_t> queue = contest.chain;
+  for (std::size_t k = 0; k < queue.size(); ++k) {
+    const Resource& one = board.resource(queue[k]);
+    const auto node = one.state->preferred ? board.picture.node_index(*one.state->preferred) : std::nullopt;
+    if (node && contest.fit.nodes[*node] && (k < contest.chain.size() || board.is_allowed(queue[k], *node))) {
+      return contest.choose(*node, Reason::moved, "it was moved to {}");
+    }
+    for (const std::size_t index : one.followers) {
+      const ColocationEdge& edge = board.picture.colocations[index];
+      if (!edge.score.is_infinity()) continue;
+      for (const std::size_t member : board.unit_of(edge.resource).members) {
+        if (!board.is_immobile(member) && std::ranges::count(queue, member) == 0) queue.push_back(member);
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Choice> by_being_the_only_node(const Contest& contest) {
+  const Fit& fit = contest.fit;
+  if (std::count(fit.nodes.begin(), fit.nodes.end(), true) != 1 || fit.outscored) return std::nullopt;
+  const std::size_t node = contest.best.front();
+  const std::string what = fit.drawn_by ? fmt::format("it and {}", contest.board.resource(*fit.drawn_by).id()) : "it";
+  return Choice{node,
+                {Reason::only_node, fmt::format("{} is the only node for {}", contest.board.node_name(node), what)}};
+}
+
+std::optional<Choice> by_score(const Contest& contest) {
+  if (contest.best.size() != 1) return std::nullopt;
+  return contest.choose(contest.best.front(), Reason::score, "{} has the higher score");
+}
+
+std::optional<Choice> by_current_node(const Contest& contest) {
+  if (!contest.current || std::ranges::count(contest.best, *contest.current) == 0) return std::nullopt;
+  return contest.choose(*contest.current, Reason::active, "it is on {}, and no node is better");
+}
+
+/// The node where the units that follow the chain, together or apart, can stay where they are. A unit that wants both
+/// has no say, because the two would move in circles.
+std::optional<Choice> by_followers(const Contest& contest) {
+  const Board& board = contest.board;
+  std::map<std::size_t, std::pair<Score, Score>> wishes;  // of a unit: to be apart, to be together
+  for (const std::size_t i : contest.chain) {
+    for (const std::size_t index : board.resource(i).followers) {
+      const ColocationEdge& edge = board.picture.colocations[index];
+      auto& [apart, together] = wishes[board.resource(edge.resource).unit];
+      apart = std::min(apart, edge.score);
+      together = std::max(together, edge.score);
+    }
+  }
+  std::vector<Score> sums(board.nodes());
+  for (const auto& [unit, wish] : wishes) {
+    if (wish.first < Score{0} && wish.second > Score{0}) continue;
+    for (const std::size_t n : contest.best) {
+      const auto is_there = [&](std::size_t i) { return board.facts.at(i, n).occupies(); };
+      if (std::ranges::any_of(board.picture.units[unit].members, is_there))
+        sums[n] = sums[n] + wish.first + wish.second;
+    }
+  }
+  const auto less = [&](std::size_t a, std::size_t b) { return sums[a] < sums[b]; };
+  const auto [worst, best] = std::minmax_element(contest.best.begin(), contest.best.end(), less);
+  if (!less(*worst, *best)) return std::nullopt;
+  return contest.choose(*best, Reason::company, "{} was chosen so that no colocated resource has to move");
+}
+
+std::optional<Choice> by_load(const Contest& contest) {
+  const auto less = [&](std::size_t a, std::size_t b) { return contest.board.load[a] < contest.board.load[b]; };
+  const auto [least, most] = std::minmax_element(contest.best.begin(), contest.best.end(), less);
+  if (!less(*least, *most)) return std::nullopt;
+  return contest.choose(*least, Reason::balance, "{} has fewer resources");
+}
+
+constexpr std::array tie_breakers{by_move, by_being_the_only_node, by_score, by_current_node, by_followers, by_load};
+
+Choice decide(const Contest& contest) {
+  for (const auto tie_breaker : tie_breakers) {
+    if (auto choice = tie_breaker(contest)) return std::move(*choice);
+  }
+  return contest.choose(contest.best.front(), Reason::lowest_id, "the nodes are equal; {} has the lower id");
+}
+
+/// The lower id of equals.
+std::optional<std::size_t> current_node(const Board& board, const Chain& chain) {
+  std::optional<std::size_t> most;
+  std::ptrdiff_t highest = 0;
+  for (std::size_t n = 0; n < board.nodes(); ++n) {
+    const auto count = std::ranges::count_if(chain, [&](std::size_t i) { return board.facts.at(i, n).is_current; });
+    if (count <= highest) continue;
+    highest = count;
+    most = n;
+  }
+  return most;
+}
+
+std::vector<std::size_t> best_scored(const Board& board, const Chain& chain, const Nodes& set) {
+  std::vector<std::size_t> best;
+  Score highest;
+  for (std::size_t n = 0; n < board.nodes(); ++n) {
+    if (!set[n]) continue;
+    const Score total = total_score(board, chain, n, ColocationScores::count);
+    if (!best.empty() && total < highest) continue;
+    if (highest < total) best.clear();
+    highest = total;
+    best.push_back(n);
+  }
+  return best;
+}
+
+}  // namespace
+
+std::optional<Choice> choose_node(const Board& board, const Chain& chain, const Nodes& candidates) {
+  const Fit fit = best_fit(board, chain, candidates);
+  if (!has_node(fit.nodes)) return std::nullopt;
+  const auto current = current_node(board, chain);
+  Choice choice = decide({board, chain, fit, current, best_scored(board, chain, fit.nodes)});
+  if (!current || *current == choice.node || !fit.nodes[*current]) return choice;
+  // A move that nothing forces happens only if the start could begin at once. Otherwise the service would wait,
+  // stopped.
+  for (const std::size_t i : chain) {
+    if (!board.facts.at(i, *current).occupies() || board.facts.at(i, choice.node).is_active()) continue;
+    const auto obstacles = start_obstacles(board.facts, i, choice.node, *current);
+    if (obstacles.empty()) continue;
+    return Choice{*current,
+                  {Reason::stays_for_now,
+                   fmt::format("it would move to {}, but {}", board.node_name(choice.node), obstacles.front().text)}};
+  }
+  return choice;
+}
+
+}  // namespace duet::policy

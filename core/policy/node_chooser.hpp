@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chooses the node for a chain: first the nodes where most of it and of what is bound to it can run, then among those
+// by an ordered list of tie-breakers.
+#pragma once
+
+#include <optional>
+
+#include "core/policy/board.hpp"
+
+namespace duet::policy {
+
+struct Choice {
+  std::size_t node = 0;
+  Why why;
+};
+
+/// Empty if the first member can run on none of the candidates.
+[[nodiscard]] std::optional<Choice> choose_node(const Board& board, const Chain& chain, const Nodes& candidates);
+
+}  // namespace duet::policy

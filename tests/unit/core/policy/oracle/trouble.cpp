@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+// First pass of a decision. Nodes are judged before resources: a blocked resource depends on whether its node can be
+// fenced.
+#include "tests/unit/core/policy/oracle/trouble.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/duration_text.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/fence_cover.hpp"
+#include "core/model/options.hpp"
+#include "core/model/outcome_text.hpp"
+#include "core/model/text.hpp"
+#include "core/policy/failure.hpp"
+
+namespace duet::oracle {
+
+namespace {
+
+void judge_node(NodeInfo& node) {
+  const NodeState& state = *node.state;
+  const auto set = [&](Reason rule, std::string text, std::string fix = {}) {
+    node.obstacle = Why{rule, std::move(text)};
+    node.obstacle_fix = std::move(fix);
+  };
+  if (state.membership == Membership::absent) {
+    if (state.evidence) {
+      set(Reason::node_down, fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
+    } else if (state.unclean) {
+      set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
+          fmt::format("duet stonith confirm {}", node.name));
+    } else {
+      set(Reason::node_absent, fmt::format("{} is not in the cluster", node.name));
+    }
+  } else if (state.membership == Membership::present) {
+    set(Reason::node_joining, fmt::format("{} is joining: its resources are not all probed yet", node.name));
+  } else if (state.unclean) {
+    set(Reason::node_unclean, fmt::format("{} is unclean", node.name),
+        fmt::format("duet stonith confirm {}", node.name));
+  } else if (state.leaving) {
+    set(Reason::node_leaving, fmt::format("{} is leaving the cluster", node.name));
+  } else if (node.options.standby) {
+    set(Reason::standby, fmt::format("{} is in standby", node.name), fmt::format("duet node unstandby {}", node.name));
+  }
+}
+
+/// Why fencing would repair nothing about this failed stop; empty if it would.
+std::string why_fencing_is_useless(const Resource& resource, const NodeInfo& node, const ResourceOnNode& place) {
+  if (place.caused_fencing) return fmt::format("{} has already been fenced once because of it", node.name);
+  if (is_misconfigured(*resource.state, place)) return "no node is fenced for a resource that has never run";
+  return {};
+}
+
+class Assessor {
+ public:
+  explicit Assessor(Picture& picture) : picture_{picture} {}
+
+  std::vector<FenceDemand> run() {
+    for (NodeInfo& node : picture_.nodes) judge_node(node);
+    for (Resource& resource : picture_.resources) {
+      for (std::size_t n = 0; n < picture_.nodes.size(); ++n) node_failures(resource, n);
+    }
+    for (Resource& resource : picture_.resources) {
+      switches(resource);
+      multiple_active(resource);
+    }
+    return std::move(demands_);
+  }
+
+ private:
+  /// Empty: the node can be fenced from here. Else the reason why not.
+  [[nodiscard]] std::string fencing_obstacle(std::size_t n) const {
+    const NodeInfo& node = picture_.nodes[n];
+    if (!picture_.options.stonith_enabled) return "fencing is disabled";
+    const Node* configured = picture_.input.config.node(node.id);
+    if (configured == nullptr || !node_covered(picture_.input.config, *configured, picture_.input.state)) {
+      return fmt::format("no fence device covers {}", node.name);
+    }
+    const bool helper = std::any_of(picture_.nodes.begin(), picture_.nodes.end(),
+                                    [&](const NodeInfo& other) { return other.id != node.id && other.joined; });
+    if (!helper) return fmt::format("no other node is online to fence {}", node.name);
+    const bool may = picture_.input.quorate || picture_.options.no_quorum_policy == NoQuorumPolicy::ignore;
+    return may ? "" : "without quorum no node is fenced";
+  }
+
+  void fence(std::size_t n, CauseKind cause, const Resource& resource, const FailureRecord* failure) {
+    NodeInfo& node = picture_.nodes[n];
+    const std::string what = failure != nullptr ? describe(*failure) : "its stop failed";
+    const std::string text = fmt::format("{} on {}: {}", resource.id(), node.name, what);
+    demands_.push_back({node.id, node.state->incarnation.boot, cause, resource.id(), text});
+    node.fenced_soon = true;
+    if (!node.obstacle || node.obstacle->reason != Reason::to_be_fenced) {
+      node.obstacle = Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", node.name, text)};
+      node.obstacle_fix.clear();
+    }
+  }
+
+  void block(Resource& resource, Reason rule, std::string text) {
+    if (!resource.blocked) resource.blocked = Why{rule, std::move(text)};
+  }
+
+  void nowhere(Resource& resource, Reason rule, std::string text, std::string fix) {
+    if (resource.nowhere) return;
+    resource.nowhere = Why{rule, std::move(text)};
+    resource.nowhere_fix = std::move(fix);
+  }
+
+  void failed_stop(Resource& resource, std::size_t n) {
+    const NodeInfo& node = picture_.nodes[n];
+    if (picture_.hands_off(resource, n)) {
+      block(resource, Reason::stop_failed, fmt::format("its stop failed on {} and it is not managed", node.name));
+      return;
+    }
+    // Cleaned up, or the node joins anew: a probe tells first if it still runs. One that is being fenced has none.
+    if (!resource.on[n]->probed) {
+      block(resource, Reason::stop_failed,
+            fmt::format("its stop failed on {}, and it is being probed again", node.name));
+      return;
+    }
+    const FailureRecord* record = nullptr;
+    for (const FailureRecord& failure : resource.on[n]->failures) {
+      if (failure.action == Action::stop) record = &failure;
+    }
+    const OnFail rule = on_fail(picture_.input.config, *resource.primitive, "stop", Duration{0});
+    std::string obstacle = fencing_obstacle(n);
+    if (rule != OnFail::fence && picture_.options.stonith_enabled) obstacle = "on-fail is block";
+    if (obstacle.empty()) obstacle = why_fencing_is_useless(resource, node, *resource.on[n]);
+    if (obstacle.empty()) {
+      fence(n, CauseKind::stop_failed, resource, record);
+    } else {
+      block(resource, Reason::stop_failed,
+            fmt::format("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
+                        "cleanup {}'",
+                        node.name, obstacle, resource.id()));
+    }
+  }
+
+  void node_failures(Resource& resource, std::size_t n) {
+    NodeInfo& node = picture_.nodes[n];
+    const ResourceOnNode& place = *resource.on[n];
+    if (!node.live) return;
+    if (place.stop_failed) failed_stop(resource, n);
+    if (place.failures.empty() || picture_.hands_off(resource, n)) return;
+    const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
+    const auto stop = std::ranges::find(place.failures, Action::stop, &FailureRecord::action);
+    if (stop != place.failures.end() && !place.stop_failed && place.activity == Activity::failed &&
+        stop->last.status == OpStatus::not_installed) {
+      return block(
+          resource, Reason::not_executed,
+          fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
+    }
+    if (place.caused_fencing) {
+      // It was not started there, so this is a probe. Its stop would fail as before, and would take the copy that
+      // serves on the other node down with it.
+      if (place.activity != Activity::failed) return;
+      return block(resource, Reason::caused_fencing,
+                   fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then '{}'",
+                               describe(place.failures.back(), node.name), node.name, cleanup));
+    }
+    for (const FailureRecord& failure : place.failures) {
+      if (failure.action == Action::stop) continue;
+      const FailureEffect effect =
+          classify(picture_.input.config, *resource.primitive, failure.action, failure.interval, failure.last);
+      if (!effect.failure) continue;
+      const std::string what = describe(failure, node.name);
+      OnFail rule = effect.on_fail;
+      std::string unable;
+      if (rule == OnFail::fence) {
+        unable = fencing_obstacle(n);
+        if (!unable.empty()) rule = OnFail::stop;
+      }
+      switch (rule) {
+        case OnFail::fence:
+          fence(n, CauseKind::resource_rule, resource, &failure);
+          break;
+        case OnFail::standby:
+          if (!node.obstacle) {
+            node.obstacle = Why{Reason::standby_on_fail, fmt::format("{} is in standby (on-fail) because of {}: {}",
+                                                                     node.name, resource.id(), what)};
+            node.obstacle_fix = cleanup;
+          }
+          break;
+        case OnFail::stop:
+          nowhere(resource, Reason::on_fail_stop,
+                  unable.empty() ? fmt::format("{} (on-fail=stop)", what)
+                                 : fmt::format("{} (on-fail=fence, but {})", what, unable),
+                  cleanup);
+          break;
+        case OnFail::block:
+          block(resource, Reason::on_fail_block, fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
+          break;
+        case OnFail::ignore:
+        case OnFail::restart:
+        case OnFail::ban:
+          break;
+      }
+    }
+  }
+
+  [[nodiscard]] std::string fatal_text(const Resource& resource) const {
+    constexpr std::int32_t not_configured = 6;
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      for (const FailureRecord& failure : resource.on[n]->failures) {
+        if (failure.last.exit_code != not_configured) continue;
+        return describe(failure, picture_.nodes[n].name);
+      }
+    }
+    return resource.options.multiple_active == MultipleActive::stop_only
+               ? "it was active on two nodes, and multiple-active is stop_only"
+               : "an operation failed with 6 (not configured)";
+  }
+
+  void switches(Resource& resource) {
+    const std::string& id = resource.id();
+    if (picture_.options.stop_all_resources) {
+      nowhere(resource, Reason::stop_all, "stop-all-resources is set", "duet property set stop-all-resources=false");
+    }
+    if (resource.options.stopped) {
+      const bool by_group = resource.group != nullptr && is_disabled(*resource.group);
+      const std::string& who = by_group ? resource.group->id : id;
+      nowhere(resource, Reason::disabled, fmt::format("{} is disabled", who),
+              fmt::format("duet resource enable {}", who));
+    }
+    if (resource.state->fatal) {
+      nowhere(resource, Reason::fatal, fatal_text(resource), fmt::format("duet resource cleanup {}", id));
+    }
+    if (!picture_.input.quorate && picture_.options.no_quorum_policy == NoQuorumPolicy::stop) {
+      nowhere(resource, Reason::no_quorum, "no quorum, and no-quorum-policy is stop", {});
+    }
+  }
+
+  void multiple_active(Resource& resource) {
+    // Disabled: an administrator wants all copies down, which ends the trouble.
+    if (resource.options.multiple_active != MultipleActive::block || resource.options.stopped) return;
+    std::size_t copies = 0;
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) copies += picture_.active(resource, n) ? 1U : 0U;
+    if (copies > 1) block(resource, Reason::multiple_active, "it is active on two nodes, and multiple-active is block");
+    if (copies == 1 && !resource.nowhere) second_copy_in_doubt(resource);
+  }
+
+  /// The restart of a duetd must not end the block (L6), and what ran on its node is not known until the probes of its
+  /// join. A machine that is lost is not waited for, nor does a mere doubt keep a copy up on a node that leaves.
+  void second_copy_in_doubt(Resource& resource) {
+    std::optional<std::size_t> away;
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      const NodeInfo& node = picture_.nodes[n];
+      if (node.state->leaving && picture_.active(resource, n)) return;
+      const bool expected = !node.joined && !node.state->unclean && !node.state->evidence;
+      if (expected && resource.on[n]->may_run && resource.on[n]->activity == Activity::unknown) away = n;
+    }
+    if (!away) return;
+    block(resource, Reason::second_copy,
+          fmt::format(
+              "multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
+              picture_.nodes[*away].name));
+  }
+
+  Picture& picture_;
+  std::vector<FenceDemand> demands_;
+};
+
+}  // namespace
+
+std::string describe(const FailureRecord& failure, std::string_view node) {
+  std::string name{to_string(failure.action)};
+  if (failure.action == Action::monitor) name = fmt::format("{}-interval monitor", format_duration(failure.interval));
+  const bool is_refusal = failure.last.exit_code == 2 || failure.last.exit_code == 4;
+  std::string text;
+  switch (failure.last.status) {
+    case OpStatus::done:
+      text = fmt::format("{} failed with {}", name, failure.last.exit_code);
+      if (const auto word = exit_code_text(failure.last.exit_code)) text += fmt::format(" ({})", *word);
+      break;
+    case OpStatus::timed_out:
+      text = fmt::format("{} timed out", name);
+      break;
+    case OpStatus::not_installed:
+      text = fmt::format("{} failed: {}", name, is_refusal ? "the agent cannot be executed" : "not installed");
+      break;
+    case OpStatus::not_supported:
+      text = fmt::format("{} failed: not supported", name);
+      break;
+    case OpStatus::error:
+    case OpStatus::cancelled:
+    case OpStatus::voided:
+      text = fmt::format("{} was aborted", name);
+      break;
+  }
+  if (!node.empty()) text += fmt::format(" on {}", node);
+  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", escape_line(failure.last.reason, 200));
+  return text;
+}
+
+bool calls_for_fencing(const Picture& picture, const Resource& resource, std::size_t node) {
+  const ResourceOnNode& place = *resource.on[node];
+  const ClusterConfig& config = picture.input.config;
+  if (picture.hands_off(resource, node)) return false;
+  if (place.stop_failed && on_fail(config, *resource.primitive, "stop", Duration{0}) == OnFail::fence &&
+      why_fencing_is_useless(resource, picture.nodes[node], place).empty()) {
+    return true;
+  }
+  return std::ranges::any_of(place.failures, [&](const FailureRecord& failure) {
+    const FailureEffect effect = classify(config, *resource.primitive, failure.action, failure.interval, failure.last);
+    return failure.action != Action::stop && effect.failure && effect.on_fail == OnFail::fence;
+  });
+}
+
+std::vector<FenceDemand> assess(Picture& picture) {
+  return Assessor{picture}.run();
+}
+
+}  // namespace duet::oracle
