@@ -123,7 +123,7 @@ std::string daemons_text(const StatusOptions& options) {
 
 std::string fence_event_text(const FenceLine& line, bool last) {
   const auto& event = line.event;
-  if (is_manual_confirmation(event)) {
+  if (event.manual) {
     return fmt::format("an administrator on {} confirmed at {} that {} is off", line.by, iso_time(event.unix_ms),
                        line.target);
   }

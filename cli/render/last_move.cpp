@@ -155,7 +155,7 @@ void add_fencing(const ClusterView& view, const Move& move, std::optional<std::i
   if (last == events.rend()) return;
   const std::string by = view.effective.node_name(last->by);
   causes.push_back({last->unix_ms,
-                    last->device.empty() || is_manual_confirmation(*last)
+                    last->device.empty() || last->manual
                         ? fmt::format("{} was confirmed to be off by an administrator on {}", move.from->name, by)
                         : fmt::format("{} was fenced by {} ({})", move.from->name, by, escape_line(last->device, 80))});
 }

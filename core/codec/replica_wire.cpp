@@ -5,6 +5,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/facts_in_text.hpp"
 
 namespace duet::v1 {
 
@@ -218,13 +219,14 @@ void take(Check& check, const Propose& wire, duet::Propose& value) {
 void put(Prepared& wire, const duet::Prepared& value) {
   put(*wire.mutable_position(), value.position);
   wire.set_hash(value.hash);
-  wire.set_error(display_text(value.error, limits::text_length));
+  wire.set_error(value.removed ? removed_entry_text : display_text(value.error, limits::text_length));
 }
 
 void take(Check& check, const Prepared& wire, duet::Prepared& value) {
   take_part(check, "position", wire.position(), value.position);
-  check.text("error", wire.error(), limits::text_length, value.error);
-  if (value.error.empty()) {
+  value.removed = wire.error() == removed_entry_text;
+  if (!value.removed) check.text("error", wire.error(), limits::text_length, value.error);
+  if (wire.error().empty()) {
     check.digest("hash", wire.hash(), value.hash);
   } else {
     check.digest_or_empty("hash", wire.hash(), value.hash);

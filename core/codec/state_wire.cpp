@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/facts_in_text.hpp"
 
 namespace duet::v1 {
 
@@ -283,6 +284,7 @@ void take(Check& check, const Evidence& wire, duet::Evidence& value) {
   check.name("id", wire.id(), value.id);
   check.text("detail", wire.detail(), limits::text_length, value.detail);
   take_ids(check, "left_running", wire.left_running(), limits::resources, value.left_running);
+  value.author = author_in_evidence_id(value.id);
 }
 
 void put(FenceEvent& wire, const duet::FenceEvent& value) {
@@ -311,6 +313,7 @@ void take(Check& check, const FenceEvent& wire, duet::FenceEvent& value) {
   check.text("detail", wire.detail(), limits::text_length, value.detail);
   value.attempts = wire.attempts();
   check.wall_time("unix_ms", wire.unix_ms(), value.unix_ms);
+  value.manual = is_evidence_id(value.id);
 }
 
 void put(DeviceSeen& wire, const duet::DeviceSeen& value) {

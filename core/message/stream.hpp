@@ -130,7 +130,8 @@ struct Propose {
 struct Prepared {
   ConfigPosition position;
   std::string hash;
-  std::string error;  ///< empty: durable
+  std::string error;     ///< empty: durable
+  bool removed = false;  ///< instead: the withdrawn entry is not on this disk; `error` is empty then
 };
 
 /// The donor found that the joiner's chain is not a prefix of its own (S3d), or that it cannot be joined.

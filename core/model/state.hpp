@@ -123,6 +123,17 @@ enum class EvidenceKind : std::uint8_t {
   fencing_disabled = 100
 };
 
+/// The boot of a node that has made a record.
+struct RecordAuthor {
+  static constexpr std::size_t boot_digits = 8;
+  NodeId node;       ///< 0: not known
+  std::string boot;  ///< the first `boot_digits` of its id
+  [[nodiscard]] static RecordAuthor of(NodeId node, const BootId& boot) {
+    return {node, boot.get().substr(0, boot_digits)};
+  }
+  friend bool operator==(const RecordAuthor&, const RecordAuthor&) = default;
+};
+
 /// Durable reason why a boot no longer runs anything (E3 .. E6).
 struct Evidence {
   EvidenceKind kind{};
@@ -132,6 +143,7 @@ struct Evidence {
   std::string detail;  ///< device, administrator, ...
   /// Of a clean leave: what nobody managed was left running, so these stay in the may-run set of the boot. Ascending.
   std::vector<ObjectId> left_running;
+  RecordAuthor author = {};  ///< to a later boot of that node it proves nothing (S3e); `id` names it too
   friend bool operator==(const Evidence&, const Evidence&) = default;
 };
 
@@ -183,16 +195,12 @@ struct FenceEvent {
   std::string detail;
   std::uint32_t attempts = 0;
   std::int64_t unix_ms = 0;
+  bool manual = false;  ///< an administrator confirmed that it is off; `id` is then that of the evidence
   friend bool operator==(const FenceEvent&, const FenceEvent&) = default;
 };
 
 /// FenceEvent::device of `stonith confirm`. It is sent to the other node, and cannot be the id of a device.
 inline constexpr const char* manual_confirmation_device = "a human";
-
-[[nodiscard]] inline bool is_manual_confirmation(const FenceEvent& event) {
-  return event.cause == CauseKind::administrator && event.outcome == FenceOutcome::succeeded &&
-         (event.device.empty() || event.device == manual_confirmation_device);
-}
 
 /// What a node's last health check of a fence device found.
 struct DeviceSeen {

@@ -14,13 +14,6 @@
 
 namespace duet::node {
 
-namespace {
-
-/// The error of the Prepared by which a node tells that a withdrawn entry is not on its disk.
-constexpr const char* struck_off = "it is struck off";
-
-}  // namespace
-
 std::vector<ObjectId> running_without(const ClusterConfig& now, const ClusterState& state, const ClusterConfig& after) {
   std::vector<ObjectId> running;
   for (const Primitive& primitive : now.primitives) {
@@ -133,7 +126,7 @@ void ConfigReplicator::write_prepared() {
 }
 
 void ConfigReplicator::apply(NodeId sender, const Prepared& prepared) {
-  if (prepared.error == struck_off) return requests_.entry_removed(sender, prepared.hash);
+  if (prepared.removed) return requests_.entry_removed(sender, prepared.hash);
   if (!state_.prepared || state_.prepared->entry.hash != prepared.hash) return;
   if (!prepared.error.empty()) {
     return withdraw_prepared(fmt::format("{} could not store it: {}", name_of(sender), prepared.error));
@@ -236,7 +229,7 @@ void ConfigReplicator::withdraw_prepared(const std::string& why) {
   tail_.withdrawn(prepared.entry.hash);
   reported_.clear();
   // Tried once: a late attempt would remove what was prepared after it. The next entry of this position replaces it.
-  const Prepared removed{prepared.entry.position, prepared.entry.hash, struck_off};
+  const Prepared removed{prepared.entry.position, prepared.entry.hash, {}, true};
   writes_.write_once({StoreAbandon{config_.entry().position}}, [this, removed](bool ok, const std::string& /*error*/) {
     if (ok || !tail_.was_written(removed.hash)) channel_.send(removed);
   });

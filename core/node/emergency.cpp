@@ -61,7 +61,8 @@ void EmergencyCommands::confirm_fenced(ClientId client, NodeId target) {
                                    .device = manual_confirmation_device,
                                    .detail = "confirmed by an administrator",
                                    .attempts = 1,
-                                   .unix_ms = step_.wall().unix_ms});
+                                   .unix_ms = step_.wall().unix_ms,
+                                   .manual = true});
   evidence_.record(std::move(evidence), client);
 }
 

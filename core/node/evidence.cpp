@@ -23,10 +23,9 @@ std::string kind_text(EvidenceKind kind) {
 /// continued alone, and its duetd may be away just now: corosync sees its machine, so there is quorum, and nobody
 /// speaks (S3e). Returns what was doubted.
 std::optional<Evidence> doubt_old_evidence(ClusterState& state, NodeId self, const BootId& boot) {
-  const std::string mine = fmt::format("-{}-{}-", self.get(), boot.get().substr(0, 8));  // see EvidenceLog::create()
   std::optional<Evidence> doubted;
   for (auto& [id, node] : state.nodes) {
-    if (id == self || !node.evidence || node.evidence->id.find(mine) != std::string::npos) continue;
+    if (id == self || !node.evidence || node.evidence->author == RecordAuthor::of(self, boot)) continue;
     doubted = std::exchange(node.evidence, std::nullopt);
     mark_lost(state, id, true, not_seen_since_start);
   }
@@ -80,9 +79,10 @@ void EvidenceLog::on_boot_known() {
 
 Evidence EvidenceLog::create(EvidenceKind kind, NodeId node, const BootId& boot, std::string detail) {
   const Incarnation& own = step_.incarnation();
-  std::string id =
-      fmt::format("{}-{}-{}-{}-{}", kind_text(kind), self().get(), own.boot.get().substr(0, 8), own.start, ++serial_);
-  return {kind, node, boot, std::move(id), std::move(detail), {}};
+  RecordAuthor author = RecordAuthor::of(self(), own.boot);
+  // The codec reads the author back from this form (core/codec/facts_in_text.hpp).
+  std::string id = fmt::format("{}-{}-{}-{}-{}", kind_text(kind), self().get(), author.boot, own.start, ++serial_);
+  return {kind, node, boot, std::move(id), std::move(detail), {}, std::move(author)};
 }
 
 /// Commits alone continue the newest chain only if the peer cannot have continued alone itself. It can while this
@@ -253,8 +253,7 @@ std::optional<Evidence> EvidenceLog::last_fencing_of(NodeId node) {
   std::optional<Evidence> newest;
   bool history_lags = ledger && ledger->kind == EvidenceKind::fenced;
   for (const FenceEvent& event : state_.fencing) {
-    const bool human = event.id.starts_with("E");  // a confirmation has the id of its evidence
-    if (human || event.target != node || event.outcome != FenceOutcome::succeeded) continue;
+    if (event.manual || event.target != node || event.outcome != FenceOutcome::succeeded) continue;
     newest = Evidence{EvidenceKind::fenced, node, event.boot, event.id, event.detail, {}};
     history_lags = history_lags && event.boot != ledger->boot;
   }

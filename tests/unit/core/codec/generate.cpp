@@ -241,7 +241,11 @@ Evidence Generator::evidence() {
   out.kind = pick<EvidenceKind>();
   out.node = node();
   out.boot = boot();
-  out.id = name();
+  out.id = id();
+  if (flip()) {
+    out.author = RecordAuthor::of(node(), BootId{digest()});
+    out.id = "E3-" + std::to_string(out.author.node.get()) + "-" + out.author.boot + "-1-7";
+  }
   out.detail = text();
   out.left_running = ids();
   return out;
@@ -265,7 +269,8 @@ NodeState Generator::node_state() {
 
 FenceEvent Generator::fence_event() {
   FenceEvent out;
-  out.id = name();
+  out.manual = flip();
+  out.id = (out.manual ? "E6-" : "1-") + id();
   out.target = node();
   out.by = flip() ? node() : NodeId{};
   out.boot = boot();
@@ -492,7 +497,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = Propose{u64(), request()};
       break;
     case 8:
-      out.body = Prepared{position(), digest(), text()};
+      out.body = flip() ? Prepared{position(), digest(), text()} : Prepared{position(), digest(), "", true};
       break;
     case 9:
       out.body = FenceReport{fence_event()};
