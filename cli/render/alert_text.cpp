@@ -8,6 +8,7 @@
 #include <set>
 
 #include "cli/grammar/words.hpp"
+#include "cli/render/field_json.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "status/json_text.hpp"
@@ -54,14 +55,6 @@ std::string alert_part_words(const Object& object, Secrets secrets) {
   return text;
 }
 
-template <class Object>
-nlohmann::ordered_json alert_part_json(const Object& object, nlohmann::ordered_json json, Secrets secrets) {
-  json["description"] = object.description;
-  json["options"] = masked_options(object.options, hidden_secret, secrets);
-  json["meta"] = object.meta;
-  return json;
-}
-
 }  // namespace
 
 std::string alerts_text(const std::vector<Alert>& alerts) {
@@ -96,16 +89,11 @@ std::vector<std::string> commands_of_alerts(const std::vector<Alert>& alerts, Se
 }
 
 nlohmann::ordered_json alerts_json(const std::vector<Alert>& alerts, Secrets secrets) {
+  const ClusterConfig no_nodes;
+  const FieldWriter writer{no_nodes, secrets};
   auto list = nlohmann::ordered_json::array();
   for (const Alert& alert : alerts) {
-    auto json = alert_part_json(
-        alert, {{"id", alert.id}, {"type", alert.path.empty() ? "webhook" : "agent"}, {"path", alert.path}}, secrets);
-    json["recipients"] = nlohmann::ordered_json::array();
-    for (const AlertRecipient& recipient : alert.recipients) {
-      json["recipients"].push_back(
-          alert_part_json(recipient, {{"id", recipient.id}, {"value", recipient.value}}, secrets));
-    }
-    list.push_back(std::move(json));
+    list.push_back(writer.object(alert, {{"id", alert.id}, {"type", alert.path.empty() ? "webhook" : "agent"}}));
   }
   return list;
 }

@@ -3,8 +3,7 @@
 #include "cli/render/constraint_json.hpp"
 
 #include "cli/render/constraint_text.hpp"
-#include "core/base/duration_text.hpp"
-#include "core/model/text.hpp"
+#include "cli/render/field_json.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -30,28 +29,10 @@ Json flat(const ClusterConfig& config) {
 }  // namespace
 
 Json constraints_by_type(const ClusterConfig& config) {
-  Json json{{"location", Json::array()}, {"order", Json::array()}, {"colocation", Json::array()}};
-  for (const auto& item : config.locations) {
-    json["location"].push_back({{"id", item.id},
-                                {"resource", item.resource},
-                                {"node", config.node_name(item.node)},
-                                {"score", item.score.text()},
-                                {"lifetime", format_duration(item.lifetime)}});
-  }
-  for (const auto& item : config.orders) {
-    json["order"].push_back({{"id", item.id},
-                             {"first", item.first},
-                             {"first_action", to_string(item.first_action)},
-                             {"then", item.then},
-                             {"then_action", to_string(item.then_action)},
-                             {"kind", to_string(item.kind)},
-                             {"symmetrical", item.symmetrical}});
-  }
-  for (const auto& item : config.colocations) {
-    json["colocation"].push_back(
-        {{"id", item.id}, {"resource", item.resource}, {"with", item.with}, {"score", item.score.text()}});
-  }
-  return json;
+  const FieldWriter writer{config, Secrets::hidden};
+  return {{"location", writer.list(config.locations)},
+          {"order", writer.list(config.orders)},
+          {"colocation", writer.list(config.colocations)}};
 }
 
 std::string constraints_json(const ClusterConfig& config) {

@@ -12,6 +12,7 @@
 #include "cli/shell/json_input.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/config_fields.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
 
@@ -114,15 +115,20 @@ class Reader {
     if (!value) complain(fmt::format("'{}' is not a valid value of '{}'", escape_line(found, 80), key));
     return value.value_or(Enum{});
   }
-  Score score(const Json& object, const char* usual = nullptr) {
-    const std::string found = text(object, "score", usual);
+  Score score(const Json& object, const char* key, const char* usual) {
+    const std::string found = text(object, key, usual);
     const auto value = Score::parse(found);
     if (!value) complain(fmt::format("'{}' is not a score", escape_line(found, 80)));
     return value ? *value : Score{};
   }
-  /// Absent in what versions without it have written: for ever.
-  Duration lifetime(const Json& object) {
-    const std::string found = text(object, "lifetime", "0");
+  AgentRef agent(const Json& object, const char* key) {
+    const std::string found = text(object, key);
+    auto value = AgentRef::parse(found);
+    if (!value) complain(fmt::format("'{}' is not a valid agent name", escape_line(found, 80)));
+    return value.value_or(AgentRef{});
+  }
+  Duration time(const Json& object, const char* key, const char* usual) {
+    const std::string found = text(object, key, usual);
     const auto value = parse_duration(found);
     if (!value) complain(fmt::format("'{}' is not a time", escape_line(found, 80)));
     return value.value_or(Duration{0});
@@ -171,13 +177,68 @@ class Reader {
   std::vector<std::string> ignored_;
 };
 
+/// Reads the structs of core/model/config_fields.hpp. The nodes of `config` must have been read first.
+class FieldReader {
+ public:
+  FieldReader(Reader& reader, const ClusterConfig& config) : reader_{reader}, config_{config} {}
+
+  template <field::Listed Struct>
+  static Reader::Keys keys() {
+    Reader::Keys all;
+    field::for_each<Struct>([&](const auto& of) { all.emplace_back(of.name); });
+    return all;
+  }
+  template <field::Listed Struct>
+  Struct object(const Json& json) {
+    Struct value{};
+    field::for_each<Struct>([&](const auto& of) { this->read(json, of, value.*of.member); });
+    return value;
+  }
+  template <field::Listed Struct>
+  void list(const Json& json, const char* key, std::vector<Struct>& out) {
+    reader_.each(json, key, keys<Struct>(), [&](const Json& item) { out.push_back(object<Struct>(item)); });
+  }
+
+ private:
+  void list(const Json& json, const char* /*key*/, std::vector<Operation>& out) { out = reader_.operations(json); }
+
+  template <class Field, class Value>
+  void read(const Json& json, const Field& of, Value& out) {
+    using Format = decltype(Field::format);
+    if constexpr (std::is_same_v<Format, field::NodeNumber> || std::is_same_v<Format, field::Number>) {
+      out = Value{reader_.number(json, of.name)};
+    } else if constexpr (std::is_same_v<Format, field::NodeReference>) {
+      out = reader_.node(config_, json, of.name);
+    } else if constexpr (std::is_same_v<Format, field::Agent>) {
+      out = reader_.agent(json, of.name);
+    } else if constexpr (std::is_same_v<Format, field::Points>) {
+      out = reader_.score(json, of.name, of.omitted);
+    } else if constexpr (std::is_same_v<Format, field::Time>) {
+      out = reader_.time(json, of.name, of.omitted);
+    } else if constexpr (std::is_same_v<Format, field::Word>) {
+      out = reader_.word<Value>(json, of.name, of.omitted);
+    } else if constexpr (std::is_same_v<Format, field::Flag>) {
+      out = reader_.boolean(json, of.name, of.omitted);
+    } else if constexpr (std::is_same_v<Format, field::Ids>) {
+      out = reader_.texts(json, of.name);
+    } else if constexpr (std::is_same_v<Format, field::Pairs>) {
+      out = reader_.attributes(json, of.name);
+    } else if constexpr (std::is_same_v<Format, field::List>) {
+      list(json, of.name, out);
+    } else {
+      out = reader_.text(json, of.name, of.omitted);
+    }
+  }
+
+  Reader& reader_;
+  const ClusterConfig& config_;
+};
+
 void read_nodes(Reader& reader, const Json& json, const std::vector<Node>& of_cluster, ClusterConfig& config) {
-  reader.each(json, "nodes", {"id", "name", "attributes"}, [&](const Json& item) {
-    const std::string name = reader.text(item, "name");
-    const auto known = std::ranges::find(of_cluster, name, &Node::name);
-    const bool by_name = known != of_cluster.end() && Reader::find(item, "id") == nullptr;
-    const NodeId id = by_name ? known->id : NodeId{reader.number(item, "id")};
-    config.nodes.push_back({id, name, reader.attributes(item, "attributes")});
+  reader.each(json, "nodes", FieldReader::keys<Node>(), [&](Json item) {
+    const auto known = std::ranges::find(of_cluster, reader.text(item, "name"), &Node::name);
+    if (known != of_cluster.end() && Reader::find(item, "id") == nullptr) item["id"] = known->id.get();
+    config.nodes.push_back(FieldReader{reader, config}.object<Node>(item));
   });
   for (const Node& node : of_cluster) {
     if (config.node(node.id) == nullptr) config.nodes.push_back(node);
@@ -185,74 +246,34 @@ void read_nodes(Reader& reader, const Json& json, const std::vector<Node>& of_cl
 }
 
 void read_objects(Reader& reader, const Json& json, ClusterConfig& config) {
-  const Reader::Keys with_agent{"id", "agent", "parameters", "meta", "operations"};
-  reader.each(json, "resources", with_agent, [&](const Json& item) {
-    Primitive primitive;
-    primitive.id = reader.text(item, "id");
-    const std::string agent = reader.text(item, "agent");
-    auto parsed = AgentRef::parse(agent);
-    if (!parsed) reader.complain(fmt::format("'{}' is not a valid agent name", escape_line(agent, 80)));
-    if (parsed) primitive.agent = std::move(*parsed);
-    primitive.parameters = reader.attributes(item, "parameters");
-    primitive.meta = reader.attributes(item, "meta");
-    primitive.operations = reader.operations(item);
-    config.primitives.push_back(std::move(primitive));
-  });
-  reader.each(json, "groups", {"id", "members", "meta"}, [&](const Json& item) {
-    config.groups.push_back({reader.text(item, "id"), reader.texts(item, "members"), reader.attributes(item, "meta")});
+  FieldReader fields{reader, config};
+  fields.list(json, "resources", config.primitives);
+  reader.each(json, "groups", FieldReader::keys<Group>(), [&](const Json& item) {
+    config.groups.push_back(fields.object<Group>(item));
     if (config.groups.back().members.empty()) reader.complain("a group needs 'members'");
   });
-  reader.each(json, "devices", with_agent, [&](const Json& item) {
-    FenceDevice device;
-    device.id = reader.text(item, "id");
-    device.agent = reader.text(item, "agent");
-    device.parameters = reader.attributes(item, "parameters");
-    device.meta = reader.attributes(item, "meta");
-    device.operations = reader.operations(item);
-    config.devices.push_back(std::move(device));
-  });
-  reader.each(json, "levels", {"target", "level", "devices"}, [&](const Json& item) {
-    config.levels.push_back(
-        {reader.node(config, item, "target"), reader.number(item, "level"), reader.texts(item, "devices")});
-  });
+  fields.list(json, "devices", config.devices);
+  fields.list(json, "levels", config.levels);
 }
 
 void read_constraints(Reader& reader, const Json& json, ClusterConfig& config) {
   const Json& all = reader.section(json, "constraints");
   reader.check_keys(all, {"location", "order", "colocation"});
-  reader.each(all, "location", {"id", "resource", "node", "score", "lifetime"}, [&](const Json& item) {
-    config.locations.push_back({reader.text(item, "id"), reader.text(item, "resource"),
-                                reader.node(config, item, "node"), reader.score(item), reader.lifetime(item)});
-  });
-  const Reader::Keys of_order{"id", "first", "then", "first_action", "then_action", "kind", "symmetrical"};
-  reader.each(all, "order", of_order, [&](const Json& item) {
-    config.orders.push_back({reader.text(item, "id"), reader.text(item, "first"), reader.text(item, "then"),
-                             reader.word<OrderAction>(item, "first_action", "start"),
-                             reader.word<OrderAction>(item, "then_action", "start"),
-                             reader.word<OrderKind>(item, "kind", "Mandatory"),
-                             reader.boolean(item, "symmetrical", "true")});
-  });
-  reader.each(all, "colocation", {"id", "resource", "with", "score"}, [&](const Json& item) {
-    config.colocations.push_back({reader.text(item, "id"), reader.text(item, "resource"), reader.text(item, "with"),
-                                  reader.score(item, "INFINITY")});
-  });
+  FieldReader fields{reader, config};
+  fields.list(all, "location", config.locations);
+  fields.list(all, "order", config.orders);
+  fields.list(all, "colocation", config.colocations);
 }
 
 void read_alerts(Reader& reader, const Json& json, ClusterConfig& config) {
-  reader.each(
-      json, "alerts", {"id", "type", "path", "description", "options", "meta", "recipients"}, [&](const Json& item) {
-        Alert alert{reader.text(item, "id"), reader.text(item, "path", ""), reader.text(item, "description", ""),
-                    reader.attributes(item, "options"), reader.attributes(item, "meta")};
-        if (reader.text(item, "type", "agent") != (alert.path.empty() ? "webhook" : "agent")) {
-          reader.complain("an alert needs either a 'path' or the 'type' webhook");
-        }
-        reader.each(item, "recipients", {"id", "value", "description", "options", "meta"}, [&](const Json& part) {
-          alert.recipients.push_back({reader.text(part, "id"), reader.text(part, "value"),
-                                      reader.text(part, "description", ""), reader.attributes(part, "options"),
-                                      reader.attributes(part, "meta")});
-        });
-        config.alerts.push_back(std::move(alert));
-      });
+  Reader::Keys keys = FieldReader::keys<Alert>();
+  keys.emplace_back("type");
+  reader.each(json, "alerts", keys, [&](const Json& item) {
+    config.alerts.push_back(FieldReader{reader, config}.object<Alert>(item));
+    if (reader.text(item, "type", "agent") != (config.alerts.back().path.empty() ? "webhook" : "agent")) {
+      reader.complain("an alert needs either a 'path' or the 'type' webhook");
+    }
+  });
   std::ranges::stable_sort(config.alerts, {}, &Alert::id);
 }
 

@@ -6,28 +6,12 @@
 #include <optional>
 
 #include "core/base/digest.hpp"
-#include "core/base/limits.hpp"
+#include "core/codec/field_wire.hpp"
 #include "core/model/alerts.hpp"
 
 namespace duet::v1 {
 
 namespace {
-
-template <class Wire, class Value>
-void put_alert_parts(Wire& wire, const Value& value) {
-  wire.set_id(value.id);
-  wire.set_description(value.description);
-  put_attributes(*wire.mutable_options(), value.options);
-  put_attributes(*wire.mutable_meta(), value.meta);
-}
-
-template <class Wire, class Value>
-void take_alert_parts(Check& check, const Wire& wire, Value& value) {
-  check.id("id", wire.id(), value.id);
-  check.text("description", wire.description(), limits::parameter_value_length, value.description);
-  take_attributes(check, "options", wire.options(), value.options);
-  take_attributes(check, "meta", wire.meta(), value.meta);
-}
 
 std::pair<std::string, std::string> alert_property(const duet::Alert& alert) {
   Alert wire;
@@ -49,26 +33,19 @@ std::optional<duet::Alert> alert_in_property(const std::string& name, const std:
 }  // namespace
 
 void put(AlertRecipient& wire, const duet::AlertRecipient& value) {
-  put_alert_parts(wire, value);
-  wire.set_value(value.value);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const AlertRecipient& wire, duet::AlertRecipient& value) {
-  take_alert_parts(check, wire, value);
-  check.text("value", wire.value(), limits::parameter_value_length, value.value);
+  take_fields(check, wire, value);
 }
 
 void put(Alert& wire, const duet::Alert& value) {
-  put_alert_parts(wire, value);
-  wire.set_path(value.path);
-  put_list(*wire.mutable_recipients(), value.recipients);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const Alert& wire, duet::Alert& value) {
-  take_alert_parts(check, wire, value);
-  check.text("path", wire.path(), limits::parameter_value_length, value.path);
-  // Above the limit, so that validation explains the refusal.
-  take_list(check, "recipients", wire.recipients(), 2 * limits::alert_recipients, value.recipients);
+  take_fields(check, wire, value);
 }
 
 duet::Attributes properties_with_alerts(const duet::ClusterConfig& config) {

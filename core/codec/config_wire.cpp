@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Configuration, message by message: put() writes fields in the order of the schema, take() checks each of them.
+// Configuration, message by message: put() writes the fields, take() checks each of them.
 #include "core/codec/config_wire.hpp"
 
 #include <algorithm>
@@ -9,18 +9,9 @@
 #include "core/base/limits.hpp"
 #include "core/codec/alert_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/field_wire.hpp"
 
 namespace duet::v1 {
-
-namespace {
-
-void take_score(Check& check, std::int32_t wire, duet::Score& out) {
-  std::int32_t value = 0;
-  check.number("score", wire, -duet::Score::infinite, duet::Score::infinite, value);
-  out = duet::Score{value};
-}
-
-}  // namespace
 
 void take_unit_name(Check& check, const char* field, const std::string& wire, std::string& out) {
   if (!check.within(field, wire.size(), limits::unit_name_length)) return;
@@ -107,122 +98,68 @@ void take(Check& check, const Operation& wire, duet::Operation& value) {
 }
 
 void put(Primitive& wire, const duet::Primitive& value) {
-  wire.set_id(value.id);
-  put(*wire.mutable_agent(), value.agent);
-  put_attributes(*wire.mutable_parameters(), value.parameters);
-  put_list(*wire.mutable_operations(), value.operations);
-  put_attributes(*wire.mutable_meta(), value.meta);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const Primitive& wire, duet::Primitive& value) {
-  check.id("id", wire.id(), value.id);
-  take_part(check, "agent", wire.agent(), value.agent);
-  take_attributes(check, "parameters", wire.parameters(), value.parameters);
-  take_list(check, "operations", wire.operations(), limits::operations_per_resource, value.operations);
-  take_attributes(check, "meta", wire.meta(), value.meta);
+  take_fields(check, wire, value);
 }
 
 void put(Group& wire, const duet::Group& value) {
-  wire.set_id(value.id);
-  put_ids(*wire.mutable_members(), value.members);
-  put_attributes(*wire.mutable_meta(), value.meta);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const Group& wire, duet::Group& value) {
-  check.id("id", wire.id(), value.id);
+  take_fields(check, wire, value);
   if (wire.members().empty()) check.refuse("members", {}, "a list of members: it is empty");
-  take_ids(check, "members", wire.members(), limits::resources, value.members);
-  take_attributes(check, "meta", wire.meta(), value.meta);
 }
 
 void put(LocationConstraint& wire, const duet::LocationConstraint& value) {
-  wire.set_id(value.id);
-  wire.set_resource(value.resource);
-  wire.set_node(value.node.get());
-  wire.set_score(value.score.value());
-  wire.set_lifetime_ns(value.lifetime.count());
+  put_fields(wire, value);
 }
 
 void take(Check& check, const LocationConstraint& wire, duet::LocationConstraint& value) {
-  check.constraint_id("id", wire.id(), value.id);
-  check.id("resource", wire.resource(), value.resource);
-  check.node("node", wire.node(), value.node);
-  take_score(check, wire.score(), value.score);
-  check.duration("lifetime", wire.lifetime_ns(), value.lifetime);
+  take_fields(check, wire, value);
 }
 
 void put(ColocationConstraint& wire, const duet::ColocationConstraint& value) {
-  wire.set_id(value.id);
-  wire.set_resource(value.resource);
-  wire.set_with(value.with);
-  wire.set_score(value.score.value());
+  put_fields(wire, value);
 }
 
 void take(Check& check, const ColocationConstraint& wire, duet::ColocationConstraint& value) {
-  check.constraint_id("id", wire.id(), value.id);
-  check.id("resource", wire.resource(), value.resource);
-  check.id("with", wire.with(), value.with);
-  take_score(check, wire.score(), value.score);
+  take_fields(check, wire, value);
 }
 
 void put(OrderConstraint& wire, const duet::OrderConstraint& value) {
-  wire.set_id(value.id);
-  wire.set_first(value.first);
-  wire.set_then(value.then);
-  wire.set_first_action(to_wire(value.first_action));
-  wire.set_then_action(to_wire(value.then_action));
-  wire.set_kind(to_wire(value.kind));
-  wire.set_symmetrical(value.symmetrical);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const OrderConstraint& wire, duet::OrderConstraint& value) {
-  check.constraint_id("id", wire.id(), value.id);
-  check.id("first", wire.first(), value.first);
-  check.id("then", wire.then(), value.then);
-  take_enum(check, "first_action", wire.first_action(), value.first_action);
-  take_enum(check, "then_action", wire.then_action(), value.then_action);
-  take_enum(check, "kind", wire.kind(), value.kind);
-  value.symmetrical = wire.symmetrical();
+  take_fields(check, wire, value);
 }
 
 void put(FenceDevice& wire, const duet::FenceDevice& value) {
-  wire.set_id(value.id);
-  wire.set_agent(value.agent);
-  put_attributes(*wire.mutable_parameters(), value.parameters);
-  put_list(*wire.mutable_operations(), value.operations);
-  put_attributes(*wire.mutable_meta(), value.meta);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const FenceDevice& wire, duet::FenceDevice& value) {
-  check.id("id", wire.id(), value.id);
-  take_agent_name(check, "agent", wire.agent(), value.agent);
-  take_attributes(check, "parameters", wire.parameters(), value.parameters);
-  take_list(check, "operations", wire.operations(), limits::operations_per_resource, value.operations);
-  take_attributes(check, "meta", wire.meta(), value.meta);
+  take_fields(check, wire, value);
 }
 
 void put(FenceLevel& wire, const duet::FenceLevel& value) {
-  wire.set_target(value.target.get());
-  wire.set_level(value.level);
-  put_ids(*wire.mutable_devices(), value.devices);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const FenceLevel& wire, duet::FenceLevel& value) {
-  check.node("target", wire.target(), value.target);
-  check.number("level", wire.level(), 1, 9, value.level);
-  take_ids(check, "devices", wire.devices(), limits::resources, value.devices);
+  take_fields(check, wire, value);
 }
 
 void put(Node& wire, const duet::Node& value) {
-  wire.set_id(value.id.get());
-  wire.set_name(value.name);
-  put_attributes(*wire.mutable_attributes(), value.attributes);
+  put_fields(wire, value);
 }
 
 void take(Check& check, const Node& wire, duet::Node& value) {
-  check.node("id", wire.id(), value.id);
-  check.node_name("name", wire.name(), value.name);
-  take_attributes(check, "attributes", wire.attributes(), value.attributes);
+  take_fields(check, wire, value);
 }
 
 void put(ClusterConfig& wire, const duet::ClusterConfig& value) {

@@ -23,26 +23,20 @@
 #include "core/message/machine.hpp"
 #include "core/message/setup.hpp"
 #include "core/message/stream.hpp"
+#include "core/model/config_fields.hpp"
 
 namespace duet::test {
 
 template <class T>
 inline constexpr std::size_t field_count = 0;
+/// So a member that its list in config_fields.hpp lacks breaks this build, too.
+template <field::Listed T>
+inline constexpr std::size_t field_count<T> = std::tuple_size_v<decltype(field::Fields<T>::list)>;
 #define DUET_FIELDS(type, count) \
   template <>                    \
   inline constexpr std::size_t field_count<type> = count
 DUET_FIELDS(AgentRef, 3);
 DUET_FIELDS(Operation, 7);
-DUET_FIELDS(Primitive, 5);
-DUET_FIELDS(Group, 3);
-DUET_FIELDS(LocationConstraint, 5);
-DUET_FIELDS(ColocationConstraint, 4);
-DUET_FIELDS(OrderConstraint, 7);
-DUET_FIELDS(FenceDevice, 5);
-DUET_FIELDS(FenceLevel, 3);
-DUET_FIELDS(Node, 3);
-DUET_FIELDS(AlertRecipient, 5);
-DUET_FIELDS(Alert, 6);
 DUET_FIELDS(ClusterConfig, 13);
 DUET_FIELDS(ConfigPosition, 2);
 DUET_FIELDS(Unconfirmed, 3);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/config_fields.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::test {
@@ -87,98 +88,61 @@ Operation Generator::operation() {
   return out;
 }
 
-Primitive Generator::primitive() {
-  Primitive out;
-  out.id = id();
-  out.agent = agent();
-  out.parameters = attributes();
-  out.operations = list<Operation>(3, [this] { return operation(); });
-  out.meta = attributes();
-  return out;
+template <class Format, class Value>
+void Generator::fill([[maybe_unused]] Format format, Value& out) {
+  if constexpr (std::is_same_v<Format, field::NodeName>) {
+    out = "server" + std::to_string(below(100)) + ".example";
+  } else if constexpr (std::is_same_v<Format, field::FenceAgentName>) {
+    out = "fence_xvm";
+  } else if constexpr (std::is_same_v<Value, NodeId>) {
+    out = node();
+  } else if constexpr (std::is_same_v<Format, field::Agent>) {
+    out = agent();
+  } else if constexpr (std::is_same_v<Format, field::Points>) {
+    out = score();
+  } else if constexpr (std::is_same_v<Format, field::Time>) {
+    out = duration();
+  } else if constexpr (std::is_same_v<Format, field::Word>) {
+    out = pick<Value>();
+  } else if constexpr (std::is_same_v<Format, field::Flag>) {
+    out = flip();
+  } else if constexpr (std::is_same_v<Format, field::Number>) {
+    out = format.lowest + static_cast<std::uint32_t>(below(format.highest - format.lowest + 1));
+  } else if constexpr (std::is_same_v<Format, field::Ids>) {
+    out = ids();
+  } else if constexpr (std::is_same_v<Format, field::Pairs>) {
+    out = attributes();
+  } else if constexpr (std::is_same_v<Format, field::List>) {
+    out = list<Operation>(3, [this] { return operation(); });
+  } else {
+    out = id();
+  }
 }
 
-Group Generator::group() {
-  Group out;
-  out.id = id();
-  out.members = list<ObjectId>(
-      4, [this] { return id(); }, 1);
-  out.meta = attributes();
-  return out;
-}
-
-LocationConstraint Generator::location() {
-  LocationConstraint out;
-  out.id = id();
-  out.resource = id();
-  out.node = node();
-  out.score = score();
-  out.lifetime = duration();
-  return out;
-}
-
-ColocationConstraint Generator::colocation() {
-  ColocationConstraint out;
-  out.id = id();
-  out.resource = id();
-  out.with = id();
-  out.score = score();
-  return out;
-}
-
-OrderConstraint Generator::order() {
-  OrderConstraint out;
-  out.id = id();
-  out.first = id();
-  out.then = id();
-  out.first_action = pick<OrderAction>();
-  out.then_action = pick<OrderAction>();
-  out.kind = pick<OrderKind>();
-  out.symmetrical = flip();
-  return out;
-}
-
-FenceDevice Generator::device() {
-  FenceDevice out;
-  out.id = id();
-  out.agent = "fence_xvm";
-  out.parameters = attributes();
-  out.operations = list<Operation>(2, [this] { return operation(); });
-  out.meta = attributes();
-  return out;
-}
-
-FenceLevel Generator::level() {
-  FenceLevel out;
-  out.target = node();
-  out.level = 1 + static_cast<std::uint32_t>(below(9));
-  out.devices = ids();
-  return out;
-}
-
-Node Generator::cluster_node() {
-  Node out;
-  out.id = node();
-  out.name = "server" + std::to_string(below(100)) + ".example";
-  out.attributes = attributes();
+template <class Struct>
+Struct Generator::listed() {
+  Struct out{};
+  field::for_each<Struct>([&](const auto& of) { this->fill(of.format, out.*of.member); });
+  if constexpr (std::is_same_v<Struct, Group>) out.members.push_back(id());
   return out;
 }
 
 ClusterConfig Generator::config() {
   ClusterConfig out;
   out.name = name();
-  out.nodes = list<Node>(2, [this] { return cluster_node(); });
+  out.nodes = list<Node>(2, [this] { return listed<Node>(); });
   std::sort(out.nodes.begin(), out.nodes.end(), [](const Node& a, const Node& b) { return a.id < b.id; });
   if (out.nodes.size() == 2 && out.nodes[0].id == out.nodes[1].id) out.nodes.pop_back();
   out.properties = attributes();
   out.resource_defaults = attributes();
   out.operation_defaults = attributes();
-  out.primitives = list<Primitive>(3, [this] { return primitive(); });
-  out.groups = list<Group>(2, [this] { return group(); });
-  out.locations = list<LocationConstraint>(2, [this] { return location(); });
-  out.colocations = list<ColocationConstraint>(2, [this] { return colocation(); });
-  out.orders = list<OrderConstraint>(2, [this] { return order(); });
-  out.devices = list<FenceDevice>(2, [this] { return device(); });
-  out.levels = list<FenceLevel>(2, [this] { return level(); });
+  out.primitives = list<Primitive>(3, [this] { return listed<Primitive>(); });
+  out.groups = list<Group>(2, [this] { return listed<Group>(); });
+  out.locations = list<LocationConstraint>(2, [this] { return listed<LocationConstraint>(); });
+  out.colocations = list<ColocationConstraint>(2, [this] { return listed<ColocationConstraint>(); });
+  out.orders = list<OrderConstraint>(2, [this] { return listed<OrderConstraint>(); });
+  out.devices = list<FenceDevice>(2, [this] { return listed<FenceDevice>(); });
+  out.levels = list<FenceLevel>(2, [this] { return listed<FenceLevel>(); });
   if (flip()) out.alerts = {alert()};
   return out;
 }
@@ -333,7 +297,7 @@ GroupPlace Generator::place() {
 ConfigEdit Generator::edit(std::size_t index) {
   switch (index % std::variant_size_v<ConfigEdit>) {
     case 0:
-      return CreateResource{primitive(), maybe<GroupPlace>([this] { return place(); })};
+      return CreateResource{listed<Primitive>(), maybe<GroupPlace>([this] { return place(); })};
     case 1:
       return UpdateResource{id(), attributes(), attributes(), list<Operation>(2, [this] { return operation(); })};
     case 2:
@@ -345,11 +309,11 @@ ConfigEdit Generator::edit(std::size_t index) {
     case 5:
       return GroupRemove{id(), ids()};
     case 6:
-      return AddLocation{location()};
+      return AddLocation{listed<LocationConstraint>()};
     case 7:
-      return AddColocation{colocation()};
+      return AddColocation{listed<ColocationConstraint>()};
     case 8:
-      return AddOrder{order()};
+      return AddOrder{listed<OrderConstraint>()};
     case 9:
       return DeleteConstraints{ids()};
     case 10:
@@ -359,9 +323,9 @@ ConfigEdit Generator::edit(std::size_t index) {
     case 12:
       return SetNodeAttributes{list<NodeId>(2, [this] { return node(); }), attributes()};
     case 13:
-      return CreateDevice{device()};
+      return CreateDevice{listed<FenceDevice>()};
     case 14:
-      return AddLevel{level()};
+      return AddLevel{listed<FenceLevel>()};
     case 15:
       return DeleteLevels{maybe<NodeId>([this] { return node(); }),
                           maybe<std::uint32_t>([this] { return 1 + static_cast<std::uint32_t>(below(9)); }), ids()};
@@ -392,7 +356,7 @@ ClusterAction Generator::action(std::size_t index) {
     case 6:
       return GiveUpBranch{};
     default:
-      return TryDevice{device()};
+      return TryDevice{listed<FenceDevice>()};
   }
 }
 
@@ -524,7 +488,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = DeviceReport{id(), device_seen(), milliseconds()};
       break;
     case 17:
-      out.body = TrialWanted{u64(), device()};
+      out.body = TrialWanted{u64(), listed<FenceDevice>()};
       break;
     default:
       out.body = TrialReport{node(), u64(), trial_finding()};

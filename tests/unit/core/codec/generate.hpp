@@ -83,14 +83,11 @@ class Generator {
 
   AgentRef agent();
   Operation operation();
-  Primitive primitive();
-  Group group();
-  LocationConstraint location();
-  ColocationConstraint colocation();
-  OrderConstraint order();
-  FenceDevice device();
-  FenceLevel level();
-  Node cluster_node();
+  /// A struct of core/model/config_fields.hpp.
+  template <class Struct>
+  Struct listed();
+  template <class Format, class Value>
+  void fill(Format format, Value& out);
   ConfigPosition position() { return {.epoch = u32(), .index = u64()}; }
   Incarnation incarnation() { return {.boot = boot(), .start = u32()}; }
   OpId op_id() { return {.epoch = u32(), .sequence = 1 + (u32() >> 1), .giver = node()}; }
