@@ -120,6 +120,7 @@ void Pair::step(NodeId id, const Event& event) {
   PairNode& node = nodes_[id];
   if (!node.up || node.stopped) return;
   for (const Command& command : node.core->step(now, WallTime{now.since_origin() / 1ms}, event)) perform(id, command);
+  node.core->check();
 }
 
 void Pair::perform(NodeId id, const Command& command) {

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Calls the component directly; the tests on a Pair cover its part in the protocol.
+#include "core/node/snapshots.hpp"
+
+#include "tests/unit/core/node/rig.hpp"
+
+namespace duet::test {
+
+TEST_CASE("snapshots: the held messages follow a good snapshot, and a corrupt one ends the process", "[node]") {
+  Rig donor;
+  donor.services.state.nodes.clear();
+  donor.services.state.resources.clear();
+  donor.services.state.join_counter = 17;
+  donor.members.snapshots.send(n4, {});
+  SnapshotChunk chunk = donor.sent<SnapshotChunk>().at(0);
+  const bool corrupt = GENERATE(false, true);
+  if (corrupt) chunk.data.back() ^= 1U;
+  Rig joiner;
+  joiner.members.snapshots.expect(n4, false);
+  joiner.members.snapshots.hold_back({n4, {}, 1, 0, 0, Tick{}});
+  CHECK(joiner.members.snapshots.apply(chunk).size() == (corrupt ? 0U : 1U));
+  CHECK(joiner.services.step.is_stopped() == corrupt);
+  CHECK((joiner.services.state.join_counter == 17) == !corrupt);
+}
+
+}  // namespace duet::test
