@@ -7,9 +7,3 @@ duet_test(policy_test LABEL unit
           assessment_test.cpp action_graph_test.cpp
   DEPENDS policy)
 target_compile_definitions(policy_test PRIVATE DUET_GOLDEN_POLICY="${PROJECT_SOURCE_DIR}/tests/golden/policy")
-
-# The previous planner, as an oracle for the new one.
-file(GLOB oracle oracle/*.cpp)
-add_executable(policy_oracle EXCLUDE_FROM_ALL ${oracle})
-target_link_libraries(policy_oracle PRIVATE duet_policy)
-set_property(TARGET policy_oracle PROPERTY UNITY_BUILD_BATCH_SIZE 20)
