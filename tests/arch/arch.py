@@ -11,6 +11,7 @@ What each rule protects:
   purity     the compiled core has no undefined symbol for I/O, time, chance or threads
   order      nothing in core depends on addresses, hashes, clocks or hidden state: equal inputs, equal outputs
   sizes      files, functions and lines stay small enough to read
+  fields     the classes of the node and the policy stay small enough to own their state
   comments   each file opens with its licence and what it is for
   mirror     each source of core has its test in the mirrored place
   words      no leftovers (to-do marks) in what is shipped
@@ -28,7 +29,8 @@ import tempfile
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
-from rules import banned, citations, documents, formatting, includes, mirror, protos, purity, sizes, state  # noqa: E402
+from rules import banned, citations, documents, fields, formatting, includes, mirror  # noqa: E402
+from rules import protos, purity, sizes, state  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -37,6 +39,7 @@ RULES = {
     "purity": purity.Purity(),
     "order": state.Order(),
     "sizes": sizes.Sizes(),
+    "fields": fields.Fields(),
     "comments": documents.Comments(),
     "mirror": mirror.Mirror(),
     "words": banned.Words(),

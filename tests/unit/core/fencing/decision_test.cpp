@@ -98,7 +98,8 @@ TEST_CASE("fence decision: what forbids the fencing of a lost peer", "[fencing][
   using S = Situation;
   // clang-format off
   const auto row = GENERATE(values<Row>({
-      {[](S& s) { s.in.self.receives_snapshot = true; s.in.ordered = FenceAction::off; }, FenceVeto::receiving_snapshot},
+      {[](S& s) { s.in.self.receives_snapshot = true; s.in.ordered = FenceAction::off; },
+       FenceVeto::receiving_snapshot},
       {[](S& s) { s.in.self.records_evidence = true; }, FenceVeto::recording_evidence},
       {[](S& s) { s.in.target.new_boot_spoke = true; s.begin(CauseKind::lost); }, FenceVeto::peer_rebooted},
       {[](S& s) { s.in.cancelled = true; }, FenceVeto::cancelled},
