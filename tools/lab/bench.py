@@ -287,10 +287,9 @@ class Bench:
         procs.wait_until(lambda: node.sh("ls /run/puppet/bad/running", check=False), 60, "the test resource runs", 0.2)
         node.sh("echo 1 >/run/puppet/bad/stop.exit")
         with Watch(self.lab) as watch:
+            began = time.time()
             self.tool(other.name, "node", "standby", node.name)
-            procs.wait_until(lambda: self.active() is other, 120, "taken over", 0.1)
-            seen = watch.stop(1.5)
-        seen.check_exclusive()
+            seen = self.wait_moved(watch, began, other, 120)
         self.note("failed stop: gap", seen.gap())
         self.note("failed stop: served after the verified off", self.served_after_off(seen, node))
         self.bring_back(node)
