@@ -2,6 +2,7 @@
 """The lab itself: a second one beside the first, and nothing left behind, also after kill -9 of the script."""
 
 import os
+import signal
 import subprocess
 import sys
 import tempfile
@@ -115,3 +116,20 @@ def test_a_double_life_is_heard(c):
                 time.sleep(0.1)
         expect([life.node for life in lives.heard()] == ["server1", "server4"] * 2, f"heard: {lives.heard()}")
         expect(len(lives.doubles()) == 1, f"lived twice, heard: {lives.doubles()}")
+
+
+def test_killed_container_is_off_before_it_is_reaped(_c):
+    """The observer's power state: a container is off once nothing in it can run, even if its init still exists."""
+    with subprocess.Popen(["unshare", "--pid", "--kill-child", "sleep", "60"]) as outer:
+        init = procs.wait_until(lambda: procs.children(outer.pid), 5, "the container's init")[0]
+        with subprocess.Popen(["nsenter", f"--target={init}", "--pid", "sleep", "60"]) as entered:
+            try:
+                procs.wait_until(lambda: procs.children(entered.pid), 5, "a second process in the container")
+                entered.send_signal(signal.SIGSTOP)  # it cannot reap its child, for which init then waits
+                expect(procs.container_can_run(init), "a running container counts as off")
+                os.kill(init, signal.SIGKILL)
+                procs.wait_until(lambda: not procs.container_can_run(init), 5, "the killed container is off")
+                expect(procs.start_time(init), "init is gone, so the test shows nothing")
+            finally:
+                entered.kill()
+                outer.kill()

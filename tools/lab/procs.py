@@ -2,6 +2,7 @@
 """Child processes with a limit in time, background processes that can be identified later, and waiting."""
 
 import collections
+import glob
 import os
 import re
 import signal
@@ -76,6 +77,37 @@ def start_time(pid):
     except OSError:
         return None
     return int(fields[19]) if fields[0] not in (b"Z", b"X") else None
+
+
+def _is_dying(pid: int) -> bool:
+    """Whether the process is gone, is exiting, or has SIGKILL pending: it executes no further instruction."""
+    exiting, sigkill = 0x4, 1 << (signal.SIGKILL - 1)  # PF_EXITING
+    try:
+        with open(f"/proc/{pid}/stat", "rb") as stat:
+            fields = stat.read().rsplit(b")", 1)[1].split()
+    except OSError:
+        return True
+    return bool(int(fields[6]) & exiting or int(fields[28]) & sigkill)
+
+
+def container_can_run(init: int) -> bool:
+    """Whether any thread in the pid namespace of `init` can still execute code.
+
+    A killed init exists until the last process of its namespace has been torn down and reaped. On a busy machine that
+    is well after libvirt has reported the container as off."""
+    if not _is_dying(init):
+        return True
+    namespace = _pid_namespace(init)
+    members = [pid for pid in os.listdir("/proc") if pid.isdigit() and _pid_namespace(int(pid)) == namespace]
+    threads = [int(os.path.basename(path)) for pid in members for path in glob.glob(f"/proc/{pid}/task/*")]
+    return namespace is not None and not all(_is_dying(thread) for thread in threads)
+
+
+def _pid_namespace(pid: int) -> str | None:
+    try:
+        return os.readlink(f"/proc/{pid}/ns/pid")
+    except OSError:
+        return None
 
 
 def children(pid):

@@ -65,7 +65,7 @@ class Observed:
             self.seen, self.init, self.manager = {}, None, False
         if not self.init and not self.find():
             return
-        self.hold("boot", "power_off", lambda: True)
+        self.hold("boot", "power_off", lambda: procs.container_can_run(self.init[0]))
         self.hold("pause", "resume", self.is_frozen)
         self.hold("truth_up", "truth_down", lambda: self.address.look() == "1", "VIP")
         self.hold("truth_up", "truth_down", lambda: self.runs("haproxy"), "haproxy")
