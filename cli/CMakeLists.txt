@@ -31,6 +31,7 @@ duet_library(cli LAYER 7
     shell/secret_parameters.cpp shell/setup_connection.cpp shell/shell.cpp shell/stream.cpp shell/subprocess.cpp
     shell/json_input.cpp commands/watch.cpp shell/screen.cpp
     commands/alert.cpp commands/alert_check.cpp commands/table_alert.cpp render/alert_text.cpp
+    commands/clone.cpp commands/constraint_rule.cpp commands/constraint_set.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
           status
           follow

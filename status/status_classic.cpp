@@ -6,6 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/model/text.hpp"
+#include "status/clones.hpp"
 #include "status/join.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"
@@ -40,7 +41,12 @@ std::string nodes_text(const StatusModel& model) {
 
 std::string items_text(const StatusModel& model, const StatusOptions& options) {
   std::string text;
-  for (const auto& group : model.resources) {
+  for (std::size_t at = 0; at < model.resources.size(); at += entries_at(model, at).size()) {
+    const GroupStatus& group = model.resources[at];
+    if (!group.clone.empty()) {
+      text += clone_text(entries_at(model, at), options.color, true);
+      continue;
+    }
     std::string lines;
     for (const auto& item : group.items) {
       if (options.hide_inactive && item.role == "Stopped") continue;

@@ -11,6 +11,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/clones.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
 
@@ -116,7 +117,14 @@ class Judge {
 
   /// One reason for each group or single resource; a group is named if its first failing member is its first member.
   void services() {
-    for (const auto& group : model_.resources) {
+    for (std::size_t at = 0; at < model_.resources.size(); at += entries_at(model_, at).size()) {
+      const GroupStatus& group = model_.resources[at];
+      if (!group.clone.empty()) {
+        for (const HealthReason& reason : clone_health(view_, plan_, entries_at(model_, at))) {
+          add(reason.level, reason.text, reason.next);
+        }
+        continue;
+      }
       const auto item = std::find_if(group.items.begin(), group.items.end(), [](const ItemStatus& i) {
         return i.should_run && !i.active() && !i.agent.starts_with("stonith:");
       });
@@ -238,7 +246,7 @@ class Judge {
   void crash_loops() {
     for (const auto& [id, resource] : view_.state.resources) {
       for (const auto& [node, on] : resource.on) {
-        if (!is_crash_looping(on) || resource.last_node != node) continue;
+        if (!is_crash_looping(on) || (resource.last_node != node && !resource.cloned)) continue;
         add(Health::warning,
             fmt::format("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
                         id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
@@ -266,6 +274,8 @@ class Judge {
     if (verdict.allowed || verdict.why.empty() || node == model_.nodes.end()) return false;
     const bool free = node->online && !node->standby && !node->maintenance && !node->leaving;
     const bool here = std::find(item.nodes.begin(), item.nodes.end(), node->name) != item.nodes.end();
+    const ResourceOnNode* sibling = group.instance_node.empty() ? nullptr : view_.state.find(item.id, id);
+    if (sibling != nullptr && sibling->activity == Activity::running) return false;
     // Who must be with another goes where that one goes: what bars it is told of the other.
     if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
     add(Health::warning,

@@ -5,7 +5,9 @@
 
 #include <algorithm>
 
+#include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 #include "status/join.hpp"
 #include "status/status_parts.hpp"
@@ -45,7 +47,7 @@ Place place_on(const ClusterView& view, const ResourceOnNode& on, const Node& no
   }
   const bool starting = on.pending && on.pending->action == Action::start;
   const bool stopping = on.pending && on.pending->action == Action::stop;
-  if (on.stop_failed || (on.activity == Activity::failed && !stopping)) {
+  if (on.stop_failed || ((on.activity == Activity::failed || on.promotion == Promotion::failed) && !stopping)) {
     place.role = "FAILED";
   } else if (starting) {
     place.role = "Starting";
@@ -66,16 +68,20 @@ bool node_in_maintenance(const ClusterView& view, const std::vector<std::string>
   });
 }
 
-void set_places(const ClusterView& view, ItemStatus& item) {
+void set_places(const ClusterView& view, ItemStatus& item, const Node* only) {
   std::vector<Place> places;
   const auto found = view.state.resources.find(item.id);
   for (const auto& node : view.effective.nodes) {
     if (found == view.state.resources.end()) break;
     const auto on = found->second.on.find(node.id);
-    if (on == found->second.on.end()) continue;
+    if (on == found->second.on.end() || (only != nullptr && only->id != node.id)) continue;
     if (const auto count = on->second.fail_count(); count > 0) item.fail_counts[node.name] = count;
     auto place = place_on(view, on->second, node);
-    if (!place.role.empty()) places.push_back(std::move(place));
+    if (place.role.empty()) continue;
+    item.promoted = item.promoted || (on->second.promotion != Promotion::none && place.role != "UNKNOWN");
+    const Action pending = on->second.pending ? on->second.pending->action : Action::probe;
+    if (pending == Action::promote || pending == Action::demote) item.changing_role = pending;
+    places.push_back(std::move(place));
   }
   for (const std::string_view role : {"FAILED", "Stopping", "Starting", "Started", "UNKNOWN"}) {
     if (std::none_of(places.begin(), places.end(), [&](const Place& p) { return p.role == role; })) continue;
@@ -105,6 +111,20 @@ bool failure_ignored(const ClusterView& view, const Primitive& primitive) {
   return false;
 }
 
+/// An instance that its node does not allow is not missed, unless no node allows one.
+void explain_instance(const Plan& plan, NodeId node, ItemStatus& item) {
+  const auto placed = plan.placement.find(item.id);
+  if (placed == plan.placement.end() || !placed->second.instances.contains(node)) return;
+  item.should_run = item.should_run && (placed->second.includes(node) || !placed->second.node);
+  item.reason = placed->second.instances.at(node).text;
+  if (item.active() || !placed->second.includes(node)) return;
+  item.reason.clear();
+  for (const PlannedOp& op : plan.operations) {
+    if (op.resource != item.id || op.node != node || op.action != Action::start) continue;
+    item.reason = op.waits_for.empty() ? op.why.text : op.waits_for.front().text;
+  }
+}
+
 /// The device that will be used, if there is no choice.
 std::string only_device(const ClusterView& view, NodeId target) {
   const Node* node = view.effective.node(target);
@@ -130,6 +150,7 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
   NodeStatus status;
   status.id = node.id;
   status.name = node.name;
+  status.attributes = node_attributes(view.state, node);
   const NodeState* state = state_of(view, node.id);
   const NodeOptions options = node_options(node);
   status.standby = options.standby;
@@ -167,11 +188,12 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
   return status;
 }
 
-ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Primitive& primitive) {
+ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Primitive& primitive, const Node* only) {
   ItemStatus item;
   item.id = primitive.id;
   item.agent = primitive.agent.text();
-  set_places(view, item);
+  item.promotable = is_promotable(view.effective, primitive.id);
+  set_places(view, item, only);
   const ResourceOptions options = resource_options(view.effective, primitive);
   const ClusterOptions cluster = cluster_options(view.effective);
   const bool maintenance = options.maintenance || cluster.maintenance_mode || node_in_maintenance(view, item.nodes);
@@ -191,6 +213,8 @@ ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Pri
   if (failure_ignored(view, primitive)) item.flags.emplace_back("failure ignored");
   if (const auto block = plan.blocked.find(primitive.id); block != plan.blocked.end()) {
     item.reason = block->second.text;
+  } else if (only != nullptr) {
+    explain_instance(plan, only->id, item);
   } else if (item.role != "Started" && item.should_run) {
     item.reason = stopped_reason(view, plan, primitive.id);
   } else if (const auto placed = plan.placement.find(primitive.id); placed != plan.placement.end()) {

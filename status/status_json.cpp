@@ -7,6 +7,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/model/text.hpp"
+#include "status/clones.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
 #include "status/status_lines.hpp"
@@ -32,7 +33,8 @@ Json node_json(const NodeStatus& node) {
           {"unclean", node.unclean},
           {"leaving", node.leaving},
           {"boot", node.boot},
-          {"reason", node.why}};
+          {"reason", node.why},
+          {"attributes", node.attributes}};
 }
 
 Json item_json(const ItemStatus& item) {
@@ -42,7 +44,7 @@ Json item_json(const ItemStatus& item) {
   return {{"id", item.id},
           {"type", "primitive"},
           {"agent", item.agent},
-          {"role", ascii_lower(item.role)},
+          {"role", ascii_lower(shown_role(item))},
           {"node", item.nodes.empty() ? "" : item.nodes.front()},
           {"nodes", item.nodes},
           {"managed", item.managed},
@@ -77,21 +79,41 @@ Json list_json(const std::vector<FenceLine>& lines) {
   return json;
 }
 
+Json entry_json(const GroupStatus& group) {
+  if (group.id.empty()) return item_json(group.items.front());
+  Json members = Json::array();
+  for (const auto& item : group.items) members.push_back(item_json(item));
+  return {{"id", group.id},
+          {"type", "group"},
+          {"disabled", group.disabled},
+          {"managed", !group.unmanaged},
+          {"members", std::move(members)}};
+}
+
+Json clone_json(std::span<const GroupStatus> instances) {
+  const GroupStatus& first = instances.front();
+  Json list = Json::array();
+  Json promoted = Json::array();
+  for (const GroupStatus& instance : instances) {
+    list.push_back(entry_json(instance));
+    const ItemStatus& item = instance.items.front();
+    if (item.promoted && item.active()) promoted.push_back(item.nodes.front());
+  }
+  return {{"id", first.clone},
+          {"type", "clone"},
+          {"promotable", first.promotable},
+          {"disabled", first.disabled},
+          {"managed", !first.unmanaged},
+          {"promoted", std::move(promoted)},
+          {"instances", std::move(list)}};
+}
+
 Json resources_json(const StatusModel& model) {
   Json json = Json::array();
-  for (const auto& group : model.resources) {
+  for (std::size_t at = 0; at < model.resources.size(); at += entries_at(model, at).size()) {
+    const GroupStatus& group = model.resources[at];
     if (group.items.empty() || is_device(group.items.front())) continue;
-    if (group.id.empty()) {
-      json.push_back(item_json(group.items.front()));
-      continue;
-    }
-    Json members = Json::array();
-    for (const auto& item : group.items) members.push_back(item_json(item));
-    json.push_back({{"id", group.id},
-                    {"type", "group"},
-                    {"disabled", group.disabled},
-                    {"managed", !group.unmanaged},
-                    {"members", std::move(members)}});
+    json.push_back(group.clone.empty() ? entry_json(group) : clone_json(entries_at(model, at)));
   }
   return json;
 }
@@ -138,8 +160,13 @@ Json object_of(const StatusModel& model, const std::string& id) {
   for (const auto& node : model.nodes) {
     if (node.name == id) return node_json(node);
   }
+  std::string shown = id;  // what is cloned is shown as its clone
+  for (const GroupStatus& group : model.resources) {
+    const bool holds = group.id == id || std::ranges::count(group.items, id, &ItemStatus::id) > 0;
+    if (holds && !group.clone.empty()) shown = group.clone;
+  }
   for (const Json& resource : resources_json(model)) {
-    if (resource["id"] == id) return resource;
+    if (resource["id"] == shown) return resource;
     if (resource["type"] != "group") continue;
     for (const Json& member : resource["members"]) {
       if (member["id"] == id) return member;

@@ -77,14 +77,24 @@ bool is_device(const ItemStatus& item) {
   return item.agent.starts_with("stonith:");
 }
 
+std::string shown_role(const ItemStatus& item) {
+  if (!item.promotable || !item.active()) return item.role;
+  if (item.changing_role) return *item.changing_role == Action::promote ? "Promoting" : "Demoting";
+  return item.promoted ? "Promoted" : "Unpromoted";
+}
+
 std::string pacemaker_role(const ItemStatus& item) {
-  if (item.role == "Starting") return "Stopped";
-  if (item.role == "Stopping" || item.role == "FAILED") return "Started";
-  return item.role == "UNKNOWN" ? "Unknown" : item.role;
+  if (item.role == "Starting" || item.role == "Stopped") return "Stopped";
+  if (item.role == "UNKNOWN") return "Unknown";
+  return !item.promotable ? "Started" : item.promoted ? "Promoted" : "Unpromoted";
+}
+
+bool is_active_for_pacemaker(const ItemStatus& item) {
+  return item.active() || item.role == "Stopping" || item.role == "FAILED";
 }
 
 std::string item_state_text(const ItemStatus& item, bool color) {
-  std::string text = styled(item.role, color);
+  std::string text = styled(shown_role(item), color);
   if (item.nodes.size() == 1) text += " " + item.nodes.front();
   if (item.nodes.size() > 1) text += " [ " + join(item.nodes, " ") + " ]";
   if (!item.flags.empty()) text += " (" + join(item.flags, ", ") + ")";

@@ -11,6 +11,9 @@ namespace duet::cli {
 [[nodiscard]] bool is_device(const ItemStatus& item);
 /// The roles that Pacemaker has: a resource that is starting or stopping still has its previous one.
 [[nodiscard]] std::string pacemaker_role(const ItemStatus& item);
+[[nodiscard]] bool is_active_for_pacemaker(const ItemStatus& item);
+/// ItemStatus::role, but Promoted, Unpromoted, Promoting or Demoting for a running instance of a promotable clone.
+[[nodiscard]] std::string shown_role(const ItemStatus& item);
 /// "Started server1 (UNCLEAN, disabled)"; nodes of one active twice: "Started [ a b ]".
 [[nodiscard]] std::string item_state_text(const ItemStatus& item, bool color);
 /// "server1 (version V) - partition with quorum" or NONE.

@@ -10,6 +10,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/plan.hpp"
+#include "status/clones.hpp"
 #include "status/status_parts.hpp"
 
 namespace duet::cli {
@@ -26,6 +27,12 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
   const ClusterConfig& config = view.effective;
   std::vector<std::string_view> done;
   for (const auto& primitive : config.primitives) {
+    if (const Clone* clone = config.clone_around(primitive.id)) {
+      if (std::ranges::count(done, clone->id) > 0) continue;
+      done.push_back(clone->id);
+      for (GroupStatus& instance : clone_status(view, plan, *clone)) model.resources.push_back(std::move(instance));
+      continue;
+    }
     const Group* owner = config.group_of(primitive.id);
     if (owner == nullptr) {
       model.resources.push_back({"", false, false, {primitive_status(view, plan, primitive)}});
@@ -104,7 +111,8 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
   model.failed_actions = failed_actions(view);
   for (const auto& location : view.effective.locations) {
     if (!location.score.is_minus_infinity()) continue;
-    model.bans.push_back({location.id, location.resource, view.effective.node_name(location.node)});
+    model.bans.push_back({location.id, location.resource, view.effective.node_name(location.node),
+                          location.role == ResourceRole::promoted});
   }
   model.links_down = view.links_down;
   if (view.committed.unconfirmed) model.unconfirmed = view.committed.unconfirmed->since.index;

@@ -38,9 +38,10 @@ struct NodeStatus {
   bool leaving = false;
   std::string boot;  ///< its last known boot, empty if it was never seen
   std::string why;
+  Attributes attributes;  ///< as rules see them
 };
 
-/// A primitive or a fence device.
+/// A primitive, an instance of a cloned one, or a fence device.
 struct ItemStatus {
   std::string id;
   std::string agent;                      ///< ocf:heartbeat:IPaddr2, stonith:fence_xvm
@@ -55,6 +56,9 @@ struct ItemStatus {
   bool failed = false;
   bool blocked = false;
   bool should_run = false;
+  bool promotable = false;
+  bool promoted = false;
+  std::optional<Action> changing_role;              ///< promote or demote, while it is in progress
   std::map<std::string, std::int32_t> fail_counts;  ///< by node, only those above 0
   [[nodiscard]] bool active() const { return role == "Started"; }
 };
@@ -63,7 +67,10 @@ struct GroupStatus {
   std::string id;  ///< empty: a single item
   bool disabled = false;
   bool unmanaged = false;
-  std::vector<ItemStatus> items;
+  std::vector<ItemStatus> items = {};
+  std::string clone = {};  ///< not empty: this is an instance of that clone; its instances follow each other
+  bool promotable = false;
+  std::string instance_node = {};  ///< the node of the instance; empty if the clone has only one
 };
 
 struct FailedAction {
@@ -88,6 +95,7 @@ struct Ban {
   std::string id;
   std::string resource;
   std::string node;
+  bool promoted_only = false;
 };
 
 struct StatusModel {

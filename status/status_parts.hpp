@@ -8,7 +8,9 @@ namespace duet::cli {
 
 /// State of a node in the words of the originals, in their order of test (cluster-semantics 13.2).
 [[nodiscard]] NodeStatus node_status(const ClusterView& view, const Node& node);
-[[nodiscard]] ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Primitive& primitive);
+/// With `only`, of the instance for that node.
+[[nodiscard]] ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Primitive& primitive,
+                                          const Node* only = nullptr);
 /// How the nodes of the cluster see a fence device with its present settings. Names of nodes, ages of the oldest check.
 struct DeviceProof {
   std::vector<std::string> proven;

@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/model/text.hpp"
+#include "status/clones.hpp"
 #include "status/join.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
@@ -40,6 +41,19 @@ std::string migration_text(const StatusModel& model) {
     if (!lines.empty()) text += fmt::format("  * Node: {}:\n{}", node.name, lines);
   }
   return text;
+}
+
+std::string attributes_text(const StatusModel& model) {
+  std::string text;
+  for (const auto& node : model.nodes) {
+    std::string lines;
+    for (const auto& [name, value] : node.attributes) {
+      if (name != "standby" && name != "maintenance")
+        lines += fmt::format("    * {}: {}\n", escape_line(name), escape_line(value));
+    }
+    if (!lines.empty()) text += fmt::format("  * Node: {}:\n{}", node.name, lines);
+  }
+  return text.empty() ? "" : "\nNode Attributes:\n" + text;
 }
 
 std::string pending_line(const FenceLine& line) {
@@ -131,7 +145,12 @@ std::string node_list_text(const StatusModel& model, const StatusOptions& option
 
 std::string item_list_text(const StatusModel& model, const StatusOptions& options, bool devices) {
   std::string text;
-  for (const auto& group : model.resources) {
+  for (std::size_t at = 0; at < model.resources.size(); at += entries_at(model, at).size()) {
+    const GroupStatus& group = model.resources[at];
+    if (!group.clone.empty()) {
+      if (!devices) text += clone_text(entries_at(model, at), options.color, false);
+      continue;
+    }
     std::string lines;
     for (const auto& item : group.items) {
       const bool inactive = item.role == "Stopped";
@@ -161,7 +180,7 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
   if (!model.nodes.empty()) text += "\nNode List:\n" + node_list_text(model, options);
   const std::string items = item_list_text(model, options, false) + item_list_text(model, options, true);
   text += "\nFull List of Resources:\n" + (items.empty() ? "  * No resources\n" : items);
-  if (options.full) text += migration_text(model);
+  if (options.full) text += attributes_text(model) + migration_text(model);
   if (!model.failed_actions.empty()) {
     text += "\nFailed Resource Actions:\n";
     for (const auto& action : model.failed_actions) text += fmt::format("  * {}\n", failed_action_text(action));

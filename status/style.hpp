@@ -13,7 +13,7 @@ namespace duet::cli {
   if (!color) return std::string{word};
   const auto is = [&](std::string_view other) { return word.starts_with(other); };
   std::string_view code = "33";
-  if (is("Started") || is("OK") || is("online") || is("Online")) code = "32";
+  if (is("Started") || is("Promoted") || is("Unpromoted") || is("OK") || is("online") || is("Online")) code = "32";
   if (is("FAILED") || is("DOWN") || is("UNCLEAN") || is("OFFLINE")) code = "31";
   if (is("UNKNOWN")) code = "35";
   return "\033[" + std::string{code} + "m" + std::string{word} + "\033[0m";

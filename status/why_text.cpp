@@ -9,9 +9,11 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/clones.hpp"
 #include "status/join.hpp"
 #include "status/status_lines.hpp"
 #include "status/status_parts.hpp"
@@ -149,6 +151,55 @@ std::string pending_text(const ClusterView& view, const std::string& id) {
   return text;
 }
 
+Explanation why_role(const ClusterView& view, const ObjectId& id, const PlacementDecision& role) {
+  const std::vector<NodeId> promoted = promoted_nodes(view, id);
+  std::vector<std::string> names;
+  names.reserve(promoted.size());
+  for (const NodeId node : promoted) names.push_back(view.effective.node_name(node));
+  const bool is_unwanted = role.why.reason == Reason::disabled || role.why.reason == Reason::clone_max;
+  Explanation out;
+  out.as_wanted =
+      promoted.empty() ? is_unwanted : std::ranges::all_of(promoted, [&](NodeId node) { return role.includes(node); });
+  out.text = promoted.empty() ? fmt::format("No instance of {} is promoted.\n", id)
+                              : fmt::format("{} is promoted on {}{}.\n", id, join(names, " and "),
+                                            out.as_wanted ? "" : ", but should not stay so");
+  if (role.node || is_unwanted) out.text += fmt::format("  {}\n", escape_line(role.why.text, 400));
+  if (is_unwanted) return out;
+  for (const auto& [node, verdict] : role.verdicts) out.text += verdict_lines(view, id, node, verdict);
+  return out;
+}
+
+Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitive& primitive) {
+  const PlacementDecision& placed = plan.placement.at(primitive.id);
+  Explanation out;
+  out.as_wanted = placed.node.has_value() || resource_options(view.effective, primitive).stopped;
+  for (const Node& node : view.effective.nodes) {
+    const ItemStatus item = primitive_status(view, plan, primitive, &node);
+    const bool is_right = placed.includes(node.id) ? item.active() : item.role == "Stopped";
+    const char* verdict = is_right ? "" : placed.includes(node.id) ? ", it should run" : ", but should not stay there";
+    out.as_wanted = out.as_wanted && is_right;
+    out.text += fmt::format("{} is {} on {}{}.\n", item.id, lower_role(item), node.name, verdict);
+    if (const NodeVerdict& there = placed.verdicts.at(node.id); !there.allowed) {
+      out.text += verdict_lines(view, item.id, node.id, there);
+    } else if (!placed.includes(node.id)) {
+      const auto own = placed.instances.find(node.id);
+      out.text +=
+          fmt::format("  {}\n", escape_line((own != placed.instances.end() ? own->second : placed.why).text, 400));
+    }
+  }
+  if (const auto block = plan.blocked.find(primitive.id); block != plan.blocked.end()) {
+    out.text += fmt::format("  blocked: {}\n", escape_line(block->second.text, 400));
+  }
+  if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
+    const Explanation promotion = why_role(view, primitive.id, role->second);
+    out.as_wanted = out.as_wanted && promotion.as_wanted;
+    out.text += promotion.text;
+  }
+  out.text += pending_text(view, primitive.id) + steps_text(view, plan, primitive.id);
+  if (!out.as_wanted) out.text += fencing_outlook(view, plan, primitive.id);
+  return out;
+}
+
 Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primitive& primitive) {
   const ItemStatus item = primitive_status(view, plan, primitive);
   const std::string name = item.id + " is " + lower_role(item) + places(item);
@@ -211,9 +262,17 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
 }  // namespace
 
 Explanation why_resource(const ClusterView& view, const Plan& plan, const std::string& id) {
-  if (const Primitive* primitive = view.effective.primitive(id)) return why_primitive(view, plan, *primitive);
   Explanation out;
   out.as_wanted = true;
+  if (view.effective.clone_around(id) != nullptr) {
+    for (const ObjectId& member : primitives_of(view.effective, id)) {
+      const Explanation one = why_cloned(view, plan, *view.effective.primitive(member));
+      out.as_wanted = out.as_wanted && one.as_wanted;
+      out.text += one.text;
+    }
+    return out;
+  }
+  if (const Primitive* primitive = view.effective.primitive(id)) return why_primitive(view, plan, *primitive);
   const Group* group = view.effective.group(id);
   if (group == nullptr) return out;
   bool waiting = false;
@@ -240,8 +299,8 @@ Explanation why_resource(const ClusterView& view, const Plan& plan, const std::s
 }
 
 Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::string& id, NodeId node) {
-  const Group* group = view.effective.group(id);
-  const std::string first = group == nullptr || group->members.empty() ? id : group->members.front();
+  const std::vector<ObjectId> members = primitives_of(view.effective, id);
+  const std::string first = members.empty() ? id : members.front();
   const std::string name = view.effective.node_name(node);
   Explanation out;
   const auto placed = plan.placement.find(first);
@@ -249,9 +308,14 @@ Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::str
     out.text = fmt::format("Nothing is decided about {} yet.\n", id);
     return out;
   }
-  if (placed->second.node == node) {
+  if (placed->second.includes(node)) {
+    const auto own = placed->second.instances.find(node);
     out.as_wanted = true;
-    out.text = fmt::format("{} should be on {}: {}\n", id, name, escape_line(placed->second.why.text, 400));
+    out.text =
+        fmt::format("{} should be on {}: {}\n", id, name,
+                    escape_line((own != placed->second.instances.end() ? own->second : placed->second.why).text, 400));
+    if (const auto role = plan.promotion.find(first); role != plan.promotion.end())
+      out.text += why_role(view, first, role->second).text;
     return out;
   }
   const auto verdict = placed->second.verdicts.find(node);

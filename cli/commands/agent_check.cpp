@@ -260,6 +260,7 @@ Outcome<void> validate_by_agent(Shell& shell, const AgentMetadata& metadata, con
 Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
   auto words = parse_resource_words(typed);
   if (!words) return tl::unexpected(words.error());
+  if (words->clone) return usage_failure(fmt::format("'{}' does not clone", command), "duet resource clone ID");
   auto operations = typed_operations(words->operations);
   if (!operations) return tl::unexpected(operations.error());
   if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());

@@ -14,6 +14,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "status/time_text.hpp"
 
@@ -43,17 +44,6 @@ bool is_keyword(std::string_view word) {
   constexpr std::array<std::string_view, 8> keywords{"op",         "meta",   "group",  "clone",
                                                      "promotable", "master", "bundle", "params"};
   return std::find(keywords.begin(), keywords.end(), word) != keywords.end();
-}
-
-/// E24
-tl::unexpected<Failure> no_clones(std::string_view word) {
-  return failure({.code = Exit::failed,
-                  .id = "E24",
-                  .what = fmt::format("duet does not support {}", word == "bundle"  ? "bundles"
-                                                                  : word == "clone" ? "clones"
-                                                                                    : "promotable clones"),
-                  .why = "each resource runs on one node at a time",
-                  .fix = "run such services on both nodes with systemd; see duet help pcs-differences"});
 }
 
 Outcome<void> add_attribute(Attributes& attributes, std::string_view word, std::string_view where) {
@@ -90,8 +80,13 @@ class WordReader {
         good = attributes(out_.parameters, "parameter");
       } else if (word == "group") {
         good = group();
+      } else if (word == "bundle") {
+        return failure({.code = Exit::failed,
+                        .id = "E24",
+                        .what = "duet does not support bundles",
+                        .fix = "use an agent for the container, such as ocf:heartbeat:podman"});
       } else if (is_keyword(word)) {
-        return no_clones(word);
+        good = clone(word);
       } else {
         good = add_attribute(out_.parameters, word, "argument");
       }
@@ -138,6 +133,13 @@ class WordReader {
     return {};
   }
 
+  Outcome<void> clone(const std::string& keyword) {
+    if (out_.clone) return usage_failure("only one of 'clone' and 'promotable' can be given");
+    out_.clone = CloneWords{keyword != "clone", keyword == "master" ? "-master" : "-clone"};
+    if (more() && words_[at_].find('=') == std::string::npos) out_.clone->id = words_[at_++];
+    return more() ? attributes(out_.clone->meta, "clone option") : Outcome<void>{};
+  }
+
   Outcome<void> group() {
     if (at_ >= words_.size()) return usage_failure("'group' needs the id of a group");
     out_.group = words_[at_++];
@@ -162,12 +164,11 @@ tl::unexpected<Failure> bad_on_fail(const std::string& text) {
 }
 
 Outcome<void> set_operation_role(Operation& operation, const std::string& value) {
-  const std::string role = ascii_lower(value);
-  if (contains({"master", "slave", "promoted", "unpromoted"}, role)) return no_clones("master");
-  if (role != "started" && role != "stopped") {
-    return usage_failure(fmt::format("{} is not a role", cited(value)), "Started or Stopped");
+  const auto role = parse_role(value);
+  if (!role && ascii_lower(value) != "stopped") {
+    return usage_failure(fmt::format("{} is not a role", cited(value)), "Started, Stopped, Promoted or Unpromoted");
   }
-  operation.extra["role"] = role == "started" ? "Started" : "Stopped";
+  operation.extra["role"] = role ? to_string(*role) : "Stopped";
   return {};
 }
 

@@ -21,6 +21,14 @@ struct OperationWords {
   Attributes options;
 };
 
+/// `clone`, `promotable` or `master`, with the id and the options that follow it.
+struct CloneWords {
+  bool promotable = false;
+  const char* suffix = "-clone";  ///< of the default id
+  std::optional<std::string> id = {};
+  Attributes meta = {};
+};
+
 struct ResourceWords {
   Attributes parameters;
   std::vector<OperationWords> operations;
@@ -28,6 +36,7 @@ struct ResourceWords {
   std::optional<std::string> group;
   std::optional<std::string> before;
   std::optional<std::string> after;
+  std::optional<CloneWords> clone;
 };
 
 /// What follows the id (and agent) of create and update.

@@ -18,6 +18,7 @@ struct Goal {
   std::optional<NodeId> target = {};  ///< they must run there
   std::optional<NodeId> leave = {};   ///< they must not run there
   bool stopped = false;               ///< they must not run anywhere
+  bool promoted = false;              ///< `target` and `leave` are about the promoted role
 };
 
 /// One change. `stdout_text` is printed when it was accepted (the lines that pcs prints).

@@ -6,31 +6,18 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change.hpp"
+#include "cli/commands/constraint_rule.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/constraint_text.hpp"
 #include "core/base/ascii.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
 
 namespace {
-
-/// E24 for what pcs can and a pair of nodes does not need.
-tl::unexpected<Failure> no_rules() {
-  return failure({.code = Exit::failed,
-                  .id = "E24",
-                  .what = "duet does not support rules in constraints",
-                  .fix = "use a score: duet constraint location RESOURCE prefers NODE=SCORE"});
-}
-
-tl::unexpected<Failure> no_resource_sets() {
-  return failure({.code = Exit::failed,
-                  .id = "E24",
-                  .what = "duet does not support resource sets in constraints",
-                  .fix = "use 'duet constraint order A then B', or a group"});
-}
 
 /// An id may be there twice: `order delete VIP haproxy` finds the order between the two by each of them.
 Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vector<std::string> ids) {
@@ -87,7 +74,7 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string& resource = call.args[0];
-  if (call.args.size() > 1 && call.args[1] == "rule") return no_rules();
+  if (call.args.size() > 1 && call.args[1] == "rule") return location_rule(shell, call);
   if (call.args.size() < 3 || (call.args[1] != "prefers" && call.args[1] != "avoids")) {
     return usage_failure("a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]",
                          "duet constraint location VIP prefers server1=100");
@@ -116,11 +103,19 @@ Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
   if (auto found = need(config, call.args[1], Wanted::resource); !found) return tl::unexpected(found.error());
   auto node = find_node(config, call.args[2]);
   if (!node) return tl::unexpected(node.error());
-  std::string text = call.args.size() > 3 ? call.args[3] : "INFINITY";
-  if (text.starts_with("score=")) text = text.substr(6);
-  auto score = to_score(text);
-  if (!score) return tl::unexpected(score.error());
-  return add_location(shell, call, {{call.args[0], call.args[1], *node, *score}});
+  LocationConstraint constraint{call.args[0], call.args[1], *node, Score::infinity()};
+  for (const std::string& word : call.args_from(3)) {
+    if (word.starts_with("role=")) {
+      const auto role = to_role(word.substr(5));
+      if (!role) return tl::unexpected(role.error());
+      constraint.role = *role;
+      continue;
+    }
+    const auto score = to_score(word.starts_with("score=") ? word.substr(6) : word);
+    if (!score) return tl::unexpected(score.error());
+    constraint.score = *score;
+  }
+  return add_location(shell, call, {std::move(constraint)});
 }
 
 Outcome<Exit> location_delete(Shell& shell, const Invocation& call) {
@@ -139,17 +134,10 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
                               std::size_t& position) {
   OrderSide side;
   if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
-  if (words[position] == "start" || words[position] == "stop") {
-    side.action = words[position] == "start" ? OrderAction::start : OrderAction::stop;
+  if (const auto action = enum_from_text<OrderAction>(words[position]);
+      action && to_string(*action) == words[position]) {
+    side.action = *action;
     ++position;
-  } else if (words[position] == "promote" || words[position] == "demote") {
-    return failure({.code = Exit::failed,
-                    .id = "E24",
-                    .what = "duet does not support promotable clones",
-                    .why = "each resource runs on one node at a time",
-                    .fix = "use start or stop as the action"});
-  } else if (words[position] == "set") {
-    return no_resource_sets();
   }
   if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
   side.id = words[position++];
@@ -160,24 +148,27 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
 Outcome<void> order_options(OrderConstraint& order, const std::vector<std::string>& words) {
   auto options = parse_attributes(words, true);
   if (!options) return tl::unexpected(options.error());
-  for (const auto& [name, value] : *options) {
-    if (name == "kind") {
-      const auto kind = enum_from_text<OrderKind>(value);
-      if (!kind)
-        return usage_failure(fmt::format("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
-      order.kind = *kind;
-    } else if (name == "symmetrical") {
-      const auto on = parse_bool(value);
-      if (!on) return usage_failure(fmt::format("symmetrical {} is neither true nor false", cited(value)));
-      order.symmetrical = *on;
-    } else if (name == "id") {
-      if (auto good = check_id(value, "constraint"); !good) return good;
-      order.id = value;
-    } else {
-      return usage_failure(fmt::format("{} is not an option of an order constraint", cited(name)),
-                           "kind, symmetrical, id");
+  return set_order_options(order, *options);
+}
+
+/// Takes the roles out of `[ROLE] A with [ROLE] B ... [rsc-role=ROLE] [with-rsc-role=ROLE]`. An id wins over a role.
+Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& words,
+                         ColocationConstraint& constraint) {
+  std::vector<std::string> rest;
+  for (const std::string& word : words) {
+    const auto pair = name_value(word);
+    const bool is_option = pair && (pair->first == "rsc-role" || pair->first == "with-rsc-role");
+    const bool is_word =
+        (rest.empty() || rest.back() == "with") && parse_role(word) && !need(config, word, Wanted::resource);
+    if (!is_option && !is_word) {
+      rest.push_back(word);
+      continue;
     }
+    const auto role = to_role(is_option ? pair->second : word);
+    if (!role) return tl::unexpected(role.error());
+    ((is_option ? pair->first == "rsc-role" : rest.empty()) ? constraint.role : constraint.with_role) = *role;
   }
+  words = std::move(rest);
   return {};
 }
 
@@ -185,6 +176,7 @@ Outcome<void> order_options(OrderConstraint& order, const std::vector<std::strin
 
 Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return order_show(shell, call);
+  if (call.args[0] == "set") return order_sets(shell, call, call.args);
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
@@ -206,8 +198,14 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
       !good) {
     return tl::unexpected(good.error());
   }
-  if (order.id.empty())
+  if (order.id.empty()) {
     order.id = fmt::format("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
+    const auto has_other_actions = [&](const OrderConstraint& known) {
+      return known.id == order.id &&
+             (known.first_action != order.first_action || known.then_action != order.then_action);
+    };
+    if (std::ranges::any_of(config.orders, has_other_actions)) order.id = free_constraint_id(config, order.id);
+  }
   for (const auto& known : config.orders) {
     const bool same = known.first == order.first && known.then == order.then &&
                       known.first_action == order.first_action && known.then_action == order.then_action &&
@@ -250,14 +248,16 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<std::string> words = call.args;
-  std::erase_if(words, [](const std::string& word) { return word == "Started" || word == "started"; });
+  ColocationConstraint constraint{"", "", "", Score::infinity()};
+  if (auto good = take_roles(config, words, constraint); !good) return tl::unexpected(good.error());
   if (words.size() < 3 || words[1] != "with") {
     return usage_failure("a colocation is: A with B [SCORE]", "duet constraint colocation add haproxy with VIP");
   }
   for (const auto& id : {words[0], words[2]}) {
     if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
   }
-  ColocationConstraint constraint{"", words[0], words[2], Score::infinity()};
+  constraint.resource = words[0];
+  constraint.with = words[2];
   for (std::size_t i = 3; i < words.size(); ++i) {
     std::string text = words[i];
     if (text.starts_with("id=")) {
@@ -272,9 +272,11 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   }
   if (constraint.id.empty()) {
     constraint.id = fmt::format("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
+    constraint.id = free_constraint_id(config, constraint.id);
   }
   for (const auto& known : config.colocations) {
-    if (known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score) {
+    if (known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score &&
+        known.role == constraint.role && known.with_role == constraint.with_role) {
       return unchanged(shell);
     }
   }

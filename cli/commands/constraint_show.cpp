@@ -39,6 +39,9 @@ Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
   for (const auto& item : config.locations) {
     if (named(item.resource) || named(config.node_name(item.node))) shown.locations.push_back(item);
   }
+  for (const auto& item : config.rules) {
+    if (named(item.resource)) shown.rules.push_back(item);
+  }
   return print(shell, shown, location_text(shown, call.has("full")));
 }
 
@@ -63,6 +66,7 @@ Outcome<Exit> constraint_config(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   ClusterConfig shown = without_content((*view)->effective);
   shown.locations = (*view)->effective.locations;
+  shown.rules = (*view)->effective.rules;
   shown.orders = (*view)->effective.orders;
   shown.colocations = (*view)->effective.colocations;
   const bool full = call.has("full");

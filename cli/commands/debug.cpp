@@ -16,6 +16,7 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/policy/plan.hpp"
@@ -101,7 +102,8 @@ OcfCall call_of(const ClusterView& view, const Primitive& primitive, const std::
   call.timeout = operation_timeout(view.effective, primitive.operations, action, call.interval);
   call.node_name = view.effective.node_name(view.self);
   call.parameters = primitive.parameters;
-  call.meta = primitive.meta;
+  call.meta = agent_meta(view.effective, primitive, view.self, nullptr);
+  call.tool_directory = default_tool_directory;
   return call;
 }
 

@@ -112,6 +112,8 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
   keep_missing(file.colocations, now.colocations);
   keep_missing(file.orders, now.orders);
   keep_missing(file.alerts, now.alerts);
+  keep_missing(file.clones, now.clones);
+  keep_missing(file.rules, now.rules);
   for (const FenceLevel& level : now.levels) {
     const bool there = std::any_of(file.levels.begin(), file.levels.end(), [&](const FenceLevel& other) {
       return other.target == level.target && other.level == level.level;
@@ -150,6 +152,7 @@ Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, c
   for (Node& node : file.nodes) secretary.fill(node.name, node.attributes, &now.node(node.id)->attributes);
   fill_objects(secretary, file.primitives, now.primitives);
   fill_objects(secretary, file.groups, now.groups);
+  fill_objects(secretary, file.clones, now.clones);
   fill_objects(secretary, file.devices, now.devices);
   fill_alerts(secretary, file.alerts, now);
   if (!secretary.missing.empty()) {

@@ -8,6 +8,8 @@
 #include <array>
 
 #include "core/message/ipc_compat.hpp"
+#include "core/model/clone.hpp"
+#include "status/clones.hpp"
 #include "status/status_model.hpp"
 
 namespace duet::cli {
@@ -85,6 +87,8 @@ void DrillWatch::see(const ClusterView& view, const std::vector<ClusterEvent>& n
   for (const GroupStatus& group : status.resources) {
     for (const ItemStatus& item : group.items) {
       if (item.nodes.size() > 1 && item.active() && !item.agent.starts_with("stonith:")) report_.twice.insert(item.id);
+      const bool is_exclusive = item.promotable && clone_options(view.effective, item.id)->promoted_max < 2;
+      if (is_exclusive && promoted_nodes(view, item.id).size() > 1) report_.twice.insert(item.id);
     }
   }
   trouble_ = status.reasons.empty() ? "" : status.reasons.front().text;

@@ -64,6 +64,7 @@ std::vector<std::string> live_names(Shell& shell, const Command& command) {
     return names;
   }
   for (const auto& group : config.groups) names.push_back(group.id);
+  for (const auto& clone : config.clones) names.push_back(clone.id);
   for (const auto& primitive : config.primitives) names.push_back(primitive.id);
   return names;
 }
@@ -97,8 +98,9 @@ Outcome<Exit> help(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> version(Shell& shell, const Invocation& call) {
-  const std::vector<std::string> capabilities{"two-node",    "fencing",    "groups",        "constraints",
-                                              "output-json", "output-cmd", "classic-status"};
+  const std::vector<std::string> capabilities{"two-node",    "fencing",         "groups",         "constraints",
+                                              "output-json", "output-cmd",      "classic-status", "clones",
+                                              "promotable",  "node-attributes", "location-rules"};
   if (shell.format == Format::json) {
     shell.out(version_json(DUET_VERSION, capabilities));
     return Exit::ok;
@@ -144,26 +146,22 @@ Outcome<Exit> complete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> not_yet_command(Shell& shell, const Invocation& call) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 9> never{
-      {{"resource clone", "clones"},
-       {"resource unclone", "clones"},
-       {"resource promotable", "promotable clones"},
-       {"resource master", "promotable clones"},
-       {"resource bundle", "bundles"},
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> never{
+      {{"resource bundle", "bundles"},
        {"cluster node add-remote", "remote nodes"},
        {"cluster node add-guest", "guest nodes"},
        {"booth", "tickets between sites"},
        {"dr", "recovery sites"}}};
   for (const auto& [words, what] : never) {
     if (call.words != words) continue;
-    const bool copies = words.starts_with("resource");
+    const bool bundle = words.starts_with("resource");
     return failure(
         {.code = Exit::failed,
          .id = "E24",
          .what = fmt::format("duet does not support {}", what),
-         .why = copies ? "each resource runs on one node at a time" : "duet manages a single cluster of two nodes",
-         .fix = copies ? "run such services on both nodes with systemd; see duet help pcs-differences"
-                       : "duet help pcs-differences"});
+         .why =
+             bundle ? "duet does not build containers around resources" : "duet manages a single cluster of two nodes",
+         .fix = bundle ? "use an agent for the container, such as ocf:heartbeat:podman" : "duet help pcs-differences"});
   }
   return not_yet(shell, call);
 }

@@ -10,6 +10,8 @@ using HandlerType = Outcome<Exit>(Shell&, const Invocation&);
 
 // resource_create.cpp
 HandlerType resource_create, resource_update, resource_meta, resource_op_add, resource_op_delete;
+// clone.cpp
+HandlerType resource_clone, resource_promotable, resource_master, resource_unclone;
 // defaults.cpp
 HandlerType resource_defaults, resource_op_defaults;
 // resource_change.cpp
@@ -24,6 +26,8 @@ HandlerType group_add, group_delete, group_list;
 // constraint.cpp
 HandlerType constraint_delete, location_set, location_add, location_delete, order_add, order_delete, colocation_add,
     colocation_delete;
+// constraint_set.cpp
+HandlerType colocation_set;
 // constraint_show.cpp
 HandlerType constraint_config, constraint_ref, location_show, order_show, colocation_show;
 // stonith.cpp

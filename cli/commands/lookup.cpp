@@ -22,6 +22,9 @@ std::vector<std::string> ids_of(const ClusterConfig& config, Wanted wanted) {
   if (any || wanted == Wanted::group) {
     for (const auto& item : config.groups) ids.push_back(item.id);
   }
+  if (any) {
+    for (const auto& item : config.clones) ids.push_back(item.id);
+  }
   if (wanted == Wanted::device || wanted == Wanted::resource_or_device) {
     for (const auto& item : config.devices) ids.push_back(item.id);
   }
@@ -79,6 +82,9 @@ Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted want
   if (resource && config.device(id) != nullptr) what.fix = fmt::format("{} is a fence device: duet stonith --help", id);
   if (wanted == Wanted::primitive && config.group(id) != nullptr) {
     what.fix = fmt::format("{} is a group: name one of its members", id);
+  }
+  if (const Clone* clone = config.clone(id); clone != nullptr && wanted != Wanted::device) {
+    what.fix = fmt::format("{} is a clone of {}: name that", id, clone->child);
   }
   if (wanted == Wanted::device && (config.primitive(id) != nullptr || config.group(id) != nullptr)) {
     what.fix = fmt::format("{} is a resource: duet resource --help", id);

@@ -13,6 +13,7 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/config_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -43,6 +44,28 @@ Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::str
   }
   std::vector<ConfigEdit> edits{SetNodeAttributes{*nodes, {{name, value}}}};
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+/// A value that an agent has written hides the configured one. A permanent one is therefore replaced as well.
+Outcome<Exit> set_node_attributes(Shell& shell, const Invocation& call, const ClusterView& view, NodeId node,
+                                  const Attributes& values) {
+  Attributes configured;
+  std::vector<WriteAttribute> writes;
+  for (const auto& [name, value] : values) {
+    if (attribute_in_force(view.state, {AttributeKind::transient, node, name}) != nullptr) {
+      shell.warn(
+          fmt::format("an agent has set {} until the next reboot, and rules use that value", escape_line(name, 80)));
+    }
+    const AttributeKey key{AttributeKind::permanent, node, name};
+    const bool is_written = attribute_in_force(view.state, key) != nullptr && !call.has("dry-run");
+    if (is_written) writes.push_back({key, value.empty() ? std::nullopt : std::optional{value}});
+    if (!is_written || value.empty()) configured.emplace(name, value);
+  }
+  for (const WriteAttribute& write : writes) {
+    const auto written = submit(shell, call, {.body = ClusterAction{write}});
+    if (!written || (configured.empty() && &write == &writes.back())) return written;
+  }
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{SetNodeAttributes{{node}, std::move(configured)}}});
 }
 
 /// `only`: one attribute; empty: all.
@@ -95,12 +118,16 @@ Outcome<Exit> node_attribute(Shell& shell, const Invocation& call) {
   if (call.args.size() > 1) {
     auto values = parse_attributes({call.args.begin() + 1, call.args.end()});
     if (!values) return tl::unexpected(values.error());
-    std::vector<ConfigEdit> edits{SetNodeAttributes{nodes, std::move(*values)}};
-    return submit(shell, call, {.body = std::move(edits)});
+    return set_node_attributes(shell, call, **view, nodes.front(), *values);
   }
   ClusterConfig shown;
   for (const auto& node : config.nodes) {
-    if (nodes.empty() || node.id == nodes.front()) shown.nodes.push_back(node);
+    if (!nodes.empty() && node.id != nodes.front()) continue;
+    shown.nodes.push_back(node);
+    for (const auto& [key, attribute] : (*view)->state.attributes) {
+      const bool is_its = key.kind == AttributeKind::permanent && key.node == node.id && attribute.in_force;
+      if (is_its && shell.format != Format::cmd) shown.nodes.back().attributes[key.name] = *attribute.in_force;
+    }
   }
   return show_attributes(shell, std::move(shown), call.value("name").value_or(""));
 }

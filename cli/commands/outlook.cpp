@@ -11,14 +11,17 @@
 namespace duet::cli {
 
 std::string place_name(const ClusterConfig& config, const ClusterState& state, const ObjectId& id) {
+  std::string names;
   for (const Node& node : config.nodes) {
     const ResourceOnNode* on = state.find(id, node.id);
     const auto there = state.nodes.find(node.id);
     const bool here = there != state.nodes.end() && there->second.membership != Membership::absent;
-    if (on != nullptr && here && (on->activity == Activity::running || on->activity == Activity::failed))
-      return node.name;
+    if (on == nullptr || !here || (on->activity != Activity::running && on->activity != Activity::failed)) continue;
+    if (config.clone_around(id) == nullptr) return node.name;
+    names += fmt::format("{}{}{}", names.empty() ? "" : ", ", node.name,
+                         on->promotion == Promotion::none ? "" : " (promoted)");
   }
-  return {};
+  return names;
 }
 
 namespace {
@@ -68,7 +71,7 @@ void add_outlook(const ClusterView& view, const ClusterConfig& config, const Clu
   const Forecast result = forecast({config, state, view.quorate, unsafe}, rounds, not_fenced);
   simulation.settled = result.settled;
   add_steps(config, result, not_fenced, simulation);
-  add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe}), simulation);
+  add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe, false}), simulation);
 }
 
 }  // namespace duet::cli

@@ -36,6 +36,7 @@ Plan free_plan(const ClusterView& view) {
 std::vector<ObjectId> units_of(const ClusterConfig& config, const std::vector<std::string>& named) {
   std::vector<ObjectId> units;
   const auto add = [&](const ObjectId& id) {
+    if (config.clone_around(id) != nullptr) return;  // stickiness holds neither its instances nor its role
     const Group* group = config.group_of(id);
     const ObjectId& unit = group == nullptr ? id : group->id;
     if (std::find(units.begin(), units.end(), unit) == units.end()) units.push_back(unit);

@@ -15,8 +15,10 @@
 #include "cli/shell/interrupt.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "status/clones.hpp"
 
 namespace duet::cli {
 
@@ -53,8 +55,10 @@ void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfi
     if (name == "target-role" && group != nullptr && is_disabled(*group)) continue;  // resource_enable() says so
     std::string source = "the resource defaults";
     std::string command = "duet resource defaults update";
-    if (primitive.meta.contains(name) || (group != nullptr && group->meta.contains(name))) {
-      source = primitive.meta.contains(name) ? id : group->id;
+    const Clone* clone = after.clone_around(id);
+    const bool by_group = group != nullptr && group->meta.contains(name);
+    if (primitive.meta.contains(name) || by_group || (clone != nullptr && clone->meta.contains(name))) {
+      source = primitive.meta.contains(name) ? id : by_group ? group->id : clone->id;
       command = "duet resource meta " + source;
     }
     shell.warn(fmt::format("this has no effect on {}: {} is set in {}", id, name, source),
@@ -69,7 +73,13 @@ Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& 
   const ClusterConfig& config = (*view)->effective;
   if (auto found = need_all(config, call.args, Wanted::resource); !found) return tl::unexpected(found.error());
   std::vector<ConfigEdit> edits;
-  for (const auto& id : call.args) edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
+  for (const auto& id : call.args) {
+    edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
+    // As in pcs, a clone and its child are enabled together.
+    const Clone* clone = value.empty() ? config.clone_around(id) : nullptr;
+    if (clone == nullptr || (id != clone->id && id != clone->child)) continue;
+    edits.emplace_back(UpdateResource{id == clone->id ? clone->child : clone->id, {}, {{name, value}}, {}});
+  }
   Goal goal = goal_of_all(config, call.args);
   goal.stopped = name == "target-role" && value == "Stopped";
   warn_if_overridden(shell, call, config, edits, name,
@@ -77,12 +87,36 @@ Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& 
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
 }
 
-/// The node that a command means without naming it: where the resource runs.
-Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id) {
-  const auto nodes = active_nodes(view, primitives_of(view.effective, id));
-  if (nodes.size() == 1) return nodes.front();
+std::vector<NodeId> places_of(const ClusterView& view, const std::string& id, bool promoted) {
+  const std::vector<ObjectId> members = primitives_of(view.effective, id);
+  return promoted ? promoted_nodes(view, members.front()) : active_nodes(view, members);
+}
+
+/// The role that --promoted asks for.
+Outcome<ResourceRole> role_asked(const ClusterConfig& config, const Invocation& call, const std::string& id) {
+  if (!call.has("promoted")) return ResourceRole::started;
+  if (is_promotable(config, id)) return ResourceRole::promoted;
+  return usage_failure(fmt::format("{} is not a promotable clone", id), "omit --promoted");
+}
+
+/// What a move moves: the promoted role, or the only instance.
+Outcome<bool> moves_role(const ClusterConfig& config, const Invocation& call, const std::string& id) {
+  if (auto role = role_asked(config, call, id); !role) return tl::unexpected(role.error());
+  const CloneOptions clone = clone_options(config, id).value_or(CloneOptions{.max = 1});
+  if (clone.max < 2 || (clone.promotable && clone.promoted_max < 2)) return clone.promotable;
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} {}", id, nodes.empty() ? "is not running" : "runs on more than one node"),
+                  .what = fmt::format("{} cannot be moved: it is a clone for both nodes", id),
+                  .fix = fmt::format("to stop it on one: duet resource ban {} NODE", id),
+                  .subject = id});
+}
+
+/// The node that a command means without naming it: where the resource runs.
+Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id, bool promoted) {
+  const auto nodes = places_of(view, id, promoted);
+  if (nodes.size() == 1) return nodes.front();
+  const char* nowhere = promoted ? "is not promoted" : "is not running";
+  return failure({.code = Exit::failed,
+                  .what = fmt::format("{} {}", id, nodes.empty() ? nowhere : "runs on more than one node"),
                   .fix = "name the node",
                   .subject = id});
 }
@@ -93,17 +127,18 @@ Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::s
   auto node = find_node(view.effective, args[1]);
   if (!node) return tl::unexpected(node.error());
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
+  if (nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr) {
+    return failure(
+        {.code = Exit::failed,
+         .what = "a single instance of a clone cannot be restarted with this command",
+         .fix = fmt::format("duet resource ban {0} {1} --wait, then duet resource clear {0} {1}", args[0], args[1]),
+         .subject = args[0]});
+  }
   if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
   return failure({.code = Exit::failed,
                   .what = fmt::format("{} is not running on {}", args[0], args[1]),
                   .fix = fmt::format("duet resource restart {}", args[0]),
                   .subject = args[0]});
-}
-
-/// A member moves with its group.
-std::string unit_of(const ClusterConfig& config, const std::string& id) {
-  const Group* group = config.group_of(id);
-  return group == nullptr ? id : group->id;
 }
 
 /// `lifetime=T` or `--lifetime=T`; 0 = for ever.
@@ -236,14 +271,17 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   if (call.has("lifetime") || filters->values.contains("lifetime")) {
     shell.note("Note: lifetime has no effect: a move leaves no constraint\n");
   }
-  const std::string id = unit_of(config, typed);
-  if (id != typed) shell.note(fmt::format("Note: {} moves with its group {}\n", typed, id));
-  const auto running = active_nodes(**view, primitives_of(config, id));
+  const std::string id = outermost(config, typed);
+  if (config.group(id) != nullptr && id != typed)
+    shell.note(fmt::format("Note: {} moves with its group {}\n", typed, id));
+  const auto promoted = moves_role(config, call, id);
+  if (!promoted) return tl::unexpected(promoted.error());
+  const auto running = places_of(**view, id, *promoted);
   Outcome<NodeId> target = NodeId{};
   if (filters->rest.size() == 2) {
     target = find_node(config, filters->rest[1]);
   } else {
-    auto from = where_it_runs(**view, id);
+    auto from = where_it_runs(**view, id, *promoted);
     if (!from) return tl::unexpected(from.error());
     target = other_node(**view, *from);
   }
@@ -251,6 +289,7 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   Goal goal = goal_of_all(config, {id});
   goal.named = typed;
   goal.target = *target;
+  goal.promoted = *promoted;
   if (running == std::vector{*target} && !call.has("dry-run")) {
     shell.note(fmt::format("{} is on {} already\n", typed, config.node_name(*target)));
     return Exit::ok;
@@ -276,8 +315,16 @@ Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call
   auto node = find_node(config, filters->rest[1]);
   if (!node) return tl::unexpected(node.error());
   Goal goal = goal_of_all(config, {id});
+  const auto promoted = moves_role(config, call, id);
+  if (!promoted) return tl::unexpected(promoted.error());
   goal.target = *node;
-  LocationConstraint constraint{fmt::format("cli-prefer-{}", id), id, *node, Score::infinity(), *lifetime};
+  goal.promoted = *promoted;
+  LocationConstraint constraint{fmt::format("cli-prefer-{}", id),
+                                id,
+                                *node,
+                                Score::infinity(),
+                                *lifetime,
+                                *promoted ? ResourceRole::promoted : ResourceRole::started};
   if (auto same = find_location(config, constraint.id); same != nullptr && *same == constraint) return unchanged(shell);
   return submit(shell, call, {.body = put_in_place(config, std::move(constraint)), .goal = std::move(goal)});
 }
@@ -293,18 +340,24 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   if (!lifetime) return tl::unexpected(lifetime.error());
   const std::string& id = filters->rest[0];
   if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
-  auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id);
+  const auto role = role_asked(config, call, id);
+  if (!role) return tl::unexpected(role.error());
+  const bool promoted = *role == ResourceRole::promoted;
+  auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id, promoted);
   if (!node) return tl::unexpected(node.error());
   const std::string name = config.node_name(*node);
-  LocationConstraint ban{fmt::format("cli-ban-{}-on-{}", id, name), id, *node, Score::minus_infinity(), *lifetime};
+  LocationConstraint ban{
+      fmt::format("cli-ban-{}-on-{}", id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
   if (auto same = find_location(config, ban.id); same != nullptr && *same == ban) return unchanged(shell);
   if (!call.has("dry-run")) {
     const std::string how_long = *lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(*lifetime);
-    shell.warn(fmt::format("{} will not run on {} any more, not even if it is the last node; {}", id, name, how_long),
+    shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", id,
+                           promoted ? "be promoted" : "run", name, how_long),
                fmt::format("duet resource clear {} {}", id, name));
   }
   Goal goal = goal_of_all(config, {id});
   goal.leave = *node;
+  goal.promoted = promoted;
   return submit(shell, call, {.body = put_in_place(config, std::move(ban)), .goal = std::move(goal)});
 }
 
@@ -320,15 +373,20 @@ Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
     if (!node) return tl::unexpected(node.error());
     edit.node = *node;
   }
+  const auto role = role_asked(config, call, id);
+  if (!role) return tl::unexpected(role.error());
+  DeleteConstraints of_role;
   std::string text;
   for (const auto& location : config.locations) {
     const bool ours = location.id.starts_with("cli-ban-") || location.id.starts_with("cli-prefer-");
     if (!ours || location.resource != id || (edit.node && *edit.node != location.node)) continue;
+    if (*role == ResourceRole::promoted && location.role != *role) continue;
+    of_role.ids.push_back(location.id);
     text += fmt::format("Removing constraint: {}\n", location.id);
   }
   // --expired: what has expired is gone already, the coordinator has committed that.
   if (text.empty() || call.has("expired")) return unchanged(shell);
-  std::vector<ConfigEdit> edits{std::move(edit)};
+  std::vector<ConfigEdit> edits{*role == ResourceRole::promoted ? ConfigEdit{std::move(of_role)} : std::move(edit)};
   return submit(shell, call, {.body = std::move(edits), .stdout_text = std::move(text)});
 }
 

@@ -8,6 +8,7 @@
 #include "cli/commands/agent_check.hpp"
 #include "cli/commands/change.hpp"
 #include "cli/commands/change_review.hpp"
+#include "cli/commands/clone.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/commands/machine_check.hpp"
@@ -16,6 +17,7 @@
 #include "cli/render/difference.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
@@ -48,7 +50,7 @@ bool bound(const ClusterConfig& config, const std::string& a, const std::string&
 /// W03: an address and a service without a bond are usually a slip.
 void warn_if_alone(Shell& shell, const ClusterConfig& config, const std::string& id) {
   for (const auto& other : config.primitives) {
-    if (other.id == id || config.group_of(other.id) != nullptr || bound(config, other.id, id)) continue;
+    if (other.id == id || outermost(config, other.id) != other.id || bound(config, other.id, id)) continue;
     shell.warn(
         fmt::format("{} and {} have no common group or constraint: they may run on different nodes", other.id, id),
         fmt::format("duet resource group add GROUP {} {}", other.id, id), "W03");
@@ -86,8 +88,8 @@ Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Pr
 }
 
 /// Resource, its operations checked and completed, from what was typed.
-Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view,
-                                   ResourceWords& words) {
+Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view, ResourceWords& words,
+                                   const std::optional<Clone>& clone) {
   auto resolved = resolve_resource_agent(shell, call.args[1], view);
   if (!resolved) return tl::unexpected(resolved.error());
   Primitive primitive;
@@ -113,14 +115,24 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
     auto good = validate_by_agent(shell, *metadata, primitive.agent, primitive.id, words.parameters);
     if (!good) return tl::unexpected(good.error());
   }
+  for (AgentAction& action : metadata->actions) {
+    if (clone && parse_role(action.role) == ResourceRole::unpromoted) action.role.clear();
+  }
   auto operations = with_default_operations(words.operations, *metadata, call.has("no-default-ops"));
   if (!operations) return tl::unexpected(operations.error());
   for (const auto& warning : warnings) shell.warn(warning);
   primitive.operations = std::move(*operations);
+  if (clone && primitive.agent.standard == "ocf") {
+    if (auto good = check_promotable(primitive, *metadata, *clone); !good && !shell.force)
+      return tl::unexpected(good.error());
+    for (Operation& operation : clone_operations(primitive, *metadata, *clone, call.has("no-default-ops"))) {
+      primitive.operations.push_back(std::move(operation));
+    }
+  }
   primitive.parameters = words.parameters;
   primitive.meta = words.meta;
   drop_empty(primitive.meta);
-  if (call.has("disabled")) primitive.meta["target-role"] = "Stopped";
+  if (call.has("disabled") && !clone) primitive.meta["target-role"] = "Stopped";
   return primitive;
 }
 
@@ -136,7 +148,8 @@ std::vector<ConfigEdit> replace_first(const Primitive& primitive, const std::vec
       return known.action == wanted.action && known.interval == wanted.interval;
     });
     const auto first = std::find_if(all.begin(), all.end(), [&](const Operation& known) {
-      return known.action == wanted.action && watches_stopped(known) == watches_stopped(wanted);
+      return known.action == wanted.action && watches_stopped(known) == watches_stopped(wanted) &&
+             (role_of(known) == ResourceRole::promoted) == (role_of(wanted) == ResourceRole::promoted);
     });
     if (same != all.end() || first == all.end()) continue;
     if (!typed[i].options.contains("timeout")) wanted.timeout = first->timeout;
@@ -145,6 +158,17 @@ std::vector<ConfigEdit> replace_first(const Primitive& primitive, const std::vec
     removals.emplace_back(RemoveOperation{primitive.id, first->action, first->interval});
   }
   return removals;
+}
+
+/// The clone that `resource create` is to put around the resource, if any.
+Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords& words) {
+  if (!words.clone && call.has("promoted")) words.clone = CloneWords{true, "-master"};
+  if (!words.clone && call.has("clone")) words.clone.emplace();
+  if (!words.clone) return std::optional<Clone>{};
+  auto clone = clone_from(*words.clone, call.args[0], words.meta);
+  if (!clone) return tl::unexpected(clone.error());
+  if (call.has("disabled")) clone->meta["target-role"] = "Stopped";
+  return std::optional{std::move(*clone)};
 }
 
 Goal goal_of(const ClusterConfig& config, const std::string& id) {
@@ -167,20 +191,27 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   if (!place) return tl::unexpected(place.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  auto primitive = build_primitive(shell, call, **view, *words);
+  const auto clone = wanted_clone(call, *words);
+  if (!clone) return tl::unexpected(clone.error());
+  auto primitive = build_primitive(shell, call, **view, *words, *clone);
   if (!primitive) return tl::unexpected(primitive.error());
   const ClusterConfig& config = (*view)->effective;
   const bool known = config.primitive(primitive->id) != nullptr || config.group(primitive->id) != nullptr ||
                      config.device(primitive->id) != nullptr;
+  const Primitive* now = config.primitive(primitive->id);
+  if (*clone && now != nullptr && difference(*now, *primitive).empty()) {
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{**clone}}});
+  }
   if (known) return exists_already(shell, config, *primitive, *place);
   if (auto good = check_on_machines(shell, call, **view, *primitive, nullptr); !good) {
     return tl::unexpected(good.error());
   }
   warn_if_enabled(shell, primitive->agent, (*view)->node_name);
-  if (!*place) warn_if_alone(shell, config, primitive->id);
+  if (!*place && !*clone) warn_if_alone(shell, config, primitive->id);
   Goal goal = goal_of(config, primitive->id);
   goal.stopped = call.has("disabled");
   std::vector<ConfigEdit> edits{CreateResource{std::move(*primitive), std::move(*place)}};
+  if (*clone) edits.emplace_back(CreateClone{**clone});
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
 }
 
@@ -192,12 +223,15 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
   auto update = parse_update_words(shell, call.args_from(1), "resource update");
   if (!update) return tl::unexpected(update.error());
-  const ResourceWords& words = update->words;
+  ResourceWords& words = update->words;
+  if (config.clone(id) != nullptr) words.meta.merge(words.parameters);  // as pcs: a clone has nothing else
   if (words.group)
     return usage_failure("'resource update' does not change the group", "duet resource group add G " + id);
   const Primitive* primitive = config.primitive(id);
   if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
-    return usage_failure(fmt::format("group {} has no parameters or operations", id), "only meta name=value");
+    return usage_failure(
+        fmt::format("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
+        "only meta name=value");
   }
   if (primitive != nullptr && !words.parameters.empty() && !skips_check(shell, call, "parameters")) {
     auto metadata = shell.agents().metadata(primitive->agent);

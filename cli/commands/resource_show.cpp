@@ -18,6 +18,7 @@
 #include "cli/render/constraint_text.hpp"
 #include "cli/render/simple_json.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "core/model/text.hpp"
 #include "status/status_json.hpp"
 #include "status/status_lines.hpp"
@@ -93,8 +94,7 @@ Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
   std::map<std::string, std::map<std::string, std::int32_t>> counts;
   for (const auto& primitive : config.primitives) {
     const bool named =
-        filters->rest.empty() || filters->rest[0] == primitive.id ||
-        (config.group_of(primitive.id) != nullptr && config.group_of(primitive.id)->id == filters->rest[0]);
+        filters->rest.empty() || std::ranges::count(primitives_of(config, filters->rest[0]), primitive.id) > 0;
     std::string lines;
     for (const auto& each : config.nodes) {
       const ResourceOnNode* on = (*view)->state.find(primitive.id, each.id);
@@ -177,10 +177,17 @@ Outcome<Exit> resource_relations(Shell& shell, const Invocation& call) {
     shell.out(fmt::format("|- inner resource of group {} ({})\n", group->id, join(group->members, " ")));
   }
   if (const Group* group = config.group(id)) shell.out(fmt::format("|- members: {}\n", join(group->members, " ")));
+  if (const Clone* clone = config.clone_around(id)) {
+    shell.out(clone->id == id ? fmt::format("|- clone of {}\n", clone->child)
+                              : fmt::format("|- inner resource of clone {}\n", clone->id));
+  }
   const ClusterConfig related = constraints_of(config, id);
   for (const auto& item : related.locations) {
     shell.out(
         fmt::format("|- location: {} on {} ({})\n", item.resource, config.node_name(item.node), item.score.text()));
+  }
+  for (const auto& item : related.rules) {
+    shell.out(fmt::format("|- location: {} where {}\n", item.resource, escape_line(item.expression)));
   }
   for (const auto& order : related.orders) {
     shell.out(fmt::format("|- order: {} {} then {} {} ({})\n", to_string(order.first_action), order.first,

@@ -7,6 +7,7 @@
 #include "cli/commands/known_config.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/render/config_text.hpp"
+#include "core/model/members.hpp"
 #include "status/daemon_lines.hpp"
 
 namespace duet::cli {
@@ -14,8 +15,10 @@ namespace duet::cli {
 namespace {
 
 /// Only these resources, groups with their members, and devices.
-ClusterConfig only_objects(ClusterConfig config, const std::vector<std::string>& ids) {
+ClusterConfig only_objects(ClusterConfig config, std::vector<std::string> ids) {
   const auto named = [&](const ObjectId& id) { return std::find(ids.begin(), ids.end(), id) != ids.end(); };
+  std::erase_if(config.clones, [&](const Clone& clone) { return !named(clone.id); });
+  for (const Clone& clone : config.clones) ids.push_back(clone.child);
   std::erase_if(config.groups, [&](const Group& group) { return !named(group.id); });
   std::erase_if(config.primitives, [&](const Primitive& item) {
     return !named(item.id) && config.group_of(item.id) == nullptr;  // of the groups that are left
@@ -50,15 +53,14 @@ Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::v
     for (const auto& device : config.devices) shown.push_back(device.id);
   } else if (shown.empty()) {
     for (const auto& primitive : config.primitives) {
-      const Group* group = config.group_of(primitive.id);
-      const std::string id = group == nullptr ? primitive.id : group->id;
+      const std::string id = outermost(config, primitive.id);
       if (std::find(shown.begin(), shown.end(), id) == shown.end()) shown.push_back(id);
     }
   }
   if (shell.format == Format::json) {
     const ClusterConfig part = only_objects(config, shown);
     shell.out(devices ? config_part_json("duet.devices/1", part, {"devices"})
-                      : config_part_json("duet.resources/1", part, {"resources", "groups"}));
+                      : config_part_json("duet.resources/1", part, {"resources", "groups", "clones"}));
     return Exit::ok;
   }
   if (shown.empty()) {
@@ -79,7 +81,8 @@ void keep_only(StatusModel& model, const std::vector<std::string>& ids, const st
     return ids.empty() || std::find(ids.begin(), ids.end(), id) != ids.end();
   };
   for (auto& group : model.resources) {
-    const bool whole = !group.id.empty() && !ids.empty() && named(group.id);
+    const bool whole =
+        !ids.empty() && ((!group.id.empty() && named(group.id)) || (!group.clone.empty() && named(group.clone)));
     std::erase_if(group.items, [&](const ItemStatus& item) {
       const bool there = node.empty() || std::find(item.nodes.begin(), item.nodes.end(), node) != item.nodes.end();
       return !there || !(whole || named(item.id));

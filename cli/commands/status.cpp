@@ -14,6 +14,7 @@
 #include "cli/render/simple_json.hpp"
 #include "cli/render/status_xml.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "status/events.hpp"
 #include "status/status_json.hpp"
 #include "status/status_lines.hpp"
@@ -191,20 +192,25 @@ Exit answer(Shell& shell, bool yes) {
   return yes ? Exit::ok : Exit::failed;
 }
 
-const ItemStatus* find_item(const StatusModel& model, const std::string& id) {
+/// One for each instance.
+std::vector<const ItemStatus*> find_items(const StatusModel& model, const std::string& id) {
+  std::vector<const ItemStatus*> items;
   for (const auto& group : model.resources) {
     for (const auto& item : group.items) {
-      if (item.id == id) return &item;
+      if (item.id == id) items.push_back(&item);
     }
   }
-  return nullptr;
+  return items;
 }
 
 /// The states of pcs 0.12 that we can tell.
 Outcome<bool> has_state(const ItemStatus& item, const std::string& state) {
-  const std::vector<std::string> states{"started", "stopped",   "failed", "blocked", "disabled",   "enabled",
-                                        "managed", "unmanaged", "active", "pending", "maintenance"};
+  const std::vector<std::string> states{"started",     "stopped",  "failed",    "blocked", "disabled",
+                                        "enabled",     "managed",  "unmanaged", "active",  "pending",
+                                        "maintenance", "promoted", "unpromoted"};
   if (state == "started") return item.role == "Started";
+  if (state == "promoted") return item.active() && item.promoted;
+  if (state == "unpromoted") return item.active() && item.promotable && !item.promoted;
   if (state == "stopped") return item.role == "Stopped";
   if (state == "failed") return item.failed;
   if (state == "blocked") return item.blocked;
@@ -234,7 +240,9 @@ Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
   const std::string& id = words[0];
   const std::string& query = words[1];
   const bool group = config.group(id) != nullptr;
-  const ItemStatus* item = find_item(*model, group ? config.group(id)->members.back() : id);
+  const std::vector<ObjectId> members = primitives_of(config, id);
+  const auto items = find_items(*model, members.empty() ? id : members.back());
+  const ItemStatus* item = items.empty() ? nullptr : items.front();
   if (query == "exists") return answer(shell, group || item != nullptr);
   if (item == nullptr) {
     auto found = need(config, id, Wanted::resource_or_device);
@@ -242,17 +250,22 @@ Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
     return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
   }
   if (query == "is-type" && words.size() == 3) {
-    const std::string type = group ? "group" : item->agent.starts_with("stonith:") ? "stonith" : "primitive";
+    const std::string type = config.clone(id) != nullptr           ? "clone"
+                             : group                               ? "group"
+                             : item->agent.starts_with("stonith:") ? "stonith"
+                                                                   : "primitive";
     return answer(shell, type == words[2]);
   }
   if (query == "is-state" && words.size() >= 3) {
-    auto yes = has_state(*item, words[2]);
-    if (!yes) return tl::unexpected(yes.error());
-    if (words.size() == 5 && words[3] == "on-node") {
-      const bool there = std::find(item->nodes.begin(), item->nodes.end(), words[4]) != item->nodes.end();
-      return answer(shell, *yes && there);
+    const bool on_node = words.size() == 5 && words[3] == "on-node";
+    std::size_t matching = 0;
+    for (const ItemStatus* instance : items) {
+      const auto yes = has_state(*instance, words[2]);
+      if (!yes) return tl::unexpected(yes.error());
+      if (*yes && (!on_node || std::ranges::count(instance->nodes, words[4]) > 0)) ++matching;
     }
-    return answer(shell, *yes);
+    // A clone is stopped if all instances are, and in any other state if one is.
+    return answer(shell, words[2] == "stopped" ? matching == items.size() : matching > 0);
   }
   if (query == "is-in-group") {
     const Group* owner = config.group_of(id);

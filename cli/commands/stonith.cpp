@@ -81,6 +81,9 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   if (words->group || call.has("group")) {
     return usage_failure("a fence device cannot be in a group", "leave out the group");
   }
+  if (words->clone) {
+    return usage_failure("a fence device cannot be cloned", "leave that out: both nodes can use every device");
+  }
   auto operations = device_operations(words->operations);
   if (!operations) return tl::unexpected(operations.error());
   auto agent = resolve_fence_agent(shell.agents(), call.args[1], view.node_name);

@@ -11,11 +11,12 @@ namespace {
 
 constexpr std::array placement_table{
     Command{.words = "resource move",
-            .synopsis = "ID [NODE] [--strict]",
+            .synopsis = "ID [NODE] [--strict] [--promoted]",
             .summary = "Move a resource or group to the other node without creating a constraint.",
-            .options = "lifetime strict",
+            .options = "lifetime strict promoted",
             .examples = "resource move hagroup | move to the other node without waiting\n"
                         "resource move hagroup server4 --wait | wait until it runs there\n"
+                        "resource move db-clone --promoted | switch over to the other instance\n"
                         "resource move hagroup --dry-run | show what would happen",
             .exits = "0 moved or already there   1 cannot run there (reason printed)   124 timeout",
             .see = "duet resource ban, duet node standby, duet why-not",
@@ -24,9 +25,9 @@ constexpr std::array placement_table{
             .max_args = 3,
             .run = resource_move},
     Command{.words = "resource move-with-constraint",
-            .synopsis = "ID [NODE] [lifetime=T]",
+            .synopsis = "ID [NODE] [lifetime=T] [--promoted]",
             .summary = "Move a resource with a constraint that lasts until it is cleared or expires.",
-            .options = "lifetime",
+            .options = "lifetime promoted",
             .examples = "resource move-with-constraint hagroup server4\n"
                         "resource move-with-constraint hagroup server4 lifetime=2h",
             .see = "duet resource clear",
@@ -35,9 +36,9 @@ constexpr std::array placement_table{
             .max_args = 3,
             .run = resource_move_with_constraint},
     Command{.words = "resource ban",
-            .synopsis = "ID [NODE] [lifetime=T]",
+            .synopsis = "ID [NODE] [lifetime=T] [--promoted]",
             .summary = "Keep a resource off a node until the ban is cleared or expires.",
-            .options = "lifetime",
+            .options = "lifetime promoted",
             .examples = "resource ban VIP server1\nresource ban hagroup | ban it from its current node\n"
                         "resource ban hagroup server1 lifetime=30min | the ban expires after 30 minutes",
             .see = "duet resource clear",
@@ -47,9 +48,9 @@ constexpr std::array placement_table{
             .run = resource_ban},
     Command{.words = "resource clear",
             .also = "resource unmove",
-            .synopsis = "ID [NODE] [--expired]",
+            .synopsis = "ID [NODE] [--expired] [--promoted]",
             .summary = "Remove the constraints created by ban and move-with-constraint.",
-            .options = "expired",
+            .options = "expired promoted",
             .examples = "resource clear VIP\nresource clear VIP server1",
             .kind = Kind::change,
             .min_args = 1,

@@ -122,7 +122,7 @@ constexpr std::string_view differences = R"(Differences from pcs
                it is found stopped), or whose agent cannot be executed (it is blocked)
   crash loop   restarts after quick failures are delayed, and the fifth in a row moves the resource unless it has a
                migration-threshold
-  exit codes   no agent is asked to demote: 8 (promoted) from a probe or monitor means running, and 9 is an ordinary
+  exit codes   outside a promotable clone, 8 (promoted) from a probe or monitor means running, and 9 is an ordinary
                failure. 190 (degraded) is a successful start and a failed stop
   colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start, and
                that one does not start while the stop has failed
@@ -137,7 +137,9 @@ constexpr std::string_view differences = R"(Differences from pcs
   status       shows UNKNOWN, never Started, for a resource that is not known to be running
   requires     the values nothing, quorum and unfencing are refused: a resource never starts while it may still be
                running on an unreachable node
-  Not supported: clones, promotable resources, bundles, remote nodes, booth, tickets, rules, resource sets.
+  sets         a resource set is stored as the constraints between pairs that it stands for
+  attributes   what agents write is kept beside the configuration, and is not part of its history or its export
+  Not supported: unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
   A cluster has exactly two nodes.
 )";
 

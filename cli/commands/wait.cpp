@@ -12,8 +12,10 @@
 #include "cli/grammar/words.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
+#include "status/clones.hpp"
 #include "status/status_parts.hpp"
 
 namespace duet::cli {
@@ -67,7 +69,7 @@ bool stopped_everywhere(const ClusterView& view, std::string_view id) {
 }
 
 bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
-  const auto running = running_on(view, primitive.id);
+  const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : running_on(view, primitive.id);
   const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
   if (goal.stopped || resource_options(view.effective, primitive).stopped) {
     return stopped_everywhere(view, primitive.id);
@@ -75,7 +77,8 @@ bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitiv
   if (goal.leave && on(*goal.leave)) return false;
   if (goal.target) return running.size() == 1 && on(*goal.target);
   // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
-  return goal.ids.empty() || goal.leave || running.size() == 1;
+  const std::size_t most = clone_options(view.effective, primitive.id).value_or(CloneOptions{.max = 1}).max;
+  return goal.ids.empty() || goal.leave || (running.size() <= most && (!running.empty() || most == 0));
 }
 
 /// Something goes on, or may begin, for the resources of the goal.
@@ -85,7 +88,8 @@ bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
       if (concerns(goal, id) && seen_on(on).pending) return true;
     }
   }
-  const bool any_ready = std::any_of(plan.operations.begin(), plan.operations.end(),
+  const bool any_ready = !plan.ended_changes.empty() ||
+                         std::any_of(plan.operations.begin(), plan.operations.end(),
                                      [](const PlannedOp& op) { return op.ready && op.action != Action::monitor; });
   const bool concerned = std::any_of(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
     return concerns(goal, op.resource) && op.action != Action::monitor;
@@ -101,17 +105,27 @@ bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
   return any_ready || others_pending || joining || !view.fencing.empty() || !plan.fences.empty();
 }
 
+/// The agent of a clone may set a score or another attribute in any operation, so the plan is not final yet.
+bool clones_are_changing(const ClusterView& view, const Plan& plan) {
+  const auto is_changing = [](const auto& item) {
+    const auto pending = [](const auto& place) { return seen_on(place.second).pending; };
+    return item.second.cloned && std::ranges::any_of(item.second.on, pending);
+  };
+  const auto begins = [&](const PlannedOp& op) { return op.ready && view.effective.clone_around(op.resource); };
+  return std::ranges::any_of(view.state.resources, is_changing) || std::ranges::any_of(plan.operations, begins);
+}
+
 std::string where_text(const ClusterView& view, const Goal& goal) {
   std::vector<std::string> names;
   for (const auto& id : goal.ids) {
-    for (const auto node : running_on(view, id)) {
+    for (const auto node : goal.promoted ? promoted_nodes(view, id) : running_on(view, id)) {
       std::string name = fmt::format("'{}'", view.effective.node_name(node));
       if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
     }
   }
   if (names.empty()) return fmt::format("resource '{}' is not running on any node\n", goal.named);
-  return fmt::format("resource '{}' is running on node{} {}\n", goal.named, names.size() > 1 ? "s" : "",
-                     join(names, ", "));
+  return fmt::format("resource '{}' is {} on node{} {}\n", goal.named, goal.promoted ? "promoted" : "running",
+                     names.size() > 1 ? "s" : "", join(names, ", "));
 }
 
 /// What has changed since the last view, one line per step.
@@ -157,7 +171,8 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
   if (goal.stopped) {
     what.what = fmt::format("resource '{}' did not stop", goal.named);
   } else if (goal.target) {
-    what.what = fmt::format("resource '{}' is not running on {}", goal.named, view.effective.node_name(*goal.target));
+    what.what = fmt::format("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
+                            view.effective.node_name(*goal.target));
   } else {
     what.what = fmt::format("resource '{}' is not running on any node", goal.named);
   }
@@ -176,6 +191,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   }
   if (busy(view, plan, goal)) return {Progress::working, ""};
   if (not_yet.empty()) return {Progress::reached, ""};
+  if (clones_are_changing(view, plan)) return {Progress::working, ""};
   std::string why = stopped_reason(view, plan, not_yet);
   // That it is disabled is why it should stop, not why it did not.
   if (const std::string lost = lost_node_clause(view);
@@ -188,8 +204,8 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   }
   if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
   if (goal.target) {
-    const auto placed = plan.placement.find(not_yet);
-    if (placed != plan.placement.end()) {
+    const auto& decisions = goal.promoted ? plan.promotion : plan.placement;
+    if (const auto placed = decisions.find(not_yet); placed != decisions.end()) {
       const auto verdict = placed->second.verdicts.find(*goal.target);
       if (verdict != placed->second.verdicts.end() && !verdict->second.why.empty())
         why = verdict->second.why.front().text;
@@ -206,9 +222,12 @@ std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& go
       const ResourceOnNode* on = view.state.find(primitive.id, node.id);
       if (on == nullptr || !on->pending) continue;
       const Action action = on->pending->action;
-      if (action == Action::monitor || action == Action::probe) continue;
-      steps.push_back(
-          fmt::format("{}: {} on {}", primitive.id, action == Action::start ? "starting" : "stopping", node.name));
+      if (action == Action::monitor || action == Action::probe || action == Action::notify) continue;
+      const char* doing = action == Action::start     ? "starting"
+                          : action == Action::stop    ? "stopping"
+                          : action == Action::promote ? "promoting"
+                                                      : "demoting";
+      steps.push_back(fmt::format("{}: {} on {}", primitive.id, doing, node.name));
     }
   }
   for (const auto& progress : view.fencing) {

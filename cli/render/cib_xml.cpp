@@ -12,6 +12,8 @@
 #include "cli/render/xml_writer.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/members.hpp"
+#include "core/model/rule.hpp"
 #include "core/model/text.hpp"
 #include "status/time_text.hpp"
 
@@ -113,18 +115,59 @@ class CibWriter {
 
   void primitive(const Primitive& item) { primitive(item.id, item.agent, item.parameters, item.operations, item.meta); }
 
+  void resource(const ObjectId& id) {
+    if (const Primitive* item = config_.primitive(id)) return primitive(*item);
+    const Clone* clone = config_.clone(id);
+    out_.open(clone != nullptr ? "clone" : "group", {{"id", id}});
+    set("meta_attributes", id + "-meta_attributes", clone != nullptr ? clone->meta : config_.group(id)->meta);
+    for (const ObjectId& child : clone != nullptr ? std::vector{clone->child} : config_.group(id)->members)
+      resource(child);
+    out_.close();
+  }
+
+  static XmlAttributes with_role(XmlAttributes attributes, const char* name, ResourceRole role) {
+    if (role != ResourceRole::started) attributes.emplace_back(name, to_string(role));
+    return attributes;
+  }
+
+  /// `attributes` begin with the id.
+  void rule(const Rule& whole, XmlAttributes attributes) {
+    const std::string id = attributes.front().second;
+    if (!whole.parts.empty()) attributes.emplace_back("boolean-op", to_string(whole.kind));
+    out_.open("rule", attributes);
+    std::size_t count = 0;
+    for (const Rule& part : whole.parts.empty() ? std::vector{whole} : whole.parts) {
+      XmlAttributes own{{"id", fmt::format("{}-{}", id, ++count)}};
+      if (!part.parts.empty()) {
+        own.emplace_back("score", "0");
+        rule(part, std::move(own));
+        continue;
+      }
+      own.insert(own.end(), {{"attribute", part.attribute}, {"operation", std::string{to_string(part.kind)}}});
+      if (part.kind >= Rule::Kind::eq) own.emplace_back("value", part.value);
+      if (!part.type.empty()) own.emplace_back("type", part.type);
+      out_.leaf("expression", own);
+    }
+    out_.close();
+  }
+
+  void location_rule(const LocationRule& item) {
+    const auto parsed = parse_rule(item.expression);
+    if (!parsed) return;
+    out_.open("rsc_location", {{"id", item.id}, {"rsc", item.resource}});
+    const bool by_attribute = !item.score_attribute.empty();
+    rule(*parsed, with_role({{"id", item.id + "-rule"},
+                             {by_attribute ? "score-attribute" : "score",
+                              by_attribute ? item.score_attribute : item.score.text()}},
+                            "role", item.role));
+    out_.close();
+  }
+
   void resources() {
     std::set<ObjectId> written;
     for (const Primitive& item : config_.primitives) {
-      const Group* const group = config_.group_of(item.id);
-      if (group == nullptr) {
-        primitive(item);
-      } else if (written.insert(group->id).second) {  // where its first member stands
-        out_.open("group", {{"id", group->id}});
-        set("meta_attributes", group->id + "-meta_attributes", group->meta);
-        for (const ObjectId& member : group->members) primitive(*config_.primitive(member));
-        out_.close();
-      }
+      const ObjectId id = outermost(config_, item.id);
+      if (written.insert(id).second) resource(id);  // where its first member stands
     }
     for (const FenceDevice& device : config_.devices) {
       primitive(device.id, {"stonith", "", device.agent}, device.parameters, device.operations, device.meta);
@@ -136,16 +179,20 @@ class CibWriter {
       if (location.lifetime != Duration{0}) {
         out_.comment(fmt::format("{} ends {} after it was made", location.id, format_duration(location.lifetime)));
       }
-      out_.leaf("rsc_location", {{"id", location.id},
-                                 {"rsc", location.resource},
-                                 {"node", config_.node_name(location.node)},
-                                 {"score", location.score.text()}});
+      out_.leaf("rsc_location", with_role({{"id", location.id},
+                                           {"rsc", location.resource},
+                                           {"node", config_.node_name(location.node)},
+                                           {"score", location.score.text()}},
+                                          "role", location.role));
     }
+    for (const LocationRule& item : config_.rules) location_rule(item);
     for (const ColocationConstraint& colocation : config_.colocations) {
-      out_.leaf("rsc_colocation", {{"id", colocation.id},
-                                   {"rsc", colocation.resource},
-                                   {"with-rsc", colocation.with},
-                                   {"score", colocation.score.text()}});
+      const XmlAttributes attributes{{"id", colocation.id},
+                                     {"rsc", colocation.resource},
+                                     {"with-rsc", colocation.with},
+                                     {"score", colocation.score.text()}};
+      out_.leaf("rsc_colocation",
+                with_role(with_role(attributes, "rsc-role", colocation.role), "with-rsc-role", colocation.with_role));
     }
     for (const OrderConstraint& order : config_.orders) {
       out_.leaf("rsc_order", {{"id", order.id},

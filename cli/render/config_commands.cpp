@@ -11,6 +11,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -38,6 +39,10 @@ std::string operation_words(const std::vector<Operation>& operations) {
   return text;
 }
 
+std::string role_word(std::string_view name, ResourceRole role) {
+  return role == ResourceRole::started ? "" : fmt::format(" {}={}", name, to_string(role));
+}
+
 class CommandWriter {
  public:
   CommandWriter(const ClusterConfig& config, const std::vector<std::string>& ids, Secrets secrets = Secrets::hidden)
@@ -52,6 +57,10 @@ class CommandWriter {
       if (!wanted(group.id)) continue;
       add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
       if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pair_words(group.meta)));
+    }
+    for (const auto& clone : config_.clones) {
+      if (wanted(clone.id))
+        add(fmt::format("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pair_words(clone.meta)));
     }
     for (const auto& device : config_.devices) {
       if (!wanted(device.id)) continue;
@@ -70,11 +79,12 @@ class CommandWriter {
  private:
   void add(const std::string& words) { lines_.push_back("duet " + words); }
 
-  /// Named itself, or a member of a named group.
+  /// Named itself, or part of a named group or clone.
   [[nodiscard]] bool wanted(const std::string& id) const {
     if (ids_.empty() || std::find(ids_.begin(), ids_.end(), id) != ids_.end()) return true;
     const Group* group = config_.group_of(id);
-    return group != nullptr && std::find(ids_.begin(), ids_.end(), group->id) != ids_.end();
+    return (group != nullptr && std::ranges::count(ids_, group->id) > 0) ||
+           std::ranges::count(ids_, outermost(config_, id)) > 0;
   }
 
   void head() {
@@ -101,13 +111,20 @@ class CommandWriter {
     }
     for (const auto& item : config_.locations) {
       if (item.lifetime != Duration{0}) {  // only these two commands give one
-        add(fmt::format("resource {} {} {} lifetime={}",
+        add(fmt::format("resource {} {} {} lifetime={}{}",
                         item.score.is_minus_infinity() ? "ban" : "move-with-constraint", item.resource,
-                        config_.node_name(item.node), format_duration(item.lifetime)));
+                        config_.node_name(item.node), format_duration(item.lifetime),
+                        item.role == ResourceRole::promoted ? " --promoted" : ""));
         continue;
       }
-      add(fmt::format("constraint location add {} {} {} {}", item.id, item.resource, config_.node_name(item.node),
-                      item.score.text()));
+      add(fmt::format("constraint location add {} {} {} {}{}", item.id, item.resource, config_.node_name(item.node),
+                      item.score.text(), role_word("role", item.role)));
+    }
+    for (const auto& item : config_.rules) {
+      const std::string score =
+          item.score_attribute.empty() ? "score=" + item.score.text() : "score-attribute=" + item.score_attribute;
+      add(fmt::format("constraint location {} rule id={}{} {} {}", item.resource, item.id, role_word("role", item.role),
+                      escape_line(shell_word(score)), escape_line(shell_word(item.expression))));
     }
     for (const auto& item : config_.orders) {
       add(fmt::format("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
@@ -115,8 +132,8 @@ class CommandWriter {
                       item.symmetrical ? "true" : "false", item.id));
     }
     for (const auto& item : config_.colocations) {
-      add(fmt::format("constraint colocation add {} with {} {} id={}", item.resource, item.with, item.score.text(),
-                      item.id));
+      add(fmt::format("constraint colocation add {} with {} {} id={}{}{}", item.resource, item.with, item.score.text(),
+                      item.id, role_word("rsc-role", item.role), role_word("with-rsc-role", item.with_role)));
     }
   }
 

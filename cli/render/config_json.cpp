@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The configuration as JSON, schema duet.config/1.
+// The configuration as JSON, schema duet.config/1, or /2 if it has clones or rules.
 #include <nlohmann/json.hpp>
 
 #include "cli/render/alert_text.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/constraint_json.hpp"
 #include "cli/render/field_json.hpp"
+#include "core/model/clone.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -16,13 +17,16 @@ using Json = nlohmann::ordered_json;
 
 Json whole(const ClusterConfig& config, Secrets secrets) {
   const FieldWriter writer{config, secrets};
-  Json json{{"schema", "duet.config/1"}, {"name", config.name}};
+  // The first release ignores keys that it does not know, and would import a clone as an ordinary resource.
+  const char* schema = feature_beyond_first_release(config).empty() ? "duet.config/1" : "duet.config/2";
+  Json json{{"schema", schema}, {"name", config.name}};
   json["nodes"] = writer.list(config.nodes);
   json["properties"] = writer.pairs(config.properties);
   json["resource_defaults"] = writer.pairs(config.resource_defaults);
   json["operation_defaults"] = writer.pairs(config.operation_defaults);
   json["resources"] = writer.list(config.primitives);
   json["groups"] = writer.list(config.groups);
+  if (!config.clones.empty()) json["clones"] = writer.list(config.clones);
   json["devices"] = writer.list(config.devices);
   json["levels"] = writer.list(config.levels);
   json["constraints"] = constraints_by_type(config);
@@ -40,7 +44,9 @@ std::string config_part_json(std::string_view schema, const ClusterConfig& confi
                              std::initializer_list<std::string_view> parts) {
   const Json all = whole(config, Secrets::hidden);
   Json json{{"schema", schema}};
-  for (const auto part : parts) json[std::string{part}] = all.at(std::string{part});
+  for (const auto part : parts) {
+    if (all.contains(part)) json[std::string{part}] = all.at(std::string{part});
+  }
   return json_text(json);
 }
 

@@ -12,6 +12,7 @@
 #include "cli/render/constraint_text.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "status/time_text.hpp"
 
@@ -74,6 +75,12 @@ std::string device_text(const FenceDevice& device) {
 }  // namespace
 
 std::string object_text(const ClusterConfig& config, const std::string& id) {
+  if (const Clone* clone = config.clone(id)) {
+    std::string text = fmt::format("Clone: {}\n", id) + sections(id, {}, clone->meta, {}, "  ");
+    const std::string child = object_text(config, clone->child);
+    for (const auto line : split(child, '\n')) text += fmt::format("  {}\n", line);
+    return text;
+  }
   if (const Group* group = config.group(id)) return group_text(config, *group);
   if (const Primitive* item = config.primitive(id)) return primitive_text(*item, "");
   if (const FenceDevice* device = config.device(id)) return device_text(*device);
@@ -106,8 +113,7 @@ std::string whole_config_text(const ClusterConfig& config) {
   };
   std::vector<std::string> done;
   for (const auto& primitive : config.primitives) {
-    const Group* group = config.group_of(primitive.id);
-    const std::string id = group == nullptr ? primitive.id : group->id;
+    const std::string id = outermost(config, primitive.id);
     if (std::find(done.begin(), done.end(), id) != done.end()) continue;
     done.push_back(id);
     text += indented(object_text(config, id));

@@ -30,9 +30,11 @@ Json flat(const ClusterConfig& config) {
 
 Json constraints_by_type(const ClusterConfig& config) {
   const FieldWriter writer{config, Secrets::hidden};
-  return {{"location", writer.list(config.locations)},
-          {"order", writer.list(config.orders)},
-          {"colocation", writer.list(config.colocations)}};
+  Json json{{"location", writer.list(config.locations)},
+            {"order", writer.list(config.orders)},
+            {"colocation", writer.list(config.colocations)}};
+  if (!config.rules.empty()) json["rule"] = writer.list(config.rules);
+  return json;
 }
 
 std::string constraints_json(const ClusterConfig& config) {

@@ -26,7 +26,13 @@ class FieldWriter {
   /// The keys of `json` come first.
   template <field::Listed Struct>
   [[nodiscard]] Tree object(const Struct& value, Tree json = Tree::object()) const {
-    field::for_each<Struct>([&](const auto& of) { json[of.name] = this->write(of.format, value.*of.member); });
+    field::for_each<Struct>([&](const auto& of) {
+      if constexpr (std::is_same_v<decltype(of.format), field::LaterWord>) {
+        if (static_cast<int>(value.*of.member) != 0) json[of.name] = duet::to_string(value.*of.member);
+      } else {
+        json[of.name] = this->write(of.format, value.*of.member);
+      }
+    });
     return json;
   }
   [[nodiscard]] static Tree object(const Operation& operation) {

@@ -13,6 +13,7 @@
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
+#include "status/clones.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"
 
@@ -100,7 +101,7 @@ void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) 
   const bool maintenance = std::find(item.flags.begin(), item.flags.end(), "maintenance") != item.flags.end();
   XmlAttributes attributes{{"id", item.id}, {"resource_agent", item.agent}, {"role", pacemaker_role(item)}};
   if (item.disabled) attributes.emplace_back("target_role", "Stopped");
-  const XmlAttributes rest{{"active", yes(pacemaker_role(item) == "Started")},
+  const XmlAttributes rest{{"active", yes(is_active_for_pacemaker(item))},
                            {"orphaned", "false"},
                            {"blocked", yes(item.blocked)},
                            {"maintenance", yes(maintenance)},
@@ -121,25 +122,45 @@ void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) 
   out.close();
 }
 
+void add_entry(const StatusModel& model, const GroupStatus& group, const std::string& suffix, XmlWriter& out) {
+  if (!group.id.empty()) {
+    out.open("group", {{"id", group.id + suffix},
+                       {"number_resources", std::to_string(group.items.size())},
+                       {"maintenance", "false"},
+                       {"managed", yes(!group.unmanaged)},
+                       {"disabled", yes(group.disabled)}});
+  }
+  for (const auto& item : group.items) add_item(model, item, out);
+  if (!group.id.empty()) out.close();
+}
+
+void add_clone(const StatusModel& model, std::span<const GroupStatus> instances, XmlWriter& out) {
+  const GroupStatus& first = instances.front();
+  const auto has_failed = [](const GroupStatus& one) { return std::ranges::any_of(one.items, &ItemStatus::failed); };
+  out.open("clone", {{"id", first.clone},
+                     {"multi_state", yes(first.promotable)},
+                     {"unique", "false"},
+                     {"maintenance", "false"},
+                     {"managed", yes(!first.unmanaged)},
+                     {"disabled", yes(first.disabled)},
+                     {"failed", yes(std::ranges::any_of(instances, has_failed))},
+                     {"failure_ignored", "false"}});
+  for (std::size_t i = 0; i < instances.size(); ++i) add_entry(model, instances[i], fmt::format(":{}", i), out);
+  out.close();
+}
+
 void add_resources(const StatusModel& model, XmlWriter& out) {
   out.open("resources");
-  for (const auto& group : model.resources) {
-    if (!group.id.empty()) {
-      out.open("group", {{"id", group.id},
-                         {"number_resources", std::to_string(group.items.size())},
-                         {"maintenance", "false"},
-                         {"managed", yes(!group.unmanaged)},
-                         {"disabled", yes(group.disabled)}});
-    }
-    for (const auto& item : group.items) add_item(model, item, out);
-    if (!group.id.empty()) out.close();
+  for (std::size_t at = 0; at < model.resources.size(); at += entries_at(model, at).size()) {
+    const GroupStatus& group = model.resources[at];
+    group.clone.empty() ? add_entry(model, group, "", out) : add_clone(model, entries_at(model, at), out);
   }
   out.close();
 }
 
-void add_attributes(const ClusterConfig& config, XmlWriter& out) {
+void add_attributes(const StatusModel& model, XmlWriter& out) {
   out.open("node_attributes");
-  for (const auto& node : config.nodes) {
+  for (const auto& node : model.nodes) {
     out.open("node", {{"name", node.name}});
     for (const auto& [name, value] : node.attributes) out.leaf("attribute", {{"name", name}, {"value", value}});
     out.close();
@@ -226,8 +247,8 @@ void add_bans(const StatusModel& model, XmlWriter& out) {
                      {"resource", ban.resource},
                      {"node", ban.node},
                      {"weight", std::to_string(-Score::infinite)},
-                     {"promoted-only", "false"},
-                     {"master_only", "false"}});
+                     {"promoted-only", yes(ban.promoted_only)},
+                     {"master_only", yes(ban.promoted_only)}});
   }
   out.close();
 }
@@ -240,7 +261,7 @@ std::string status_xml(const ClusterView& view, const StatusModel& model) {
   add_summary(view, model, out);
   add_nodes(model, out);
   add_resources(model, out);
-  add_attributes(view.effective, out);
+  add_attributes(model, out);
   add_history(view, out);
   add_failures(model, out);
   add_fencing(model, out);

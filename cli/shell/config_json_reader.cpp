@@ -215,7 +215,7 @@ class FieldReader {
       out = reader_.score(json, of.name, of.omitted);
     } else if constexpr (std::is_same_v<Format, field::Time>) {
       out = reader_.time(json, of.name, of.omitted);
-    } else if constexpr (std::is_same_v<Format, field::Word>) {
+    } else if constexpr (std::is_same_v<Format, field::Word> || std::is_same_v<Format, field::LaterWord>) {
       out = reader_.word<Value>(json, of.name, of.omitted);
     } else if constexpr (std::is_same_v<Format, field::Flag>) {
       out = reader_.boolean(json, of.name, of.omitted);
@@ -252,17 +252,19 @@ void read_objects(Reader& reader, const Json& json, ClusterConfig& config) {
     config.groups.push_back(fields.object<Group>(item));
     if (config.groups.back().members.empty()) reader.complain("a group needs 'members'");
   });
+  fields.list(json, "clones", config.clones);
   fields.list(json, "devices", config.devices);
   fields.list(json, "levels", config.levels);
 }
 
 void read_constraints(Reader& reader, const Json& json, ClusterConfig& config) {
   const Json& all = reader.section(json, "constraints");
-  reader.check_keys(all, {"location", "order", "colocation"});
+  reader.check_keys(all, {"location", "order", "colocation", "rule"});
   FieldReader fields{reader, config};
   fields.list(all, "location", config.locations);
   fields.list(all, "order", config.orders);
   fields.list(all, "colocation", config.colocations);
+  fields.list(all, "rule", config.rules);
 }
 
 void read_alerts(Reader& reader, const Json& json, ClusterConfig& config) {
@@ -288,9 +290,11 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   const Json& json = *parsed;
   if (!json.is_object()) return bad("it is not a JSON object");
   Reader reader;
-  if (reader.text(json, "schema") != "duet.config/1") return bad("it is not a configuration with schema duet.config/1");
+  const std::string schema = reader.text(json, "schema");
+  if (schema != "duet.config/1" && schema != "duet.config/2")
+    return bad("it is not a configuration with schema duet.config/1 or /2");
   reader.check_keys(json, {"schema", "name", "nodes", "properties", "resource_defaults", "operation_defaults",
-                           "resources", "groups", "devices", "levels", "constraints", "alerts"});
+                           "resources", "groups", "devices", "levels", "constraints", "alerts", "clones"});
   ClusterConfig config;
   config.name = reader.text(json, "name", "");
   read_nodes(reader, json, context.nodes, config);

@@ -53,6 +53,10 @@ namespace duet {
 [[nodiscard]] std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterState& state,
                                                  const MoveResource& move, bool quorate);
 
+/// Why a clone cannot be changed like this while its instances run.
+[[nodiscard]] std::optional<Error> clone_obstacle(const ClusterConfig& before, const ClusterState& state,
+                                                  const ClusterConfig& after);
+
 /// The preview for `resource move`.
 [[nodiscard]] std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request,
                                   bool quorate = true);

@@ -47,6 +47,8 @@ ClusterConfig sorted(ClusterConfig config) {
   sort(config.colocations);
   sort(config.orders);
   sort(config.alerts);
+  sort(config.clones);
+  sort(config.rules);
   std::sort(config.levels.begin(), config.levels.end(), [](const FenceLevel& a, const FenceLevel& b) {
     return std::pair{a.target, a.level} < std::pair{b.target, b.level};
   });
@@ -65,11 +67,14 @@ class Way {
     }
     attributes();
     drop_constraints();
+    drop_clones();
     drop_objects();
     make_objects();
     make_groups();
+    make_clones();
     for (const FenceLevel& level : to_.levels) add(AddLevel{level});
     for (const LocationConstraint& item : to_.locations) add(AddLocation{item});
+    for (const LocationRule& item : to_.rules) add(AddLocationRule{item});
     for (const ColocationConstraint& item : to_.colocations) add(AddColocation{item});
     for (const OrderConstraint& item : to_.orders) add(AddOrder{item});
     alerts();
@@ -113,9 +118,20 @@ class Way {
       }
     };
     collect(now_.locations, to_.locations);
+    collect(now_.rules, to_.rules);
     collect(now_.colocations, to_.colocations);
     collect(now_.orders, to_.orders);
     if (!ids.empty()) add(DeleteConstraints{std::move(ids)});
+  }
+
+  void drop_clones() {
+    const std::vector<Clone> clones = now_.clones;
+    for (const Clone& clone : clones) {
+      const Clone* same = to_.clone(clone.id);
+      if (same != nullptr && same->child == clone.child) continue;
+      add(RemoveClone{clone.id});
+      drop_constraints();  // those that now name its child
+    }
   }
 
   /// What is not wanted, and what has another agent: that is another thing with the same name. Then the levels and
@@ -171,6 +187,13 @@ class Way {
       if (now_.group(group.id) == nullptr) add(GroupAdd{{group.id, std::nullopt, std::nullopt}, group.members});
       const Group* now = now_.group(group.id);
       if (now != nullptr) add(UpdateResource{group.id, {}, changes(now->meta, group.meta), {}});
+    }
+  }
+
+  void make_clones() {
+    for (const Clone& clone : to_.clones) {
+      const Clone* now = now_.clone(clone.id);
+      now == nullptr ? add(CreateClone{clone}) : add(UpdateResource{clone.id, {}, changes(now->meta, clone.meta), {}});
     }
   }
 

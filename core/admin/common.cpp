@@ -35,6 +35,7 @@ Error not_found(const ClusterConfig& config, std::string_view kind, std::string_
   std::vector<std::string_view> known;
   for (const Primitive& item : config.primitives) known.push_back(item.id);
   for (const Group& item : config.groups) known.push_back(item.id);
+  for (const Clone& item : config.clones) known.push_back(item.id);
   for (const FenceDevice& item : config.devices) known.push_back(item.id);
   return {Errc::not_found, fmt::format("no such {}: '{}'", kind, escape_line(id, 80)), {}, did_you_mean(id, known)};
 }
@@ -42,6 +43,8 @@ Error not_found(const ClusterConfig& config, std::string_view kind, std::string_
 std::string_view kind_of(const ClusterConfig& config, std::string_view id) {
   if (config.primitive(id) != nullptr) return "resource";
   if (config.group(id) != nullptr) return "group";
+  if (config.clone(id) != nullptr) return "clone";
+  if (has_id(config.rules, id)) return "constraint";
   if (config.device(id) != nullptr) return "fence device";
   if (has_id(config.locations, id) || has_id(config.colocations, id) || has_id(config.orders, id)) return "constraint";
   return {};
@@ -122,16 +125,25 @@ std::string operation_text(const Operation& operation) {
 
 void drop_constraints(ClusterConfig& config, std::string_view id) {
   std::erase_if(config.locations, [&](const LocationConstraint& item) { return item.resource == id; });
+  std::erase_if(config.rules, [&](const LocationRule& item) { return item.resource == id; });
   std::erase_if(config.colocations,
                 [&](const ColocationConstraint& item) { return item.resource == id || item.with == id; });
   std::erase_if(config.orders, [&](const OrderConstraint& item) { return item.first == id || item.then == id; });
+}
+
+void drop_references(ClusterConfig& config, const ObjectId& id) {
+  drop_constraints(config, id);
+  const auto clone = std::ranges::find(config.clones, id, &Clone::child);
+  if (clone == config.clones.end()) return;
+  drop_constraints(config, clone->id);
+  config.clones.erase(clone);
 }
 
 void leave_group(ClusterConfig& config, std::string_view member) {
   for (auto group = config.groups.begin(); group != config.groups.end(); ++group) {
     if (std::erase(group->members, member) == 0) continue;
     if (group->members.empty()) {
-      drop_constraints(config, group->id);
+      drop_references(config, group->id);
       config.groups.erase(group);
     }
     return;

@@ -13,7 +13,7 @@ namespace duet::admin {
 [[nodiscard]] Error unchanged();
 /// "no such resource: 'X'", with the nearest known id.
 [[nodiscard]] Error not_found(const ClusterConfig& config, std::string_view kind, std::string_view id);
-/// What the id is used for, or empty: "resource", "group", "fence device", "constraint".
+/// What the id is used for, or empty: "resource", "group", "clone", "fence device", "constraint".
 [[nodiscard]] std::string_view kind_of(const ClusterConfig& config, std::string_view id);
 /// An error if the id is in use by something of another kind.
 [[nodiscard]] Outcome taken(const ClusterConfig& config, std::string_view id, std::string_view wanted_kind);
@@ -37,6 +37,8 @@ struct Difference {
 
 /// Removes every constraint that names the resource or group.
 void drop_constraints(ClusterConfig& config, std::string_view id);
+/// And its clone, with the constraints of that.
+void drop_references(ClusterConfig& config, const ObjectId& id);
 /// Takes a primitive out of its group; a group without members goes, with its constraints.
 void leave_group(ClusterConfig& config, std::string_view member);
 

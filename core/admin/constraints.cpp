@@ -17,7 +17,7 @@ bool made_by_command(std::string_view id) {
 }
 
 bool resource_exists(const ClusterConfig& config, std::string_view id) {
-  return config.primitive(id) != nullptr || config.group(id) != nullptr;
+  return config.primitive(id) != nullptr || config.group(id) != nullptr || config.clone(id) != nullptr;
 }
 
 /// An identical one is `unchanged`, another one with this id is `exists`.
@@ -58,16 +58,29 @@ Outcome apply(ClusterConfig& config, const AddLocation& request) {
   // A second wish about the same resource and node replaces the first, as pcs does; what ban and move have made is
   // theirs and stays beside it.
   if (!made_by_command(asked.id)) {
+    const auto same_pair = [&](const LocationConstraint& item) {
+      return item.resource == asked.resource && item.node == asked.node && item.role == asked.role &&
+             !made_by_command(item.id);
+    };
     for (const LocationConstraint& item : config.locations) {
-      const bool same_pair = item.resource == asked.resource && item.node == asked.node && !made_by_command(item.id);
-      if (same_pair && item.score == asked.score) return unchanged();
+      if (same_pair(item) && item.score == asked.score) return unchanged();
     }
-    std::erase_if(config.locations, [&](const LocationConstraint& item) {
-      return item.resource == asked.resource && item.node == asked.node && !made_by_command(item.id);
-    });
+    std::erase_if(config.locations, same_pair);
   }
   if (auto error = check_id(config, config.locations, asked)) return error;
   config.locations.push_back(asked);
+  return std::nullopt;
+}
+
+Outcome apply(ClusterConfig& config, const AddLocationRule& request) {
+  const LocationRule& asked = request.rule;
+  if (!resource_exists(config, asked.resource)) return not_found(config, "resource", asked.resource);
+  if (auto error = check_id(config, config.rules, asked)) return error;
+  for (LocationRule item : config.rules) {
+    item.id = asked.id;
+    if (item == asked) return unchanged();
+  }
+  config.rules.push_back(asked);
   return std::nullopt;
 }
 
@@ -79,6 +92,7 @@ Outcome apply(ClusterConfig& config, const AddColocation& request) {
   if (auto error = check_id(config, config.colocations, asked)) return error;
   for (const ColocationConstraint& item : config.colocations) {
     if (item.resource != asked.resource || item.with != asked.with) continue;
+    if (item.role != asked.role || item.with_role != asked.with_role) continue;
     if (item.score == asked.score) return unchanged();
     return duplicate(item.id, fmt::format("{} with {}", asked.resource, asked.with),
                      fmt::format("score: {} (now)  {} (asked)", item.score.text(), asked.score.text()));
@@ -109,8 +123,8 @@ Outcome apply(ClusterConfig& config, const AddOrder& request) {
 
 Outcome apply(ClusterConfig& config, const DeleteConstraints& request) {
   for (const ObjectId& id : request.ids) {
-    const bool removed =
-        erase_id(config.locations, id) || erase_id(config.colocations, id) || erase_id(config.orders, id);
+    const bool removed = erase_id(config.locations, id) || erase_id(config.rules, id) ||
+                         erase_id(config.colocations, id) || erase_id(config.orders, id);
     if (removed) continue;
     return Error{
         Errc::not_found, fmt::format("no such constraint: '{}'", escape_line(id, 80)), {}, "duet constraint --full"};

@@ -15,7 +15,7 @@ std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterSta
   const Plan plan = make_plan({config, state, quorate, {}});
   const std::vector<ObjectId> members = primitives_of(config, move.id);
   for (const ObjectId& id : members) {
-    const auto& verdicts = plan.placement.at(id).verdicts;
+    const auto& verdicts = (plan.promotion.contains(id) ? plan.promotion : plan.placement).at(id).verdicts;
     const auto there = verdicts.find(move.target);
     if (there == verdicts.end() || there->second.allowed) continue;
     // A later member draws its group away from there only if it can run elsewhere.

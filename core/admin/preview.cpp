@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/admin/admin.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/forecast.hpp"
@@ -41,13 +42,19 @@ std::string_view verb(Action action) {
       return "Start";
     case Action::stop:
       return "Stop";
+    case Action::promote:
+      return "Promote";
+    case Action::demote:
+      return "Demote";
+    case Action::notify:
+      return "Notify";
   }
   return "Probe";
 }
 
 /// Starts that are wanted at the end and cannot begin: the reader must know that a service stays down.
 void add_waiting(const ClusterConfig& config, const Forecast& result, bool quorate, std::string& out) {
-  const Plan rest = make_plan({config, result.end, quorate, {}});
+  const Plan rest = make_plan({config, result.end, quorate, {}, false});
   for (const PlannedOp& step : rest.operations) {
     if (step.action == Action::probe || step.waits_for.empty()) continue;
     out += fmt::format("Waits: {} {} {}: {}\n", verb(step.action), step.resource, config.node_name(step.node),
@@ -73,6 +80,8 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
   for (const auto& [id, node] : was) {
     const auto now = is.find(id);
     if (!node || (now != is.end() && now->second == node)) continue;
+    // The lines above tell which instances of a clone stop; none of them moves.
+    if (now != is.end() && now->second && clone_options(after, id).value_or(CloneOptions{.max = 1}).max > 1) continue;
     const std::string from = before.node_name(*node);
     if (now == is.end()) {
       const ResourceOnNode* on = result.end.find(id, *node);

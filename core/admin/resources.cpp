@@ -64,9 +64,10 @@ bool replace_operations(std::vector<Operation>& to, const std::vector<Operation>
 }
 
 bool delete_one(ClusterConfig& config, const ObjectId& id) {
+  if (const Clone* clone = config.clone(id)) return delete_one(config, ObjectId{clone->child});
   if (config.primitive(id) != nullptr) {
     leave_group(config, id);
-    drop_constraints(config, id);
+    drop_references(config, id);
     std::erase_if(config.primitives, [&](const Primitive& item) { return item.id == id; });
     return true;
   }
@@ -76,7 +77,7 @@ bool delete_one(ClusterConfig& config, const ObjectId& id) {
       drop_constraints(config, member);
       std::erase_if(config.primitives, [&](const Primitive& item) { return item.id == member; });
     }
-    drop_constraints(config, id);
+    drop_references(config, id);
     std::erase_if(config.groups, [&](const Group& item) { return item.id == id; });
     return true;
   }
@@ -119,6 +120,16 @@ Outcome apply(ClusterConfig& config, const UpdateResource& request) {
                                fmt::format("duet resource update {}", group->members.front()))};
     }
     changed = merge(group->meta, request.meta);
+  } else if (const auto clone = std::ranges::find(config.clones, request.id, &Clone::id);
+             clone != config.clones.end()) {
+    if (!request.parameters.empty() || !request.operations.empty()) {
+      return Error{
+          Errc::invalid_argument,
+          fmt::format("{} is a clone: it has meta attributes only", clone->id),
+          {},
+          fmt::format("duet resource meta {} NAME=VALUE, or duet resource update {}", clone->id, clone->child)};
+    }
+    changed = merge(clone->meta, request.meta);
   } else {
     return not_found(config, "resource", request.id);
   }

@@ -21,8 +21,12 @@ Outcome apply(ClusterConfig& config, const DeleteObjects& request);
 // groups.cpp
 Outcome apply(ClusterConfig& config, const GroupAdd& request);
 Outcome apply(ClusterConfig& config, const GroupRemove& request);
+// clones.cpp
+Outcome apply(ClusterConfig& config, const CreateClone& request);
+Outcome apply(ClusterConfig& config, const RemoveClone& request);
 // constraints.cpp
 Outcome apply(ClusterConfig& config, const AddLocation& request);
+Outcome apply(ClusterConfig& config, const AddLocationRule& request);
 Outcome apply(ClusterConfig& config, const AddColocation& request);
 Outcome apply(ClusterConfig& config, const AddOrder& request);
 Outcome apply(ClusterConfig& config, const DeleteConstraints& request);

@@ -68,7 +68,12 @@ Result<std::vector<std::string>> ocf_environment(const OcfCall& call) {
   environment.set("OCF_RESOURCE_PROVIDER", call.provider);
   environment.set("OCF_CHECK_LEVEL", std::to_string(call.check_level));
   environment.set("OCF_EXIT_REASON_PREFIX", reason_prefix);
+  environment.set("HA_debug", "0");  // without it, PAF logs every step
   environment.set("OCF_OUTPUT_FORMAT", "text");
+  if (!call.tool_directory.empty()) {
+    environment.set("PATH", call.tool_directory + ':' + std::string{agent_search_path});
+    environment.set("HA_SBIN_DIR", call.tool_directory);
+  }
   if (!environment.refused().empty()) {
     return fail(Errc::invalid_argument,
                 "parameter '" + escape_line(environment.refused(), 64) +

@@ -14,6 +14,9 @@
 
 namespace duet {
 
+/// Of crm_attribute and the other programs that OCF agents call.
+inline constexpr const char* default_tool_directory = "/usr/libexec/duet/tools";
+
 /// PATH of every agent: the one that systemd gives to services.
 inline constexpr std::string_view agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -29,6 +32,7 @@ struct OcfCall {
   std::string node_name;
   std::map<std::string, std::string> parameters;
   std::map<std::string, std::string> meta;
+  std::string tool_directory = {};  ///< of the programs that stand in for Pacemaker's; empty: there are none
 };
 
 /// The complete environment, `NAME=value` each: nothing is inherited (SEC-AGENT 2). Error: invalid_argument for names

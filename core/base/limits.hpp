@@ -34,6 +34,10 @@ inline constexpr std::size_t alert_size = 4000;      ///< in hexadecimal, an ale
 inline constexpr std::size_t alert_problems = 4;     ///< that a node reports; they travel with each heartbeat
 inline constexpr std::size_t alert_problem_length = 400;  ///< as much as the status shows of a warning
 
+/// Of the attributes that agents write, deleted ones included; galera uses five per node.
+inline constexpr std::size_t attributes = 1000;
+inline constexpr std::size_t attribute_value_length = 1024;  ///< the longest of real agents names a host and a file
+
 // --- what decoding accepts (core/codec) ------------------------------------------------------------------------------
 inline constexpr unsigned links = 8;      ///< of knet, numbered 0 .. 7
 inline constexpr std::size_t nodes = 16;  ///< above two: validation, not the parser, explains why a third is refused
@@ -62,6 +66,7 @@ inline constexpr Duration peer_silence = 30s;       ///< S4(c)
 inline constexpr Duration refused_window = 10s;     ///< security.md SEC-CPG 4
 inline constexpr std::size_t refused_messages = 3;  ///< in that time, of one node: it is blocked
 inline constexpr Duration startup_fence_wait = 120s;        ///< S4(e)
+inline constexpr Duration attribute_copy_wait = 1s;         ///< for the peer's durable copy of a permanent one
 inline constexpr Duration operation_timeout_default = 20s;  ///< cluster-semantics 7.5
 inline constexpr Duration fence_timeout_default = 60s;      ///< stonith-timeout
 inline constexpr Duration fence_status_timeout = 1s;        ///< power state asked before a delay, protocol.md 7

@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/roles_wire.hpp"
 
 namespace duet::v1 {
 
@@ -39,6 +40,12 @@ struct PutAction {
     wire.mutable_stop_fencing()->set_boot(value.boot.get());
   }
   void operator()(const duet::GiveUpBranch& /*value*/) const { wire.mutable_give_up_branch(); }
+  void operator()(const duet::WriteAttribute& value) const {
+    WriteAttribute& out = *wire.mutable_write_attribute();
+    put(*out.mutable_key(), value.key);
+    if (value.value) out.set_value(*value.value);
+    out.set_delay_ns(value.delay.count());
+  }
   void operator()(const duet::TryDevice& value) const {
     put(*wire.mutable_try_device()->mutable_device(), value.device);
   }
@@ -76,6 +83,12 @@ void take(Check& check, const StopFencing& wire, duet::StopFencing& value) {
 
 void take(Check& check, const TryDevice& wire, duet::TryDevice& value) {
   take_part(check, "device", wire.device(), value.device);
+}
+
+void take(Check& check, const WriteAttribute& wire, duet::WriteAttribute& value) {
+  take_part(check, "key", wire.key(), value.key);
+  if (wire.has_value()) check.text("value", wire.value(), limits::attribute_value_length, value.value.emplace());
+  check.duration("delay", wire.delay_ns(), value.delay);
 }
 
 template <class Value, class Wire>
@@ -127,6 +140,8 @@ void take(Check& check, const ClusterAction& wire, duet::ClusterAction& value) {
       return take_as<duet::TryDevice>(check, "try_device", wire.try_device(), value);
     case ClusterAction::kStopFencing:
       return take_as<duet::StopFencing>(check, "stop_fencing", wire.stop_fencing(), value);
+    case ClusterAction::kWriteAttribute:
+      return take_as<duet::WriteAttribute>(check, "write_attribute", wire.write_attribute(), value);
     case ClusterAction::kGiveUpBranch:
       value = duet::GiveUpBranch{};
       return;

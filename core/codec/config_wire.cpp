@@ -114,6 +114,22 @@ void take(Check& check, const Group& wire, duet::Group& value) {
   if (wire.members().empty()) check.refuse("members", {}, "a list of members: it is empty");
 }
 
+void put(Clone& wire, const duet::Clone& value) {
+  put_fields(wire, value);
+}
+
+void take(Check& check, const Clone& wire, duet::Clone& value) {
+  take_fields(check, wire, value);
+}
+
+void put(LocationRule& wire, const duet::LocationRule& value) {
+  put_fields(wire, value);
+}
+
+void take(Check& check, const LocationRule& wire, duet::LocationRule& value) {
+  take_fields(check, wire, value);
+}
+
 void put(LocationConstraint& wire, const duet::LocationConstraint& value) {
   put_fields(wire, value);
 }
@@ -175,6 +191,8 @@ void put(ClusterConfig& wire, const duet::ClusterConfig& value) {
   put_list(*wire.mutable_orders(), value.orders);
   put_list(*wire.mutable_devices(), value.devices);
   put_list(*wire.mutable_levels(), value.levels);
+  put_list(*wire.mutable_clones(), value.clones);
+  put_list(*wire.mutable_rules(), value.rules);
 }
 
 void take(Check& check, const ClusterConfig& wire, duet::ClusterConfig& value) {
@@ -196,6 +214,8 @@ void take(Check& check, const ClusterConfig& wire, duet::ClusterConfig& value) {
   take_list(check, "orders", wire.orders(), limits::constraints, value.orders);
   take_list(check, "devices", wire.devices(), limits::resources, value.devices);
   take_list(check, "levels", wire.levels(), limits::resources, value.levels);
+  take_list(check, "clones", wire.clones(), limits::resources, value.clones);
+  take_list(check, "rules", wire.rules(), limits::constraints, value.rules);
 }
 
 void put(ConfigPosition& wire, const duet::ConfigPosition& value) {

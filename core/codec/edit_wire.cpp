@@ -105,6 +105,13 @@ struct PutEdit {
   void operator()(const duet::DeleteAlerts& value) const {
     put_ids(*wire.mutable_delete_alerts()->mutable_ids(), value.ids);
   }
+  void operator()(const duet::CreateClone& value) const {
+    put(*wire.mutable_create_clone()->mutable_clone(), value.clone);
+  }
+  void operator()(const duet::RemoveClone& value) const { wire.mutable_remove_clone()->set_id(value.id); }
+  void operator()(const duet::AddLocationRule& value) const {
+    put(*wire.mutable_add_location_rule()->mutable_rule(), value.rule);
+  }
 };
 
 void take(Check& check, const CreateResource& wire, duet::CreateResource& value) {
@@ -203,6 +210,18 @@ void take(Check& check, const DeleteAlerts& wire, duet::DeleteAlerts& value) {
   take_ids(check, "ids", wire.ids(), limits::resources, value.ids);
 }
 
+void take(Check& check, const CreateClone& wire, duet::CreateClone& value) {
+  take_part(check, "clone", wire.clone(), value.clone);
+}
+
+void take(Check& check, const RemoveClone& wire, duet::RemoveClone& value) {
+  check.id("id", wire.id(), value.id);
+}
+
+void take(Check& check, const AddLocationRule& wire, duet::AddLocationRule& value) {
+  take_part(check, "rule", wire.rule(), value.rule);
+}
+
 template <class Value, class Wire>
 void take_as(Check& check, const char* field, const Wire& wire, duet::ConfigEdit& out) {
   const Check::Scope scope{check, field};
@@ -255,6 +274,12 @@ void take(Check& check, const ConfigEdit& wire, duet::ConfigEdit& value) {
       return take_as<duet::SetAlert>(check, "set_alert", wire.set_alert(), value);
     case ConfigEdit::kDeleteAlerts:
       return take_as<duet::DeleteAlerts>(check, "delete_alerts", wire.delete_alerts(), value);
+    case ConfigEdit::kCreateClone:
+      return take_as<duet::CreateClone>(check, "create_clone", wire.create_clone(), value);
+    case ConfigEdit::kRemoveClone:
+      return take_as<duet::RemoveClone>(check, "remove_clone", wire.remove_clone(), value);
+    case ConfigEdit::kAddLocationRule:
+      return take_as<duet::AddLocationRule>(check, "add_location_rule", wire.add_location_rule(), value);
     case ConfigEdit::EDIT_NOT_SET:
       return check.refuse("", {}, "an edit that is known here");
   }

@@ -21,13 +21,13 @@ struct WireEnum {
 template <class Enum>
 struct WireOf;
 template <>
-struct WireOf<duet::OnFail> : WireEnum<OnFail, duet::OnFail::fence> {};
+struct WireOf<duet::OnFail> : WireEnum<OnFail, duet::OnFail::demote> {};
 template <>
 struct WireOf<duet::OrderKind> : WireEnum<OrderKind, duet::OrderKind::serialize> {};
 template <>
-struct WireOf<duet::OrderAction> : WireEnum<OrderAction, duet::OrderAction::stop> {};
+struct WireOf<duet::OrderAction> : WireEnum<OrderAction, duet::OrderAction::demote> {};
 template <>
-struct WireOf<duet::Action> : WireEnum<Action, duet::Action::monitor> {};
+struct WireOf<duet::Action> : WireEnum<Action, duet::Action::notify> {};
 template <>
 struct WireOf<duet::OpStatus> : WireEnum<OpStatus, duet::OpStatus::voided> {};
 template <>
@@ -85,6 +85,10 @@ static_assert(to_wire(duet::OrderAction::start) == ORDER_ACTION_START &&
               to_wire(duet::OrderAction::stop) == ORDER_ACTION_STOP);
 static_assert(to_wire(duet::Action::probe) == ACTION_PROBE && to_wire(duet::Action::start) == ACTION_START &&
               to_wire(duet::Action::stop) == ACTION_STOP && to_wire(duet::Action::monitor) == ACTION_MONITOR);
+static_assert(to_wire(duet::Action::promote) == ACTION_PROMOTE && to_wire(duet::Action::demote) == ACTION_DEMOTE &&
+              to_wire(duet::Action::notify) == ACTION_NOTIFY && to_wire(duet::OnFail::demote) == ON_FAIL_DEMOTE &&
+              to_wire(duet::OrderAction::promote) == ORDER_ACTION_PROMOTE &&
+              to_wire(duet::OrderAction::demote) == ORDER_ACTION_DEMOTE);
 static_assert(to_wire(duet::OpStatus::done) == OP_STATUS_DONE &&
               to_wire(duet::OpStatus::timed_out) == OP_STATUS_TIMED_OUT &&
               to_wire(duet::OpStatus::error) == OP_STATUS_ERROR &&

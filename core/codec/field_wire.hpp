@@ -6,7 +6,9 @@
 
 #include "core/codec/config_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/roles_wire.hpp"
 #include "core/model/config_fields.hpp"
+#include "core/model/text.hpp"
 
 namespace duet::v1 {
 
@@ -24,6 +26,8 @@ void put_field(const Field& of, Wire& wire, const Value& value) {
     of.wire(field::Set{}, wire, value.count());
   } else if constexpr (is_format<Format, field::Word>) {
     of.wire(field::Set{}, wire, to_wire(value));
+  } else if constexpr (is_format<Format, field::LaterWord>) {
+    of.wire(field::Set{}, wire, static_cast<std::uint32_t>(value));
   } else if constexpr (is_format<Format, field::Agent>) {
     put(of.wire(field::Mutable{}, wire), value);
   } else if constexpr (is_format<Format, field::Ids>) {
@@ -61,6 +65,8 @@ void take_field(Check& check, const char* name, [[maybe_unused]] Format format, 
     check.duration(name, wire, out);
   } else if constexpr (is_format<Format, field::Word>) {
     take_enum(check, name, wire, out);
+  } else if constexpr (is_format<Format, field::LaterWord>) {
+    take_choice(check, name, wire, enum_values<Value>.back(), out);
   } else if constexpr (is_format<Format, field::Number>) {
     check.number(name, wire, format.lowest, format.highest, out);
   } else if constexpr (is_format<Format, field::Ids>) {

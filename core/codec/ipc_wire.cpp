@@ -88,7 +88,7 @@ void put_facts(EventFacts& wire, const duet::EventFacts& value) {
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::request) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::notify) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 

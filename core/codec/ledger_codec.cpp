@@ -123,6 +123,15 @@ void take(Check& check, const StoreCausedFencing& wire, duet::StoreCausedFencing
   value.set = wire.set();
 }
 
+void put(StoreAttribute& wire, const duet::StoreAttribute& value) {
+  put(*wire.mutable_write(), value.write);
+  wire.set_keep(value.keep);
+}
+void take(Check& check, const StoreAttribute& wire, duet::StoreAttribute& value) {
+  take_part(check, "write", wire.write(), value.write);
+  value.keep = wire.keep();
+}
+
 template <RecordType type, class WireMessage>
 struct NumberedRecord {
   static constexpr RecordType number = type;
@@ -158,6 +167,8 @@ template <>
 struct RecordOf<duet::StoreFork> : NumberedRecord<RecordType::fork, StoreFork> {};
 template <>
 struct RecordOf<duet::StoreCausedFencing> : NumberedRecord<RecordType::caused_fencing, StoreCausedFencing> {};
+template <>
+struct RecordOf<duet::StoreAttribute> : NumberedRecord<RecordType::attribute, StoreAttribute> {};
 
 template <class Record>
 bool take_record_if(Check& check, std::uint16_t type, ByteView body, StoreRecord& out) {
@@ -220,6 +231,8 @@ std::string_view to_string(RecordType type) {
       return "fork";
     case RecordType::caused_fencing:
       return "caused-fencing";
+    case RecordType::attribute:
+      return "attribute";
   }
   invariant_failed("RecordType out of range", __FILE__, __LINE__);
 }

@@ -27,6 +27,7 @@ enum class RecordType : std::uint16_t {
   device = 11,
   fork = 12,
   caused_fencing = 13,
+  attribute = 14,
 };
 
 [[nodiscard]] RecordType record_type(const StoreRecord& record);

@@ -175,6 +175,7 @@ void put(Order& wire, const duet::Order& value) {
   wire.set_action(to_wire(value.action));
   put(*wire.mutable_config(), value.config);
   wire.set_why(display_text(value.why, limits::text_length));
+  if (value.step) put(*wire.mutable_step(), *value.step);
 }
 
 void take(Check& check, const Order& wire, duet::Order& value) {
@@ -184,6 +185,7 @@ void take(Check& check, const Order& wire, duet::Order& value) {
   take_enum(check, "action", wire.action(), value.action);
   take_part(check, "config", wire.config(), value.config);
   check.text("why", wire.why(), limits::text_length, value.why);
+  if (wire.has_step()) take_part(check, "step", wire.step(), value.step.emplace());
 }
 
 void put(OpResult& wire, const duet::OpResult& value) {
@@ -335,6 +337,24 @@ void take(Check& check, const TrialReport& wire, duet::TrialReport& value) {
   check.node("origin", wire.origin(), value.origin);
   value.request = wire.request();
   take_part(check, "finding", wire.finding(), value.finding);
+}
+
+void put(AttributeStored& wire, const duet::AttributeStored& value) {
+  put(*wire.mutable_key(), value.key);
+  put(*wire.mutable_stamp(), value.stamp);
+}
+
+void take(Check& check, const AttributeStored& wire, duet::AttributeStored& value) {
+  take_part(check, "key", wire.key(), value.key);
+  take_part(check, "stamp", wire.stamp(), value.stamp);
+}
+
+void put(AttributeSettled& wire, const duet::AttributeSettled& value) {
+  wire.set_name(value.name);
+}
+
+void take(Check& check, const AttributeSettled& wire, duet::AttributeSettled& value) {
+  check.name("name", wire.name(), value.name);
 }
 
 }  // namespace duet::v1

@@ -52,5 +52,9 @@ void put(TrialWanted& wire, const duet::TrialWanted& value);
 void take(Check& check, const TrialWanted& wire, duet::TrialWanted& value);
 void put(TrialReport& wire, const duet::TrialReport& value);
 void take(Check& check, const TrialReport& wire, duet::TrialReport& value);
+void put(AttributeStored& wire, const duet::AttributeStored& value);
+void take(Check& check, const AttributeStored& wire, duet::AttributeStored& value);
+void put(AttributeSettled& wire, const duet::AttributeSettled& value);
+void take(Check& check, const AttributeSettled& wire, duet::AttributeSettled& value);
 
 }  // namespace duet::v1

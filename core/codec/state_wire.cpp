@@ -39,6 +39,9 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   if (value.unavailable) put(*wire.mutable_unavailable(), *value.unavailable);
   wire.set_caused_fencing(value.caused_fencing);
   wire.set_quick_failures(value.quick_failures);
+  wire.set_promotion(static_cast<std::uint32_t>(value.promotion));
+  wire.set_may_be_promoted(value.may_be_promoted);
+  wire.set_departure(static_cast<std::uint32_t>(value.departure));
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -62,6 +65,9 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   if (wire.has_unavailable()) take_part(check, "unavailable", wire.unavailable(), value.unavailable.emplace());
   value.caused_fencing = wire.caused_fencing();
   value.quick_failures = wire.quick_failures();
+  take_choice(check, "promotion", wire.promotion(), Promotion::failed, value.promotion);
+  value.may_be_promoted = wire.may_be_promoted();
+  take_choice(check, "departure", wire.departure(), Departure::promoted, value.departure);
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {
@@ -74,6 +80,9 @@ void put(ResourceState& wire, const duet::ResourceState& value) {
   wire.set_unproven(value.unproven);
   if (value.preferred) wire.set_preferred(value.preferred->get());
   if (value.last_node) wire.set_last_node(value.last_node->get());
+  wire.set_cloned(value.cloned);
+  if (value.last_promoted) wire.set_last_promoted(value.last_promoted->get());
+  if (value.change) put(*wire.mutable_change(), *value.change);
 }
 
 void take(Check& check, const ResourceState& wire, duet::ResourceState& value) {
@@ -93,6 +102,9 @@ void take(Check& check, const ResourceState& wire, duet::ResourceState& value) {
   value.unproven = wire.unproven();
   if (wire.has_preferred()) check.node("preferred", wire.preferred(), value.preferred.emplace());
   if (wire.has_last_node()) check.node("last_node", wire.last_node(), value.last_node.emplace());
+  value.cloned = wire.cloned();
+  if (wire.has_last_promoted()) check.node("last_promoted", wire.last_promoted(), value.last_promoted.emplace());
+  if (wire.has_change()) take_part(check, "change", wire.change(), value.change.emplace());
 }
 
 void put(NodeState& wire, const duet::NodeState& value) {
@@ -355,6 +367,7 @@ void put(ClusterState& wire, const duet::ClusterState& value) {
   }
   if (value.prepared) put(*wire.mutable_prepared(), *value.prepared);
   if (value.fork) wire.set_fork(display_text(*value.fork, limits::text_length));
+  put_attribute_table(*wire.mutable_attributes(), value.attributes);
 }
 
 void take(Check& check, const ClusterState& wire, duet::ClusterState& value) {
@@ -371,6 +384,7 @@ void take(Check& check, const ClusterState& wire, duet::ClusterState& value) {
     take(check, wire.prepared(), value.prepared.emplace());
   }
   if (wire.has_fork()) check.text("fork", wire.fork(), limits::text_length, value.fork.emplace());
+  take_attribute_table(check, wire.attributes(), value.attributes);
 }
 
 }  // namespace duet::v1

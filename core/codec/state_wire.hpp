@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/codec/config_wire.hpp"
+#include "core/codec/roles_wire.hpp"
 #include "core/model/state.hpp"
 #include "proto/state.pb.h"
 

@@ -63,6 +63,14 @@ template <>
 struct BodyOf<duet::TrialWanted> : Numbered<StreamType::trial_wanted, TrialWanted> {};
 template <>
 struct BodyOf<duet::TrialReport> : Numbered<StreamType::trial_report, TrialReport> {};
+template <>
+struct BodyOf<duet::RoleChangeEnd> : Numbered<StreamType::role_change_end, RoleChangeEnd> {};
+template <>
+struct BodyOf<duet::AttributeWrite> : Numbered<StreamType::attribute_write, AttributeWrite> {};
+template <>
+struct BodyOf<duet::AttributeStored> : Numbered<StreamType::attribute_stored, AttributeStored> {};
+template <>
+struct BodyOf<duet::AttributeSettled> : Numbered<StreamType::attribute_settled, AttributeSettled> {};
 
 template <class Body>
 bool take_if(Check& check, std::uint16_t type, ByteView bytes, StreamBody& out) {

@@ -31,6 +31,10 @@ enum class StreamType : std::uint16_t {
   device_report = 18,
   trial_wanted = 19,
   trial_report = 20,
+  role_change_end = 21,
+  attribute_write = 22,
+  attribute_stored = 23,
+  attribute_settled = 24,
 };
 
 [[nodiscard]] StreamType stream_type(const StreamBody& body);

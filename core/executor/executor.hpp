@@ -41,7 +41,7 @@ class Executor {
   /// once.
   void refuse(const ObjectId& resource, Instant until);
   /// Orders that were not begun have no effect any more: epoch change, pause. Their results say `voided`.
-  /// `only_starts`: stops and probes stay.
+  /// `only_starts`: starts and promotes; the others stay.
   void void_unbegun(bool only_starts, const std::string& why);
 
   /// Connection to duet-execd. The first welcome of a process brings what ran before it; a later one is compared with

@@ -87,7 +87,7 @@ void Executor::never_begun(Lane& lane) {
   lane.running.reset();
   if (!job.op.valid()) return;  // a monitor: it is still due
   notes_.push_back({false, job, voided("the request did not reach duet-execd")});
-  if (job.action == Action::start || outdated || lane.queued) {
+  if (acquires(job.action) || outdated || lane.queued) {
     finish_order(lane, job, voided("the request did not reach duet-execd"));
   } else {
     lane.queued = std::move(job);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/error.hpp"
+#include "core/model/attribute.hpp"
 #include "core/model/config.hpp"
 #include "core/model/options.hpp"
 
@@ -30,7 +31,7 @@ struct CreateResource {
 };
 /// An empty value removes the option. Operations replace those of equal (action, interval).
 struct UpdateResource {
-  ObjectId id;  ///< primitive, group (meta only) or fence device
+  ObjectId id;  ///< primitive, fence device, or group or clone (meta only)
   Attributes parameters;
   Attributes meta;
   std::vector<Operation> operations;
@@ -40,7 +41,8 @@ struct RemoveOperation {
   std::string action;
   std::optional<Duration> interval;  ///< absent: all of that action
 };
-/// Removes primitives, groups (with members) or fence devices, and every constraint that names them.
+/// Removes primitives, groups and clones (with what they contain) or fence devices, and every constraint that names
+/// them.
 struct DeleteObjects {
   std::vector<ObjectId> ids;
   bool if_exists = false;
@@ -105,17 +107,28 @@ struct DeleteAlerts {
   std::vector<ObjectId> ids;
 };
 
-using ConfigEdit =
-    std::variant<CreateResource, UpdateResource, RemoveOperation, DeleteObjects, GroupAdd, GroupRemove, AddLocation,
-                 AddColocation, AddOrder, DeleteConstraints, ClearResource, SetAttributes, SetNodeAttributes,
-                 CreateDevice, AddLevel, DeleteLevels, InitCluster, SetAlert, DeleteAlerts>;
+struct CreateClone {
+  Clone clone;
+};
+/// The child stays, and takes over the constraints that name no role.
+struct RemoveClone {
+  ObjectId id;
+};
+struct AddLocationRule {
+  LocationRule rule;
+};
+
+using ConfigEdit = std::variant<CreateResource, UpdateResource, RemoveOperation, DeleteObjects, GroupAdd, GroupRemove,
+                                AddLocation, AddColocation, AddOrder, DeleteConstraints, ClearResource, SetAttributes,
+                                SetNodeAttributes, CreateDevice, AddLevel, DeleteLevels, InitCluster, SetAlert,
+                                DeleteAlerts, CreateClone, RemoveClone, AddLocationRule>;
 
 // ---- actions that change state, not the configuration
 // -------------------------------------------------------------------
 
 /// One-time placement; leaves no constraint.
 struct MoveResource {
-  ObjectId id;  ///< primitive or group
+  ObjectId id;  ///< of a promotable clone, the promoted role moves
   NodeId target;
 };
 /// cleanup: forget failures and probe again. refresh: the same for everything, failed or not.
@@ -149,9 +162,15 @@ struct TryDevice {
 };
 /// S3d: ends a fork. The node that receives it gives up its own branch, joins anew and takes over that of the other.
 struct GiveUpBranch {};
+/// Answered by the node that receives it, whatever the state of the cluster.
+struct WriteAttribute {
+  AttributeKey key;
+  std::optional<std::string> value;  ///< absent: delete it
+  Duration delay{0};
+};
 
 using ClusterAction = std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory,
-                                   TryDevice, StopFencing, GiveUpBranch>;
+                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute>;
 
 /// On a configuration that waits to be confirmed. It is a commit: with `keep` of the edits of its request, which may be
 /// none; with `take_back` of what was there before.
@@ -197,7 +216,7 @@ struct AdminReply {
   std::vector<std::string> notes;        ///< warnings for people
   std::string preview;                   ///< with dry_run: what would happen, one line each
   std::vector<TrialFinding> trial = {};  ///< of TryDevice, one for each node
-  bool emergency = false;                ///< applied on the answering node only, not committed
+  bool emergency = false;  ///< applied on the answering node only: not committed, or an attribute not copied
 };
 
 }  // namespace duet

@@ -14,14 +14,17 @@ namespace duet {
 namespace {
 
 constexpr auto action_words = std::to_array<std::string_view>(
-    {"start",     "stop",         "monitor",    "probe",  "check",   "expire",     "clear",  "remove",   "join",
-     "leave",     "boot",         "membership", "daemon", "power",   "unfence",    "quorum", "corosync", "fence",
-     "power-off", "power-status", "power-on",   "down",   "confirm", "self-fence", "commit", "request"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::request) + 1);
+    {"start",    "stop",    "monitor",   "probe",        "check",    "expire", "clear",   "remove",
+     "join",     "leave",   "boot",      "membership",   "daemon",   "power",  "unfence", "quorum",
+     "corosync", "fence",   "power-off", "power-status", "power-on", "down",   "confirm", "self-fence",
+     "commit",   "request", "promote",   "demote",       "notify"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::notify) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
 static_assert(result_words.size() == static_cast<std::size_t>(EventResult::unavailable) + 1);
+
+constexpr std::int32_t running_promoted = 8;
 
 std::string failure_text(const EventFacts& facts) {
   const std::string reason = facts.detail.empty() ? "" : fmt::format(" ({})", facts.detail);
@@ -65,7 +68,13 @@ std::string event_text(const EventFacts& facts) {
       return operation_text(facts, "stop", stopped_event_text);
     case EventAction::monitor:
     case EventAction::probe:
-      return operation_text(facts, "monitor", "found running");
+      return operation_text(facts, "monitor", facts.exit_code == running_promoted ? "found promoted" : "found running");
+    case EventAction::promote:
+      return operation_text(facts, "promote", "promoted");
+    case EventAction::demote:
+      return operation_text(facts, "demote", "demoted");
+    case EventAction::notify:
+      return operation_text(facts, "notify", "notified");
     case EventAction::check:
       return facts.detail + ": checking";
     case EventAction::expire:

@@ -38,6 +38,9 @@ enum class EventAction : std::uint8_t {
   self_fence,
   commit,
   request,  ///< an administrator's command that is not a commit
+  promote,
+  demote,
+  notify,
 };
 
 /// The numbers are on disk and on the wire: append only.
@@ -56,7 +59,7 @@ struct EventFacts {
   EventAction action{};
   EventResult result{};
   std::string detail = {};           ///< the reason, an agent's message, or the command
-  OpStatus status = OpStatus::done;  ///< of start, stop, monitor and probe
+  OpStatus status = OpStatus::done;  ///< of an operation
   std::int32_t exit_code = 0;        ///< likewise
   Duration interval{0};              ///< of a recurring monitor
   FenceAction fence_action{};        ///< of fence
@@ -71,7 +74,7 @@ struct EventFacts {
 
 /// Whether the event reports the end of an agent's operation, so that `status` and `exit_code` apply.
 [[nodiscard]] constexpr bool is_operation(EventAction action) {
-  return action <= EventAction::probe;
+  return action <= EventAction::probe || action >= EventAction::promote;
 }
 
 /// What follows the names of node and resource: "monitor failed: not running".

@@ -75,9 +75,15 @@ struct StoreCausedFencing {
   bool set = true;
 };
 
-using StoreRecord =
-    std::variant<StoreEntry, StoreCommitted, StoreAbandon, StoreJoin, StoreEvidence, StoreSolo, StoreStopFailed,
-                 StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice, StoreFork, StoreCausedFencing>;
+/// Replaces the earlier write of that attribute.
+struct StoreAttribute {
+  AttributeWrite write;
+  bool keep = true;  ///< false: its boot has ended
+};
+
+using StoreRecord = std::variant<StoreEntry, StoreCommitted, StoreAbandon, StoreJoin, StoreEvidence, StoreSolo,
+                                 StoreStopFailed, StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice,
+                                 StoreFork, StoreCausedFencing, StoreAttribute>;
 
 /// The content of the store at start, verified (digests and chain). `damaged` is never empty when something was wrong.
 struct StoreImage {
@@ -93,6 +99,7 @@ struct StoreImage {
   std::optional<std::string> fork;
   std::string damaged;
   std::vector<StoreCausedFencing> caused_fencing = {};
+  std::vector<AttributeWrite> attributes = {};
 };
 
 }  // namespace duet

@@ -16,7 +16,7 @@ namespace duet {
 
 inline constexpr std::uint16_t stream_major = 1;
 /// 1: TrialWanted and TrialReport, which are sent only to members whose Hello says that they know them.
-/// 2: the rules for results that ClusterState::first_release_rules switches off.
+/// 2: the rules for results that ClusterState::first_release_rules switches off; clones and attributes.
 inline constexpr std::uint16_t stream_minor = 2;
 
 struct ChainLink {
@@ -108,6 +108,7 @@ struct Order {
   Action action{};
   ConfigPosition config;  ///< the configuration that the decision was made from
   std::string why;
+  std::optional<RoleStep> step = {};  ///< of a clone with notifications
 };
 
 /// Result of an order, or a changed result of a recurring monitor (`id` is then not valid).
@@ -196,9 +197,21 @@ struct TrialReport {
   TrialFinding finding;  ///< of the sender
 };
 
-using StreamBody = std::variant<Hello, SnapshotChunk, Tick, JoinReport, JoinRecorded, Order, OpResult, Propose,
-                                Prepared, FenceReport, FailureExpired, LeaveWanted, CleanLeave, LeaveRecorded, NodeLost,
-                                JoinRefused, DeviceReport, TrialWanted, TrialReport>;
+/// The sender has this write, or a newer one, on its disk.
+struct AttributeStored {
+  AttributeKey key;
+  AttributeStamp stamp;
+};
+
+/// The dampening delay of that name has passed on the coordinator's clock.
+struct AttributeSettled {
+  std::string name;
+};
+
+using StreamBody =
+    std::variant<Hello, SnapshotChunk, Tick, JoinReport, JoinRecorded, Order, OpResult, Propose, Prepared, FenceReport,
+                 FailureExpired, LeaveWanted, CleanLeave, LeaveRecorded, NodeLost, JoinRefused, DeviceReport,
+                 TrialWanted, TrialReport, RoleChangeEnd, AttributeWrite, AttributeStored, AttributeSettled>;
 
 struct StreamMessage {
   NodeId sender;

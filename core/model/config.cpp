@@ -87,6 +87,17 @@ const Group* ClusterConfig::group_of(std::string_view member) const {
   return it == groups.end() ? nullptr : &*it;
 }
 
+const Clone* ClusterConfig::clone(std::string_view id) const {
+  return find_by_id(clones, id);
+}
+
+const Clone* ClusterConfig::clone_around(std::string_view id) const {
+  if (clones.empty()) return nullptr;
+  if (const Group* parent = group_of(id)) id = parent->id;
+  const auto found = std::ranges::find_if(clones, [&](const Clone& item) { return item.id == id || item.child == id; });
+  return found == clones.end() ? nullptr : &*found;
+}
+
 const FenceDevice* ClusterConfig::device(std::string_view id) const {
   return find_by_id(devices, id);
 }

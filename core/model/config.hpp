@@ -30,7 +30,7 @@ struct AgentRef {
   friend auto operator<=>(const AgentRef&, const AgentRef&) = default;
 };
 
-enum class OnFail : std::uint8_t { ignore, restart, ban, block, stop, standby, fence };
+enum class OnFail : std::uint8_t { ignore, restart, ban, block, stop, standby, fence, demote };
 
 /// One configured operation of a resource. Other options (OCF_CHECK_LEVEL, description, ...) are in `extra`.
 struct Operation {
@@ -62,13 +62,36 @@ struct Group {
   friend bool operator==(const Group&, const Group&) = default;
 };
 
+/// Runs a primitive or a group on each node. With promotable=true its instances also have a role.
+struct Clone {
+  ObjectId id;
+  ObjectId child;  ///< a group, or a primitive of no group; it has no other clone
+  Attributes meta;
+  friend bool operator==(const Clone&, const Clone&) = default;
+};
+
+/// Which instances of a promotable clone a constraint means. `started` means all, and any other resource.
+enum class ResourceRole : std::uint8_t { started, promoted, unpromoted };
+
 struct LocationConstraint {
   ObjectId id;
-  ObjectId resource;  ///< primitive or group
+  ObjectId resource;  ///< primitive, group or clone
   NodeId node;
   Score score;
   Duration lifetime{0};  ///< of what `ban` and `move-with-constraint` made, from the commit on; 0 = until it is deleted
+  ResourceRole role = ResourceRole::started;
   friend bool operator==(const LocationConstraint&, const LocationConstraint&) = default;
+};
+
+/// A location constraint for each node on which the expression holds.
+struct LocationRule {
+  ObjectId id;
+  ObjectId resource;
+  std::string expression;  ///< core/model/rule.hpp
+  Score score;
+  std::string score_attribute = {};  ///< if not empty, that node attribute is the score instead
+  ResourceRole role = ResourceRole::started;
+  friend bool operator==(const LocationRule&, const LocationRule&) = default;
 };
 
 /// `resource` follows `with`, which is placed first.
@@ -77,11 +100,13 @@ struct ColocationConstraint {
   ObjectId resource;
   ObjectId with;
   Score score;
+  ResourceRole role = ResourceRole::started;
+  ResourceRole with_role = ResourceRole::started;
   friend bool operator==(const ColocationConstraint&, const ColocationConstraint&) = default;
 };
 
 enum class OrderKind : std::uint8_t { mandatory, optional, serialize };
-enum class OrderAction : std::uint8_t { start, stop };
+enum class OrderAction : std::uint8_t { start, stop, promote, demote };
 
 struct OrderConstraint {
   ObjectId id;
@@ -152,12 +177,17 @@ struct ClusterConfig {
   std::vector<FenceDevice> devices;
   std::vector<FenceLevel> levels;
   std::vector<Alert> alerts = {};  ///< ascending by id
+  std::vector<Clone> clones = {};
+  std::vector<LocationRule> rules = {};
 
   [[nodiscard]] const Node* node(NodeId id) const;
   [[nodiscard]] const Node* node(std::string_view name) const;
   [[nodiscard]] const Primitive* primitive(std::string_view id) const;
   [[nodiscard]] const Group* group(std::string_view id) const;
   [[nodiscard]] const Group* group_of(std::string_view member) const;
+  [[nodiscard]] const Clone* clone(std::string_view id) const;
+  /// The clone with that id, or the one that contains the primitive or group.
+  [[nodiscard]] const Clone* clone_around(std::string_view id) const;
   [[nodiscard]] const FenceDevice* device(std::string_view id) const;
   [[nodiscard]] const Alert* alert(std::string_view id) const;
   /// Name of a node for people; "node 7" if it is not configured.

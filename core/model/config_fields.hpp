@@ -25,6 +25,8 @@ struct Text {};
 struct Points {};  ///< a Score
 struct Time {};
 struct Word {};  ///< an enumeration
+/// An enumeration that the first release lacks. Its first value is the default: no byte on the wire, no key in JSON.
+struct LaterWord {};
 struct Flag {};
 struct Number {
   std::uint32_t lowest = 0;
@@ -112,6 +114,27 @@ struct Fields<Group> {
 };
 
 template <>
+struct Fields<Clone> {
+  using Of = Clone;
+  static constexpr std::tuple list{
+      DUET_FIELD(id, id, Id{}),
+      DUET_FIELD(child, child, Id{}),
+      DUET_FIELD(meta, meta, Pairs{})};
+};
+
+template <>
+struct Fields<LocationRule> {
+  using Of = LocationRule;
+  static constexpr std::tuple list{
+      DUET_FIELD(id, id, ConstraintId{}),
+      DUET_FIELD(resource, resource, Id{}),
+      DUET_FIELD(expression, expression, Text{}),
+      DUET_FIELD(score, score, Points{}, "INFINITY"),
+      DUET_FIELD(score_attribute, score_attribute, Text{}, ""),
+      DUET_FIELD(role, role, LaterWord{}, "Started")};
+};
+
+template <>
 struct Fields<LocationConstraint> {
   using Of = LocationConstraint;
   static constexpr std::tuple list{
@@ -119,7 +142,8 @@ struct Fields<LocationConstraint> {
       DUET_FIELD(resource, resource, Id{}),
       DUET_FIELD(node, node, NodeReference{}),
       DUET_FIELD(score, score, Points{}),
-      DUET_FIELD(lifetime, lifetime_ns, Time{}, "0")};
+      DUET_FIELD(lifetime, lifetime_ns, Time{}, "0"),
+      DUET_FIELD(role, role, LaterWord{}, "Started")};
 };
 
 template <>
@@ -129,7 +153,9 @@ struct Fields<ColocationConstraint> {
       DUET_FIELD(id, id, ConstraintId{}),
       DUET_FIELD(resource, resource, Id{}),
       DUET_FIELD(with, with, Id{}),
-      DUET_FIELD(score, score, Points{}, "INFINITY")};
+      DUET_FIELD(score, score, Points{}, "INFINITY"),
+      DUET_FIELD(role, role, LaterWord{}, "Started"),
+      DUET_FIELD(with_role, with_role, LaterWord{}, "Started")};
 };
 
 template <>

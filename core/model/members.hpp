@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A constraint or a command names a group or a primitive: which primitives that means.
+// A constraint or a command names a clone, a group or a primitive: which primitives that means.
 #pragma once
 
 #include <string_view>
@@ -9,8 +9,10 @@
 
 namespace duet {
 
-/// The members of a group in their order, or the primitive itself; empty if `id` is neither.
+/// The members of a group in their order, or the primitive itself;
+/// of a clone, those of its child. Empty if `id` is unknown.
 [[nodiscard]] inline std::vector<ObjectId> primitives_of(const ClusterConfig& config, std::string_view id) {
+  if (const Clone* clone = config.clone(id); clone != nullptr) id = clone->child;
   if (const Group* group = config.group(id); group != nullptr) return group->members;
   if (config.primitive(id) != nullptr) return {ObjectId{id}};
   return {};
@@ -20,6 +22,13 @@ namespace duet {
 [[nodiscard]] inline std::vector<ObjectId> with_its_group(const ClusterConfig& config, std::string_view id) {
   const Group* group = config.group_of(id);
   return group != nullptr ? group->members : primitives_of(config, id);
+}
+
+/// The clone or group that contains `id`, or `id` itself.
+[[nodiscard]] inline ObjectId outermost(const ClusterConfig& config, std::string_view id) {
+  if (const Clone* clone = config.clone_around(id); clone != nullptr) return clone->id;
+  const Group* group = config.group_of(id);
+  return ObjectId{group != nullptr ? group->id : id};
 }
 
 }  // namespace duet

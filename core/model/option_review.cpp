@@ -9,6 +9,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
@@ -45,6 +46,7 @@ class OptionReview {
     operation_defaults();
     resource_meta("resource defaults", config_.resource_defaults);
     for (const Group& group : config_.groups) resource_meta(group.id, group.meta);
+    for (const Clone& clone : config_.clones) resource_meta(clone.id, clone.meta);
     for (const Primitive& primitive : config_.primitives) {
       resource_meta(primitive.id, primitive.meta);
       for (const Operation& operation : primitive.operations) resource_operation(primitive, operation);
@@ -120,11 +122,23 @@ class OptionReview {
                            : "the known ones: man duet-options");
   }
 
+  void clone_option(std::string_view owner, const std::string& name) {
+    if (config_.clone(owner) != nullptr || owner == "resource defaults") return;
+    const Clone* clone = config_.clone_around(owner);
+    no_effect(owner, fmt::format("meta attribute '{}'", name), "it is an option of clones",
+              clone != nullptr ? fmt::format("duet resource meta {} {}=...", clone->id, name)
+                               : fmt::format("duet resource clone {} {}=...", owner, name));
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const AttributeInfo* option = option_named(known_meta_attributes(), name);
-      if (option == nullptr) {
+      if (option_named(known_clone_attributes(), name) != nullptr) {
+        clone_option(owner, name);
+      } else if (option == nullptr) {
         unknown_meta(owner, name);
+      } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
+        unreadable(owner, name, value, "Started or Stopped");
       } else if (name == "migration-threshold" && value.starts_with('-')) {
         unreadable(owner, name, value, "0, a positive whole number or INFINITY");
       } else {
@@ -148,9 +162,14 @@ class OptionReview {
 
   void resource_operation(const Primitive& primitive, const Operation& operation) {
     constexpr std::array<std::string_view, 3> called{"start", "stop", "monitor"};
+    constexpr std::array<std::string_view, 3> of_clones{"promote", "demote", "notify"};
     const std::string& owner = primitive.id;
-    if (!is_listed(called, operation.action)) {
-      return no_effect(owner, "operation " + operation.action, "only start, stop and monitor are ever run");
+    if (is_listed(of_clones, operation.action)) {
+      if (config_.clone_around(owner) == nullptr) {
+        return no_effect(owner, "operation " + operation.action, "it is run only once the resource is cloned");
+      }
+    } else if (!is_listed(called, operation.action)) {
+      return no_effect(owner, "operation " + operation.action, "duet never runs it");
     }
     const auto of = [&](std::string_view option) { return fmt::format("{} of {}", option, operation.action); };
     constexpr std::string_view only_recurring = "it applies only to a recurring monitor";

@@ -8,6 +8,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/invariant.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 
 namespace duet {
@@ -36,7 +37,25 @@ constexpr std::array meta_attributes{
                   "are refused"},
     AttributeInfo{"resource-stickiness", ValueKind::number, "0",
                   "How strongly the resource prefers to stay on its current node"},
-    AttributeInfo{"target-role", ValueKind::role, "Started", "Stopped: the resource does not run on any node"},
+    AttributeInfo{"target-role", ValueKind::role, "Started",
+                  "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"},
+};
+
+constexpr std::array clone_attributes{
+    AttributeInfo{"promotable", ValueKind::boolean, "false", "true: instances are promoted according to their scores"},
+    AttributeInfo{"clone-max", ValueKind::count, "2", "Number of instances in the cluster"},
+    AttributeInfo{"promoted-max", ValueKind::count, "1", "Number of promoted instances in the cluster"},
+    AttributeInfo{"notify", ValueKind::boolean, "false",
+                  "true: the agent is notified before and after any instance is demoted, stopped, started or promoted"},
+    AttributeInfo{"interleave", ValueKind::boolean, "false",
+                  "true: an instance that is ordered after another clone waits only for the instance on its own node"},
+    AttributeInfo{"ordered", ValueKind::boolean, "false", "true: instances start one after the other"},
+    AttributeInfo{"master-max", ValueKind::count, "1", "Old name of promoted-max"},
+    AttributeInfo{"clone-node-max", ValueKind::count, "1", "Only 1 is supported"},
+    AttributeInfo{"promoted-node-max", ValueKind::count, "1", "Only 1 is supported"},
+    AttributeInfo{"master-node-max", ValueKind::count, "1", "Old name of promoted-node-max"},
+    AttributeInfo{"clone-min", ValueKind::count, "0", "Only 0 and 1 are supported, and mean the same"},
+    AttributeInfo{"globally-unique", ValueKind::boolean, "false", "Only false is supported"},
 };
 
 constexpr std::array operation_options{
@@ -91,15 +110,17 @@ std::string_view allowed_form(ValueKind kind) {
     case ValueKind::number:
       return "a whole number or INFINITY";
     case ValueKind::role:
-      return "Started or Stopped";
+      return "Started or Stopped; of a promotable clone also Promoted or Unpromoted";
     case ValueKind::on_fail:
-      return "ignore, restart, ban, block, stop, standby or fence";
+      return "ignore, demote, restart, ban, block, stop, standby or fence";
     case ValueKind::multiple:
       return "stop_start, stop_only, stop_unexpected or block";
     case ValueKind::needs:
       return "fencing, or quorum if stonith-enabled=false";
     case ValueKind::text:
       return "text";
+    case ValueKind::count:
+      return "0, 1 or 2";
   }
   invariant_failed("ValueKind out of range", __FILE__, __LINE__);
 }
@@ -113,13 +134,15 @@ bool is_valid_value(ValueKind kind, std::string_view value) {
     case ValueKind::number:
       return Score::parse(value).has_value();
     case ValueKind::role:
-      return ascii_lower(value) == "started" || ascii_lower(value) == "stopped";
+      return parse_role(value) || ascii_lower(value) == "stopped";
     case ValueKind::on_fail:
       return enum_from_text<OnFail>(value).has_value();
     case ValueKind::multiple:
       return enum_from_text<MultipleActive>(value).has_value();
     case ValueKind::needs:
       return enum_from_text<Requires>(value).has_value() || ascii_lower(value) == "unfencing";  // check_requires()
+    case ValueKind::count:  // guides for larger clusters give larger numbers, which mean "on each node"
+      return !value.empty() && value.size() < 4 && value.find_first_not_of("0123456789") == std::string_view::npos;
     case ValueKind::text:
       return true;
   }
@@ -128,6 +151,9 @@ bool is_valid_value(ValueKind kind, std::string_view value) {
 
 std::span<const AttributeInfo> known_meta_attributes() {
   return meta_attributes;
+}
+std::span<const AttributeInfo> known_clone_attributes() {
+  return clone_attributes;
 }
 std::span<const AttributeInfo> known_operation_options() {
   return operation_options;

@@ -10,7 +10,7 @@
 
 namespace duet {
 
-enum class ValueKind : std::uint8_t { boolean, duration, number, role, on_fail, multiple, needs, text };
+enum class ValueKind : std::uint8_t { boolean, duration, number, role, on_fail, multiple, needs, text, count };
 
 /// The allowed form in words: "true or false".
 [[nodiscard]] std::string_view allowed_form(ValueKind kind);
@@ -26,6 +26,8 @@ struct AttributeInfo {
 
 /// Of a resource, a group, or in the resource defaults.
 [[nodiscard]] std::span<const AttributeInfo> known_meta_attributes();
+/// Of a clone, besides those.
+[[nodiscard]] std::span<const AttributeInfo> known_clone_attributes();
 /// Of `op ACTION name=value`.
 [[nodiscard]] std::span<const AttributeInfo> known_operation_options();
 /// Those of them that can be defaults of all operations.

@@ -8,6 +8,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 
 namespace duet {
@@ -48,11 +49,12 @@ std::int32_t read_score(const std::string* text, std::int32_t otherwise) {
   return parsed ? parsed->value() : otherwise;
 }
 
-/// Own value, else the group's, else the resource defaults.
+/// Own value, else the group's, else the clone's, else the resource defaults.
 class MetaReader {
  public:
-  MetaReader(const ClusterConfig& config, const Primitive& primitive, const Group* group)
-      : scopes_{&primitive.meta, group != nullptr ? &group->meta : nullptr, &config.resource_defaults} {}
+  MetaReader(const ClusterConfig& config, const Primitive& primitive, const Group* group, const Clone* clone)
+      : scopes_{&primitive.meta, group != nullptr ? &group->meta : nullptr, clone != nullptr ? &clone->meta : nullptr,
+                &config.resource_defaults} {}
   [[nodiscard]] const std::string* operator()(std::string_view name) const {
     for (const Attributes* scope : scopes_) {
       if (scope == nullptr || scope->empty()) continue;
@@ -62,11 +64,15 @@ class MetaReader {
   }
 
  private:
-  std::array<const Attributes*, 3> scopes_;
+  std::array<const Attributes*, 4> scopes_;
 };
 
 bool says_stopped(const std::string* role) {
   return role != nullptr && ascii_lower(*role) == "stopped";
+}
+
+bool says_unpromoted(const std::string* role) {
+  return role != nullptr && parse_role(*role) == ResourceRole::unpromoted;
 }
 
 Requires default_requires(const ClusterOptions& cluster) {
@@ -136,10 +142,15 @@ ClusterOptions cluster_options(const ClusterConfig& config) {
 
 ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptions& cluster, const Primitive& primitive,
                                  const Group* group) {
-  const MetaReader meta{config, primitive, group};
+  const auto around = std::ranges::find(config.clones, group != nullptr ? group->id : primitive.id, &Clone::child);
+  const Clone* clone = around == config.clones.end() ? nullptr : &*around;
+  const MetaReader meta{config, primitive, group, clone};
   ResourceOptions options;
   // A member of a group that is stopped is stopped, whatever it says itself.
-  options.stopped = says_stopped(meta("target-role")) || (group != nullptr && is_disabled(*group));
+  options.stopped = says_stopped(meta("target-role")) || (group != nullptr && is_disabled(*group)) ||
+                    (clone != nullptr && is_disabled(*clone));
+  options.unpromoted =
+      says_unpromoted(meta("target-role")) || (clone != nullptr && says_unpromoted(find(clone->meta, "target-role")));
   options.managed = read_bool(meta("is-managed"), options.managed);
   options.maintenance = read_bool(meta("maintenance"), options.maintenance);
   options.stickiness = Score{read_score(meta("resource-stickiness"), 0)};
@@ -160,6 +171,10 @@ ResourceOptions resource_options(const ClusterConfig& config, const Primitive& p
 
 bool is_disabled(const Group& group) {
   return says_stopped(find(group.meta, "target-role"));
+}
+
+bool is_disabled(const Clone& clone) {
+  return says_stopped(find(clone.meta, "target-role"));
 }
 
 NodeOptions node_options(const Node& node) {

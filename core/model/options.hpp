@@ -34,9 +34,10 @@ struct ClusterOptions {
 };
 [[nodiscard]] ClusterOptions cluster_options(const ClusterConfig& config);
 
-/// Options of a primitive: its own, else its group's, else the resource defaults, else the built-in default.
+/// Options of a primitive: its own, else its group's, else its clone's, else the resource defaults.
 struct ResourceOptions {
-  bool stopped = false;      ///< target-role=Stopped of itself or its group
+  bool stopped = false;      ///< target-role=Stopped of itself, its group or its clone
+  bool unpromoted = false;   ///< target-role=Unpromoted, likewise
   bool managed = true;       ///< is-managed
   bool maintenance = false;  ///< of the resource; node and cluster maintenance are added by the policy
   Score stickiness;
@@ -62,6 +63,7 @@ struct NodeOptions {
 
 /// By its own target-role: its members are stopped, whatever theirs say.
 [[nodiscard]] bool is_disabled(const Group& group);
+[[nodiscard]] bool is_disabled(const Clone& clone);
 
 /// Time-out of an action: the operation's own, else op defaults, else 20 s. For a probe: the monitor with interval 0,
 /// else the one with the shortest interval (cluster-semantics 6.1).

@@ -46,6 +46,12 @@ std::string_view agent_action(Action action) {
       return "start";
     case Action::stop:
       return "stop";
+    case Action::promote:
+      return "promote";
+    case Action::demote:
+      return "demote";
+    case Action::notify:
+      return "notify";
   }
   invariant_failed("Action out of range", __FILE__, __LINE__);
 }

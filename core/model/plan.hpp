@@ -2,6 +2,7 @@
 // What the policy decides: where each resource should be, which operations that needs, which may begin now, and why.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -31,6 +32,11 @@ struct PlacementDecision {
   std::optional<NodeId> node;  ///< nullopt: should run nowhere
   Why why;                     ///< the deciding rule
   std::map<NodeId, NodeVerdict> verdicts;
+  /// Of a clone with an instance for each node: why it should run there or not. `node` is then the first of `nodes`.
+  std::map<NodeId, Why> instances = {};
+  NodeList nodes = {};  ///< only with `instances`
+
+  [[nodiscard]] bool includes(NodeId id) const { return node == id || std::ranges::count(nodes, id) > 0; }
 };
 
 /// One step towards the placement. `ready` = may begin now; otherwise `waits_for` says for what.
@@ -41,6 +47,7 @@ struct PlannedOp {
   bool ready = false;
   Why why;
   std::vector<Why> waits_for;
+  std::optional<RoleStep> step = {};  ///< of a ready operation of a clone with notifications
 };
 
 /// A fencing that a resource's failure demands: causes (b) and (d).
@@ -56,15 +63,18 @@ struct Plan {
   std::map<ObjectId, PlacementDecision> placement;  ///< primitives
   std::vector<PlannedOp> operations;                ///< in a stable order
   std::vector<FenceDemand> fences;
-  std::map<ObjectId, Why> blocked;  ///< shown as (blocked)
+  std::map<ObjectId, Why> blocked;                       ///< shown as (blocked)
+  std::map<ObjectId, PlacementDecision> promotion = {};  ///< the promoted role of the promotable primitives
+  std::vector<RoleChangeEnd> ended_changes = {};
 };
 
 /// What the policy must know besides configuration and shared state; the same on both nodes at decision time.
 struct PolicyInput {
   const ClusterConfig& config;
   const ClusterState& state;
-  bool quorate = false;  ///< of the deciding node's partition
-  std::string unsafe;    ///< not empty: why the deciding node starts nothing (ClusterView::unsafe)
+  bool quorate = false;             ///< of the deciding node's partition
+  std::string unsafe;               ///< not empty: why the deciding node starts nothing (ClusterView::unsafe)
+  bool plans_notifications = true;  ///< a forecast omits them
 };
 
 }  // namespace duet

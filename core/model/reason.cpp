@@ -60,6 +60,12 @@ std::string_view to_string(Reason reason) {
     case Reason::order: return "order";
     case Reason::colocation: return "colocation";
     case Reason::serialize: return "serialize";
+    case Reason::instance: return "instance";
+    case Reason::clone_max: return "clone_max";
+    case Reason::promotion_score: return "promotion_score";
+    case Reason::promotion_lock: return "promotion_lock";
+    case Reason::phase: return "phase";
+    case Reason::notification: return "notification";
   }
   // clang-format on
   return {};

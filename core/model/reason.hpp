@@ -68,6 +68,13 @@ enum class Reason : std::uint8_t {
   order,
   colocation,
   serialize,
+  // Clones.
+  instance,   ///< it runs on each node that allows it
+  clone_max,  ///< or promoted-max
+  promotion_score,
+  promotion_lock,  ///< only the other node has current data
+  phase,           ///< the instances are demoted, stopped, started and promoted in this order
+  notification,
 };
 
 /// The enumerator's name. Programs rely on these words, so none is ever renamed.

@@ -70,6 +70,36 @@ void add(QuickDigest& digest, const ResourceState& resource) {
   digest.add(resource.last_node ? resource.last_node->get() : std::uint64_t{0});
 }
 
+void add(QuickDigest& digest, const NodeList& nodes) {
+  digest.add(nodes.size());
+  for (const NodeId node : nodes) digest.add(node.get());
+}
+
+void add_roles(QuickDigest& digest, const ResourceState& resource) {
+  for (const auto& [node, place] : resource.on) {
+    add_enum(digest, place.promotion);
+    digest.add(std::uint64_t{place.may_be_promoted});
+    add_enum(digest, place.departure);
+  }
+  digest.add(resource.last_promoted.value_or(NodeId{}).get());
+  if (!resource.change) return;
+  const RoleStep& step = resource.change->step;
+  add(digest, step.lists.active);
+  add(digest, step.lists.promoted);
+  for (const NodeList& nodes : step.lists.phases) add(digest, nodes);
+  add_enum(digest, step.phase);
+  add_enum(digest, step.stage);
+  add(digest, resource.change->ordered);
+}
+
+/// A stamp identifies its write.
+void add(QuickDigest& digest, const AttributeState& attribute) {
+  digest.add(attribute.newest.key.name);
+  digest.add(attribute.newest.stamp.clock);
+  digest.add(attribute.newest.stamp.writer.get());
+  digest.add(attribute.in_force.value_or(""));
+}
+
 /// What the first release does not have.
 void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
   for (const auto& [node, place] : resource.on) {
@@ -78,6 +108,7 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     digest.add(place.quick_failures);
   }
   digest.add(std::uint64_t{resource.unproven});
+  if (resource.cloned) add_roles(digest, resource);
 }
 
 // `in_corosync` and `why` are for people only; they are left out, as every other display field.
@@ -151,10 +182,32 @@ void ResourceState::forget_failures(NodeId node) {
 
 void ResourceState::forget_boot(NodeId node) {
   forget_failures(node);
+  note_departure(node);
+  if (last_promoted == node) last_promoted.reset();
   ResourceOnNode after;
+  after.departure = on[node].departure;
   after.activity = Activity::stopped;
   after.caused_fencing = on[node].caused_fencing;
   on[node] = std::move(after);
+}
+
+void ResourceState::note_departure(NodeId node) {
+  ResourceOnNode& there = on[node];
+  if (!cloned || (there.activity != Activity::running && there.activity != Activity::failed)) return;
+  there.departure = there.promotion == Promotion::none ? Departure::active : Departure::promoted;
+}
+
+void ResourceState::note_step(NodeId node, const RoleStep& step) {
+  if (!change || change->step != step) change = RoleChange{step, {}};
+  NodeList& ordered = change->ordered;
+  if (!std::ranges::binary_search(ordered, node)) ordered.insert(std::ranges::lower_bound(ordered, node), node);
+}
+
+void ResourceState::end_change(const RoleChangeEnd& end) {
+  change.reset();
+  for (auto& [node, place] : on) {
+    if (std::ranges::count(end.reported, node) > 0) place.departure = Departure::none;
+  }
 }
 
 void ClusterState::set_first_release_rules(bool wanted) {
@@ -165,6 +218,7 @@ void ClusterState::set_first_release_rules(bool wanted) {
     for (auto& [node, place] : resource.on) {
       place.unavailable.reset();
       place.quick_failures = 0;
+      std::erase_if(place.failures, [](const FailureRecord& failure) { return failure.action > Action::monitor; });
     }
   }
 }
@@ -223,6 +277,9 @@ std::uint64_t ClusterState::digest() const {
   if (prepared) add(result, *prepared);
   result.add(std::uint64_t{fork.has_value()});
   if (fork) result.add(*fork);
+  for (const auto& [key, attribute] : attributes) {
+    if (!first_release_rules) add(result, attribute);
+  }
   return result.value();
 }
 

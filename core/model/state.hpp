@@ -12,15 +12,22 @@
 #include <vector>
 
 #include "core/base/digest.hpp"
+#include "core/model/attribute.hpp"
 #include "core/model/config.hpp"
 #include "core/model/ids.hpp"
 #include "core/model/options.hpp"
+#include "core/model/role_change.hpp"
 
 namespace duet {
 
 // ---- operations -----------------------------------------------------------------------------------------------------
 
-enum class Action : std::uint8_t { probe, start, stop, monitor };
+enum class Action : std::uint8_t { probe, start, stop, monitor, promote, demote, notify };
+
+/// It takes something that the other node must not have, so it needs evidence and a fresh order (S1, S12).
+[[nodiscard]] constexpr bool acquires(Action action) {
+  return action == Action::start || action == Action::promote;
+}
 
 enum class OpStatus : std::uint8_t {
   done,       ///< the agent ended by itself; its exit code counts
@@ -70,6 +77,16 @@ struct FailureRecord {
   friend bool operator==(const FailureRecord&, const FailureRecord&) = default;
 };
 
+/// The role of an instance of a promotable clone. The numbers are on the wire.
+enum class Promotion : std::uint8_t {
+  none,
+  promoted,
+  failed,  ///< promoted or possibly promoted, and not healthy: it must be demoted
+};
+
+/// What an instance was when its node went down. The numbers are on the wire.
+enum class Departure : std::uint8_t { none, active, promoted };
+
 struct MayRun {
   BootId boot;
   OpId since;  ///< highest order to start; evidence E1, E2 of an older operation does not count
@@ -91,6 +108,11 @@ struct ResourceOnNode {
   std::optional<OpOutcome> unavailable;
   bool caused_fencing = false;       ///< S23: a failure had the node fenced; survives reboots, until a cleanup
   std::uint32_t quick_failures = 0;  ///< in a row, each within limits::stable_after of a start
+  Promotion promotion = Promotion::none;
+  /// The node's element of the may-be-promoted set; implies `may_run`. A node that may run the resource and has not
+  /// been probed since belongs to that set too.
+  bool may_be_promoted = false;
+  Departure departure = Departure::none;  ///< of a clone, until the other instance has been notified
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
 };
@@ -105,11 +127,19 @@ struct ResourceState {
   /// It has not run since it was created or its parameters were changed, so a failure is probably a mistake in the
   /// configuration, which fencing would not repair.
   bool unproven = false;
+  bool cloned = false;                  ///< as configured: that it runs on one node says nothing about the other
+  std::optional<NodeId> last_promoted;  ///< as `last_node`, for the promoted role
+  std::optional<RoleChange> change;     ///< only of a clone with notifications
 
   /// What failed there bans it no longer, neither from the node nor, with code 6, from the cluster.
   void forget_failures(NodeId node);
   /// The node's boot has ended: nothing runs there, and only `caused_fencing` is remembered.
   void forget_boot(NodeId node);
+  /// Remembers the role of an instance before the state forgets it.
+  void note_departure(NodeId node);
+  /// An order of a role change has been delivered.
+  void note_step(NodeId node, const RoleStep& step);
+  void end_change(const RoleChangeEnd& end);
   friend bool operator==(const ResourceState&, const ResourceState&) = default;
 };
 
@@ -241,6 +271,7 @@ struct ClusterState {
   /// The other node ran the first release at the last join. Both must draw the same conclusions from a result (S16), so
   /// this node follows that release's rules, which lack `unavailable`, `unproven` and `quick_failures`.
   bool first_release_rules = false;
+  AttributeTable attributes;  ///< what agents have written
 
   void set_first_release_rules(bool wanted);
   [[nodiscard]] const ResourceOnNode* find(std::string_view resource, NodeId node) const;

@@ -16,6 +16,12 @@ std::string_view to_string(Action value) {
       return "stop";
     case Action::monitor:
       return "monitor";
+    case Action::promote:
+      return "promote";
+    case Action::demote:
+      return "demote";
+    case Action::notify:
+      return "notify";
   }
   invariant_failed("Action out of range", __FILE__, __LINE__);
 }
@@ -132,6 +138,8 @@ std::string_view to_string(OnFail value) {
       return "standby";
     case OnFail::fence:
       return "fence";
+    case OnFail::demote:
+      return "demote";
   }
   invariant_failed("OnFail out of range", __FILE__, __LINE__);
 }
@@ -154,8 +162,24 @@ std::string_view to_string(OrderAction value) {
       return "start";
     case OrderAction::stop:
       return "stop";
+    case OrderAction::promote:
+      return "promote";
+    case OrderAction::demote:
+      return "demote";
   }
   invariant_failed("OrderAction out of range", __FILE__, __LINE__);
+}
+
+std::string_view to_string(ResourceRole value) {
+  switch (value) {
+    case ResourceRole::started:
+      return "Started";
+    case ResourceRole::promoted:
+      return "Promoted";
+    case ResourceRole::unpromoted:
+      return "Unpromoted";
+  }
+  invariant_failed("ResourceRole out of range", __FILE__, __LINE__);
 }
 
 std::string_view to_string(NoQuorumPolicy value) {

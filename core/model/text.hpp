@@ -15,6 +15,7 @@ namespace duet {
 std::string_view to_string(OnFail);
 std::string_view to_string(OrderKind);  ///< Mandatory, Optional, Serialize
 std::string_view to_string(OrderAction);
+std::string_view to_string(ResourceRole);  ///< Started, Promoted, Unpromoted
 std::string_view to_string(NoQuorumPolicy);
 std::string_view to_string(FenceAction);
 std::string_view to_string(MultipleActive);
@@ -24,12 +25,16 @@ std::string_view to_string(Requires);
 template <class Enum>
 inline constexpr std::array<Enum, 0> enum_values{};
 template <>
-inline constexpr std::array enum_values<OnFail>{OnFail::ignore, OnFail::restart, OnFail::ban,  OnFail::block,
-                                                OnFail::stop,   OnFail::standby, OnFail::fence};
+inline constexpr std::array enum_values<OnFail>{OnFail::ignore, OnFail::restart, OnFail::ban,   OnFail::block,
+                                                OnFail::stop,   OnFail::standby, OnFail::fence, OnFail::demote};
 template <>
 inline constexpr std::array enum_values<OrderKind>{OrderKind::mandatory, OrderKind::optional, OrderKind::serialize};
 template <>
-inline constexpr std::array enum_values<OrderAction>{OrderAction::start, OrderAction::stop};
+inline constexpr std::array enum_values<OrderAction>{OrderAction::start, OrderAction::stop, OrderAction::promote,
+                                                     OrderAction::demote};
+template <>
+inline constexpr std::array enum_values<ResourceRole>{ResourceRole::started, ResourceRole::promoted,
+                                                      ResourceRole::unpromoted};
 template <>
 inline constexpr std::array enum_values<NoQuorumPolicy>{NoQuorumPolicy::stop, NoQuorumPolicy::freeze,
                                                         NoQuorumPolicy::ignore};
@@ -41,7 +46,8 @@ inline constexpr std::array enum_values<MultipleActive>{MultipleActive::stop_sta
 template <>
 inline constexpr std::array enum_values<Requires>{Requires::nothing, Requires::quorum, Requires::fencing};
 template <>
-inline constexpr std::array enum_values<Action>{Action::probe, Action::start, Action::stop, Action::monitor};
+inline constexpr std::array enum_values<Action>{Action::probe,   Action::start,  Action::stop,  Action::monitor,
+                                                Action::promote, Action::demote, Action::notify};
 template <>
 inline constexpr std::array enum_values<OpStatus>{OpStatus::done,          OpStatus::timed_out,     OpStatus::error,
                                                   OpStatus::not_supported, OpStatus::not_installed, OpStatus::cancelled,

@@ -91,6 +91,16 @@ class Graph {
   Edges edges_;
 };
 
+/// A clone and its child are one vertex, and so are its roles: promotion follows the start of the same instance.
+std::string_view without_clone(const ClusterConfig& config, const ObjectId& id) {
+  const Clone* clone = config.clone(id);
+  return clone != nullptr ? clone->child : id;
+}
+
+bool brings_up(OrderAction action) {
+  return action == OrderAction::start || action == OrderAction::promote;
+}
+
 std::string chain(const std::vector<std::string_view>& ids, std::string_view arrow) {
   std::string text;
   for (const std::string_view id : ids) {
@@ -104,12 +114,15 @@ void check_orders(const ClusterConfig& config, Findings& out) {
   Graph graph{config};
   for (const OrderConstraint& order : config.orders) {
     // "Never at the same time" has no direction, and a start that waits for a stop cannot be followed as a chain.
-    if (order.kind == OrderKind::serialize || order.first_action != order.then_action) continue;
+    if (order.kind == OrderKind::serialize || brings_up(order.first_action) != brings_up(order.then_action)) continue;
     if (order.first == order.then) continue;
-    if (order.first_action == OrderAction::start) {
-      graph.add(order.first, order.then);
-    } else {
-      graph.add(order.then, order.first);
+    const std::string_view first = without_clone(config, order.first);
+    const std::string_view then = without_clone(config, order.then);
+    if (brings_up(order.first_action)) {
+      graph.add(first, then);
+    } else if (order.symmetrical || order.first_action == order.then_action) {
+      // One-way orders in both directions are usual with roles: promote, then start; demote, then stop.
+      graph.add(then, first);
     }
   }
   const auto cycle = graph.cycle();
@@ -125,17 +138,19 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
   Graph units;  // a group is placed as a whole
   const auto unit = [&](const ObjectId& id) {
     const Group* group = config.group_of(id);
-    return std::string_view{group != nullptr ? group->id : id};
+    return group != nullptr ? std::string_view{group->id} : without_clone(config, id);
   };
   std::map<std::pair<std::string_view, std::string_view>, const ColocationConstraint*> pairs;
   for (const ColocationConstraint& item : config.colocations) {
     if (item.resource == item.with) continue;
-    graph.add(item.with, item.resource);
+    graph.add(without_clone(config, item.with), without_clone(config, item.resource));
     if (unit(item.with) != unit(item.resource)) units.add(unit(item.with), unit(item.resource));
     const auto [known, fresh] =
         pairs.emplace(std::pair{std::string_view{item.resource}, std::string_view{item.with}}, &item);
-    const bool clash = !fresh && ((known->second->score.is_infinity() && item.score.is_minus_infinity()) ||
-                                  (known->second->score.is_minus_infinity() && item.score.is_infinity()));
+    const bool same_roles = known->second->role == item.role && known->second->with_role == item.with_role;
+    const bool clash = !fresh && same_roles &&
+                       ((known->second->score.is_infinity() && item.score.is_minus_infinity()) ||
+                        (known->second->score.is_minus_infinity() && item.score.is_infinity()));
     if (clash) {
       error(out, item.id,
             fmt::format("{} and {} contradict each other: {} is both colocated and anti-colocated with {}",

@@ -49,6 +49,7 @@ class ObjectCheck {
       resources_.insert(primitive.id);
     }
     for (const Group& group : config.groups) resources_.insert(group.id);
+    for (const Clone& clone : config.clones) resources_.insert(clone.id);
     for (const FenceDevice& device : config.devices) devices_.insert(device.id);
   }
 
@@ -101,12 +102,15 @@ class ObjectCheck {
   void ids() {
     for (const Primitive& item : config_.primitives) id("resource", item.id);
     for (const Group& item : config_.groups) id("group", item.id);
+    for (const Clone& item : config_.clones) id("clone", item.id);
     for (const FenceDevice& item : config_.devices) id("fence device", item.id);
     for (const auto& item : config_.locations) id("location constraint", item.id, true);
+    for (const auto& item : config_.rules) id("location constraint", item.id, true);
     for (const auto& item : config_.colocations) id("colocation constraint", item.id, true);
     for (const auto& item : config_.orders) id("order constraint", item.id, true);
     at_most("resources", config_.primitives.size() + config_.devices.size(), limits::resources);
     at_most("location constraints", config_.locations.size(), limits::constraints);
+    at_most("location rules", config_.rules.size(), limits::constraints);
     at_most("colocation constraints", config_.colocations.size(), limits::constraints);
     at_most("order constraints", config_.orders.size(), limits::constraints);
   }
@@ -154,6 +158,7 @@ class ObjectCheck {
         error(out_, item.id, fmt::format("constraint {} names node {}: no such node", item.id, item.node.get()));
       }
     }
+    for (const LocationRule& item : config_.rules) resource(item.id, item.resource);
     for (const ColocationConstraint& item : config_.colocations) {
       resource(item.id, item.resource);
       resource(item.id, item.with);

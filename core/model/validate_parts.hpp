@@ -24,6 +24,8 @@ void check_objects(const ClusterConfig& config, Findings& out);
 [[nodiscard]] bool is_valid_id(std::string_view id);
 // validate_values.cpp: properties, meta attributes, parameters, operations, devices.
 void check_values(const ClusterConfig& config, Findings& out);
+// validate_clones.cpp: clones, roles, location rules.
+void check_clones(const ClusterConfig& config, Findings& out);
 // alerts.cpp: alerts and their recipients.
 void check_alerts(const ClusterConfig& config, Findings& out);
 // validate_graph.cpp: cycles of orders and colocations, constraints that contradict each other.

@@ -102,6 +102,7 @@ void check_meta(std::string_view subject, const Attributes& meta, Findings& out)
   for (const auto& [name, value] : meta) {
     const AttributeInfo* option = find_option(known_meta_attributes(), name);
     if (option == nullptr) {
+      if (find_option(known_clone_attributes(), name) != nullptr) continue;  // check_clones()
       const std::string fix = did_you_mean(name, names(known_meta_attributes()));
       // An administrator's own attribute is his business; only what looks like a slip is told.
       if (!fix.empty()) warning(out, subject, fmt::format("{}: no meta attribute {}", subject, shown(name)), fix);
@@ -141,6 +142,7 @@ void check_requires(const ClusterConfig& config, Findings& out) {
   check("resource defaults", config.resource_defaults);
   for (const Primitive& primitive : config.primitives) check(primitive.id, primitive.meta);
   for (const Group& group : config.groups) check(group.id, group.meta);
+  for (const Clone& clone : config.clones) check(clone.id, clone.meta);
 }
 
 void check_operation_defaults(const Attributes& defaults, Findings& out) {
@@ -279,6 +281,7 @@ void check_values(const ClusterConfig& config, Findings& out) {
     check_operations(primitive.id, primitive.operations, out);
   }
   for (const Group& group : config.groups) check_meta(group.id, group.meta, out);
+  for (const Clone& clone : config.clones) check_meta(clone.id, clone.meta, out);
   for (const FenceDevice& device : config.devices) check_device(config, device, out);
 }
 

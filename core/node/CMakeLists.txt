@@ -8,5 +8,5 @@ duet_library(node LAYER 6
           notices.cpp operation_result.cpp operations.cpp orders.cpp overdue_peer.cpp overrides.cpp planner.cpp
           request_table.cpp requests.cpp retries.cpp self_fence.cpp snapshots.cpp solo_watch.cpp step_context.cpp
           story.cpp stream.cpp timeline.cpp transport_guard.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
-          unfencing.cpp writes.cpp
+          unfencing.cpp writes.cpp attributes.cpp dampening.cpp
   DEPENDS admin policy fencing executor replica codec message model trace xvm base)

@@ -53,6 +53,7 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.now_unix_ms = wall.unix_ms;
   view.committed = services.config.entry();
   view.state = services.state;
+  parts.config.attributes.add_unpublished(view.state);
   view.effective = services.config.effective();
   view.overrides = services.config.overrides();
   if (auto progress = services.fencer.progress(now); progress) view.fencing.push_back(std::move(*progress));

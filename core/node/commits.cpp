@@ -8,6 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/clone.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
@@ -35,7 +36,7 @@ void ConfigReplicator::load(const StoreImage& stored) {
 
 std::optional<Error> ConfigReplicator::running_obstacle(const ClusterConfig& after) const {
   const std::vector<ObjectId> running = running_without(config_.committed(), state_, after);
-  if (running.empty()) return std::nullopt;
+  if (running.empty()) return clone_obstacle(config_.committed(), state_, after);
   const ObjectId& id = running.front();
   for (const auto& [node, on] : state_.resources.at(id).on) {
     if (!prevents_deletion(state_.resources.at(id), on)) continue;
@@ -217,6 +218,10 @@ void ConfigReplicator::note_changed_resources(const ClusterConfig& before) {
     if (changed) forget_changed(resource->second);
     // Another service has the old name, and nobody has looked whether it runs (S10).
     if (was->agent != primitive.agent) {
+      for (auto& [node, place] : resource->second.on) place.probed = false;
+    }
+    // It may have been promoted all along.
+    if (is_promotable(config_.committed(), primitive.id) && !is_promotable(before, primitive.id)) {
       for (auto& [node, place] : resource->second.on) place.probed = false;
     }
     // A failure is reported only once, and one that was ignored may require a recovery from now on.

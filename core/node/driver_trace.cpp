@@ -6,6 +6,7 @@
 
 #include "core/base/concat.hpp"
 #include "core/message/run_event.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
@@ -73,13 +74,12 @@ std::string banned_text(const ClusterConfig& config) {
   const bool opt_in = !cluster_options(config).symmetric_cluster;
   std::string text;
   for (const Primitive& primitive : config.primitives) {
-    const Group* group = config.group_of(primitive.id);
     for (const Node& node : config.nodes) {
       bool named = false;
       bool banned = false;
       for (const LocationConstraint& one : config.locations) {
-        const bool mine = one.resource == primitive.id || (group != nullptr && one.resource == group->id);
-        if (!mine || one.node != node.id) continue;
+        const bool mine = std::ranges::count(primitives_of(config, one.resource), primitive.id) > 0;
+        if (!mine || one.node != node.id || one.role != ResourceRole::started) continue;
         named = true;
         banned = banned || one.score.is_minus_infinity();
       }
@@ -102,6 +102,29 @@ std::string devices_text(const ClusterConfig& config) {
   return text;
 }
 
+/// The cloned primitives, and "first>then;" for what must start after a promotion. Empty without clones.
+TraceText clones_text(const ClusterConfig& config) {
+  TraceText text;
+  for (const Clone& clone : config.clones) {
+    for (const ObjectId& id : primitives_of(config, clone.id)) {
+      const CloneOptions options = clone_options(config, clone);
+      text["clones"] += id + ",";
+      if (options.promotable && options.promoted_max == 1) text["promoted_once"] += id + ",";
+    }
+  }
+  for (const OrderConstraint& order : config.orders) {
+    const bool binds = order.kind == OrderKind::mandatory && order.symmetrical &&
+                       order.first_action == OrderAction::promote && order.then_action == OrderAction::start;
+    if (!binds || config.clone_around(order.then) != nullptr) continue;
+    for (const ObjectId& first : primitives_of(config, order.first)) {
+      for (const ObjectId& then : primitives_of(config, order.then)) {
+        text["after_promotion"] += fmt::format("{}>{};", first, then);
+      }
+    }
+  }
+  return text;
+}
+
 /// What a begin is judged by: groups, orders, bans, fence devices.
 TraceText rules_text(const ClusterConfig& config) {
   std::string groups;
@@ -113,7 +136,7 @@ TraceText rules_text(const ClusterConfig& config) {
   for (const OrderConstraint& order : config.orders) {
     const bool plain = order.kind == OrderKind::mandatory && order.symmetrical &&
                        order.first_action == OrderAction::start && order.then_action == OrderAction::start;
-    if (!plain) continue;
+    if (!plain || config.clone_around(order.first) != nullptr) continue;
     for (const ObjectId& first : primitives_of(config, order.first)) {
       for (const ObjectId& then : primitives_of(config, order.then)) orders += fmt::format("{}>{};", first, then);
     }
@@ -121,13 +144,15 @@ TraceText rules_text(const ClusterConfig& config) {
   std::string nodes;
   for (const Node& node : config.nodes) nodes += fmt::format("{},", node.id.get());
   const ClusterOptions options = cluster_options(config);
-  return {{"groups", groups},
-          {"orders", orders},
-          {"banned", banned_text(config)},
-          {"nodes", nodes},
-          {"devices", devices_text(config)},
-          {"no_quorum", options.no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
-          {"stonith", options.stonith_enabled ? "yes" : "no"}};
+  TraceText text{{"groups", groups},
+                 {"orders", orders},
+                 {"banned", banned_text(config)},
+                 {"nodes", nodes},
+                 {"devices", devices_text(config)},
+                 {"no_quorum", options.no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
+                 {"stonith", options.stonith_enabled ? "yes" : "no"}};
+  text.merge(clones_text(config));
+  return text;
 }
 
 TraceEvent view_event(const ViewChanged& view) {
@@ -308,8 +333,9 @@ TraceEvent config_event(const ConfigEntry& entry) {
   std::string together;
   std::string apart;
   for (const ColocationConstraint& one : config.colocations) {
-    if (one.score.is_infinity()) together += each_pair(one);
-    if (one.score.is_minus_infinity()) apart += each_pair(one);
+    if (one.score.is_infinity() && one.role == ResourceRole::started) together += each_pair(one);
+    if (one.score.is_minus_infinity() && one.role == ResourceRole::started && one.with_role == ResourceRole::started)
+      apart += each_pair(one);
   }
   std::string unmanaged;
   std::string fences;

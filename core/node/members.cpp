@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/mutant.hpp"
+#include "core/model/clone.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -144,6 +145,18 @@ void MembershipChanges::block(NodeId sender, const std::string& why) {
              fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
                          "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
                          name_of(sender), why)});
+}
+
+bool MembershipChanges::refuses_version(NodeId sender, const Hello& hello) {
+  if (sender == self() || hello.minor >= 2 || !channel_.awaits_hellos()) return false;
+  std::string_view feature = feature_beyond_first_release(config_.committed());
+  if (feature.empty() && state_.prepared) feature = feature_beyond_first_release(state_.prepared->entry.config);
+  if (feature.empty()) return false;
+  channel_.send(JoinRefused{sender, fmt::format("its version, which has no {}", feature), true});
+  part_from(sender, {self(), fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of "
+                                         "duet; upgrade it",
+                                         name_of(sender), feature)});
+  return true;
 }
 
 void MembershipChanges::blocked_by(NodeId sender, const std::string& why) {

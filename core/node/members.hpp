@@ -30,6 +30,8 @@ class MembershipChanges : public Component {
 
   /// This node cannot read the peer's messages.
   void block(NodeId sender, const std::string& why);
+  /// Parts from a peer that would take a clone for an ordinary resource, or ignore a rule.
+  [[nodiscard]] bool refuses_version(NodeId sender, const Hello& hello);
   /// The peer cannot read this node's messages.
   void blocked_by(NodeId sender, const std::string& why);
 

@@ -17,7 +17,9 @@ void MonitorScheduler::poll() {
   std::vector<WantedMonitor> wanted;
   for (const MonitorDue& monitor : monitors) {
     const Primitive& primitive = *config_.effective().primitive(monitor.resource);
-    RunAgent job = job_for(primitive, step_.identity().name, Action::monitor, monitor.interval, monitor.timeout);
+    RunAgent job = job_for(config_.effective(), primitive, step_.identity(), Action::monitor, monitor.interval);
+    const auto role = monitor.extra.find("role");
+    if (role != monitor.extra.end() && state_.resources[primitive.id].cloned) job.meta["role"] = role->second;
     job.check_level = monitor.check_level;
     wanted.push_back({std::move(job), monitor.start_delay});
   }

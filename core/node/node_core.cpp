@@ -42,6 +42,7 @@ class NodeCore::Impl : public node::Parts {
  private:
   void handle(const Event& event);
   void apply(const StreamMessage& message);
+  void ask(const AdminAsked& asked);
   void executor_connected(const ExecWelcome& welcome);
   void learn_boot(const ExecWelcome& welcome);
   void executor_replied(const ExecReply& reply);
@@ -62,6 +63,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
     config.failed_stops.load(stored);
   }
   config.commits.load(stored);
+  config.attributes.load(stored);
 }
 
 std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Event& event) {
@@ -99,11 +101,18 @@ void NodeCore::Impl::handle(const Event& event) {
                      if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
                      fencing.power.noticed(host.notice);
                    },
-                   [&](const AdminAsked& asked) { handler.ask(asked.client, asked.request); },
+                   [&](const AdminAsked& asked) { ask(asked); },
                    [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
                    [&](const StopWanted&) { members.shutdown.begin(); },  //
                    [&](const TimePassed&) {}},
              event);
+}
+
+void NodeCore::Impl::ask(const AdminAsked& asked) {
+  const auto* action = std::get_if<ClusterAction>(&asked.request.body);
+  const auto* write = action == nullptr ? nullptr : std::get_if<WriteAttribute>(action);
+  const bool is_write = write != nullptr && !asked.request.dry_run && services.step.knows_boot();
+  is_write ? config.attributes.ask(asked.client, *write) : handler.ask(asked.client, asked.request);
 }
 
 void NodeCore::Impl::apply(const StreamMessage& message) {
@@ -112,7 +121,9 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                      if (sender != services.step.identity().id) base.turns.peer_ticked();
                      base.heartbeat.apply(sender, tick);
                    },
-                   [&](const Hello& hello) { members.join.apply(message, hello); },
+                   [&](const Hello& hello) {
+                     if (!members.changes.refuses_version(sender, hello)) members.join.apply(message, hello);
+                   },
                    [&](const SnapshotChunk& chunk) {
                      for (const StreamMessage& held : members.snapshots.apply(chunk)) receiver.deliver(held);
                    },
@@ -131,6 +142,10 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                      if (resources.orders.apply(message, order)) resources.operations.run(order);
                    },
                    [&](const OpResult& result) { resources.operations.apply(sender, result); },
+                   [&](const RoleChangeEnd& end) { resources.orders.apply(sender, end); },
+                   [&](const AttributeWrite& write) { config.attributes.apply(write); },
+                   [&](const AttributeStored& stored) { config.attributes.apply(sender, stored); },
+                   [&](const AttributeSettled& settled) { config.dampening.apply(settled); },
                    [&](const FailureExpired& expired) { resources.expiry.apply(expired); },
                    [&](const Propose& proposal) {
                      const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
@@ -198,8 +213,9 @@ void NodeCore::Impl::poll() {
   // 2. Who is a member, and which configuration applies. This changes the policy's input, so it precedes the plan.
   members.changes.poll();
   fencing.evidence.poll_slow_disk();
-  base.transport.poll();  // after the evidence, which lifts a finding
-  base.fork.poll();       // before the join, so that no disk has a join and still a fork
+  base.transport.poll();     // after the evidence, which lifts a finding
+  base.fork.poll();          // before the join, so that no disk has a join and still a fork
+  config.attributes.poll();  // before the join report, so that no promotion precedes the merge
   members.reporter.poll(members.fence_controller.agent_may_still_strike());
   config.commits.poll();
   config.overrides.poll();
@@ -211,6 +227,7 @@ void NodeCore::Impl::poll() {
   fencing.causes.poll();
   config.lifetimes.poll();
   config.rollback.poll();
+  config.dampening.poll();
   // 5. Fencing, before anything else that would use a device or the evidence record.
   poll_fencing();
   fencing.trials.poll();

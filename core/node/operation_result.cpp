@@ -7,6 +7,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/replica/membership.hpp"
@@ -57,11 +58,22 @@ void settle_unfinished_start(ResourceOnNode& on, const OpResult& result) {
   }
 }
 
+/// A step of a role change that was never begun is ordered again. After a promote or demote whose effect is unknown,
+/// only a probe can tell the role.
+void settle_role_change(ResourceState& resource, NodeId node, const OpResult& result) {
+  const bool voided = result.outcome.status == OpStatus::voided;
+  if (voided && resource.change && result.action != Action::probe) std::erase(resource.change->ordered, node);
+  const bool cancelled = result.outcome.status == OpStatus::cancelled;
+  if ((result.action == Action::promote && (voided || cancelled)) || (result.action == Action::demote && cancelled)) {
+    resource.on[node].probed = false;
+  }
+}
+
 void count_quick_failure(Applied& at) {
   const std::int32_t counts = at.effects.meaning.counts;
   at.effects.restarts = counts > 0 && counts < Score::infinite && !at.state.first_release_rules;
   if (!at.effects.restarts) return;
-  const bool quick = at.result.action == Action::start || at.result.soon_after_start;
+  const bool quick = acquires(at.result.action) || at.result.soon_after_start;
   at.on.quick_failures = quick ? std::min<std::uint32_t>(at.on.quick_failures + 1, Score::infinite) : 0;
 }
 
@@ -75,7 +87,9 @@ void probe_dependants_again(const Applied& at) {
   const Group* group = at.config.group_of(started);
   if (group != nullptr) std::for_each(std::ranges::find(group->members, started), group->members.end(), probe_again);
   for (const OrderConstraint& order : at.config.orders) {
-    const bool first = order.first == started || (group != nullptr && order.first == group->id);
+    const Clone* clone = at.config.clone(order.first);
+    const ObjectId& named = clone != nullptr ? clone->child : order.first;
+    const bool first = named == started || (group != nullptr && named == group->id);
     if (first) std::ranges::for_each(primitives_of(at.config, order.then), probe_again);
   }
 }
@@ -105,11 +119,9 @@ void accept_proof_of_stop(Applied& at) {
 }
 
 void after_start(Applied& at) {
-  if (at.found(Activity::running)) {
-    probe_dependants_again(at);
-  } else if (at.effects.meaning.failure) {
+  if (at.found(Activity::running)) probe_dependants_again(at);
+  if (at.effects.meaning.failure && (!at.found(Activity::running) || at.on.promotion == Promotion::failed))
     give_up_move(at);
-  }
 }
 
 void after_stop(Applied& at) {
@@ -131,6 +143,16 @@ void after_probe(Applied& at) {
   }
 }
 
+/// Agents may raise the score of the new promoted instance only in its first monitor. Until then the role would move
+/// back.
+bool has_arrived(const Applied& at) {
+  if (!is_promotable(at.config, at.result.resource)) return true;
+  const auto is_monitored = [&](const MonitorDue& monitor) { return monitor.resource == at.result.resource; };
+  return at.on.promotion == Promotion::promoted &&
+         (at.result.action == Action::monitor ||
+          std::ranges::none_of(wanted_monitors(at.config, at.state, at.node), is_monitored));
+}
+
 void after_any_action(Applied& at) {
   // It is down, but nothing proves that: it died while unmanaged, or its agent is missing. No stop follows, so a probe
   // must tell, or it could run nowhere else.
@@ -140,7 +162,7 @@ void after_any_action(Applied& at) {
   }
   if (!at.found(Activity::running)) return;
   if (at.outcome.other_parameters) at.on.needs_stop = true;
-  if (at.resource.preferred == at.node) at.resource.preferred.reset();
+  if (at.resource.preferred == at.node && has_arrived(at)) at.resource.preferred.reset();
 }
 
 }  // namespace
@@ -158,12 +180,14 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome,
                                          circumstances_of(state, config, found->second, node));
   if (result.action == Action::start) settle_unfinished_start(on, result);
+  if (result.id.valid()) settle_role_change(found->second, node, result);
   if (!meaning.applies) return std::nullopt;
   apply_effect(found->second, node, result.action, result.interval, outcome, meaning);
   Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
   count_quick_failure(at);
   switch (result.action) {
     case Action::start:
+    case Action::promote:
       after_start(at);
       break;
     case Action::stop:
@@ -173,6 +197,8 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
       after_probe(at);
       break;
     case Action::monitor:
+    case Action::demote:
+    case Action::notify:
       break;
   }
   after_any_action(at);

@@ -5,34 +5,35 @@
 #include <fmt/core.h>
 
 #include "core/base/limits.hpp"
+#include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
+#include "core/model/outcome_text.hpp"
 #include "core/node/operation_result.hpp"
 
 namespace duet::node {
 
-RunAgent job_for(const Primitive& primitive, const std::string& node, Action action, Duration interval,
-                 Duration timeout) {
+RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const NodeIdentity& node, Action action,
+                 Duration interval, const RoleStep* step) {
   RunAgent job;
   job.resource = primitive.id;
   job.agent = primitive.agent;
   job.action = action;
   job.interval = interval;
   job.parameters = primitive.parameters;
-  job.meta = primitive.meta;
-  job.node_name = node;
-  job.timeout = timeout;
+  job.meta = agent_meta(config, primitive, node.id, step);
+  job.node_name = node.name;
+  job.timeout = operation_timeout(config, primitive.operations, agent_action(action), interval);
   return job;
 }
 
 void OperationRunner::run(const Order& order) {
   const Primitive* primitive = config_.effective().primitive(order.resource);
   if (order.node != self() || primitive == nullptr) return;
-  const Duration timeout =
-      operation_timeout(config_.effective(), primitive->operations,
-                        order.action == Action::probe ? "monitor" : to_string(order.action), Duration{0});
-  RunAgent job = job_for(*primitive, step_.identity().name, order.action, Duration{0}, timeout);
-  const bool start = order.action == Action::start;
+  RunAgent job = job_for(config_.effective(), *primitive, step_.identity(), order.action, Duration{0},
+                         order.step ? &*order.step : nullptr);
+  const bool start = acquires(order.action);
   if (start) job.not_after = now() + limits::order_fresh;
   executor_.accept(order, std::move(job), now());
   if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending())) {
@@ -48,7 +49,7 @@ bool OperationRunner::is_overridden(const Primitive& primitive, Action action) c
   if (config_.overrides().empty() || action == Action::probe) return false;
   const ClusterConfig& config = config_.effective();
   if (is_left_alone(config, config_.options(), primitive.id, self())) return true;
-  return action == Action::start &&
+  return acquires(action) &&
          (resource_options(config, config_.options(), primitive, config.group_of(primitive.id)).stopped ||
           node_options(*config.node(self())).standby);
 }
@@ -57,7 +58,7 @@ void OperationRunner::apply(NodeId sender, const OpResult& result) {
   const bool own = sender == self();
   if (const auto effects = apply_result(state_, config_.committed(), sender, result)) {
     events_.outcome(sender, result, effects->meaning);
-    if (own && result.action == Action::start) retries_.start_ended(result.resource);
+    if (own && acquires(result.action)) retries_.start_ended(result.resource);
     if (effects->restarts) retries_.restart_is_due(result.resource, sender);
     if (own && effects->stop_failed) failed_stops_.set(result.resource, *effects->stop_failed);
     if (effects->meaning.failure || effects->meaning.unavailable) {
@@ -66,6 +67,11 @@ void OperationRunner::apply(NodeId sender, const OpResult& result) {
                 fmt::format("{} {} on {}: {} ({}) {}", result.resource, to_string(result.action), name_of(sender),
                             to_string(outcome.status), outcome.exit_code, outcome.reason));
     }
+  }
+  if (result.action == Action::notify && result.outcome.status != OpStatus::voided && !exited_with(result.outcome, 0)) {
+    step_.log(Level::warning,
+              fmt::format("{} notify on {} failed, which is ignored: {} ({}) {}", result.resource, name_of(sender),
+                          to_string(result.outcome.status), result.outcome.exit_code, result.outcome.reason));
   }
   // With a corrupt store the resource is unknown, but its stop has failed all the same (S2).
   if (own && !config_.is_usable() && is_failed_stop(result.action, result.outcome)) {
@@ -109,7 +115,7 @@ void OperationRunner::trace(const ExecutorNote& note) {
   const auto other = config_.peer();
   const bool in_place = (!other || state_.nodes[*other].membership == Membership::absent) && !state_.solo;
   text["mode"] = channel_.is_solo() ? "solo" : in_place ? "inplace" : "normal";
-  if (note.job.action == Action::start) text["evidence"] = evidence_ids();
+  if (acquires(note.job.action)) text["evidence"] = evidence_ids();
   step_.trace(TraceKind::op_begin, std::move(text));
 }
 

@@ -8,9 +8,9 @@
 
 namespace duet::node {
 
-/// What duet-execd needs to run an action of the resource on the node with that name.
-[[nodiscard]] RunAgent job_for(const Primitive& primitive, const std::string& node, Action action, Duration interval,
-                               Duration timeout);
+/// What duet-execd needs to run an action of the resource on this node. `step` is null outside a role change.
+[[nodiscard]] RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const NodeIdentity& node,
+                               Action action, Duration interval, const RoleStep* step = nullptr);
 
 class OperationRunner : public Component {
  public:

@@ -17,10 +17,14 @@ void OrderDispatcher::poll() {
   for (const PlannedOp& op : planner_.plan().operations) {
     if (may_give(op)) give(op);
   }
+  for (const RoleChangeEnd& end : planner_.plan().ended_changes) {
+    ++sequence_;
+    if (channel_.send(end)) undelivered_.insert({end.resource, NodeId{}});
+  }
 }
 
 bool OrderDispatcher::may_give(const PlannedOp& op) {
-  const bool start = op.action == Action::start;
+  const bool start = acquires(op.action);
   const bool out_of_turn = (mutant::active("M27") && op.action == Action::stop) ||
                            (mutant::active("M18") && start && !op.ready && op.waits_for.front().reason == Reason::stop);
   if (!op.ready && !out_of_turn) return false;
@@ -31,7 +35,8 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
 
 void OrderDispatcher::give(const PlannedOp& op) {
   const OpId id{state_.stream_epoch, ++sequence_, self()};
-  if (!channel_.send(Order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text})) return;
+  if (!channel_.send(Order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step}))
+    return;
   undelivered_.insert({op.resource, op.node});
   step_.trace(TraceKind::decision,
               {{"rule", std::string{to_string(op.why.reason)}},
@@ -56,17 +61,25 @@ bool OrderDispatcher::apply(const StreamMessage& message, const Order& order) {
   }
   ResourceOnNode& on = found->second.on[order.node];
   if (on.pending) return false;  // one operation at a time (S9)
+  if (const char* obstacle = acquires(order.action) ? obstacle_to_start(order) : nullptr) {
+    filter_.reject(message, obstacle);
+    return false;
+  }
+  if (order.step) found->second.note_step(order.node, *order.step);
+  if (order.action == Action::promote) on.may_be_promoted = true;
   if (order.action == Action::start) {
-    if (const char* obstacle = obstacle_to_start(order)) {
-      filter_.reject(message, obstacle);
-      return false;
-    }
     on.needs_stop = false;  // from here on it refers to what this start makes
     on.may_run = MayRun{state_.nodes[order.node].incarnation.boot, order.id};
   }
   on.pending = PendingOp{order.id, order.action, order.why};
-  events_.ordered(order);
+  if (order.action != Action::notify) events_.ordered(order);
   return true;
+}
+
+void OrderDispatcher::apply(NodeId sender, const RoleChangeEnd& end) {
+  if (sender == self()) undelivered_.erase({end.resource, NodeId{}});
+  const auto found = state_.resources.find(end.resource);
+  if (found != state_.resources.end() && acting_coordinator(state_) == sender) found->second.end_change(end);
 }
 
 void OrderDispatcher::on_new_epoch() {

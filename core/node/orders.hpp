@@ -24,6 +24,7 @@ class OrderDispatcher : public Component {
   void poll();
   /// True: the operation is pending now.
   [[nodiscard]] bool apply(const StreamMessage& message, const Order& order);
+  void apply(NodeId sender, const RoleChangeEnd& end);
 
   void on_new_epoch() override;
   void add_use(ResourceUse& use) const override { use.orders += undelivered_.size(); }
@@ -40,7 +41,7 @@ class OrderDispatcher : public Component {
   const Heartbeat& heartbeat_;
   RetryTimers& retries_;
   std::uint32_t sequence_ = 0;                         ///< of the last order in the current epoch
-  std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< orders of the current epoch
+  std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< of the current epoch; no node: a RoleChangeEnd
 };
 
 }  // namespace duet::node

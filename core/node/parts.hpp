@@ -2,6 +2,8 @@
 // All components of a node, in the order of their construction. Each uses only those above it.
 #pragma once
 
+#include "core/node/attributes.hpp"
+#include "core/node/dampening.hpp"
 #include "core/node/failure_expiry.hpp"
 #include "core/node/fencing.hpp"
 #include "core/node/lifetimes.hpp"
@@ -28,7 +30,7 @@ struct BaseParts {
   ForkRecord fork{services};
 };
 
-/// The configuration and its changes.
+/// The configuration and its changes, and the attributes that agents write.
 struct ConfigParts {
   Services& services;
   LocalResources resources{services};
@@ -38,6 +40,8 @@ struct ConfigParts {
   ConfigReplicator commits{services, requests, overrides, failed_stops};
   ConstraintLifetimes lifetimes{services, requests};
   TrialRollback rollback{services, requests};
+  AttributeStore attributes{services};
+  Dampening dampening{services};
 };
 
 /// Evidence and fence devices.

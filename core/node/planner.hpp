@@ -21,7 +21,9 @@ class Planner : public Component {
 
   /// Computed on first use, because only the coordinator needs it, between two rounds of orders.
   [[nodiscard]] const Plan& plan();
-  [[nodiscard]] bool is_known_to_be_idle() const { return plan_ && plan_->operations.empty(); }
+  [[nodiscard]] bool is_known_to_be_idle() const {
+    return plan_ && plan_->operations.empty() && plan_->ended_changes.empty();
+  }
   [[nodiscard]] const FenceDemand* demand_against(NodeId node) const;
   /// The peer's order to fence this node may be in the device, even if the failure has been cleaned up since.
   [[nodiscard]] bool is_targeted() const;

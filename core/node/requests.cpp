@@ -9,6 +9,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 
@@ -33,11 +34,22 @@ std::optional<Error> too_new_for_first_release(const ClusterConfig& config, cons
     return Error{Errc::refused, "the other node cannot handle alerts", "it runs an older version of duet",
                  "upgrade the other node first"};
   }
+  const auto of_roles = [](const ConfigEdit& edit) {
+    return std::holds_alternative<CreateClone>(edit) || std::holds_alternative<AddLocationRule>(edit);
+  };
+  if (std::ranges::any_of(edits, of_roles)) {
+    return Error{Errc::refused, "the other node cannot handle clones or location rules",
+                 "it runs an older version of duet", "upgrade the other node first"};
+  }
   if (config.properties.contains("power-state-check")) {
     return Error{Errc::refused, "the other node does not know the property power-state-check",
                  "it runs an older version of duet", "upgrade the other node first"};
   }
   for (const Primitive& primitive : config.primitives) {
+    if (std::ranges::count(primitive.operations, OnFail::demote, &Operation::on_fail) > 0) {
+      return Error{Errc::refused, "the other node does not know on-fail=demote", "it runs an older version of duet",
+                   "upgrade the other node first"};
+    }
     if (primitive.agent.type.find_first_of("\\:") == std::string::npos) continue;
     return Error{Errc::refused, fmt::format("the other node cannot handle the unit name of {}", primitive.id),
                  "its version of duet accepts no backslash or colon there", "upgrade the other node first"};
@@ -184,7 +196,8 @@ std::optional<Error> RequestHandler::move(const MoveResource& request) {
   for (const ObjectId& id : members) {
     // A preference for the node where it already runs would move it back after a failover.
     const ResourceOnNode* on = state_.find(id, request.target);
-    const bool there = on != nullptr && on->activity == Activity::running;
+    const bool there = on != nullptr && on->activity == Activity::running &&
+                       (on->promotion == Promotion::promoted || !is_promotable(config, id));
     // One for a member that alone is disabled would move its group again when it is enabled.
     const bool idle = is_disabled(id) && !std::ranges::all_of(members, is_disabled);
     state_.resources[id].preferred = there || idle ? std::nullopt : std::optional{request.target};

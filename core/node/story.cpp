@@ -12,6 +12,8 @@ constexpr Duration hint_counts = 1min;
 EventAction event_action(Action action) {
   if (action == Action::start) return EventAction::start;
   if (action == Action::stop) return EventAction::stop;
+  if (action == Action::promote) return EventAction::promote;
+  if (action == Action::demote) return EventAction::demote;
   return action == Action::probe ? EventAction::probe : EventAction::monitor;
 }
 

@@ -14,6 +14,7 @@ namespace duet::policy {
 namespace {
 
 void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
+  if (facts.picture.resources[i].is_role) return;  // the probe of the instance finds it
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const NodeInfo& node = facts.picture.nodes[n];
     const Copy& copy = facts.at(i, n);
@@ -63,12 +64,15 @@ std::vector<PlannedOp> operations_of(const Picture& picture, ActionGraph graph) 
     if (vertex.edges.size() > 1) {
       std::ranges::stable_sort(vertex.edges, {}, [&](const Edge& edge) { return display_rank(action, edge.kind); });
     }
-    operations.push_back({picture.resources[vertex.step.resource].id(),
+    const Resource& resource = picture.resources[vertex.step.resource];
+    const Action of_role = action == Action::start ? Action::promote : Action::demote;
+    operations.push_back({resource.id(),
                           picture.nodes[vertex.node].id,
-                          action,
+                          resource.is_role ? of_role : action,
                           vertex.edges.empty(),
                           std::move(vertex.why),
-                          {}});
+                          {},
+                          std::move(vertex.role_step)});
     for (Edge& edge : vertex.edges) operations.back().waits_for.push_back(std::move(edge.why));
   }
   return operations;

@@ -27,6 +27,7 @@ enum class EdgeKind : std::uint8_t {
   colocation,
   all_copies,  ///< copies that are active twice stop together
   serialize,
+  phase,  ///< of a clone; added by phases.cpp
 };
 
 struct Edge {
@@ -42,6 +43,8 @@ struct Vertex {
   /// Another operation of the resource is in progress there (S9). The vertex is not part of the plan.
   bool deferred = false;
   std::vector<Edge> edges = {};
+  bool held_up = false;                    ///< ActionProgress::held_up
+  std::optional<RoleStep> role_step = {};  ///< of a clone with notifications, if its turn has come
 };
 
 /// Probes in configuration order, then stops (what starts last stops first), then starts.

@@ -39,6 +39,7 @@ enum class Claim : std::uint8_t {
   unreachable,  ///< the same on a node that cannot be probed
   unprobed,     ///< it may have run while that node was alone
   unreported,
+  to_be_fenced,  ///< of an instance for another node: shared storage must not be used until then
 };
 
 /// Why the resource cannot start on this very node, in the order in which they are reported.

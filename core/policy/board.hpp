@@ -9,8 +9,6 @@
 
 namespace duet::policy {
 
-/// The members of a unit that are placed together, from the front.
-using Chain = std::vector<std::size_t>;
 /// A set of nodes, by index.
 using Nodes = std::vector<bool>;
 

@@ -29,7 +29,7 @@ class ColocationFilter {
  private:
   [[nodiscard]] bool avoids_group() const {
     const Group* group = board_.resource(edge_.with).group;
-    return group != nullptr && edge_.source->with == group->id && edge_.score.is_minus_infinity();
+    return group != nullptr && edge_.score.is_minus_infinity() && edge_.source->with == group->id;
   }
 
   template <class Test>
@@ -109,7 +109,7 @@ class ColocationFilter {
     // Of two copies it may have been the other one that counted as the leader's place.
     const bool either_copy = board_.status(leader).is_blocked_by(Reason::second_copy) || may_stay_active_twice(leader);
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
-      if (stays_in_doubt(leader, n, either_copy)) continue;
+      if (!edge_.binds(n) || stays_in_doubt(leader, n, either_copy)) continue;
       const bool planned = edge_.score < Score{0} && place == n && is_only_planned(leader, n);
       if (planned && (board_.stays_down[leader] || facts_.at(follower_, n).is_current)) continue;
       apply(leader, n);
@@ -118,13 +118,18 @@ class ColocationFilter {
 
   void apply(std::size_t leader, std::size_t node) {
     const std::optional<std::size_t> place = board_.placed[leader].node;
-    const ObjectId& with = board_.resource(leader).id();
+    const std::string& with = board_.resource(leader).name();
+    NodeVerdict& verdict = board_.placed[follower_].verdicts[node];
     const auto ban = [&](std::string text) {
-      forbid(board_.placed[follower_].verdicts[node], {Reason::colocation, std::move(text)},
+      forbid(verdict, {Reason::colocation, std::move(text)},
              fmt::format("duet constraint delete {}", edge_.source->id));
     };
     if (edge_.score.is_infinity()) {
       if (place == node) return;
+      const std::string& name = board_.node_name(node);
+      if (edge_.source == nullptr)
+        return forbid(verdict, {Reason::instance, fmt::format("it does not run on {}", name)});
+      if (edge_.on) return ban(fmt::format("it is colocated with {}, which does not run on {}", with, name));
       ban(place ? fmt::format("it is colocated with {}, which is on {}", with, board_.node_name(*place))
                 : fmt::format("it is colocated with {}, which is not running", with));
     } else if (place == node && edge_.score.is_minus_infinity()) {

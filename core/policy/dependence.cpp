@@ -28,37 +28,45 @@ bool left_behind(const Assessment& facts, std::size_t i) {
   return false;
 }
 
+/// An edge to the instance for one node counts only if the resource is known to be there.
+template <class Edge>
+bool applies(const Edge& edge, std::optional<std::size_t> node) {
+  return !edge.on || edge.on == node;
+}
+
 template <class Down>
-std::optional<Why> unmet_order(const Assessment& facts, std::size_t i, const Down& down) {
+std::optional<Why> unmet_order(const Assessment& facts, std::size_t i, std::optional<std::size_t> node,
+                               const Down& down) {
   const Picture& picture = facts.picture;
   for (const std::size_t index : picture.resources[i].before) {
     const OrderEdge& edge = picture.orders[index];
-    if (!edge.holds_back()) continue;
+    if (!edge.holds_back() || !applies(edge, node)) continue;
     const bool left = left_failed(facts, edge.first) || (left_behind(facts, edge.first) && !left_behind(facts, i));
-    if (!left && !down(edge.first)) continue;
+    if (!left && (!down(edge.first) || (edge.substitute && !down(*edge.substitute)))) continue;
     if (facts.resources[i].is_active && (left || !edge.symmetrical || facts.resources[edge.first].is_manual)) continue;
     return Why{edge.group ? Reason::group : Reason::order,
-               fmt::format("it starts after {}, which is not running", picture.resources[edge.first].id())};
+               fmt::format("it starts after {}, which is not running", picture.resources[edge.first].name())};
   }
   return std::nullopt;
 }
 
 /// Why it cannot run while those do not for which `down` holds.
 template <class Down>
-std::optional<Why> dependence(const Assessment& facts, std::size_t i, const Down& down) {
-  if (auto why = unmet_order(facts, i, down)) return why;
+std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optional<std::size_t> node,
+                              const Down& down) {
+  if (auto why = unmet_order(facts, i, node, down)) return why;
   const Picture& picture = facts.picture;
   for (const auto* edges : {&picture.resources[i].colocations, &picture.resources[i].group_colocations}) {
     for (const std::size_t index : *edges) {
       const ColocationEdge& edge = picture.colocations[index];
-      if (!edge.score.is_infinity()) continue;
+      if (!edge.score.is_infinity() || !applies(edge, node)) continue;
       // The last member of a group may stay behind one that people have in hand, while one in front is down.
       const auto front = std::ranges::find_if(edge.front, [&](std::size_t m) {
         return down(m) && !facts.resources[m].is_manual && !facts.resources[m].holder;
       });
       if (!down(edge.with) && front == edge.front.end()) continue;
       const Resource& missing = picture.resources[down(edge.with) ? edge.with : *front];
-      return Why{Reason::colocation, fmt::format("it is colocated with {}, which is not running", missing.id())};
+      return Why{Reason::colocation, fmt::format("it is colocated with {}, which is not running", missing.name())};
     }
   }
   return std::nullopt;
@@ -75,7 +83,7 @@ std::vector<bool> cannot_run(const Assessment& facts, const Placement& placed) {
       const ResourceStatus& status = facts.resources[i];
       if (down[i] || status.is_manual || status.pinned) continue;
       const bool nowhere = status.nowhere || std::ranges::none_of(placed[i].verdicts, &NodeVerdict::allowed);
-      if (nowhere || dependence(facts, i, is_down)) down[i] = changed = true;
+      if (nowhere || dependence(facts, i, facts.picture.resources[i].home, is_down)) down[i] = changed = true;
     }
   }
   return down;
@@ -88,7 +96,7 @@ std::vector<std::size_t> spread_nowhere(const Assessment& facts, Placement& plac
     changed = false;
     for (const std::size_t i : facts.picture.start_order) {
       if (is_down(i) || facts.resources[i].is_manual || facts.picture.nodes[*placed[i].node].maintenance) continue;
-      if (auto why = dependence(facts, i, is_down)) {
+      if (auto why = dependence(facts, i, placed[i].node, is_down)) {
         placed[i].node.reset();
         placed[i].why = std::move(*why);
         lost.push_back(i);

@@ -15,23 +15,7 @@ namespace duet::policy {
 namespace {
 
 Action action_of(OrderAction action) {
-  switch (action) {
-    case OrderAction::start:
-      return Action::start;
-    case OrderAction::stop:
-      break;
-  }
-  return Action::stop;
-}
-
-const char* participle(OrderAction action) {
-  switch (action) {
-    case OrderAction::start:
-      return "started";
-    case OrderAction::stop:
-      break;
-  }
-  return "stopped";
+  return action == OrderAction::start ? Action::start : Action::stop;
 }
 
 Reason reason_of(const OrderEdge& order) {
@@ -59,8 +43,13 @@ class EdgeFinder {
         break;
       case Action::probe:
       case Action::monitor:
-        return;  // they change nothing, so nothing holds them
+      case Action::notify:
+      case Action::promote:  // in the graph, the start of a role
+      case Action::demote:   // and its stop
+        return;              // the others change nothing, so nothing holds them
     }
+    const bool starts = vertex.step.action == Action::start;
+    vertex.held_up = progress_.of(vertex.step.resource, starts ? OrderAction::start : OrderAction::stop).held_up;
     add_pending_maintenance(vertex);
     add_orders(vertex);
     add_dependants(vertex);
@@ -68,6 +57,10 @@ class EdgeFinder {
 
  private:
   [[nodiscard]] const std::string& id(std::size_t i) const { return picture_.resources[i].id(); }
+  [[nodiscard]] const char* participle(std::size_t i, OrderAction action) const {
+    if (picture_.resources[i].is_role) return action == OrderAction::start ? "promoted" : "demoted";
+    return action == OrderAction::start ? "started" : "stopped";
+  }
   [[nodiscard]] const std::string& name(std::size_t node) const { return picture_.nodes[node].name; }
 
   void add_stop_gate(Vertex& vertex) const {
@@ -121,6 +114,7 @@ class EdgeFinder {
     for (const std::size_t index : picture_.resources[vertex.step.resource].before) {
       const OrderEdge& order = picture_.orders[index];
       if (order.kind == OrderKind::serialize || action_of(order.then_action) != vertex.step.action) continue;
+      if (!order.binds(vertex.node)) continue;
       auto text = order.holds_back() ? unmet_prerequisite(vertex, order) : unfinished_sequence(vertex, order);
       if (!text) continue;
       vertex.edges.push_back(
@@ -132,11 +126,11 @@ class EdgeFinder {
     if (order.between_starts()) {
       // The stop of a restart belongs to its start.
       if (!awaits(order, order.first, OrderAction::start) && !awaits(order, order.first, OrderAction::stop)) return {};
-      return fmt::format("{} is started first", id(order.first));
+      return fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start));
     }
     const bool stuck = order.kind == OrderKind::mandatory && progress_.of(order.first, order.first_action).stuck;
     if ((!stuck && !awaits(order, order.first, order.first_action)) || would_deadlock(vertex, order)) return {};
-    return fmt::format("{} must be {} first", id(order.first), participle(order.first_action));
+    return fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action));
   }
 
   /// An order gives way where its first action itself waits for this one.
@@ -148,7 +142,7 @@ class EdgeFinder {
   }
 
   [[nodiscard]] std::optional<std::string> unmet_prerequisite(Vertex& vertex, const OrderEdge& order) const {
-    const std::size_t first = order.first;
+    const std::size_t first = prerequisite(order, placed_);
     const auto place = placed_[first].node;
     if (place) add_second_copy(vertex, EdgeKind::order, first, *place);
     const bool right_node = !order.group || place == vertex.node;
@@ -158,6 +152,7 @@ class EdgeFinder {
       return fmt::format("the second copy of {} must be stopped first", id(first));
     }
     const bool runs = place && facts_.at(first, *place).serves && !needs_[first].stop[*place];
+    if (!runs && picture_.resources[first].is_role) return fmt::format("{} must be promoted first", id(first));
     return runs && right_node ? fmt::format("the resources ordered before {} must run first", id(first))
                               : fmt::format("{} must run first", id(first));
   }
@@ -168,17 +163,19 @@ class EdgeFinder {
       const bool manual = facts_.at(i, node).is_manual();
       const bool strict = vertex.step.action == Action::stop && order.kind == OrderKind::mandatory;
       if (!strict && (manual || !awaits(order, i, OrderAction::stop))) continue;
-      vertex.edges.push_back({EdgeKind::dependant,
-                              Step{i, Action::stop},
-                              {reason_of(order), fmt::format("{} must be stopped on {} first{}", id(i), name(node),
-                                                             manual ? ", but it is unmanaged or blocked" : "")}});
+      vertex.edges.push_back(
+          {EdgeKind::dependant,
+           Step{i, Action::stop},
+           {reason_of(order), fmt::format("{} must be {} on {} first{}", id(i), participle(i, OrderAction::stop),
+                                          name(node), manual ? ", but it is unmanaged or blocked" : "")}});
     }
   }
 
   void add_colocations(Vertex& vertex) const {
     const Resource& resource = picture_.resources[vertex.step.resource];
     for (const std::size_t index : resource.colocations) {
-      auto text = unsettled_leader(picture_.colocations[index], vertex.node);
+      const ColocationEdge& edge = picture_.colocations[index];
+      auto text = edge.binds(vertex.node) ? unsettled_leader(edge, vertex.node) : std::nullopt;
       if (text) vertex.edges.push_back({EdgeKind::colocation, {}, {Reason::colocation, std::move(*text)}});
     }
     // Of two resources that must not share a node, the one that leaves stops before the other starts.

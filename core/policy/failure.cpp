@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "core/model/clone.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/policy/role_results.hpp"
 
 namespace duet {
 
@@ -20,6 +22,7 @@ constexpr std::int32_t ocf_not_installed = 5;
 constexpr std::int32_t ocf_not_configured = 6;
 constexpr std::int32_t ocf_not_running = 7;
 constexpr std::int32_t ocf_promoted = 8;
+constexpr std::int32_t ocf_failed_promoted = 9;
 constexpr std::int32_t ocf_degraded = 190;
 constexpr std::int32_t ocf_degraded_promoted = 191;
 
@@ -127,11 +130,19 @@ FailureEffect of_monitor(std::int32_t code, bool may_be_stopped, bool ran) {
   return effect;
 }
 
+FailureEffect of_role_action(std::int32_t code, Action action) {
+  if (code != ocf_success && code != ocf_degraded) return failed(code, 1);
+  FailureEffect effect = success(Activity::running);
+  effect.keeps_activity = action == Action::demote;
+  return effect;
+}
+
 /// What the configuration of the resource adds to a result.
 void add_resource_rules(const ClusterConfig& config, const Primitive& primitive, Action action, FailureEffect& effect) {
   const ClusterOptions cluster = cluster_options(config);
   const ResourceOptions options = resource_options(config, cluster, primitive, config.group_of(primitive.id));
-  effect.stop_only = options.multiple_active == MultipleActive::stop_only;
+  effect.stop_only =
+      options.multiple_active == MultipleActive::stop_only && config.clone_around(primitive.id) == nullptr;
   const bool wanted_stopped = options.stopped || cluster.stop_all_resources;
   effect.settled = action == Action::stop && !effect.failure && wanted_stopped;
 }
@@ -142,18 +153,17 @@ bool is_unmanaged(const ClusterConfig& config, const Primitive& primitive) {
   return cluster.maintenance_mode || !options.managed || options.maintenance;
 }
 
-}  // namespace
-
-FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, Action action, Duration interval,
-                       const OpOutcome& outcome, const Circumstances& circumstances) {
+/// `code` may differ from the outcome's, and `may_ignore` is false for a failure that on-fail=ignore must not hide.
+FailureEffect classify_code(const ClusterConfig& config, const Primitive& primitive, Action action, Duration interval,
+                            const OpOutcome& outcome, const Circumstances& circumstances, std::int32_t code,
+                            bool may_ignore) {
   const bool probe = action == Action::probe || (action == Action::monitor && interval == Duration{0});
   const bool recurring = action == Action::monitor && !probe;
-  if (outcome.status == OpStatus::voided) return nothing();
+  if (outcome.status == OpStatus::voided || action == Action::notify) return nothing();
   // A stop that was cancelled while it ran has an unknown result, which is a failure. What a start has done a probe
   // tells; the caller has one made.
   if (outcome.status == OpStatus::cancelled && action != Action::stop) return nothing();
 
-  const std::int32_t code = effective_code(outcome);
   FailureEffect effect;
   if (probe) {
     effect = of_probe(code, circumstances);
@@ -164,6 +174,8 @@ FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, 
     effect = of_monitor(code, may_be_stopped, circumstances.ran);
   } else if (action == Action::start) {
     effect = of_start(code, outcome.status, cluster_options(config).start_failure_is_fatal);
+  } else if (action == Action::promote || action == Action::demote) {
+    effect = of_role_action(code, action);
   } else {
     effect = of_stop(code, outcome.status != OpStatus::not_installed || circumstances.first_release_rules);
   }
@@ -176,7 +188,7 @@ FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, 
   // probe, whose failure says that nobody knows what runs there.
   const bool missing =
       circumstances.first_release_rules ? code == ocf_not_installed : outcome.status == OpStatus::not_installed;
-  const bool ignorable = (recurring || action == Action::start) && !missing;
+  const bool ignorable = (recurring || acquires(action)) && !missing && may_ignore;
   if (effect.on_fail == OnFail::ignore && ignorable) {
     const bool stays_stopped = recurring && circumstances.idle && !circumstances.first_release_rules;
     effect = success(stays_stopped ? Activity::stopped : Activity::running);
@@ -185,6 +197,31 @@ FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, 
   } else if (effect.on_fail == OnFail::ignore) {
     effect.on_fail = action == Action::stop ? OnFail::block : OnFail::restart;
   }
+  return effect;
+}
+
+/// OnFail::demote has the highest number, because that is on disk.
+int severity(OnFail rule) {
+  return rule == OnFail::demote ? 1 : 2 * static_cast<int>(rule);
+}
+
+}  // namespace
+
+FailureEffect classify(const ClusterConfig& config, const Primitive& primitive, Action action, Duration interval,
+                       const OpOutcome& outcome, const Circumstances& circumstances) {
+  const std::int32_t code = effective_code(outcome);
+  if (!is_promotable(config, primitive.id)) {
+    return classify_code(config, primitive, action, interval, outcome, circumstances, code, true);
+  }
+  const Action kind = action == Action::monitor && interval == Duration{0} ? Action::probe : action;
+  const bool expected = expects_promoted(primitive, kind, interval);
+  const bool unmanaged = circumstances.unmanaged || is_unmanaged(config, primitive);
+  // An instance that is promoted without an order may be the second one.
+  const bool usurps = !expected && action != Action::promote &&
+                      (code == ocf_promoted || code == ocf_failed_promoted || code == ocf_degraded_promoted);
+  FailureEffect effect = classify_code(config, primitive, action, interval, outcome, circumstances,
+                                       code_without_role(kind, expected, unmanaged, code), !usurps);
+  if (effect.applies) add_role_effect(kind, expected, code, effect);
   return effect;
 }
 
@@ -208,11 +245,15 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
                   const FailureEffect& effect) {
   if (!effect.applies) return;
   ResourceOnNode& place = resource.on[node];
+  place.promotion = effect.promotion.value_or(place.promotion);
+  place.may_be_promoted = effect.may_be_promoted.value_or(place.may_be_promoted);
+  if (place.promotion == Promotion::promoted) resource.last_promoted = node;
+  if (effect.keeps_activity) return;
   // A monitor that succeeds does not call off a stop that something else asked for (changed parameters).
   const bool still_running = effect.activity == Activity::running && place.activity == Activity::running;
   const bool looked_only = action == Action::probe || action == Action::monitor;
   // Nor does a start that succeeds: what was asked for while it ran holds for it.
-  const bool started = action == Action::start && effect.activity == Activity::running;
+  const bool started = acquires(action) && effect.activity == Activity::running;
   place.needs_stop = effect.needs_stop || (((looked_only && still_running) || started) && place.needs_stop);
   place.activity = effect.activity;
   place.stop_failed = place.stop_failed || effect.stop_failed;
@@ -222,6 +263,7 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   if (effect.settled) resource.last_node.reset();
   const bool probe = action == Action::probe || (action == Action::monitor && interval == Duration{0});
   if (probe) place.probed = true;
+  if (probe) place.departure = Departure::none;
   if (probe || effect.activity != Activity::stopped) place.unavailable.reset();
   if (effect.unavailable) place.unavailable = outcome;
   // What still runs with the parameters of before a change proves nothing about the new ones.
@@ -280,7 +322,7 @@ std::optional<OnFail> worst_on_fail(const ClusterConfig& config, const Primitive
   for (const FailureRecord& record : place.failures) {
     const FailureEffect effect = classify(config, primitive, record.action, record.interval, record.last);
     if (!effect.failure || effect.on_fail == OnFail::ignore) continue;
-    if (!worst || *worst < effect.on_fail) worst = effect.on_fail;
+    if (!worst || severity(*worst) < severity(effect.on_fail)) worst = effect.on_fail;
   }
   return worst;
 }

@@ -17,6 +17,7 @@ std::int64_t weight(const ClusterConfig& config, const ClusterState& state, Node
     if (on == nullptr || on->activity != Activity::running) continue;
     const auto priority = resource_options(config, primitive).priority;
     sum += priority == 0 ? 1 : priority;
+    if (on->promotion == Promotion::promoted) ++sum;
   }
   return sum;
 }

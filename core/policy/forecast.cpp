@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
@@ -13,6 +14,7 @@ namespace duet {
 namespace {
 
 constexpr std::int32_t not_running = 7;
+constexpr std::int32_t running_promoted = 8;
 
 void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node, Action action) {
   const Primitive* primitive = config.primitive(id);
@@ -23,15 +25,18 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   const bool active = place.activity == Activity::running || place.activity == Activity::failed;
   OpOutcome outcome;
   if (action == Action::probe && !active) outcome.exit_code = not_running;
+  if (action == Action::probe && active && place.promotion != Promotion::none) outcome.exit_code = running_promoted;
   if (action == Action::probe && place.unavailable) outcome = *place.unavailable;
   const FailureEffect effect = classify(config, *primitive, action, Duration{0}, outcome);
+  if (!effect.applies) return;
   const bool looked_again = action == Action::probe && place.failures.empty();
   if (action == Action::stop || looked_again) place.stop_failed = false;
   apply_effect(resource, node, action, Duration{0}, outcome, effect);
   if (place.activity == Activity::running) {
     place.may_run = MayRun{state.nodes[node].incarnation.boot, place.highest_op};
-    if (resource.preferred == node) resource.preferred.reset();
-  } else {
+    const bool has_arrived = place.promotion == Promotion::promoted || !is_promotable(config, id);
+    if (resource.preferred == node && has_arrived) resource.preferred.reset();
+  } else if (action != Action::demote) {
     place.may_run.reset();
   }
 }
@@ -62,7 +67,7 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
   result.end = input.state;
   finish_pending(input.config, result.end);
   for (std::size_t round = 0; round < max_rounds; ++round) {
-    const Plan plan = make_plan({input.config, result.end, input.quorate, input.unsafe});
+    const Plan plan = make_plan({input.config, result.end, input.quorate, input.unsafe, false});
     std::vector<PlannedOp> ready;
     for (const PlannedOp& step : plan.operations) {
       const bool twice = std::any_of(ready.begin(), ready.end(), [&](const PlannedOp& other) {
@@ -111,9 +116,10 @@ bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node) {
 void kill_resource(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node) {
   const Primitive* primitive = config.primitive(id);
   if (primitive == nullptr) return;
-  const auto monitor =
-      std::find_if(primitive->operations.begin(), primitive->operations.end(),
-                   [](const Operation& op) { return op.action == "monitor" && op.interval > Duration{0}; });
+  const bool promoted = state.resources[id].on[node].promotion != Promotion::none;
+  const auto monitor = std::ranges::find_if(primitive->operations, [&](const Operation& op) {
+    return op.action == "monitor" && op.interval > Duration{0} && (role_of(op) == ResourceRole::promoted) == promoted;
+  });
   const Duration interval = monitor == primitive->operations.end() ? Duration{10s} : monitor->interval;
   OpOutcome outcome;
   outcome.exit_code = not_running;

@@ -35,7 +35,7 @@ std::vector<ObjectId> left_running(const PolicyInput& input, NodeId node) {
       for (const std::size_t index : picture.resources[*it].after) {
         const OrderEdge& edge = picture.orders[index];
         for (std::size_t m = 0; edge.pulls_down() && m < picture.nodes.size(); ++m) {
-          if (!edge.group || m == n) held[*it][n] = held[*it][n] || held[edge.then][m];
+          if ((!edge.group || m == n) && edge.binds(m)) held[*it][n] = held[*it][n] || held[edge.then][m];
         }
       }
     }
@@ -43,6 +43,7 @@ std::vector<ObjectId> left_running(const PolicyInput& input, NodeId node) {
   std::vector<ObjectId> left;
   for (std::size_t i = 0; i < picture.resources.size(); ++i) {
     const ResourceOnNode& place = *picture.resources[i].on[*leaver];
+    if (picture.resources[i].is_role) continue;
     if (held[i][*leaver] && place.may_run && !place.stop_failed) left.push_back(picture.resources[i].id());
   }
   std::sort(left.begin(), left.end());
@@ -57,6 +58,8 @@ Duration stopping_time(const ClusterConfig& config, const ClusterState& state, N
       return operation_timeout(config, primitive.operations, probe ? "monitor" : to_string(action), Duration{0});
     };
     sum += timeout(Action::stop);
+    if (is_promotable(config, primitive.id)) sum += timeout(Action::demote);
+    if (is_notified(config, primitive)) sum += 4 * timeout(Action::notify);  // around the demote and the stop
     const auto resource = state.resources.find(primitive.id);
     if (resource == state.resources.end()) continue;
     for (const auto& [id, on] : resource->second.on) {

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/base/ascii.hpp"
+#include "core/model/clone.hpp"
 
 namespace duet {
 
@@ -26,6 +27,11 @@ bool is_recurring(const Operation& operation) {
 bool expects_stopped(const Operation& operation) {
   const auto role = operation.extra.find("role");
   return role != operation.extra.end() && ascii_lower(role->second) == "stopped";
+}
+
+/// An instance of a clone has the monitors of its role.
+bool watches_role(const Operation& operation, const ResourceOnNode& place) {
+  return (role_of(operation) == ResourceRole::promoted) == (place.promotion != Promotion::none);
 }
 
 }  // namespace
@@ -55,8 +61,11 @@ std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const Clust
     const bool active = place->activity == Activity::running || left_to_people;
     const bool idle = is_idle(*place) && place->probed && !place->pending && !place->unavailable;
     if (!active && (!idle || state.first_release_rules)) continue;
+    if (place->promotion == Promotion::failed && !left_to_people) continue;
+    const bool cloned = state.resources.at(primitive.id).cloned;
     for (const Operation& operation : primitive.operations) {
       if (!is_recurring(operation) || expects_stopped(operation) == active) continue;
+      if (cloned && active && !watches_role(operation, *place)) continue;
       // A probe or a stop has just looked. Without the delay, a monitor that fails and the stop that follows it would
       // take turns without a pause.
       const Duration delay = active ? operation.start_delay : std::max(operation.start_delay, operation.interval);

@@ -67,6 +67,10 @@ struct Fit {
 
 bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
   if (board.unit_is_placed[board.resource(i).unit]) return board.placed[i].node == node;
+  for (const std::size_t index : board.resource(i).colocations) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    if (edge.on == node && edge.score.is_infinity() && board.stays_down[edge.with]) return false;
+  }
   return board.is_allowed(i, node) &&
          !(total_score(board, board.unit_of(i).members, node, ColocationScores::ignore) < Score{0});
 }
@@ -95,7 +99,7 @@ void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
 void spare_stranded_member(const Board& board, const ColocationEdge& edge, Fit& fit) {
   const Group* group = board.resource(edge.resource).group;
   const bool mandatory = edge.score.is_infinity() || edge.score.is_minus_infinity();
-  if (!mandatory || group == nullptr || edge.source->resource != group->id) return;
+  if (!mandatory || group == nullptr || edge.source == nullptr || edge.source->resource != group->id) return;
   const Unit& unit = board.unit_of(edge.resource);
   const auto member = std::find_if(board.gap_of(unit), unit.members.end(), [&](std::size_t m) {
     const ResourceStatus& status = board.status(m);
@@ -170,7 +174,7 @@ std::optional<Choice> by_move(const Contest& contest) {
     }
     for (const std::size_t index : one.followers) {
       const ColocationEdge& edge = board.picture.colocations[index];
-      if (!edge.score.is_infinity()) continue;
+      if (!edge.score.is_infinity() || edge.on) continue;
       for (const std::size_t member : board.unit_of(edge.resource).members) {
         if (!board.is_immobile(member) && std::ranges::count(queue, member) == 0) queue.push_back(member);
       }
@@ -183,6 +187,9 @@ std::optional<Choice> by_being_the_only_node(const Contest& contest) {
   const Fit& fit = contest.fit;
   if (std::count(fit.nodes.begin(), fit.nodes.end(), true) != 1 || fit.outscored) return std::nullopt;
   const std::size_t node = contest.best.front();
+  if (contest.board.resource(contest.chain.front()).home) {
+    return contest.choose(node, Reason::instance, "it is cloned, and {} allows it");
+  }
   const std::string what = fit.drawn_by ? fmt::format("it and {}", contest.board.resource(*fit.drawn_by).id()) : "it";
   return Choice{node,
                 {Reason::only_node, fmt::format("{} is the only node for {}", contest.board.node_name(node), what)}};
@@ -242,14 +249,27 @@ Choice decide(const Contest& contest) {
   return contest.choose(contest.best.front(), Reason::lowest_id, "the nodes are equal; {} has the lower id");
 }
 
+/// Of two running instances of which one must go, the promoted one stays, and else the one that others run with.
+std::ptrdiff_t weight_of_instance(const Board& board, std::size_t i, std::size_t node) {
+  const Resource& instance = board.resource(i);
+  if (!instance.clone || instance.is_role) return 0;
+  const auto follows_here = [&](std::size_t index) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    return edge.score > Score{0} && board.facts.at(edge.resource, node).occupies();
+  };
+  if (instance.on[node]->promotion == Promotion::promoted) return 2;
+  return std::ranges::any_of(instance.followers, follows_here) ? 1 : 0;
+}
+
 /// The lower id of equals.
 std::optional<std::size_t> current_node(const Board& board, const Chain& chain) {
   std::optional<std::size_t> most;
   std::ptrdiff_t highest = 0;
   for (std::size_t n = 0; n < board.nodes(); ++n) {
     const auto count = std::ranges::count_if(chain, [&](std::size_t i) { return board.facts.at(i, n).is_current; });
-    if (count <= highest) continue;
-    highest = count;
+    const auto weight = count == 0 ? 0 : 3 * count + weight_of_instance(board, chain.front(), n);
+    if (weight <= highest) continue;
+    highest = weight;
     most = n;
   }
   return most;
@@ -281,7 +301,11 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
   // stopped.
   for (const std::size_t i : chain) {
     if (!board.facts.at(i, *current).occupies() || board.facts.at(i, choice.node).is_active()) continue;
-    const auto obstacles = start_obstacles(board.facts, i, choice.node, *current);
+    auto obstacles = start_obstacles(board.facts, i, choice.node, *current);
+    for (const std::size_t instance : board.resource(i).instances) {
+      if (board.resource(instance).home != choice.node || board.facts.at(instance, choice.node).serves) continue;
+      obstacles.push_back({Reason::instance, "its instance there is not running yet"});
+    }
     if (obstacles.empty()) continue;
     return Choice{*current,
                   {Reason::stays_for_now,

@@ -3,8 +3,12 @@
 #include "core/policy/picture.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "core/model/fence_cover.hpp"
+#include "core/model/node_attributes.hpp"
+#include "core/model/rule.hpp"
+#include "core/policy/instances.hpp"
 
 namespace duet::policy {
 
@@ -23,17 +27,6 @@ const ResourceOnNode& no_place() {
   return empty;
 }
 
-OrderAction opposite(OrderAction action) {
-  return action == OrderAction::start ? OrderAction::stop : OrderAction::start;
-}
-
-/// "stop A then stop B" also means "start B then start A". That orders two starts, but A does not need B.
-OrderEdge inverse_of(const OrderEdge& edge) {
-  OrderEdge inverse{0, 0, edge.kind, opposite(edge.then_action), opposite(edge.first_action), false, false, true};
-  if (inverse.between_starts()) inverse.kind = OrderKind::optional;
-  return inverse;
-}
-
 }  // namespace
 
 Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options(from.config)} {
@@ -42,6 +35,7 @@ Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options
     fencing_missing = Why{Reason::no_fencing, findings.empty() ? "no fence device" : findings.front().text};
   }
   add_nodes();
+  resolve_rules();
   add_resources();
   add_units();
   add_orders();
@@ -64,14 +58,36 @@ void Picture::add_nodes() {
   }
 }
 
+void Picture::resolve_rules() {
+  for (const LocationRule& item : input.config.rules) {
+    const auto rule = parse_rule(item.expression);
+    for (const Node& node : input.config.nodes) {
+      const auto attribute = [&](std::string_view name) {
+        return node_attribute(input.config, input.state, node, name);
+      };
+      if (!rule || !holds(*rule, attribute)) continue;
+      Score score = item.score;
+      if (!item.score_attribute.empty()) {
+        // As in Pacemaker, a node without the attribute is banned, and a value that is no score counts as 0.
+        const auto text = attribute(item.score_attribute);
+        score = text ? Score::parse(*text).value_or(Score{}) : Score::minus_infinity();
+      }
+      from_rules_.push_back({item.id, item.resource, node.id, score, Duration{0}, item.role});
+    }
+  }
+}
+
 void Picture::add_resources() {
   std::map<std::string_view, const Group*> group_of;
   for (const Group& group : input.config.groups) {
     groups_[group.id] = &group;
     for (const ObjectId& member : group.members) group_of.emplace(member, &group);
   }
+  std::map<std::string_view, const Clone*> clone_of;
+  for (const Clone& clone : input.config.clones) clone_of.emplace(clone.child, &clone);
   std::map<std::string_view, std::vector<const LocationConstraint*>> locations;
   for (const LocationConstraint& item : input.config.locations) locations[item.resource].push_back(&item);
+  for (const LocationConstraint& item : from_rules_) locations[item.resource].push_back(&item);
 
   resources.reserve(input.config.primitives.size());
   for (const Primitive& primitive : input.config.primitives) {
@@ -82,26 +98,61 @@ void Picture::add_resources() {
     resource.options = resource_options(input.config, options, primitive, resource.group);
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;
     const auto state = input.state.resources.find(primitive.id);
-    resource.state = state == input.state.resources.end() ? &no_resource() : &state->second;
-    for (const NodeInfo& node : nodes) {
-      const auto place = resource.state->on.find(node.id);
-      resource.on.push_back(place == resource.state->on.end() ? &no_place() : &place->second);
-    }
-    const auto own = locations.find(primitive.id);
-    if (own != locations.end()) resource.locations = own->second;
-    if (resource.group != nullptr) {
-      const auto shared = locations.find(resource.group->id);
-      if (shared != locations.end()) {
-        resource.locations.insert(resource.locations.end(), shared->second.begin(), shared->second.end());
-      }
-    }
+    resource.state = resource.actual = state == input.state.resources.end() ? &no_resource() : &state->second;
+    const auto add_locations = [&](std::string_view id) {
+      const auto found = locations.find(id);
+      if (found != locations.end())
+        resource.locations.insert(resource.locations.end(), found->second.begin(), found->second.end());
+    };
+    add_locations(primitive.id);
+    if (resource.group != nullptr) add_locations(resource.group->id);
     index_[primitive.id] = resources.size();
-    resources.push_back(std::move(resource));
+    const auto clone = clone_of.find(resource.group != nullptr ? resource.group->id : primitive.id);
+    if (clone == clone_of.end()) {
+      add_resource(std::move(resource));
+      continue;
+    }
+    add_locations(clone->second->id);
+    resource.clone = clone_options(input.config, *clone->second);
+    add_instances(resource);
   }
 }
 
+void Picture::add_instances(const Resource& whole) {
+  for (const bool is_role : {false, true}) {
+    if (is_role && !whole.clone->promotable) break;
+    // A single instance or role is exclusive, like a primitive.
+    const bool on_each_node = whole.clone->max > 1 && (!is_role || whole.clone->promoted_max > 1);
+    for (std::size_t n = 0; n < (on_each_node ? nodes.size() : 1); ++n) {
+      Resource resource = whole;
+      resource.is_role = is_role;
+      if (on_each_node) resource.home = n;
+      const auto home = on_each_node ? std::optional{nodes[n].id} : std::nullopt;
+      resource.state = &views_.emplace_back(is_role ? promoted_view(*whole.actual, home)
+                                                    : instance_view(*whole.actual, home, whole.clone->promotable));
+      std::erase_if(resource.locations,
+                    [&](const LocationConstraint* item) { return (item->role == ResourceRole::promoted) != is_role; });
+      // Two promoted instances are both demoted. A second instance is left over from a higher clone-max.
+      resource.options.multiple_active = is_role ? MultipleActive::stop_start : MultipleActive::stop_unexpected;
+      if (is_role) {
+        resource.options.stickiness = Score{};
+        resource.role_name = "the promoted " + whole.id();
+      }
+      add_resource(std::move(resource));
+    }
+  }
+}
+
+void Picture::add_resource(Resource resource) {
+  for (const NodeInfo& node : nodes) {
+    const auto place = resource.state->on.find(node.id);
+    resource.on.push_back(place == resource.state->on.end() ? &no_place() : &place->second);
+  }
+  resources.push_back(std::move(resource));
+}
+
 void Picture::add_units() {
-  std::map<const Group*, std::size_t> unit_of;
+  std::map<std::tuple<const Group*, bool, std::optional<std::size_t>>, std::size_t> unit_of;
   for (std::size_t i = 0; i < resources.size(); ++i) {
     Resource& resource = resources[i];
     if (resource.group == nullptr) {
@@ -109,81 +160,10 @@ void Picture::add_units() {
       units.push_back({nullptr, {i}});
       continue;
     }
-    const auto [unit, fresh] = unit_of.emplace(resource.group, units.size());
-    if (fresh) units.push_back({resource.group, members(resource.group->id)});
+    const auto [unit, fresh] = unit_of.try_emplace({resource.group, resource.is_role, resource.home}, units.size());
+    if (fresh)
+      units.push_back({resource.group, chains(resource.group->id, resource.is_role).at(resource.home.value_or(0))});
     resource.unit = unit->second;
-  }
-}
-
-std::vector<std::size_t> Picture::members(std::string_view id) const {
-  std::vector<std::size_t> result;
-  const auto group = groups_.find(id);
-  if (group != groups_.end()) {
-    for (const ObjectId& member : group->second->members) {
-      const auto it = index_.find(member);
-      if (it != index_.end()) result.push_back(it->second);
-    }
-  } else if (const auto it = index_.find(id); it != index_.end()) {
-    result.push_back(it->second);
-  }
-  return result;
-}
-
-void Picture::add_order(std::string_view first_id, std::string_view then_id, OrderEdge edge) {
-  // The first member of a group starts first and stops last: what waits for it waits for the whole group.
-  const auto thens = members(then_id);
-  if (thens.empty()) return;
-  edge.then = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
-  for (const std::size_t first : members(first_id)) {
-    edge.first = first;
-    if (first != edge.then) orders.push_back(edge);
-  }
-}
-
-void Picture::add_orders() {
-  for (const Unit& unit : units) {
-    for (std::size_t i = 1; i < unit.members.size(); ++i) {
-      OrderEdge edge;
-      edge.first = unit.members[i - 1];
-      edge.then = unit.members[i];
-      edge.group = true;
-      orders.push_back(edge);
-    }
-  }
-  for (const OrderConstraint& item : input.config.orders) {
-    const OrderEdge edge{0, 0, item.kind, item.first_action, item.then_action, item.symmetrical, false};
-    add_order(item.first, item.then, edge);
-    // An order between starts has its inverse built in: OrderEdge::pulls_down().
-    if (item.symmetrical && !edge.between_starts() && item.kind != OrderKind::serialize) {
-      add_order(item.then, item.first, inverse_of(edge));
-    }
-  }
-  for (std::size_t i = 0; i < orders.size(); ++i) {
-    resources[orders[i].then].before.push_back(i);
-    resources[orders[i].first].after.push_back(i);
-  }
-}
-
-void Picture::add_colocations() {
-  for (const ColocationConstraint& item : input.config.colocations) {
-    const auto followers = members(item.resource);
-    const auto leaders = members(item.with);
-    if (followers.empty() || leaders.empty()) continue;
-    // A group follows by its first member; whoever must be with a group must be with all of it, hence with its last.
-    const std::size_t with = item.score.is_infinity() ? leaders.back() : leaders.front();
-    if (resources[followers.front()].unit == resources[with].unit) continue;
-    for (const std::size_t follower : item.score.is_minus_infinity() ? followers : std::vector<std::size_t>{}) {
-      for (const std::size_t leader : leaders) {
-        resources[follower].apart.push_back(leader);
-        resources[leader].apart.push_back(follower);
-      }
-    }
-    resources[followers.front()].colocations.push_back(colocations.size());
-    for (std::size_t k = 1; k < followers.size(); ++k)
-      resources[followers[k]].group_colocations.push_back(colocations.size());
-    resources[with].followers.push_back(colocations.size());
-    colocations.push_back(
-        {followers.front(), with, item.score, &item, {leaders.begin(), std::ranges::find(leaders, with)}});
   }
 }
 

@@ -4,12 +4,14 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/model/clone.hpp"
 #include "core/model/plan.hpp"
 
 namespace duet::policy {
@@ -24,7 +26,11 @@ struct NodeInfo {
   bool maintenance = false;  ///< of the node or the cluster
 };
 
-/// One side of an order between two primitives: groups are resolved to members.
+/// Resources that are placed together, from the front.
+using Chain = std::vector<std::size_t>;
+
+/// One side of an order between two resources: groups are resolved to members, and clones to instances and roles.
+/// Its actions are start and stop only.
 struct OrderEdge {
   std::size_t first = 0;
   std::size_t then = 0;
@@ -34,7 +40,12 @@ struct OrderEdge {
   bool symmetrical = true;
   bool group = false;    ///< neighbours in a group: on the same node
   bool inverse = false;  ///< the other direction of a symmetrical order that names a stop
+  /// `first` is the instance for this node, and the order holds only while `then` is there.
+  std::optional<std::size_t> on = {};
+  /// The other instance. It satisfies the order if `first` runs nowhere.
+  std::optional<std::size_t> substitute = {};
 
+  [[nodiscard]] bool binds(std::size_t node) const { return !on || *on == node; }
   [[nodiscard]] bool between_starts() const {
     return first_action == OrderAction::start && then_action == OrderAction::start;
   }
@@ -48,10 +59,14 @@ struct ColocationEdge {
   std::size_t resource = 0;
   std::size_t with = 0;
   Score score;
-  const ColocationConstraint* source = nullptr;
-  std::vector<std::size_t> front;  ///< if it must be with a group: the members before `with`
+  const ColocationConstraint* source = nullptr;  ///< null: the promoted role is with its own instance
+  std::vector<std::size_t> front;                ///< if it must be with a group: the members before `with`
+  std::optional<std::size_t> on = {};  ///< `with` is the instance for this node, and the edge concerns no other
+
+  [[nodiscard]] bool binds(std::size_t node) const { return !on || *on == node; }
 };
 
+/// What is placed: a primitive, or an instance or the promoted role of a cloned one (instances.hpp).
 struct Resource {
   const Primitive* primitive = nullptr;
   const Group* group = nullptr;
@@ -59,7 +74,7 @@ struct Resource {
   ResourceOptions options;
   const ResourceState* state = nullptr;              ///< never null
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
-  std::vector<const LocationConstraint*> locations;  ///< its own and its group's
+  std::vector<const LocationConstraint*> locations;  ///< its own, its group's and its clone's
   std::vector<std::size_t> colocations;              ///< edges in which it follows
   /// Those of its group, if it is not the first member. They bind it where it does not simply go with that one.
   std::vector<std::size_t> group_colocations;
@@ -68,7 +83,17 @@ struct Resource {
   std::vector<std::size_t> after;      ///< order edges in which it is `first`
   std::vector<std::size_t> apart;      ///< resources with which it must not share a node, whichever of them follows
   bool unmanaged = false;              ///< everywhere: is-managed, maintenance of resource or cluster
+  std::optional<CloneOptions> clone;
+  const ResourceState* actual = nullptr;  ///< of the primitive, where `state` is a view; never null
+  std::optional<std::size_t> home;        ///< its only node; empty if it may run on either, one at a time
+  bool is_role = false;                   ///< the promoted role
+  std::vector<std::size_t> instances;     ///< of the role: those that can have it
+  std::string role_name;                  ///< of the role: "the promoted db"
+
   [[nodiscard]] const ObjectId& id() const { return primitive->id; }
+  /// For sentences about another resource.
+  [[nodiscard]] const std::string& name() const { return is_role ? role_name : id(); }
+  [[nodiscard]] bool may_be_on(std::size_t node) const { return !home || *home == node; }
 };
 
 /// What is placed together: a group, or a primitive of no group.
@@ -84,7 +109,7 @@ class Picture {
   const PolicyInput input;  ///< a copy: its configuration and state must outlive the picture, it need not
   ClusterOptions options;
   std::vector<NodeInfo> nodes;
-  std::vector<Resource> resources;  ///< in configuration order
+  std::vector<Resource> resources;  ///< in configuration order; of a clone first the instances, then the role
   std::vector<Unit> units;
   std::vector<OrderEdge> orders;
   std::vector<ColocationEdge> colocations;
@@ -97,15 +122,25 @@ class Picture {
 
  private:
   void add_nodes();
+  void resolve_rules();
   void add_resources();
+  void add_instances(const Resource& whole);
+  void add_resource(Resource resource);
   void add_units();
-  void add_orders();
-  void add_order(std::string_view first_id, std::string_view then_id, OrderEdge edge);
-  void add_colocations();
   void sort_by_orders();
-  [[nodiscard]] std::vector<std::size_t> members(std::string_view id) const;
+  // links.cpp
+  void add_orders();
+  void add_clone_orders(const Clone& clone);
+  void add_order(const std::vector<Chain>& firsts, const std::vector<Chain>& thens, OrderEdge edge);
+  void link_chains(const Chain& firsts, const Chain& thens, OrderEdge edge);
+  void add_colocations();
+  void add_colocation(const Chain& followers, const Chain& leaders, Score score, const ColocationConstraint* source);
+  /// One for a primitive or group; of a clone, one for each instance or, with `promoted`, for each promoted role.
+  [[nodiscard]] std::vector<Chain> chains(std::string_view id, bool promoted) const;
 
-  std::map<std::string_view, std::size_t> index_;
+  std::deque<ResourceState> views_;
+  std::deque<LocationConstraint> from_rules_;      ///< one for each rule and each node on which it holds
+  std::map<std::string_view, std::size_t> index_;  ///< the first resource of each primitive
   std::map<std::string_view, const Group*> groups_;
 };
 

@@ -49,7 +49,9 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
     if (picture.resources[follower].options.critical) board.bound[leader].push_back(follower);
   };
   for (const ColocationEdge& edge : picture.colocations) {
-    if (edge.score.is_infinity()) bind(edge.with, edge.resource);
+    // An instance for one node has no choice, and must not draw anything to that node.
+    const bool has_choice = !edge.on && !picture.resources[edge.resource].home;
+    if (edge.score.is_infinity() && has_choice) bind(edge.with, edge.resource);
   }
   for (const Unit& unit : picture.units) {
     for (std::size_t k = 1; k < unit.members.size(); ++k) bind(unit.members[k - 1], unit.members[k]);

@@ -18,6 +18,11 @@ struct Placed {
 /// One entry for each resource of the picture.
 using Placement = std::vector<Placed>;
 
+/// The resource that must run for a mandatory order to be met.
+[[nodiscard]] inline std::size_t prerequisite(const OrderEdge& order, const Placement& placed) {
+  return order.substitute && !placed[order.first].node ? *order.substitute : order.first;
+}
+
 [[nodiscard]] Placement place_all(const Assessment& facts);
 
 }  // namespace duet::policy

@@ -5,26 +5,43 @@
 #include <algorithm>
 
 #include "core/policy/action_graph.hpp"
+#include "core/policy/phases.hpp"
 #include "core/policy/trouble.hpp"
 
 namespace duet {
+
+namespace {
+
+void add_decision(const policy::Picture& picture, const policy::Resource& resource, policy::Placed placed,
+                  PlacementDecision& decision) {
+  for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+    if (resource.may_be_on(n)) decision.verdicts.emplace(picture.nodes[n].id, std::move(placed.verdicts[n]));
+  }
+  if (resource.home) {
+    decision.instances.emplace(picture.nodes[*resource.home].id, placed.why);
+    if (placed.node) decision.nodes.push_back(picture.nodes[*placed.node].id);
+    if (decision.node || (!placed.node && resource.home != 0)) return;
+  }
+  if (placed.node) decision.node = picture.nodes[*placed.node].id;
+  decision.why = std::move(placed.why);
+}
+
+}  // namespace
 
 Plan make_plan(const PolicyInput& input) {
   const policy::Picture picture{input};
   const policy::Assessment facts = policy::assess(picture);
   policy::Placement placed = policy::place_all(facts);
   const std::vector<policy::Need> needs = policy::find_needs(facts, placed);
+  policy::ActionGraph graph = policy::build_graph(facts, placed, needs);
   Plan plan;
   plan.fences = facts.fences;
-  plan.operations = policy::operations_of(picture, policy::build_graph(facts, placed, needs));
+  plan.ended_changes = policy::add_phases(facts, needs, graph);
+  plan.operations = policy::operations_of(picture, std::move(graph));
   for (std::size_t i = 0; i < placed.size(); ++i) {
-    const ObjectId& id = picture.resources[i].id();
-    PlacementDecision& decision = plan.placement[id];
-    if (placed[i].node) decision.node = picture.nodes[*placed[i].node].id;
-    decision.why = std::move(placed[i].why);
-    for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
-      decision.verdicts.emplace(picture.nodes[n].id, std::move(placed[i].verdicts[n]));
-    }
+    const policy::Resource& resource = picture.resources[i];
+    const ObjectId& id = resource.id();
+    add_decision(picture, resource, std::move(placed[i]), (resource.is_role ? plan.promotion : plan.placement)[id]);
     if (const auto& blocked = facts.resources[i].blocked) plan.blocked.emplace(id, *blocked);
   }
   return plan;

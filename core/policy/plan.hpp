@@ -8,7 +8,8 @@ namespace duet {
 
 /// Pure and level-triggered: compares what should be with what is; call it after every change of configuration, state
 /// or quorum. Operations that are pending in the state are not planned again. Never plans more than one copy of a
-/// resource; a start is `ready` only if S1, S10, S14 and S18 hold. At most 1 ms for 100 resources.
+/// resource, or of a role, that is exclusive; a start or promote is `ready` only if S1, S10, S14 and S18 hold. At most
+/// 1 ms for 100 resources.
 [[nodiscard]] Plan make_plan(const PolicyInput& input);
 
 /// The `fences` of that plan alone. Next to no time while nothing has failed.

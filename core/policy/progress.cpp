@@ -54,6 +54,12 @@ bool Progress::leaves(std::size_t resource, std::size_t node) const {
          (elsewhere && (copy.is_changing() || copy.needs_probe));
 }
 
+/// What runs on the other node depends on the instance there, not on this one.
+std::optional<Progress::Spot> Progress::first_up_after(const OrderEdge& order, std::size_t node) const {
+  const std::optional<Spot>& up = first_up_[order.then * facts_.nodes.size() + node];
+  return up && order.binds(node) && order.binds(up->node) ? up : std::nullopt;
+}
+
 /// From the end of the start order, so that each order is looked at once.
 void Progress::find_first_up() {
   const std::size_t nodes = facts_.nodes.size();
@@ -63,7 +69,7 @@ void Progress::find_first_up() {
       for (std::size_t n = 0; order.pulls_down() && n < nodes; ++n) {
         std::optional<Spot>& found = first_up_[*i * nodes + n];
         for (std::size_t m = 0; m < nodes && !found; ++m) {
-          if (!order.group || m == n) found = first_up_[order.then * nodes + m];
+          if (!order.group || m == n) found = first_up_after(order, m);
         }
       }
     }
@@ -75,8 +81,9 @@ std::vector<Dependant> Progress::dependants(std::size_t resource, std::size_t no
   for (const std::size_t index : picture_.resources[resource].after) {
     const OrderEdge& order = picture_.orders[index];
     for (std::size_t m = 0; binds_stops(order) && m < facts_.nodes.size(); ++m) {
-      const auto& up = first_up_[order.then * facts_.nodes.size() + m];
+      const std::optional<Spot> up = first_up_after(order, m);
       if (!up || (order.group && m != node)) continue;
+      if (needs_[resource].clone_stays && placed_[resource].node != node && up->node != node) continue;
       if (order.kind == OrderKind::mandatory || is_up(order.then, m)) found.push_back({order, up->resource, up->node});
     }
   }
@@ -103,7 +110,8 @@ void Progress::spread_doubt() {
 }
 
 void Progress::spread_held_up() {
-  if (std::ranges::count(picture_.orders, OrderKind::optional, &OrderEdge::kind) == 0) return;
+  const bool has_optional = std::ranges::count(picture_.orders, OrderKind::optional, &OrderEdge::kind) > 0;
+  if (!has_optional && picture_.input.config.clones.empty()) return;
   for (bool more = true; more;) {
     more = false;
     for (auto i = picture_.start_order.rbegin(); i != picture_.start_order.rend(); ++i) {
@@ -138,6 +146,7 @@ bool Progress::is_held_up_by_order(std::size_t i, OrderAction action) const {
   return std::ranges::any_of(picture_.resources[i].before, [&](std::size_t index) {
     const OrderEdge& order = picture_.orders[index];
     if (order.kind != OrderKind::mandatory || order.then_action != action) return false;
+    if (order.on && order.on != placed_[i].node) return false;
     return of(order.first, order.first_action).held_up || (order.pulls_down() && resources_[order.first].stop.held_up);
   });
 }

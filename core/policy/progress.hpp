@@ -13,7 +13,7 @@ namespace duet::policy {
 /// Of one action of one resource, on any node.
 struct ActionProgress {
   bool under_way = false;  ///< in progress, or planned with only other operations in its way
-  bool held_up = false;    ///< it waits for an administrator, itself or behind others; only set if an order is optional
+  bool held_up = false;    ///< it waits for an administrator, itself or behind others; only set where it matters
   bool stuck = false;      ///< it has failed, or a fencing is to imply it: not done, although no operation is planned
 };
 
@@ -51,6 +51,7 @@ class Progress {
     std::size_t node = 0;
   };
   void observe(std::size_t i);
+  [[nodiscard]] std::optional<Spot> first_up_after(const OrderEdge& order, std::size_t node) const;
   void find_first_up();
   void spread_doubt();
   void spread_held_up();

@@ -28,6 +28,7 @@ class Finder {
       stops_by_order(i);
       start(i);
       needs_[i].founded = is_founded(i);
+      needs_[i].clone_stays = resource(i).clone && needs_[i].founded;
     }
     return std::move(needs_);
   }
@@ -58,7 +59,7 @@ class Finder {
       for (const std::size_t index : resource(i).after) {
         const OrderEdge& edge = picture_.orders[index];
         for (std::size_t m = 0; edge.pulls_down() && m < nodes(); ++m) {
-          if ((m != n && edge.group) || !facts_.at(edge.then, m).is_active()) continue;
+          if ((m != n && edge.group) || !edge.binds(m) || !facts_.at(edge.then, m).is_active()) continue;
           if (!ours(edge.then, m)) return true;
           if (seen.insert({edge.then, m}).second) open.emplace_back(edge.then, m);
         }
@@ -90,7 +91,9 @@ class Finder {
     std::size_t copies = 0;
     bool all_ours = true;
     for (std::size_t n = 0; n < nodes(); ++n) {
-      if (!facts_.at(i, n).is_active()) continue;
+      // A crashed primary is found as "promoted and failed" when its node returns. That must not demote its successor.
+      const bool has_crashed = resource(i).is_role && resource(i).on[n]->activity == Activity::failed;
+      if (!facts_.at(i, n).is_active() || has_crashed) continue;
       ++copies;
       all_ours = all_ours && ours(i, n);
     }
@@ -101,7 +104,8 @@ class Finder {
       if (!facts_.at(i, n).occupies() || !ours(i, n)) continue;
       const ResourceOnNode& place = *resource(i).on[n];
       if (need.all_at_once) {
-        need.stop[n] = Why{Reason::multiple_active, "it is active on more than one node"};
+        need.stop[n] = Why{Reason::multiple_active,
+                           fmt::format("it is {} on more than one node", resource(i).is_role ? "promoted" : "active")};
       } else if (placed_[i].node != n) {
         need.stop[n] = misplaced_why(i, n);
       } else if (place.activity == Activity::failed || place.needs_stop) {
@@ -114,14 +118,19 @@ class Finder {
     Need& need = needs_[i];
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
-      if (!edge.pulls_down() || !(needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop)))
-        continue;
-      need.below_goes_down = need.below_goes_down || !facts_.resources[i].is_active;
+      const bool goes_down = needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop);
+      if (!edge.pulls_down() || !goes_down || needs_[edge.first].clone_stays) continue;
+      const bool applies = !edge.on || edge.on == placed_[i].node;
+      need.below_goes_down = need.below_goes_down || (applies && !facts_.resources[i].is_active);
       for (std::size_t n = 0; n < nodes(); ++n) {
-        if (need.stop[n] || !facts_.at(i, n).is_active() || !ours(i, n)) continue;
+        if (need.stop[n] || !edge.binds(n) || !facts_.at(i, n).is_active() || !ours(i, n)) continue;
+        if (resource(edge.first).primitive == resource(i).primitive && needs_[edge.first].stop[n]) {
+          need.stop[n] = needs_[edge.first].stop[n];  // it is demoted for the reason why it is stopped
+          continue;
+        }
         const bool restarts = placed_[edge.first].node.has_value();
         need.stop[n] = Why{edge.group ? Reason::group : Reason::order,
-                           fmt::format("{}, which starts before it, {}", resource(edge.first).id(),
+                           fmt::format("{}, which starts before it, {}", resource(edge.first).name(),
                                        restarts ? "is restarted" : "is stopped")};
       }
     }
@@ -146,7 +155,9 @@ class Finder {
   [[nodiscard]] bool firsts_come(std::size_t i) const {
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
-      return !edge.holds_back() || needs_[edge.first].comes || needs_[edge.first].founded;
+      if (!edge.holds_back() || !edge.binds(*placed_[i].node)) return true;
+      const Need& first = needs_[prerequisite(edge, placed_)];
+      return first.comes || first.founded;
     });
   }
 
@@ -156,7 +167,7 @@ class Finder {
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
       const bool torn = edge.group && placed_[edge.first].node != node;  // by hand, where nobody manages it
-      return !edge.pulls_down() || (needs_[edge.first].founded && !torn);
+      return !edge.pulls_down() || !edge.binds(*node) || (needs_[prerequisite(edge, placed_)].founded && !torn);
     });
   }
 

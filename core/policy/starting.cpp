@@ -23,15 +23,29 @@ Claim claim_of(const NodeInfo& node, const Copy& copy) {
   return state.membership == Membership::present && !proven && !state.reported ? Claim::unreported : Claim::none;
 }
 
-Why must_stop_why(const NodeInfo& node) {
-  return {Reason::stop, fmt::format("it must be stopped on {} first", node.name)};
+/// The other instance of a clone excludes nothing. But its state must be known, or its node be known to be down.
+Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::size_t n) {
+  const NodeInfo& node = facts.picture.nodes[n];
+  if (facts.nodes[n].to_be_fenced) return Claim::to_be_fenced;
+  const auto place = resource.actual->on.find(node.id);
+  const bool is_known = place != resource.actual->on.end();
+  if (node.live) {
+    return is_known && place->second.probed && place->second.activity != Activity::unknown ? Claim::none
+                                                                                           : Claim::unprobed;
+  }
+  if (is_known && place->second.may_run && !node.state->evidence) return Claim::unreachable;
+  return node.state->membership == Membership::present && !node.state->evidence ? Claim::unreported : Claim::none;
+}
+
+Why must_stop_why(const Resource& resource, const NodeInfo& node) {
+  return {Reason::stop, fmt::format("it must be {} on {} first", resource.is_role ? "demoted" : "stopped", node.name)};
 }
 
 Why unprobed_why(const NodeInfo& node) {
   return {Reason::probe, fmt::format("it has not been probed on {} yet", node.name)};
 }
 
-Why why_of(StartBlocker blocker, const Picture& picture, const NodeInfo& node) {
+Why why_of(StartBlocker blocker, const Picture& picture, const Resource& resource, const NodeInfo& node) {
   switch (blocker) {
     case StartBlocker::no_fencing:
       return *picture.fencing_missing;
@@ -52,14 +66,15 @@ Why why_of(StartBlocker blocker, const Picture& picture, const NodeInfo& node) {
     case StartBlocker::must_stop:
       break;
   }
-  return must_stop_why(node);
+  return must_stop_why(resource, node);
 }
 
-std::optional<Why> why_of(Claim claim, const NodeInfo& node) {
+std::optional<Why> why_of(Claim claim, const Resource& resource, const NodeInfo& node) {
   switch (claim) {
     case Claim::active:
-      return must_stop_why(node);
+      return must_stop_why(resource, node);
     case Claim::unconfirmed:
+      if (resource.is_role) return Why{Reason::may_run, fmt::format("it may still be promoted on {}", node.name)};
       return Why{Reason::may_run, fmt::format("it may be active on {}: it is not confirmed stopped there", node.name)};
     case Claim::unreachable:
       return may_run_why(node);
@@ -67,6 +82,8 @@ std::optional<Why> why_of(Claim claim, const NodeInfo& node) {
       return unprobed_why(node);
     case Claim::unreported:
       return Why{Reason::node_joining, fmt::format("{} is joining and has not reported its resources yet", node.name)};
+    case Claim::to_be_fenced:
+      return Why{Reason::to_be_fenced, fmt::format("{} must be fenced first", node.name)};
     case Claim::none:
       break;
   }
@@ -97,21 +114,22 @@ void find_start_blockers(Assessment& facts, std::size_t resource) {
     const bool unprobed = !state.probed || state.activity == Activity::unknown;
     set(StartBlocker::unprobed, unprobed);
     set(StartBlocker::must_stop, !unprobed && (copy.occupies() || state.stop_failed));
-    copy.claim = claim_of(node, copy);
+    copy.claim = info.may_be_on(n) ? claim_of(node, copy) : claim_of_sibling(facts, info, n);
   }
 }
 
 std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, std::size_t node,
                                  std::optional<std::size_t> leaving) {
   const Picture& picture = facts.picture;
+  const Resource& info = picture.resources[resource];
   std::vector<Why> out;
   for (std::size_t bit = 0; bit < start_blocker_count; ++bit) {
     if (!facts.at(resource, node).start_blockers[bit]) continue;
-    out.push_back(why_of(static_cast<StartBlocker>(bit), picture, picture.nodes[node]));
+    out.push_back(why_of(static_cast<StartBlocker>(bit), picture, info, picture.nodes[node]));
   }
   for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
     if (other == node || leaving == other) continue;
-    if (auto why = why_of(facts.at(resource, other).claim, picture.nodes[other])) out.push_back(std::move(*why));
+    if (auto why = why_of(facts.at(resource, other).claim, info, picture.nodes[other])) out.push_back(std::move(*why));
   }
   return out;
 }

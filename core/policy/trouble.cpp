@@ -60,8 +60,12 @@ class Assessor {
   void run() {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) judge_node(picture_.nodes[n], facts_.nodes[n]);
     for (std::size_t i = 0; i < picture_.resources.size(); ++i) {
-      for (std::size_t n = 0; n < picture_.nodes.size(); ++n) node_failures(i, n);
+      const Resource& resource = picture_.resources[i];
+      // The failures of a role are those of its instances, which come before it.
+      for (std::size_t n = 0; n < picture_.nodes.size(); ++n)
+        resource.is_role ? share_block(i, n) : node_failures(i, n);
       switches(i);
+      if (resource.clone) clone_switches(i);
       multiple_active(i);
     }
   }
@@ -195,9 +199,28 @@ class Assessor {
         case OnFail::ignore:
         case OnFail::restart:
         case OnFail::ban:
+        case OnFail::demote:
           break;
       }
     }
+  }
+
+  void share_block(std::size_t role, std::size_t n) {
+    for (const std::size_t instance : picture_.resources[role].instances) {
+      const auto& blocked = facts_.resources[instance].blocked;
+      if (!blocked || !picture_.resources[instance].may_be_on(n) || !facts_.at(role, n).is_active()) continue;
+      block(role, blocked->reason, blocked->text);
+    }
+  }
+
+  void clone_switches(std::size_t i) {
+    const Resource& resource = picture_.resources[i];
+    const ObjectId& clone = picture_.input.config.clone_around(resource.id())->id;
+    const auto unset = [&](std::string_view name) { return fmt::format("duet resource meta {} {}=", clone, name); };
+    if (resource.clone->max == 0) nowhere(i, Reason::clone_max, "clone-max is 0", unset("clone-max"));
+    if (!resource.is_role) return;
+    if (resource.clone->promoted_max == 0) nowhere(i, Reason::clone_max, "promoted-max is 0", unset("promoted-max"));
+    if (resource.options.unpromoted) nowhere(i, Reason::disabled, "target-role is Unpromoted", unset("target-role"));
   }
 
   [[nodiscard]] std::string fatal_text(const Resource& resource) const {
@@ -221,7 +244,8 @@ class Assessor {
     }
     if (resource.options.stopped) {
       const bool by_group = resource.group != nullptr && is_disabled(*resource.group);
-      const std::string& who = by_group ? resource.group->id : id;
+      const Clone* clone = picture_.input.config.clone_around(id);
+      const std::string& who = clone != nullptr && is_disabled(*clone) ? clone->id : by_group ? resource.group->id : id;
       nowhere(i, Reason::disabled, fmt::format("{} is disabled", who), fmt::format("duet resource enable {}", who));
     }
     if (resource.state->fatal) {
@@ -301,7 +325,7 @@ bool calls_for_fencing(const Assessment& facts, std::size_t i, std::size_t node)
   const Resource& resource = picture.resources[i];
   const ResourceOnNode& place = *resource.on[node];
   const ClusterConfig& config = picture.input.config;
-  if (facts.at(i, node).is_unmanaged()) return false;
+  if (resource.is_role || facts.at(i, node).is_unmanaged()) return false;
   if (place.stop_failed && on_fail(config, *resource.primitive, "stop", Duration{0}) == OnFail::fence &&
       why_fencing_is_useless(resource, picture.nodes[node], place).empty()) {
     return true;

@@ -6,8 +6,10 @@
 
 #include <algorithm>
 
+#include "core/base/escape.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/promotion.hpp"
 #include "core/policy/trouble.hpp"
 
 namespace duet::policy {
@@ -82,9 +84,17 @@ std::string end_of_constraint(const LocationConstraint& constraint, const std::s
   return fmt::format("duet constraint delete {}", constraint.id);
 }
 
+std::string ban_text(const Picture& picture, const LocationConstraint& constraint, const std::string& node) {
+  const std::vector<LocationRule>& rules = picture.input.config.rules;
+  const auto rule = std::ranges::find(rules, constraint.id, &LocationRule::id);
+  return fmt::format("constraint {} keeps {}{} away from {}{}", constraint.id,
+                     constraint.role == ResourceRole::promoted ? "the promoted " : "", constraint.resource, node,
+                     rule == rules.end() ? "" : fmt::format(" ({})", escape_line(rule->expression, 200)));
+}
+
 /// A wish for a group counts once, with its first member; stickiness adds up over the members.
 bool counts_here(const Resource& resource, const LocationConstraint& constraint) {
-  const bool of_group = resource.group != nullptr && constraint.resource == resource.group->id;
+  const bool of_group = resource.group != nullptr && constraint.resource != resource.id();
   return !of_group || resource.group->members.front() == resource.id();
 }
 
@@ -95,15 +105,13 @@ void locations(const Picture& picture, const Resource& resource, std::size_t nod
     if (constraint->node != info.id) continue;
     named = true;
     if (constraint->score.is_minus_infinity()) {
-      forbid(verdict,
-             {Reason::location,
-              fmt::format("constraint {} keeps {} away from {}", constraint->id, constraint->resource, info.name)},
+      forbid(verdict, {Reason::location, ban_text(picture, *constraint, info.name)},
              end_of_constraint(*constraint, info.name));
     } else if (counts_here(resource, *constraint)) {
       verdict.score = verdict.score + constraint->score;
     }
   }
-  if (!picture.options.symmetric_cluster && !named) {
+  if (!picture.options.symmetric_cluster && !named && !resource.is_role) {
     forbid(verdict, {Reason::opt_in, fmt::format("symmetric-cluster is false and no constraint allows {}", info.name)},
            fmt::format("duet constraint location {} prefers {}=0", resource.id(), info.name));
   }
@@ -131,6 +139,10 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
   const NodeInfo& info = picture.nodes[node];
   NodeVerdict verdict;
   verdict.allowed = true;
+  if (!resource.may_be_on(node)) {
+    forbid(verdict, {Reason::instance, "this instance belongs to the other node"});
+    return verdict;
+  }
   if (status.obstacle) forbid(verdict, *status.obstacle, status.obstacle_fix);
   if (info.maintenance && !facts.at(i, node).is_active()) {
     const bool cluster = picture.options.maintenance_mode;
@@ -139,10 +151,11 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
             cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
-  failures(facts, i, node, verdict);
+  if (!resource.is_role) failures(facts, i, node, verdict);
   lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);
+  if (resource.is_role) add_promotion_score(facts, i, node, verdict);
   return verdict;
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/options.hpp"
 
@@ -23,6 +24,7 @@ OpId end_of_epoch(std::uint32_t epoch) {
 /// it then: that takes a result of this node which says that it is stopped, and until this node has heard its own
 /// result the order that led to it is pending.
 bool held_elsewhere(const ClusterState& state, const ResourceState& resource, NodeId lost) {
+  if (resource.cloned && !mutant::active("RM6")) return false;
   return std::any_of(resource.on.begin(), resource.on.end(), [&](const auto& item) {
     const auto& [id, on] = item;
     const auto node = state.nodes.find(id);
@@ -79,6 +81,8 @@ void sync_with_config(ClusterState& state, const ClusterConfig& config) {
   for (const Node& node : config.nodes) state.nodes[node.id];
   for (const Primitive& primitive : config.primitives) {
     ResourceState& resource = state.resources[primitive.id];
+    resource.cloned = config.clone_around(primitive.id) != nullptr;
+    if (resource.change && !is_notified(config, primitive)) resource.change.reset();
     for (const Node& node : config.nodes) {
       const auto [item, added] = resource.on.try_emplace(node.id);
       if (!added) continue;
@@ -155,6 +159,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
   may_run_everything(state, node, lost.incarnation.boot);
   for (auto& [id, resource] : state.resources) {
     ResourceOnNode& on = resource.on[node];
+    resource.note_departure(node);
     on.activity = Activity::unknown;
     const ResourceState& known = before.resources.at(id);
     const ResourceOnNode* was = before.find(id, node);
@@ -210,6 +215,8 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     const bool settled = node.evidence && node.evidence->left_running.empty();
     if (!node.incarnation.boot.get().empty() && !settled) ended = node.incarnation.boot;
     forget_boot(state, id);
+    std::erase_if(state.attributes,
+                  [&](const auto& item) { return item.first.node == id && ends_with_boot(item.first.kind); });
     node.evidence.reset();
     node.in_ledger = false;
   } else if (node.evidence) {

@@ -112,8 +112,11 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   request.author = user_name(peer->uid) + "@" + driver_.node_name();
   request.unix_ms = wall_now().unix_ms;
   const std::uint64_t client = next_++;
-  log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
-  asked_.emplace(client, Asked{caller, request.author, request.command});
+  // Agents repeat their attributes in every monitor. The core logs those that change.
+  const auto* action = std::get_if<ClusterAction>(&request.body);
+  const bool audited = action == nullptr || !std::holds_alternative<WriteAttribute>(*action) || peer->uid != 0;
+  if (audited) log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
+  asked_.emplace(client, Asked{caller, request.author, request.command, audited});
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);
   if (!driver_.view().executor_connected) {
@@ -132,7 +135,7 @@ void IpcService::answer(std::uint64_t client, const AdminReply& admin_reply) {
   const std::string result =
       error ? fmt::format("{}: {} {}", to_string(error->code), error->what, error->why)
             : fmt::format("done, commit {}.{}", admin_reply.position.epoch, admin_reply.position.index);
-  log::audit(fmt::format("{}: {}: {}", asked.author, asked.command, result));
+  if (asked.audited) log::audit(fmt::format("{}: {}: {}", asked.author, asked.command, result));
   if (asked.caller.connection != 0) reply(asked.caller, admin_reply);
 }
 

@@ -39,6 +39,7 @@ class IpcService {
     Caller caller;
     std::string author;
     std::string command;
+    bool audited = true;
   };
   struct Waiting {
     Caller caller;

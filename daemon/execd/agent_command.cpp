@@ -50,7 +50,7 @@ Result<AgentFile> open_fence_agent(const std::string& name, const Settings& sett
   return missing ? open_agent(settings.fence_directory, name) : std::move(file);
 }
 
-OcfCall ocf_call(const RunAgent& order, Attributes parameters) {
+OcfCall ocf_call(const RunAgent& order, Attributes parameters, const Settings& settings) {
   return {.resource = order.resource,
           .provider = order.agent.provider,
           .type = order.agent.type,
@@ -60,7 +60,8 @@ OcfCall ocf_call(const RunAgent& order, Attributes parameters) {
           .check_level = order.check_level,
           .node_name = order.node_name,
           .parameters = std::move(parameters),
-          .meta = order.meta};
+          .meta = order.meta,
+          .tool_directory = settings.tool_directory};
 }
 
 /// What all ways to end have in common.
@@ -186,7 +187,7 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
     if (!file) return tl::unexpected{file.error()};
     auto parameters = with_secrets(order.parameters, settings);
     if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
-    auto environment = ocf_environment(ocf_call(order, std::move(*parameters)));
+    auto environment = ocf_environment(ocf_call(order, std::move(*parameters), settings));
     if (!environment) return tl::unexpected{environment.error()};
     // The shell library falls back to standard error; the Python library logs nowhere unless it is told a file.
     if (file->interpreter.starts_with("python")) environment->emplace_back("HA_LOGFILE=/dev/stderr");
@@ -201,10 +202,23 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   return command;
 }
 
+bool says_running(Action action, const OpOutcome& outcome) {
+  if (outcome.status != OpStatus::done || action == Action::stop || action == Action::notify) return false;
+  const bool looks = action == Action::probe || action == Action::monitor;
+  return outcome.exit_code == 0 || (looks && outcome.exit_code == code(OcfExit::running_promoted));
+}
+
+bool says_unpromoted(const RunAgent& order, const OpOutcome& outcome) {
+  constexpr std::int32_t degraded = 190;
+  const bool tells = order.action == Action::demote || order.action == Action::probe;
+  return tells && order.meta.contains("promoted_max") && outcome.status == OpStatus::done &&
+         (outcome.exit_code == 0 || outcome.exit_code == degraded);
+}
+
 bool has_failed(Action action, const OpOutcome& outcome) {
   if (outcome.status == OpStatus::cancelled || outcome.status == OpStatus::voided) return false;
-  const bool good =
-      outcome.exit_code == 0 || (action == Action::probe && outcome.exit_code == code(OcfExit::not_running));
+  const bool good = says_running(action, outcome) || outcome.exit_code == 0 ||
+                    (action == Action::probe && outcome.exit_code == code(OcfExit::not_running));
   return outcome.status != OpStatus::done || !good;
 }
 

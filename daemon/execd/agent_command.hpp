@@ -41,6 +41,10 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 /// Program and environment of an order for an agent or an init script. Errors: not_found, not_permitted,
 /// invalid_argument, backend; see resource_refusal().
 [[nodiscard]] Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings);
+/// In either role.
+[[nodiscard]] bool says_running(Action action, const OpOutcome& outcome);
+/// The outcome would be evidence that an instance of a promotable clone is not promoted (S24).
+[[nodiscard]] bool says_unpromoted(const RunAgent& order, const OpOutcome& outcome);
 /// Whether the outcome is worth an explanation. What follows from it is for duetd to decide.
 [[nodiscard]] bool has_failed(Action action, const OpOutcome& outcome);
 /// The reason of a failure is the agent's exit reason, else its last error.

@@ -53,6 +53,14 @@ void LastStarts::adopt(const RunAgent& look) {
   if (const auto kept = remember(look, {}); !kept) log::write(log::Level::warning, kept.error().what);
 }
 
+void LastStarts::follow(const ObjectId& resource, const std::string& cgroup) {
+  const auto found = starts_.find(resource);
+  if (found == starts_.end() || found->second.undead || cgroup.empty() || CgroupTree::is_empty(cgroup)) return;
+  if (!found->second.cgroup.empty() && !CgroupTree::is_empty(found->second.cgroup)) return;
+  found->second.cgroup = cgroup;
+  if (const auto kept = write(found->second); !kept) log::write(log::Level::warning, kept.error().what);
+}
+
 Result<void> LastStarts::write(const Start& start) const {
   const Bytes order = encode(ExecRequest{start.order});
   std::string text = (start.undead ? std::string{undead_mark} : "") + start.cgroup + '\n';
@@ -60,10 +68,11 @@ Result<void> LastStarts::write(const Start& start) const {
   return replace_file(AT_FDCWD, file(start.order.resource), text);
 }
 
-void LastStarts::note_undead(const ObjectId& resource) {
+void LastStarts::note_undead(const ObjectId& resource, const std::string& cgroup) {
   const auto found = starts_.find(resource);
   if (found == starts_.end()) return;
   found->second.undead = true;
+  found->second.cgroup = cgroup;
   if (const auto kept = write(found->second); !kept) log::write(log::Level::warning, kept.error().what);
 }
 

@@ -27,8 +27,10 @@ class LastStarts {
   /// This probe or monitor has found it running. If somebody else has started it, find() knows of it from here on;
   /// with what, nobody knows: it is stopped and looked at as the orders say.
   void adopt(const RunAgent& look);
-  /// Not all that the last start began could be killed.
-  void note_undead(const ObjectId& resource);
+  /// If the operation with this cgroup has replaced the processes of the start, they are watched there from now on.
+  void follow(const ObjectId& resource, const std::string& cgroup);
+  /// Not all that the last start or promote began, in that cgroup, could be killed.
+  void note_undead(const ObjectId& resource, const std::string& cgroup);
   /// Some of that is still there: it may finish what it was to do.
   [[nodiscard]] bool has_undead(const ObjectId& resource) const;
   /// It is stopped, or not ours any more.

@@ -214,7 +214,7 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
     result->err = hide_secrets(std::move(result->err), secrets);
     result->out = hide_secrets(std::move(result->out), secrets);
   }
-  if (result->survivors && operation.order.action == Action::start) starts_.note_undead(operation.order.resource);
+  if (result->survivors && acquires(order.action)) starts_.note_undead(order.resource, operation.place.cgroup);
   OpOutcome outcome = agent_outcome(order, operation.carrier, *result);
   const bool failed = has_failed(order.action, outcome);
   agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
@@ -235,7 +235,7 @@ void Operations::after_loss(std::uint64_t run, bool died) {
   const auto found = operations_.find(run);
   if (found == operations_.end()) return;
   Operation& operation = found->second;
-  if (!died && operation.order.action == Action::start) starts_.note_undead(operation.order.resource);
+  if (!died && acquires(operation.order.action)) starts_.note_undead(operation.order.resource, operation.place.cgroup);
   if (operation.cancelled) return conclude(operation, cancelled_outcome());
   // Lost with an earlier process of ours: what a start has done, or what there is to see, a probe tells. That is not a
   // failure (protocol.md 9). An agent that ends its supervisor before our eyes is one.
@@ -269,6 +269,9 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
   if (says_down(order.action, outcome) && starts_.has_undead(order.resource)) {
     return "processes left by its start operation cannot be killed";
   }
+  if (says_unpromoted(order, outcome) && starts_.has_undead(order.resource)) {
+    return "processes left by its start or promote operation cannot be killed";
+  }
   // "Not installed" is as good as "not running" where it was never started. Here it was, and nobody has looked.
   const bool unseen = outcome.status == OpStatus::not_installed ||
                       (outcome.status == OpStatus::done &&
@@ -290,7 +293,9 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
   if (!why.empty()) outcome = refusal({Errc::backend, why});
   if (action == Action::probe || action == Action::monitor) {
     outcome.other_parameters = starts_.differs(operation.order);
-    if (outcome.status == OpStatus::done && outcome.exit_code == 0) starts_.adopt(operation.order);
+    if (says_running(action, outcome)) starts_.adopt(operation.order);
+  } else if (action == Action::promote || action == Action::demote || action == Action::notify) {
+    starts_.follow(operation.order.resource, operation.place.cgroup);
   }
   log_end(operation.order, outcome);
   operation.outcome = outcome;

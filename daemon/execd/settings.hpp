@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "core/agentapi/ocf_call.hpp"
+
 namespace duet::execd {
 
 inline constexpr const char* duetd_unit = "duetd.service";
@@ -16,6 +18,7 @@ struct Settings {
   std::string supervisor = "/usr/libexec/duet/duet-run";
   std::string ocf_directory = "/usr/lib/ocf/resource.d";
   std::string own_fence_directory = "/usr/libexec/duet";  ///< agents of Duet itself stand in for others of their name
+  std::string tool_directory = default_tool_directory;
   std::string fence_directory = "/usr/sbin";
   std::string init_directory = "/etc/init.d";
   std::string drop_in_directory = "/run/systemd/system";

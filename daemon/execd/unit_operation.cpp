@@ -169,6 +169,10 @@ void UnitOperation::take_state(const Result<units::UnitState>& state) {
       return take_state_for_start(*state);
     case Action::stop:
       return begin_stop();
+    case Action::promote:
+    case Action::demote:
+    case Action::notify:
+      return take_error({Errc::invalid_argument, "a systemd unit has no roles and gets no notifications"});
   }
 }
 

@@ -24,6 +24,11 @@ bool is_active(const std::string& active_state) {
   return active_state == "active" || active_state == "reloading" || active_state == "refreshing";
 }
 
+/// A database is restarted by its demote.
+bool may_replace_processes(Action action) {
+  return acquires(action) || action == Action::stop || action == Action::demote;
+}
+
 /// Agents that put one address on this node, like IPaddr2, call it `ip`.
 std::optional<net::IpAddress> address_of(const Attributes& parameters) {
   const auto ip = parameters.find("ip");
@@ -106,7 +111,7 @@ std::optional<Watches::Lifeline> Watches::lifeline(const ObjectId& resource) con
 
 void Watches::operation_began(const RunAgent& order) {
   returns_.operation_began(order);
-  if (order.action != Action::start && order.action != Action::stop) return;
+  if (!may_replace_processes(order.action)) return;
   changing_.insert(order.resource);
   const auto found = entries_.find(order.resource);
   if (found == entries_.end()) return;
@@ -118,9 +123,9 @@ void Watches::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
   returns_.operation_ended(order, outcome);
   if (returns_.is_waiting() && !addresses_ && !open_again_.armed()) open_address_watch();
   returns_.look();
-  if (order.action == Action::start || order.action == Action::stop) changing_.erase(order.resource);
+  if (may_replace_processes(order.action)) changing_.erase(order.resource);
   const auto found = entries_.find(order.resource);
-  const bool runs = order.action != Action::stop && outcome.status == OpStatus::done && outcome.exit_code == 0;
+  const bool runs = says_running(order.action, outcome);
   if (!runs || found == entries_.end() || found->second.present) return;
   Entry& entry = found->second;
   if (order.action == Action::start) {

@@ -96,22 +96,23 @@ void node_metrics(const Snapshot& snapshot, Exposition& out) {
     }
   }
   out.family("ha_cluster_pacemaker_node_attributes", "The attributes of each node; always 1.");
-  for (const Node& node : snapshot.view.effective.nodes) {
+  for (const cli::NodeStatus& node : snapshot.model.nodes) {
     for (const auto& [name, value] : node.attributes) {
       out.sample({{"name", name}, {"node", node.name}, {"value", value}}, 1);
     }
   }
 }
 
-void item_samples(const cli::ItemStatus& item, const std::string& group, const std::string& node, Exposition& out) {
+void item_samples(const cli::ItemStatus& item, const cli::GroupStatus& group, const std::string& node,
+                  Exposition& out) {
   const std::string role = ascii_lower(cli::pacemaker_role(item));
   const bool ignored = std::find(item.flags.begin(), item.flags.end(), "failure ignored") != item.flags.end();
   for (const auto& [status, set] :
-       {Flag{"active", role == "started"}, Flag{"blocked", item.blocked}, Flag{"failed", item.failed},
+       {Flag{"active", cli::is_active_for_pacemaker(item)}, Flag{"blocked", item.blocked}, Flag{"failed", item.failed},
         Flag{"failure_ignored", ignored}, Flag{"orphaned", false}}) {
     out.sample({{"agent", item.agent},
-                {"clone", ""},
-                {"group", group},
+                {"clone", group.clone},
+                {"group", group.id},
                 {"managed", item.managed ? "true" : "false"},
                 {"node", node},
                 {"resource", item.id},
@@ -125,8 +126,8 @@ void resource_metrics(const Snapshot& snapshot, Exposition& out) {
   out.family("ha_cluster_pacemaker_resources", "1 if the resource is in this status.");
   for (const cli::GroupStatus& group : snapshot.model.resources) {
     for (const cli::ItemStatus& item : group.items) {
-      if (item.nodes.empty()) item_samples(item, group.id, "", out);
-      for (const std::string& node : item.nodes) item_samples(item, group.id, node, out);
+      if (item.nodes.empty()) item_samples(item, group, group.instance_node, out);
+      for (const std::string& node : item.nodes) item_samples(item, group, node, out);
     }
   }
   const ClusterConfig& config = snapshot.view.effective;

@@ -46,18 +46,22 @@ Html explained(const std::string& id, const Html& name, const Html& state, const
               id, name, state, why.text};
 }
 
-Html resource_row(const Snapshot& snapshot, const ItemStatus& item, const std::string& node) {
+Html resource_row(const Snapshot& snapshot, const cli::GroupStatus& group, const ItemStatus& item,
+                  const std::string& node) {
   Html state;
+  if (!group.clone.empty())
+    state += tag(node.empty() && !group.instance_node.empty() ? "clone on " + group.instance_node : "clone");
   for (const std::string& flag : item.flags) state += tag(flag);
   if (const auto count = item.fail_counts.find(node); count != item.fail_counts.end()) {
     state += tag("fail count " + cli::count_text(count->second));
   }
-  state += pill(tone_of(item), item.role);
+  state += pill(tone_of(item), cli::shown_role(item));
   // A resource that is active twice has a row on each node.
   const bool first = item.nodes.empty() || item.nodes.front() == node;
-  return explained((first ? "resource-" : "second-") + item.id,
-                   Html{"<b>{}</b> <small>{}</small>", item.id, item.agent}, state,
-                   cli::why_resource(snapshot.view, snapshot.plan, item.id));
+  return explained(
+      (first ? "resource-" : "second-") + item.id + (group.instance_node.empty() ? "" : ":" + group.instance_node),
+      Html{"<b>{}</b> <small>{}</small>", item.id, item.agent}, state,
+      cli::why_resource(snapshot.view, snapshot.plan, item.id));
 }
 
 /// The resources on `node` by their groups; with an empty name, those that are on no node.
@@ -68,7 +72,7 @@ Html resources_on(const Snapshot& snapshot, const std::string& node) {
     for (const ItemStatus& item : group.items) {
       const bool there =
           node.empty() ? item.nodes.empty() : std::find(item.nodes.begin(), item.nodes.end(), node) != item.nodes.end();
-      if (there && !cli::is_device(item)) rows += resource_row(snapshot, item, node);
+      if (there && !cli::is_device(item)) rows += resource_row(snapshot, group, item, node);
     }
     if (rows.empty()) continue;
     list += group.id.empty() ? rows : Html{R"(<div class="group"><h3>Group {}</h3>{}</div>)", group.id, rows};

@@ -134,14 +134,14 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 *duet resource status* [_ID_] [node=_NODE_] [--hide-inactive]
 	Show resource status ('show ID', 'show --full': configuration, as in pcs 0.9).
 
-*duet resource create* _ID_ _AGENT_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--group _G_ [--before|--after _ID_]] [--disabled]
+*duet resource create* _ID_ _AGENT_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--group _G_ [--before|--after _ID_]] [clone|promotable [_CLONE-ID_] [name=value]...] [--disabled]
 	Create a resource. The cluster starts it as soon as it is allowed to run.
 
 *duet resource update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...]
 	Change parameters, operations or meta attributes. An empty value unsets a setting.
 
 *duet resource meta* _ID_ name=value...
-	Set meta attributes of a resource or group. An empty value removes the attribute.
+	Set meta attributes of a resource, group or clone. An empty value removes the attribute.
 
 *duet resource delete* _ID_... [--no-stop] [--if-exists]
 	Stop resources or whole groups and delete them.
@@ -158,18 +158,30 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 *duet resource restart* _ID_ [_NODE_]
 	Restart a resource or group, waiting for both the stop and the start.
 
-*duet resource move* _ID_ [_NODE_] [--strict]
+*duet resource clone* _ID_ [_CLONE-ID_] [name=value]...
+	Run a resource or group on both nodes. The clone is called _ID_-clone. *duet-options*(7) lists its options.
+
+*duet resource promotable* _ID_ [_CLONE-ID_] [name=value]...
+	The same, and promote the instance to which the agent gives the higher score.
+
+*duet resource master* [_CLONE-ID_] _ID_ [name=value]...
+	Same as *resource promotable*, in the syntax of pcs 0.9.
+
+*duet resource unclone* _ID_
+	Remove a clone that runs on at most one node. A promotable clone must be stopped first.
+
+*duet resource move* _ID_ [_NODE_] [--strict] [--promoted]
 	Move a resource or group to the other node without creating a constraint.
 
-*duet resource move-with-constraint* _ID_ [_NODE_] [lifetime=_T_]
+*duet resource move-with-constraint* _ID_ [_NODE_] [lifetime=_T_] [--promoted]
 	Move a resource with a constraint that lasts until it is cleared or expires.
 
-*duet resource ban* _ID_ [_NODE_] [lifetime=_T_]
+*duet resource ban* _ID_ [_NODE_] [lifetime=_T_] [--promoted]
 	Keep a resource off a node until the ban is cleared or expires. When the lifetime ends, the cluster removes the
 	constraint in a separate commit, as soon as a commit is possible. The lifetime is measured from the commit, or from
 	the last start of duetd on the coordinator.
 
-*duet resource clear* _ID_ [_NODE_] [--expired]
+*duet resource clear* _ID_ [_NODE_] [--expired] [--promoted]
 	Remove the constraints created by ban and move-with-constraint. Expired constraints are removed automatically, so
 	*--expired* finds nothing.
 
@@ -397,7 +409,10 @@ An _AGENT_ is one of these:
 *duet constraint location* _RESOURCE_ prefers|avoids _NODE_[=_SCORE_]...
 	Make a resource prefer or avoid nodes. The default score is INFINITY (mandatory).
 
-*duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_
+*duet constraint location* _RESOURCE_ rule [id=_ID_] [role=_ROLE_] [score=_SCORE_|score-attribute=_NAME_] _EXPRESSION_
+	Give the score to each node whose attributes satisfy the expression, such as *pingd lt 1 or not\_defined pingd*.
+
+*duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_ [role=_ROLE_]
 	Add a location constraint with the given id.
 
 *duet constraint location delete* _ID_...
@@ -412,14 +427,20 @@ An _AGENT_ is one of these:
 	held up by an unmanaged or blocked resource. _Serialize_: the two actions run in either order, but never at the same
 	time.
 
+*duet constraint order set* _A_ _B_... [sequential=_B_] [action=_ACTION_] [set _C_...]... [setoptions name=value...]
+	Order each resource after the one before it, and each set after the one before it.
+
 *duet constraint order delete* _ID_|_RESOURCE_...
 	Delete order constraints by id, or all that refer to a resource.
 
 *duet constraint colocation* [--full]
 	Show colocation constraints.
 
-*duet constraint colocation add* _A_ with _B_ [_SCORE_] [id=_ID_]
+*duet constraint colocation add* [_ROLE_] _A_ with [_ROLE_] _B_ [_SCORE_] [id=_ID_]
 	Run A on the same node as B. A negative score keeps them apart.
+
+*duet constraint colocation set* _A_ _B_... [sequential=_B_] [role=_ROLE_] [set _C_...]... [setoptions name=value...]
+	Colocate each resource with the one before it, and each set with the next.
 
 *duet constraint colocation delete* _A_ _B_ | _ID_
 	Delete the colocation of two resources.
@@ -790,6 +811,12 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--agent-validation*
 	Also have the agent validate the parameters.
+
+*--promoted*, *--master*
+	Move or ban only the promoted role. For *resource create*: same as the word *promotable*.
+
+*--clone*
+	For *resource create*: same as the word *clone*.
 
 *--no-default-ops*
 	Add only the monitor operations from the agent's metadata.

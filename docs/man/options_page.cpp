@@ -63,6 +63,10 @@ int main() {
       "inherits the group's values unless it has its own. *duet resource defaults* sets defaults for all resources.\n\n"
       "An attribute that is not listed here is stored and passed to the agent.",
       duet::known_meta_attributes());
+  table("META ATTRIBUTES OF CLONES",
+        "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
+        "also takes the meta attributes of resources, and passes them on to what it contains.",
+        duet::known_clone_attributes());
   table("OPTIONS OF OPERATIONS",
         "Set after *op* _ACTION_ in *duet resource create* and *duet resource update*. *duet resource op defaults* "
         "sets defaults of *timeout* and *on-fail* for all operations.",
@@ -74,7 +78,7 @@ int main() {
   fmt::print(
       "# ATTRIBUTES OF NODES\n\nSet with *duet node attribute* _NODE_ _name_=_value_. *standby*=on and "
       "*maintenance*=on are set by *duet node standby* and *duet node maintenance*; "
-      "all other attributes are user-defined and have no effect.\n\n"
+      "all other attributes are user-defined, and can be used in location rules.\n\n"
       "# SEE ALSO\n\n*duet*(8), *fence_xvm*(8), *IPaddr2*(7)\n");
   return 0;
 }

@@ -100,6 +100,12 @@ class RecordWriter {
     return record.set ? put(Table::marks, key) : rows_.erase(Table::marks, key);
   }
 
+  Result<void> operator()(const StoreAttribute& record) {
+    const auto& [kind, node, name] = record.write.key;
+    const std::string key = fmt::format("{}{}/{}/{}", mark::attribute, static_cast<int>(kind), node.get(), name);
+    return record.keep ? put(Table::marks, key) : rows_.erase(Table::marks, key);
+  }
+
   Result<void> operator()(const StoreFork& record) {
     return record.text ? put(Table::marks, mark::fork) : rows_.erase(Table::marks, mark::fork);
   }
@@ -118,7 +124,8 @@ Result<void> write_record(Rows& rows, const StoreRecord& record) {
 }
 
 bool is_configuration(const StoreRecord& record) {
-  return std::holds_alternative<StoreEntry>(record) || std::holds_alternative<StoreOverride>(record);
+  return std::holds_alternative<StoreEntry>(record) || std::holds_alternative<StoreOverride>(record) ||
+         std::holds_alternative<StoreAttribute>(record);
 }
 
 }  // namespace duet

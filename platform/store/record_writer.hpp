@@ -11,7 +11,7 @@ namespace duet {
 /// Error: Errc::storage: roll back.
 [[nodiscard]] Result<void> write_record(Rows& rows, const StoreRecord& record);
 
-/// A configuration takes space that grows with it; everything else is the ledger, small and bounded.
+/// A configuration and the attributes take space that grows; everything else is the ledger, small and bounded.
 [[nodiscard]] bool is_configuration(const StoreRecord& record);
 
 }  // namespace duet

@@ -96,6 +96,10 @@ Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
       if (const auto found = reader.one<StoreCausedFencing>(Table::marks, row, RecordType::caused_fencing)) {
         image.caused_fencing.push_back(*found);
       }
+    } else if (row.key.starts_with(mark::attribute)) {
+      if (auto found = reader.one<StoreAttribute>(Table::marks, row, RecordType::attribute)) {
+        image.attributes.push_back(std::move(found->write));
+      }
     } else if (row.key == mark::damaged) {
       loaded.known.assign(row.body.begin(), row.body.end());
     }
@@ -155,6 +159,7 @@ std::vector<StoreRecord> records_of(const StoreImage& image) {
   for (const FenceEvent& event : image.fencing) records.emplace_back(StoreFenceEvent{event});
   for (const ObjectId& device : image.verified_devices) records.emplace_back(StoreDevice{device, true});
   for (const StoreCausedFencing& one : image.caused_fencing) records.emplace_back(one);
+  for (const AttributeWrite& write : image.attributes) records.emplace_back(StoreAttribute{write});
   if (image.fork) records.emplace_back(StoreFork{image.fork});
   return records;
 }

@@ -19,6 +19,7 @@ inline constexpr const char* fork = "fork";
 inline constexpr const char* damaged = "damaged";  ///< text; there until a configuration is committed again
 inline constexpr const char* device = "device/";   ///< and its id: verified at least once (S18)
 inline constexpr const char* caused_fencing = "caused-fencing/";  ///< and node/resource (S23)
+inline constexpr const char* attribute = "attribute/";            ///< and kind/node/name
 }  // namespace mark
 
 /// Sorts as the positions do.

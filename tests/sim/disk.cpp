@@ -103,6 +103,11 @@ void StoreReducer::apply_one(const StoreCausedFencing& record) {
   if (record.set) image_.caused_fencing.push_back(record);
 }
 
+void StoreReducer::apply_one(const StoreAttribute& record) {
+  std::erase_if(image_.attributes, [&](const AttributeWrite& one) { return one.key == record.write.key; });
+  if (record.keep) image_.attributes.push_back(record.write);
+}
+
 bool has_all_of(const StoreImage& one, const StoreImage& other) {
   const auto newest = [&](const ConfigEntry& entry) { return entry.position == other.committed; };
   const auto last = std::find_if(other.entries.begin(), other.entries.end(), newest);

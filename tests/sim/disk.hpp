@@ -31,6 +31,7 @@ class StoreReducer {
   void apply_one(const StoreDevice& record);
   void apply_one(const StoreFork& record);
   void apply_one(const StoreCausedFencing& record);
+  void apply_one(const StoreAttribute& record);
   StoreImage image_;
 };
 

@@ -326,6 +326,34 @@ TEST_CASE("execd: nothing is stopped while processes of its start do not die", "
   CHECK(gone.exit_code == (action == Action::stop ? 0 : 7));
 }
 
+TEST_CASE("execd: while processes of a promote live on, nothing says that the instance is unpromoted", "[execd][S24]") {
+  const Action action = GENERATE(Action::demote, Action::probe);
+  Executor executor;
+  executor.install("ocf/test", "disk", "exit 0");
+  const std::string remains = executor.scratch("remains");
+  executor.install_supervisor(
+      "shift 7; cgroup=$1 action=$3; how='exited 0 1 1 0'\n"
+      "if [ $action = promote ]; then how='timed_out 0 1 1 1'\n"
+      "sleep 1000 <&- >&- 2>&- 3<&- 4<&- 5<&- & echo $! > $cgroup/cgroup.procs; echo $! > " +
+      remains +
+      "; fi\n"
+      "cd /proc/self/fd/4; echo duet-run 1 $how 0 0 > result.new; mv result.new result");
+  executor.start();
+  Client client{executor};
+  const auto status_of = [&](std::uint64_t run, Action what) {
+    RunAgent job = order(run, "disk", what);
+    job.meta["promoted_max"] = "1";
+    return client.run(job).outcome.status;
+  };
+  REQUIRE(status_of(1, Action::start) == OpStatus::done);
+  REQUIRE(status_of(2, Action::promote) == OpStatus::timed_out);
+  CHECK(status_of(3, action) == OpStatus::error);
+  const auto left = static_cast<pid_t>(number_in(remains));
+  kill(left, SIGKILL);
+  REQUIRE(eventually([&] { return !is_alive(left); }));
+  CHECK(status_of(4, action) == OpStatus::done);
+}
+
 TEST_CASE("execd: processes of a start that do not die are not forgotten because they have no cgroup", "[execd][S1]") {
   Executor executor;
   executor.install("ocf/test", "mount", "exit 0");

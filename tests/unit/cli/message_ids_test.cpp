@@ -117,7 +117,7 @@ std::vector<IdRow> all_rows() {
        "Error: 192.168.122.99 is in use by 52:54:00:ab:cd:ef (answered ARP on server1)", examined},
       {"E23", "resource create web systemd:haproxy",
        "Error: haproxy would not start on server1: haproxy.cfg:31: unknown keyword 'blance'", examined},
-      {"E24", "resource clone VIP", "Error: duet does not support clones"},
+      {"E24", "resource bundle create B", "Error: duet does not support bundles"},
       {"E25", "stonith sbd enable", "Error: 'stonith sbd' is not available in this version yet"},
       {"E26", "cluster setup X a b c", "Error: a cluster has exactly two nodes; 3 given"},
       {"E28", "stonith create v fence_xvm passwd=x", "Error: secrets are not taken from the command line"},

@@ -365,15 +365,8 @@ TEST_CASE("table: every command has a summary, and each example of it parses", "
 TEST_CASE("grammar: only what is meant for later, or never, answers that it is not there", "[cli][grammar]") {
   const std::set<std::string_view> later{
       "tag", "acl", "import", "stonith sbd", "cluster cib-push", "cluster edit", "cluster cib-upgrade"};
-  const std::set<std::string_view> never{"resource clone",
-                                         "resource unclone",
-                                         "resource promotable",
-                                         "resource master",
-                                         "resource bundle",
-                                         "cluster node add-remote",
-                                         "cluster node add-guest",
-                                         "booth",
-                                         "dr"};
+  const std::set<std::string_view> never{"resource bundle", "cluster node add-remote", "cluster node add-guest",
+                                         "booth", "dr"};
   for (const auto* command : all_commands()) {
     CAPTURE(command->words);
     const bool meant = later.contains(command->words) || never.contains(command->words);
@@ -411,9 +404,9 @@ TEST_CASE("help: every command and group has one, within 120 columns", "[cli][he
 TEST_CASE("help: of move it is what cli.md shows", "[cli][help]") {
   FakeDaemon daemon;
   const auto text = duet(daemon, "resource move --help").out;
-  CHECK(
-      text.starts_with("Move a resource or group to the other node without creating a constraint.\n\n"
-                       "Usage: duet resource move ID [NODE] [--strict] [--wait[=N]] [--dry-run]\n\nExamples:\n"));
+  CHECK(text.starts_with(
+      "Move a resource or group to the other node without creating a constraint.\n\n"
+      "Usage: duet resource move ID [NODE] [--strict] [--promoted] [--wait[=N]] [--dry-run]\n\nExamples:\n"));
   CHECK(text.find("Exit:  0 moved or already there   1 cannot run there (reason printed)   124 timeout\n") !=
         std::string::npos);
 }
@@ -438,7 +431,7 @@ TEST_CASE("completion: words, ids and options, nothing when the daemon is down",
   CHECK(duet(daemon, {"__complete", "resource", "move", "h"}).out == "hagroup\nhaproxy\n");
   CHECK(duet(daemon, {"__complete", "node", "standby", ""}).out == "server1\nserver4\n");
   CHECK(duet(daemon, {"__complete", "resource", "move", "--w"}).out == "--wait\n");
-  CHECK(duet(daemon, {"__complete", "resource", "cl"}).out == "cleanup\nclear\n");  // not "clone"
+  CHECK(duet(daemon, {"__complete", "resource", "cl"}).out == "cleanup\nclear\nclone\n");
   CHECK(duet(daemon, "completion bash").out.find("duet __complete") != std::string::npos);
   CHECK(duet(daemon, "completion zsh").out.starts_with("#compdef duet\n"));
   CHECK(duet(daemon, "completion csh").code == 64);

@@ -108,6 +108,10 @@ resource group add hagroup haproxy --before VIP
 resource group delete hagroup
 resource group remove hagroup haproxy
 resource ungroup hagroup
+resource clone hagroup interleave=true
+resource promotable hagroup hagroup-roles notify=true
+resource master hagroup-master hagroup
+resource unclone hagroup
 resource manage VIP --monitor
 resource unmanage VIP haproxy
 resource cleanup
@@ -218,6 +222,9 @@ constraint config --full
 constraint list
 constraint show --full --all
 constraint ref VIP
+constraint colocation set VIP haproxy setoptions score=50
+constraint order set VIP haproxy setoptions kind=Optional
+constraint location hagroup rule score=-INFINITY not_defined pingd
 constraint delete location-hagroup-server1-50
 constraint remove location-hagroup-server1-50
 constraint location

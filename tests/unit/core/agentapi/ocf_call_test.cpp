@@ -53,6 +53,7 @@ TEST_CASE("ocf call: the environment is what the specification says, and no more
                                     "OCF_RESOURCE_PROVIDER=heartbeat",
                                     "OCF_CHECK_LEVEL=20",
                                     "OCF_EXIT_REASON_PREFIX=ocf-exit-reason:",
+                                    "HA_debug=0",
                                     "OCF_OUTPUT_FORMAT=text"};
   std::sort(expected.begin(), expected.end());
   std::sort(environment->begin(), environment->end());

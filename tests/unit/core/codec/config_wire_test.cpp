@@ -54,8 +54,8 @@ TEST_CASE("config wire: each refused value is named with its place", "[codec]") 
   CHECK(spoiled_config([](auto& c) { c.mutable_orders(0)->set_kind(v1::ORDER_KIND_UNSPECIFIED); }) ==
         "orders[0].kind: '0' is not a known value of this enumeration");
   CHECK(spoiled_config([](auto& c) {
-          c.mutable_orders(0)->set_then_action(static_cast<v1::OrderAction>(3));
-        }).starts_with("orders[0].then_action: '3' is not a known value"));
+          c.mutable_orders(0)->set_then_action(static_cast<v1::OrderAction>(5));
+        }).starts_with("orders[0].then_action: '5' is not a known value"));
   CHECK(spoiled_config([](auto& c) {
           c.mutable_devices(0)->set_agent("../sh");
         }).starts_with("devices[0].agent: '../sh' is not"));

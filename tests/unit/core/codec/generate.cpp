@@ -102,7 +102,7 @@ void Generator::fill([[maybe_unused]] Format format, Value& out) {
     out = score();
   } else if constexpr (std::is_same_v<Format, field::Time>) {
     out = duration();
-  } else if constexpr (std::is_same_v<Format, field::Word>) {
+  } else if constexpr (std::is_same_v<Format, field::Word> || std::is_same_v<Format, field::LaterWord>) {
     out = pick<Value>();
   } else if constexpr (std::is_same_v<Format, field::Flag>) {
     out = flip();
@@ -143,6 +143,8 @@ ClusterConfig Generator::config() {
   out.orders = list<OrderConstraint>(2, [this] { return listed<OrderConstraint>(); });
   out.devices = list<FenceDevice>(2, [this] { return listed<FenceDevice>(); });
   out.levels = list<FenceLevel>(2, [this] { return listed<FenceLevel>(); });
+  out.clones = list<Clone>(2, [this] { return listed<Clone>(); });
+  out.rules = list<LocationRule>(2, [this] { return listed<LocationRule>(); });
   if (flip()) out.alerts = {alert()};
   return out;
 }
@@ -191,7 +193,25 @@ ResourceOnNode Generator::on_node() {
   out.unavailable = maybe<OpOutcome>([this] { return outcome(); });
   out.caused_fencing = flip();
   out.quick_failures = u32();
+  out.promotion = static_cast<Promotion>(below(3));
+  out.may_be_promoted = flip();
+  out.departure = static_cast<Departure>(below(3));
   return out;
+}
+
+RoleStep Generator::role_step() {
+  return {{node_list(), node_list(), {node_list(), node_list(), node_list(), node_list()}},
+          static_cast<Phase>(below(4)),
+          static_cast<Stage>(below(3))};
+}
+
+AttributeKey Generator::attribute_key() {
+  const auto kind = static_cast<AttributeKind>(below(4));
+  return {kind, kind == AttributeKind::cluster ? NodeId{} : node(), name()};
+}
+
+AttributeWrite Generator::attribute_write() {
+  return {attribute_key(), maybe<std::string>([this] { return text(); }), attribute_stamp(), boot(), duration()};
 }
 
 std::vector<FailureRecord> Generator::failure_records() {
@@ -272,6 +292,13 @@ ClusterState Generator::state() {
     resource.unproven = flip();
     resource.preferred = maybe<NodeId>([this] { return node(); });
     resource.last_node = maybe<NodeId>([this] { return node(); });
+    resource.cloned = flip();
+    resource.last_promoted = maybe<NodeId>([this] { return node(); });
+    resource.change = maybe<RoleChange>([this] { return RoleChange{role_step(), node_list()}; });
+  }
+  for (std::uint64_t n = below(3); n > 0; --n) {
+    const AttributeWrite write = attribute_write();
+    out.attributes[write.key] = {write, maybe<std::string>([this] { return text(); })};
   }
   out.fencing = list<FenceEvent>(2, [this] { return fence_event(); });
   out.prepared = maybe<PreparedEntry>([this] {
@@ -333,6 +360,12 @@ ConfigEdit Generator::edit(std::size_t index) {
       return SetAlert{alert()};
     case 18:
       return DeleteAlerts{ids()};
+    case 19:
+      return CreateClone{listed<Clone>()};
+    case 20:
+      return RemoveClone{id()};
+    case 21:
+      return AddLocationRule{listed<LocationRule>()};
     default:
       return InitCluster{name(), {{NodeId{1}, "server1", attributes()}, {NodeId{4}, "server4", {}}}};
   }
@@ -355,6 +388,8 @@ ClusterAction Generator::action(std::size_t index) {
       return StopFencing{node(), boot()};
     case 6:
       return GiveUpBranch{};
+    case 8:
+      return WriteAttribute{attribute_key(), maybe<std::string>([this] { return text(); }), duration()};
     default:
       return TryDevice{listed<FenceDevice>()};
   }
@@ -452,7 +487,8 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = JoinRecorded{node(), incarnation()};
       break;
     case 5:
-      out.body = Order{op_id(), id(), node(), pick<Action>(), position(), text()};
+      out.body = Order{
+          op_id(), id(), node(), pick<Action>(), position(), text(), maybe<RoleStep>([this] { return role_step(); })};
       break;
     case 6:
       out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip()};
@@ -490,6 +526,18 @@ StreamMessage Generator::stream(std::size_t index) {
     case 17:
       out.body = TrialWanted{u64(), listed<FenceDevice>()};
       break;
+    case 19:
+      out.body = RoleChangeEnd{id(), node_list()};
+      break;
+    case 20:
+      out.body = attribute_write();
+      break;
+    case 21:
+      out.body = AttributeStored{attribute_key(), attribute_stamp()};
+      break;
+    case 22:
+      out.body = AttributeSettled{name()};
+      break;
     default:
       out.body = TrialReport{node(), u64(), trial_finding()};
       break;
@@ -523,6 +571,8 @@ StoreRecord Generator::record(std::size_t index) {
       return StoreDevice{id(), flip()};
     case 11:
       return StoreFork{maybe<std::string>([this] { return text(); })};
+    case 13:
+      return StoreAttribute{attribute_write(), flip()};
     default:
       return StoreCausedFencing{id(), node(), flip()};
   }
@@ -661,7 +711,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(26)),
+            return EventFacts{static_cast<EventAction>(below(29)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),

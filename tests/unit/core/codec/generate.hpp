@@ -96,6 +96,13 @@ class Generator {
   ResourceOnNode on_node();
   std::vector<FailureRecord> failure_records();
   Evidence evidence();
+  NodeList node_list() {
+    return list<NodeId>(2, [this] { return node(); });
+  }
+  RoleStep role_step();
+  AttributeKey attribute_key();
+  AttributeStamp attribute_stamp() { return {u32(), u64(), node()}; }
+  AttributeWrite attribute_write();
   NodeState node_state();
   FenceEvent fence_event();
   GroupPlace place();

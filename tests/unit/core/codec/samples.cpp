@@ -98,6 +98,10 @@ OpId op(std::uint32_t sequence) {
   return {.epoch = 5, .sequence = sequence, .giver = NodeId{1}};
 }
 
+AttributeWrite attribute_write() {
+  return {{AttributeKind::transient, NodeId{4}, "pingd"}, "1000", {2, 7, NodeId{4}}, BootId{boot4}, 5s};
+}
+
 }  // namespace
 
 ConfigEntry sample_entry() {
@@ -171,6 +175,10 @@ Named<StreamMessage> sample_stream() {
       {"trial-wanted", TrialWanted{78, {"vmfence", "fence_xvm", {{"pcmk_host_map", "server1:Node1"}}, {}, {}}}},
       {"trial-report",
        TrialReport{NodeId{1}, 78, {NodeId{4}, TrialFault::alive_but_off, "server1", "Node1", "Status: OFF"}}},
+      {"role-change-end", RoleChangeEnd{"db", {NodeId{4}}}},
+      {"attribute-write", attribute_write()},
+      {"attribute-stored", AttributeStored{attribute_write().key, attribute_write().stamp}},
+      {"attribute-settled", AttributeSettled{"pingd"}},
   };
   Named<StreamMessage> out;
   for (const auto& [name, body] : bodies) {
@@ -198,7 +206,8 @@ Named<StoreRecord> sample_records() {
           {"fence-event", StoreFenceEvent{fence_event()}},
           {"device", StoreDevice{"vmfence", true}},
           {"fork", StoreFork{"2.41 here, 3.41 there"}},
-          {"caused-fencing", StoreCausedFencing{"haproxy", NodeId{4}, true}}};
+          {"caused-fencing", StoreCausedFencing{"haproxy", NodeId{4}, true}},
+          {"attribute", StoreAttribute{attribute_write()}}};
 }
 
 Named<ExecRequest> sample_exec_requests() {

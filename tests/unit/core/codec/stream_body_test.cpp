@@ -9,7 +9,7 @@
 
 using namespace duet;
 
-TEST_CASE("stream body: the type numbers are those of version 1.1", "[codec]") {
+TEST_CASE("stream body: the type numbers are those of version 1.2", "[codec]") {
   std::map<std::string, int> numbers;
   for (const auto& [name, message] : test::sample_stream()) {
     numbers[name] = static_cast<int>(v1::stream_type(message.body));
@@ -32,7 +32,11 @@ TEST_CASE("stream body: the type numbers are those of version 1.1", "[codec]") {
                                               {"join-refused", 17},
                                               {"device-report", 18},
                                               {"trial-wanted", 19},
-                                              {"trial-report", 20}});
+                                              {"trial-report", 20},
+                                              {"role-change-end", 21},
+                                              {"attribute-write", 22},
+                                              {"attribute-stored", 23},
+                                              {"attribute-settled", 24}});
 }
 
 TEST_CASE("stream body: a body is refused under the number of another kind", "[codec]") {

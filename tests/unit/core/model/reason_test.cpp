@@ -63,7 +63,13 @@ TEST_CASE("reason: every name that was published still exists, once", "[model]")
                            "to_be_fenced",
                            "unavailable",
                            "unmanaged",
-                           "unsafe"}) {
+                           "unsafe",
+                           "instance",
+                           "clone_max",
+                           "promotion_score",
+                           "promotion_lock",
+                           "phase",
+                           "notification"}) {
     CAPTURE(name);
     CHECK(names.count(name) == 1);
   }

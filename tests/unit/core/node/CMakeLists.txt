@@ -14,4 +14,5 @@ duet_test(node_test LABEL unit
           local_config_test.cpp local_resources_test.cpp monitor_scheduler_test.cpp operation_result_test.cpp
           orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
           solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
+          attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
   DEPENDS node)

@@ -18,6 +18,7 @@ void Pair::boot(NodeId id, const std::string& boot) {
   node.boot = to_hex(sha256(as_bytes(boot)));
   node.starts = 0;
   node.running.clear();
+  node.promoted.clear();
   node.rebooted = false;
   powered_off.erase(id);
   restart(id);
@@ -191,6 +192,9 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
       return one.resource == cause->resource && one.node == cause->node;
     });
     if (cause->set) disk.caused_fencing.push_back(*cause);
+  } else if (const auto* attribute = std::get_if<StoreAttribute>(&record)) {
+    std::erase_if(disk.attributes, [&](const AttributeWrite& one) { return one.key == attribute->write.key; });
+    if (attribute->keep) disk.attributes.push_back(attribute->write);
   } else if (const auto* device = std::get_if<StoreDevice>(&record)) {
     std::erase(disk.verified_devices, device->device);
     if (device->verified) disk.verified_devices.push_back(device->device);
@@ -225,8 +229,15 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
     node.started_with[job->resource] = job->parameters;
   } else if (job->action == Action::stop) {
     node.running[job->resource] = false;
+    node.promoted.erase(job->resource);
+  } else if (job->action == Action::promote) {
+    node.promoted.insert(job->resource);
+  } else if (job->action == Action::demote) {
+    node.promoted.erase(job->resource);
+  } else if (job->action == Action::notify) {
+    node.notifications.push_back(*job);
   } else {
-    outcome.exit_code = node.running[job->resource] ? 0 : 7;
+    outcome.exit_code = node.promoted.contains(job->resource) ? 8 : node.running[job->resource] ? 0 : 7;
     outcome.other_parameters = node.running[job->resource] && node.started_with[job->resource] != job->parameters;
   }
   finish(id, job->run, outcome);
@@ -275,6 +286,7 @@ void Pair::fence_now(NodeId id, const RunFenceAgent& call) {
     powered_off.insert(target->second);
     nodes_[target->second].up = false;
     nodes_[target->second].running.clear();
+    nodes_[target->second].promoted.clear();
   } else if (target != plugs.end() && call.action == "status") {
     outcome.exit_code = powered_off.contains(target->second) ? 2 : 0;
   }

@@ -28,6 +28,8 @@ struct PairNode {
   StoreImage disk;  ///< what a restart finds
   std::vector<StoreRecord> written;
   std::map<ObjectId, bool> running;  ///< truth
+  std::set<ObjectId> promoted;       ///< likewise
+  std::vector<RunAgent> notifications;
   std::map<ObjectId, Attributes> started_with;
   std::map<std::string, std::int32_t> next_exit;    ///< "VIP stop" -> exit code of the next one; -1: no agent
   std::map<std::string, std::int32_t> always_exit;  ///< the same for every call, in every boot

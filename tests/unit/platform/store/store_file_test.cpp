@@ -47,6 +47,8 @@ TEST_CASE("store: every kind of record comes back as it was written", "[store]")
   CHECK(image.fork == "two branches");
   REQUIRE(image.caused_fencing.size() == 1);
   CHECK(image.caused_fencing[0].node == NodeId{2});
+  REQUIRE(image.attributes.size() == 1);
+  CHECK(image.attributes[0].value == "-1000");
 }
 
 TEST_CASE("store: later records replace, clear and abandon earlier ones", "[store]") {

@@ -97,6 +97,8 @@ inline std::vector<StoreRecord> every_record() {
   records.emplace_back(StoreDevice{"deleted", true});
   records.emplace_back(StoreDevice{"deleted", false});
   records.emplace_back(StoreCausedFencing{"web", NodeId{2}, true});
+  records.emplace_back(
+      StoreAttribute{{{AttributeKind::permanent, NodeId{2}, "master-db"}, "-1000", {1, 1, NodeId{1}}}});
   records.emplace_back(StoreFork{"two branches"});
   return records;
 }
@@ -115,6 +117,7 @@ inline Bytes bytes_of(const StoreImage& image) {
   for (const auto& one : image.fencing) add(StoreFenceEvent{one});
   for (const auto& one : image.verified_devices) add(StoreDevice{one, true});
   for (const auto& one : image.caused_fencing) add(one);
+  for (const auto& one : image.attributes) add(StoreAttribute{one});
   add(StoreFork{image.fork});
   return writer.take();
 }

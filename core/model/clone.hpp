@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// The options of a clone, and what its agent is told about it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/model/state.hpp"
+
+namespace duet {
+
+struct CloneOptions {
+  bool promotable = false;
+  std::uint32_t max = 2;           ///< clone-max: 0, 1 or 2
+  std::uint32_t promoted_max = 1;  ///< likewise; only if promotable
+  bool notify = false;
+  bool interleave = false;
+  bool ordered = false;
+};
+
+/// A clone's own meta attributes count, then the resource defaults. Old names (master-max) are read too.
+[[nodiscard]] CloneOptions clone_options(const ClusterConfig& config, const Clone& clone);
+/// Of the clone that contains the primitive or group, or that has this id.
+[[nodiscard]] std::optional<CloneOptions> clone_options(const ClusterConfig& config, std::string_view id);
+[[nodiscard]] bool is_promotable(const ClusterConfig& config, std::string_view id);
+/// Its agent is called with `notify` around each change.
+[[nodiscard]] bool is_notified(const ClusterConfig& config, const Primitive& primitive);
+
+/// Promoted, Unpromoted, Started and the old Master and Slave, in any case.
+[[nodiscard]] std::optional<ResourceRole> parse_role(std::string_view text);
+/// Of a monitor: `promoted` only if it says so.
+[[nodiscard]] ResourceRole role_of(const Operation& operation);
+
+[[nodiscard]] Action action_of(Phase phase);
+
+/// What becomes OCF_RESKEY_CRM_meta_* for a primitive on that node. `step` is null outside a role change.
+[[nodiscard]] Attributes agent_meta(const ClusterConfig& config, const Primitive& primitive, NodeId node,
+                                    const RoleStep* step);
+
+/// What the first release cannot read, in a few words; empty if the configuration has nothing of the kind.
+[[nodiscard]] std::string_view feature_beyond_first_release(const ClusterConfig& config);
+
+}  // namespace duet

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+// See attributes.hpp.
+#include "core/node/attributes.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/escape.hpp"
+#include "core/base/invariant.hpp"
+#include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
+#include "core/model/node_attributes.hpp"
+
+namespace duet::node {
+
+void AttributeStore::load(const StoreImage& stored) {
+  for (const AttributeWrite& write : stored.attributes) {
+    registers_.insert_or_assign(write.key, Register{write, write.stamp});
+    clock_ = std::max(clock_, write.stamp.clock);
+  }
+}
+
+BootId AttributeStore::boot_of(NodeId node) const {
+  if (node == self()) return step_.incarnation().boot;
+  const auto found = state_.nodes.find(node);
+  return found == state_.nodes.end() ? BootId{} : found->second.incarnation.boot;
+}
+
+std::optional<Error> AttributeStore::refusal(const WriteAttribute& request) const {
+  const AttributeKey& key = request.key;
+  const std::string name = escape_line(key.name, 80);
+  if (state_.first_release_rules) {
+    return Error{Errc::refused, fmt::format("the other node cannot handle the attribute {}", name),
+                 "it runs an older version of duet", "upgrade the other node first"};
+  }
+  if (key.kind != AttributeKind::cluster && config_.effective().node(key.node) == nullptr) {
+    return Error{Errc::not_found, fmt::format("no such node: {}", key.node.get()), {}, "duet status nodes"};
+  }
+  const auto known = registers_.find(key);
+  const bool is_lock = key.kind == AttributeKind::cluster && key.name.starts_with(promotion_lock_name(""));
+  if (is_lock && request.value && known != registers_.end() &&
+      known->second.write.value.value_or(*request.value) != *request.value) {
+    return Error{Errc::refused, fmt::format("{} already names another node", name), "the data on this one is outdated",
+                 "wait for the resynchronisation, or delete the attribute"};
+  }
+  if (request.value && !registers_.contains(key) && registers_.size() >= limits::attributes) {
+    return Error{Errc::limit, fmt::format("the attribute {} cannot be added", name),
+                 fmt::format("agents have already written {} different ones", limits::attributes),
+                 "find the agent that keeps using new names: duet status --full"};
+  }
+  return std::nullopt;
+}
+
+void AttributeStore::ask(ClientId client, const WriteAttribute& request) {
+  if (auto error = refusal(request)) return answer_error(client, std::move(*error));
+  const AttributeKey& key = request.key;
+  const BootId boot = ends_with_boot(key.kind) ? boot_of(key.node) : BootId{};
+  const auto known = registers_.find(key);
+  const bool is_known = known != registers_.end() && known->second.write.boot == boot;
+  const bool changes = is_known ? known->second.write.value != request.value : request.value.has_value();
+  if (changes) {
+    const std::uint32_t epoch =
+        std::max(config_.chain().solo_base().epoch, is_known ? known->second.write.stamp.epoch : 0);
+    adopt({key, request.value, {epoch, clock_ + 1, self()}, boot, request.delay});
+    step_.log(Level::info, fmt::format("attribute {}{} {}", escape_line(key.name, 80),
+                                       key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node),
+                                       request.value ? "is now " + escape_line(*request.value, 200) : "is deleted"));
+    step_.status_changed();
+  }
+  if (ends_with_boot(key.kind) || (!changes && !is_known)) return answer(client, new_reply());
+  const Instant peer_deadline = changes ? now() + limits::attribute_copy_wait : now();
+  callers_.push_back({client, key, registers_.at(key).write.stamp, peer_deadline});
+}
+
+void AttributeStore::adopt(const AttributeWrite& write) {
+  clock_ = std::max(clock_, write.stamp.clock);
+  const auto [item, is_new] = registers_.try_emplace(write.key, Register{write});
+  if (!is_new && item->second.write.boot != write.boot) {
+    item->second = Register{write};
+  } else if (!is_new && write.stamp <= item->second.write.stamp) {
+    return;
+  }
+  item->second.write = write;
+  item->second.owes_receipt = write.stamp.writer != self() && !ends_with_boot(write.key.kind);
+  unstored_ = true;
+  in_step_ = false;
+}
+
+void AttributeStore::apply(const AttributeWrite& write) {
+  if (merge_attribute(state_, write)) adopt(write);
+}
+
+void AttributeStore::apply(NodeId sender, const AttributeStored& stored) {
+  const auto found = registers_.find(stored.key);
+  if (sender != self() && found != registers_.end()) found->second.peer_stored = stored.stamp;
+}
+
+bool AttributeStore::is_member() const {
+  const NodeState& own = state_.nodes.at(self());
+  if (mutant::active("RM3") && own.membership != Membership::joined) return false;
+  return own.membership != Membership::absent && own.incarnation == step_.incarnation();
+}
+
+void AttributeStore::compare_with_state() {
+  if (channel_.is_merging()) return;
+  std::erase_if(registers_, [this](const auto& item) {
+    const AttributeWrite& write = item.second.write;
+    if (!ends_with_boot(write.key.kind) || write.boot == boot_of(write.key.node)) return false;
+    ended_.push_back(write);
+    return unstored_ = true;
+  });
+  for (const auto& [key, attribute] : state_.attributes) adopt(attribute.newest);
+  if (registers_.empty()) in_step_ = true;
+  if (in_step_ || !channel_.can_send() || state_.first_release_rules || !is_member()) return;
+  for (auto& [key, known] : registers_) {
+    const auto shared = state_.attributes.find(key);
+    const bool is_shared = shared != state_.attributes.end() && shared->second.newest.stamp == known.write.stamp;
+    if (!is_shared && known.sent != known.write.stamp && channel_.send(known.write)) known.sent = known.write.stamp;
+  }
+  in_step_ = true;
+  unstored_ = true;  // receipts can be sent now
+}
+
+void AttributeStore::store() {
+  if (retry_at_ && now() < *retry_at_) return step_.wake_at(*retry_at_);
+  unstored_ = false;
+  std::vector<StoreRecord> records;
+  for (const AttributeWrite& write : ended_) {
+    if (!registers_.contains(write.key)) records.emplace_back(StoreAttribute{write, false});
+  }
+  ended_.clear();  // if their removal fails, the next duetd removes them
+  for (auto& [key, known] : registers_) {
+    if (known.stored != known.write.stamp) {
+      records.emplace_back(StoreAttribute{known.write});
+    } else if (in_step_ && std::exchange(known.owes_receipt, false)) {
+      channel_.send(AttributeStored{key, known.stored});
+    }
+  }
+  if (records.empty()) return;
+  writing_ = true;
+  writes_.write_once(records, [this, records](bool ok, const std::string& error) { stored(records, ok, error); });
+}
+
+void AttributeStore::stored(const std::vector<StoreRecord>& records, bool ok, const std::string& error) {
+  writing_ = false;
+  unstored_ = true;
+  if (ok) {
+    retry_at_.reset();
+    for (const StoreRecord& record : records) {
+      const auto& [write, keep] = std::get<StoreAttribute>(record);
+      const auto found = registers_.find(write.key);
+      if (keep && found != registers_.end()) found->second.stored = write.stamp;
+    }
+    return;
+  }
+  if (!retry_at_) step_.log(Level::error, "cannot write attributes to disk, retrying: " + error);
+  retry_at_ = now() + write_retry;
+  for (const Caller& caller : std::exchange(callers_, {})) {
+    answer_error(caller.client, {Errc::storage, "the attribute is set, but would not survive a reboot", error,
+                                 "free disk space on this node; the write is retried every second"});
+  }
+}
+
+void AttributeStore::answer_callers() {
+  const auto peer = config_.peer();
+  const bool has_peer = peer && state_.nodes[*peer].membership == Membership::joined;
+  std::erase_if(callers_, [&](const Caller& caller) {
+    const Register& known = registers_.at(caller.key);
+    if (known.stored < caller.stamp && !mutant::active("RM5")) return false;
+    if (has_peer && known.peer_stored < caller.stamp && now() < caller.peer_deadline) {
+      step_.wake_at(caller.peer_deadline);
+      return false;
+    }
+    AdminReply reply = new_reply();
+    reply.emergency = known.peer_stored < caller.stamp;
+    answer(caller.client, std::move(reply));
+    return true;
+  });
+}
+
+void AttributeStore::poll() {
+  if (!in_step_) compare_with_state();
+  if (unstored_ && !writing_) store();
+  if (!callers_.empty()) answer_callers();
+}
+
+void AttributeStore::add_unpublished(ClusterState& copy) const {
+  for (const auto& [key, known] : registers_) {
+    if (ends_with_boot(key.kind) && known.write.boot != boot_of(key.node)) continue;
+    AttributeState& attribute = copy.attributes[key];
+    if (known.write.stamp <= attribute.newest.stamp) continue;
+    if (attribute.newest.stamp.clock == 0 || known.write.delay == Duration{0}) attribute.in_force = known.write.value;
+    attribute.newest = known.write;
+  }
+}
+
+void AttributeStore::on_new_epoch() {
+  for (auto& [key, known] : registers_) {
+    known.sent = {};
+    known.owes_receipt = known.write.stamp.writer != self() && !ends_with_boot(key.kind);  // its duetd may be new
+  }
+  in_step_ = false;
+}
+
+void AttributeStore::check() const {
+  for (const auto& [key, known] : registers_)
+    DUET_INVARIANT(key == known.write.key && known.write.stamp.clock <= clock_);
+  for (const Caller& caller : callers_) DUET_INVARIANT(registers_.contains(caller.key));
+}
+
+}  // namespace duet::node

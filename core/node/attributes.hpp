@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// AttributeStore: the attributes that agents write, as this node knows them. A write is answered here, without waiting
+// for a ring, a plan or a fencing, because its caller may be the operation that those wait for. The store then keeps
+// three places equal: its own registers, the disk, and the shared state.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/node/component.hpp"
+
+namespace duet::node {
+
+class AttributeStore : public Component {
+ public:
+  explicit AttributeStore(Services& services) : Component{services} {}
+
+  void load(const StoreImage& stored);
+  void ask(ClientId client, const WriteAttribute& request);
+  void apply(const AttributeWrite& write);
+  void apply(NodeId sender, const AttributeStored& stored);
+  /// Before the join report and before any result, so that both nodes have a write before what follows from it.
+  void poll();
+  /// Adds the writes that the shared state lacks, so that an agent reads its own.
+  void add_unpublished(ClusterState& copy) const;
+
+  void on_boot_known() override { in_step_ = false; }
+  void on_new_epoch() override;
+  void on_config_changed() override { in_step_ = false; }
+  void check() const override;
+
+ private:
+  struct Register {
+    AttributeWrite write;
+    AttributeStamp stored = {};       ///< of the newest write on this disk
+    AttributeStamp sent = {};         ///< in the current epoch
+    AttributeStamp peer_stored = {};  ///< of the newest write that the peer has reported as durable
+    bool owes_receipt = false;        ///< the peer wrote it, and waits for AttributeStored
+  };
+  struct Caller {
+    ClientId client = 0;
+    AttributeKey key;
+    AttributeStamp stamp;
+    Instant peer_deadline;  ///< until then it also waits for the peer's copy
+  };
+
+  [[nodiscard]] std::optional<Error> refusal(const WriteAttribute& request) const;
+  [[nodiscard]] BootId boot_of(NodeId node) const;
+  [[nodiscard]] bool is_member() const;
+  void adopt(const AttributeWrite& write);
+  void compare_with_state();
+  void store();
+  void stored(const std::vector<StoreRecord>& records, bool ok, const std::string& error);
+  void answer_callers();
+
+  std::map<AttributeKey, Register> registers_;  ///< each at least as new as the shared state's, once `in_step_`
+  std::vector<AttributeWrite> ended_;           ///< of boots that are over; still to be removed from the disk
+  std::vector<Caller> callers_;                 ///< of permanent writes
+  std::uint64_t clock_ = 0;                     ///< the highest of all stamps that were seen
+  bool in_step_ = false;                        ///< nothing has changed since compare_with_state() sent everything
+  bool unstored_ = false;                       ///< a register may be newer than the disk
+  bool writing_ = false;
+  std::optional<Instant> retry_at_;  ///< after a failed write
+};
+
+}  // namespace duet::node

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// See promotion.hpp. Only the agent knows which copy of the data is good enough, so its score decides.
+#include "core/policy/promotion.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/escape.hpp"
+#include "core/base/mutant.hpp"
+#include "core/model/node_attributes.hpp"
+#include "core/policy/verdict.hpp"
+
+namespace duet::policy {
+
+namespace {
+
+/// Of a group, the sum over the members that have one.
+std::optional<Score> agent_score(const Picture& picture, const Unit& unit, const Node& node) {
+  std::optional<Score> sum;
+  for (const std::size_t i : unit.members) {
+    const auto name = promotion_score_name(picture.resources[i].id());
+    const auto text = node_attribute(picture.input.config, picture.input.state, node, name);
+    if (const auto score = Score::parse(text.value_or(""))) sum = sum.value_or(Score{}) + *score;
+  }
+  return sum;
+}
+
+}  // namespace
+
+void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t node, NodeVerdict& verdict) {
+  const Picture& picture = facts.picture;
+  const Resource& resource = picture.resources[role];
+  const Node& configured = picture.input.config.nodes[node];
+  const std::string lock = promotion_lock_name(resource.id());
+  const std::string* only = attribute_in_force(picture.input.state, {AttributeKind::cluster, {}, lock});
+  if (only != nullptr && *only != configured.name) {
+    forbid(verdict, {Reason::promotion_lock, fmt::format("the data on {} is outdated: only {} may be promoted",
+                                                         configured.name, escape_line(*only, 80))});
+  }
+  for (const std::size_t instance : resource.instances) {
+    const auto& blocked = facts.resources[instance].blocked;
+    if (blocked && picture.resources[instance].may_be_on(node)) forbid(verdict, *blocked);
+  }
+  // The score of a crashed primary dates from before the failover.
+  const auto is_promoted = [](const ResourceOnNode* place) { return place->activity == Activity::running; };
+  if (resource.on[node]->activity == Activity::failed && std::ranges::any_of(resource.on, is_promoted)) {
+    forbid(verdict,
+           {Reason::recover, fmt::format("it has failed on {}, and the other one is promoted", configured.name)});
+  }
+  const Unit& unit = picture.units[resource.unit];
+  if (unit.members.front() != role || !verdict.allowed) return;
+  const auto score = agent_score(picture, unit, configured);
+  verdict.score = verdict.score + score.value_or(Score{-1});
+  if (mutant::active("RM4")) verdict.score = std::max(verdict.score, Score{});
+  if (verdict.score >= Score{0}) return;
+  forbid(verdict, {Reason::promotion_score,
+                   score ? fmt::format("its promotion score on {} is {}", configured.name, verdict.score.text())
+                         : fmt::format("its agent has set no promotion score on {}", configured.name)});
+}
+
+}  // namespace duet::policy

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the result of an operation says about the role of a promotable instance (docs/clones.md).
+#pragma once
+
+#include <cstdint>
+
+#include "core/policy/failure.hpp"
+
+namespace duet {
+
+/// The operation is a monitor with role=Promoted.
+[[nodiscard]] bool expects_promoted(const Primitive& primitive, Action action, Duration interval);
+
+/// The exit code that says the same of a resource without roles. A monitor that finds the wrong role has failed, unless
+/// people may change the role.
+[[nodiscard]] std::int32_t code_without_role(Action action, bool promoted_expected, bool unmanaged, std::int32_t code);
+
+/// Sets FailureEffect::promotion and ::may_be_promoted. `code` is the agent's own.
+void add_role_effect(Action action, bool promoted_expected, std::int32_t code, FailureEffect& effect);
+
+}  // namespace duet

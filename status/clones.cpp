@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// See clones.hpp.
+#include "status/clones.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "status/join.hpp"
+#include "status/status_lines.hpp"
+#include "status/status_parts.hpp"
+#include "status/style.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::size_t clone_reason_length = 300;
+
+/// The word under which the instance is listed with others; empty if it needs lines of its own.
+std::string plain_state(const GroupStatus& instance) {
+  const std::string role = shown_role(instance.items.front());
+  const auto is_plain = [&](const ItemStatus& item) {
+    return shown_role(item) == role && (item.active() ? item.flags.empty() : item.role == "Stopped");
+  };
+  return std::ranges::all_of(instance.items, is_plain) ? role : "";
+}
+
+std::string own_lines(const GroupStatus& instance, std::string_view indent, bool color) {
+  std::string text;
+  for (const ItemStatus& item : instance.items) {
+    text += fmt::format("{}{}\t({}):\t {}\n", indent, item.id, item.agent, item_state_text(item, color));
+  }
+  return text;
+}
+
+const char* list_name(std::string_view role, bool classic) {
+  if (role == "Promoted") return classic ? "Masters" : "Promoted";
+  if (role == "Unpromoted") return classic ? "Slaves" : "Unpromoted";
+  return role == "Started" ? "Started" : "Stopped";
+}
+
+std::string why_not_promoted(const ClusterView& view, const Plan& plan, const ObjectId& id) {
+  if (std::string lost = lost_node_clause(view); !lost.empty()) return lost;
+  for (const PlannedOp& op : plan.operations) {
+    if (op.resource == id && op.action == Action::promote && !op.waits_for.empty()) return op.waits_for.front().text;
+  }
+  const PlacementDecision& role = plan.promotion.at(id);
+  return role.node ? fmt::format("it is being promoted on {}", view.effective.node_name(*role.node)) : role.why.text;
+}
+
+/// The pair looks healthy, and yet the next failure would leave it without a promoted instance.
+std::optional<HealthReason> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
+  const ItemStatus& item = instance.items.front();
+  if (!item.active() || item.promoted) return std::nullopt;
+  const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
+  if (verdict.allowed || verdict.why.empty()) return std::nullopt;
+  return HealthReason{Health::warning,
+                      fmt::format("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
+                                  escape_line(verdict.why.front().text, clone_reason_length)),
+                      "duet why " + instance.clone};
+}
+
+}  // namespace
+
+std::vector<GroupStatus> clone_status(const ClusterView& view, const Plan& plan, const Clone& clone) {
+  const ClusterConfig& config = view.effective;
+  const CloneOptions options = clone_options(config, clone);
+  std::vector<GroupStatus> instances;
+  for (const Node& node : config.nodes) {
+    GroupStatus instance{.id = config.group(clone.child) != nullptr ? clone.child : "",
+                         .clone = clone.id,
+                         .promotable = options.promotable,
+                         .instance_node = options.max > 1 ? node.name : ""};
+    for (const ObjectId& member : primitives_of(config, clone.child)) {
+      instance.items.push_back(
+          primitive_status(view, plan, *config.primitive(member), options.max > 1 ? &node : nullptr));
+    }
+    instance.disabled = std::ranges::all_of(instance.items, &ItemStatus::disabled);
+    instance.unmanaged = std::ranges::none_of(instance.items, &ItemStatus::managed);
+    instances.push_back(std::move(instance));
+    if (options.max <= 1) break;
+  }
+  return instances;
+}
+
+std::span<const GroupStatus> entries_at(const StatusModel& model, std::size_t first) {
+  const std::span<const GroupStatus> rest = std::span{model.resources}.subspan(first);
+  std::size_t count = 1;
+  while (!rest.front().clone.empty() && count < rest.size() && rest[count].clone == rest.front().clone) ++count;
+  return rest.first(count);
+}
+
+std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic) {
+  const GroupStatus& first = instances.front();
+  const std::string& child = first.id.empty() ? first.items.front().id : first.id;
+  const std::string_view flag = first.disabled ? " (disabled)" : first.unmanaged ? " (unmanaged)" : "";
+  std::string text = classic ? fmt::format(" {} Set: {} [{}]{}\n", first.promotable ? "Master/Slave" : "Clone",
+                                           first.clone, child, flag)
+                             : fmt::format("  * Clone Set: {} [{}]{}{}:\n", first.clone, child,
+                                           first.promotable ? " (promotable)" : "", flag);
+  const std::string_view indent = classic ? "     " : "    * ";
+  for (const GroupStatus& instance : instances) {
+    if (plain_state(instance).empty()) text += own_lines(instance, indent, color);
+  }
+  for (const std::string_view role : {"Promoted", "Unpromoted", "Started", "Stopped"}) {
+    std::vector<std::string> nodes;
+    for (const GroupStatus& instance : instances) {
+      if (plain_state(instance) != role) continue;
+      const std::vector<std::string>& active = instance.items.front().nodes;
+      nodes.push_back(active.empty() ? instance.instance_node : active.front());
+    }
+    if (nodes.empty()) continue;
+    const std::string names = join(nodes, " ");
+    text += fmt::format("{}{}{}\n", indent, styled(list_name(role, classic), color),
+                        names.empty() ? "" : fmt::format(": [ {} ]", names));
+  }
+  return text;
+}
+
+std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& primitive) {
+  std::vector<NodeId> nodes;
+  for (const NodeId node : view.state.joined()) {
+    const ResourceOnNode* on = view.state.find(primitive, node);
+    if (on != nullptr && on->activity == Activity::running && on->promotion == Promotion::promoted)
+      nodes.push_back(node);
+  }
+  return nodes;
+}
+
+std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan,
+                                       std::span<const GroupStatus> instances) {
+  const GroupStatus& first = instances.front();
+  const ObjectId& id = first.items.front().id;
+  const std::string why = "duet why " + first.clone;
+  const auto is_up = [](const GroupStatus& one) {
+    return std::ranges::all_of(one.items, [](const ItemStatus& item) { return item.active() || item.disabled; });
+  };
+  const bool any_up = std::ranges::any_of(instances, is_up);
+  std::vector<HealthReason> reasons;
+  for (const GroupStatus& instance : instances) {
+    const auto item =
+        std::ranges::find_if(instance.items, [](const ItemStatus& one) { return one.should_run && !one.active(); });
+    if (item == instance.items.end() || (item->role == "UNKNOWN" && (any_up || view.state.joined().empty()))) continue;
+    const std::string where = instance.instance_node.empty() ? "" : " on " + instance.instance_node;
+    const char* state = item->failed ? "failed" : item->role == "Starting" ? "is starting" : "is not running";
+    const bool has_reason = !item->reason.empty() && item->role != "Starting";
+    reasons.push_back({any_up ? Health::warning : Health::down,
+                       fmt::format("{} {}{}{}", item->id, state, where,
+                                   has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
+                       why});
+  }
+  const auto role = plan.promotion.find(id);
+  if (role == plan.promotion.end() || !any_up || first.disabled || first.unmanaged) return reasons;
+  if (role->second.why.reason == Reason::disabled || role->second.why.reason == Reason::clone_max) return reasons;
+  const std::vector<NodeId> promoted = promoted_nodes(view, id);
+  if (promoted.empty()) {
+    const std::string reason = escape_line(why_not_promoted(view, plan, id), clone_reason_length);
+    reasons.push_back({Health::down, fmt::format("{} is not promoted: {}", first.clone, reason), why});
+  } else if (promoted.size() > 1 && role->second.instances.empty()) {
+    reasons.push_back({Health::down, fmt::format("{} is promoted on both nodes", first.clone), why});
+  }
+  for (const GroupStatus& instance : instances) {
+    auto reason = promoted.empty() ? std::nullopt : missing_successor(view, plan, instance);
+    if (reason) reasons.push_back(std::move(*reason));
+  }
+  return reasons;
+}
+
+}  // namespace duet::cli

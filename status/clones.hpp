@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Clones in the status: their instances, their lines of text, their health and their explanation.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "status/status_model.hpp"
+#include "status/why_text.hpp"
+
+namespace duet::cli {
+
+/// One entry for each node, or a single one if the clone has a single instance.
+[[nodiscard]] std::vector<GroupStatus> clone_status(const ClusterView& view, const Plan& plan, const Clone& clone);
+
+/// The entries from `first` on that belong together: all instances of a clone, or one group or resource.
+[[nodiscard]] std::span<const GroupStatus> entries_at(const StatusModel& model, std::size_t first);
+
+/// In the layout of Pacemaker 2.1, or with `classic` of 1.1.
+[[nodiscard]] std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic);
+
+/// DOWN if no instance runs, or none is promoted; WARNING if one that could run does not.
+[[nodiscard]] std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan,
+                                                     std::span<const GroupStatus> instances);
+
+[[nodiscard]] std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& primitive);
+
+}  // namespace duet::cli

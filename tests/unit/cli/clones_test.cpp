@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Clones, roles, rules and sets on the command line: what is stored, exported and shown.
+#include <nlohmann/json.hpp>
+
+#include "cli/commands/wait.hpp"
+#include "core/model/node_attributes.hpp"
+#include "status/status_parts.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/cli/plan_file.hpp"
+#include "tests/unit/cli/schema.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+using Catch::Contains;
+
+void commit(FakeDaemon& daemon, const std::string& line) {
+  const Printed printed = duet(daemon, line);
+  INFO(line << "\n" << printed.err);
+  REQUIRE(printed.code == 0);
+}
+
+/// The tutorial's group follows the promoted instance of `db`, which runs on both nodes and is promoted on neither.
+FakeDaemon with_database() {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* line :
+       {"resource create db Dummy op monitor interval=11s role=Master --force",
+        "resource master db-clone db notify=true --force", "constraint colocation add hagroup with master db-clone",
+        "constraint order promote db-clone then start hagroup",
+        "constraint location db-clone rule id=site role=master score=5 site eq a or not_defined site"}) {
+    commit(daemon, line);
+  }
+  run_on(daemon.view, "db", server1);
+  ResourceState& db = daemon.view.state.resources["db"];
+  db.cloned = true;
+  db.on[server4] = db.on[server1];
+  return daemon;
+}
+
+void promote(FakeDaemon& daemon, NodeId node) {
+  ResourceOnNode& place = daemon.view.state.resources["db"].on[node];
+  place.promotion = Promotion::promoted;
+  place.may_be_promoted = true;
+  merge_attribute(daemon.view.state, {{AttributeKind::permanent, node, "master-db"}, "1001", {1, 1, node}});
+}
+
+}  // namespace
+
+TEST_CASE("clones: the export has the schema of version 2, and builds the same configuration", "[cli]") {
+  FakeDaemon daemon = with_database();
+  const std::string exported = duet(daemon, "config --output-format json").out;
+  CHECK(schema_of(exported) == "duet.config/2");
+  CHECK(against_schema(exported) == std::vector<std::string>{});
+  FakeDaemon other;
+  other.view = tutorial_view();
+  const PlanFile file{exported};
+  commit(other, "apply --force -f " + file.path());
+  CHECK(other.view.effective == daemon.view.effective);
+}
+
+TEST_CASE("clones: a file of duet.config/2 opens", "[cli]") {
+  const PlanFile file{R"({"schema": "duet.config/2",
+    "resources": [{"id": "db", "agent": "ocf:heartbeat:Dummy"}],
+    "clones": [{"id": "db-clone", "child": "db", "meta": {"promotable": "true"}}],
+    "constraints": {"rule": [{"id": "r", "resource": "db-clone", "expression": "site eq a", "score": "5",
+                              "score_attribute": "", "role": "Promoted"}]}})"};
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  commit(daemon, "apply --force -f " + file.path());
+  CHECK(daemon.view.effective.clones == std::vector<Clone>{{"db-clone", "db", {{"promotable", "true"}}}});
+  CHECK(daemon.view.effective.rules ==
+        std::vector<LocationRule>{{"r", "db-clone", "site eq a", Score{5}, "", ResourceRole::promoted}});
+}
+
+TEST_CASE("clones: status, JSON and XML show the roles", "[cli]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  CHECK_THAT(duet(daemon, "status").out, Contains("db-clone") && Contains("Promoted") && Contains("Unpromoted"));
+  CHECK_THAT(duet(daemon, "status xml").out, Contains(R"(role="Promoted" active="true" orphaned="false")"));
+  for (const char* words : {"status", "status db-clone", "constraint", "resource config"}) {
+    CAPTURE(words);
+    CHECK(against_schema(duet(daemon, std::string{words} + " --output-format json").out) == std::vector<std::string>{});
+  }
+  const auto status = nlohmann::json::parse(duet(daemon, "status --output-format json").out);
+  CHECK(status["resources"].back()["promoted"] == nlohmann::json::array({"server1"}));
+}
+
+TEST_CASE("clones: why says that no agent has set a score", "[cli]") {
+  FakeDaemon daemon = with_database();
+  daemon.view.effective.rules.clear();
+  daemon.view.committed.config.rules.clear();
+  CHECK_THAT(duet(daemon, "why db-clone").out, Contains("its agent has set no promotion score on server4"));
+}
+
+TEST_CASE("clones: --wait does not give up while an instance is starting, and may still set a score", "[cli]") {
+  FakeDaemon daemon = with_database();
+  daemon.view.effective.rules.clear();
+  for (const char* id : {"VIP", "haproxy"}) stop_everywhere(daemon.view, id);
+  Goal goal;
+  goal.ids = {"VIP"};
+  CHECK(standing(daemon.view, plan_of(daemon.view), goal).progress == Progress::unreachable);
+  daemon.view.state.resources["db"].on[server1].pending = PendingOp{{1, 1, server1}, Action::start, ""};
+  CHECK(standing(daemon.view, plan_of(daemon.view), goal).progress == Progress::working);
+}
+
+TEST_CASE("clones: a ban with --promoted is a ban of the role", "[cli]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  commit(daemon, "resource ban db-clone --promoted --yes");
+  const LocationConstraint& ban = daemon.view.effective.locations.back();
+  CHECK(ban.node == server1);
+  CHECK(ban.role == ResourceRole::promoted);
+}
+
+TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* id : {"a", "b", "c"}) commit(daemon, std::string{"resource create "} + id + " Dummy");
+  commit(daemon, "constraint order set a b sequential=false set c hagroup");
+  std::vector<std::string> pairs;
+  for (const OrderConstraint& order : daemon.view.effective.orders) pairs.push_back(order.first + ">" + order.then);
+  CHECK(pairs == std::vector<std::string>{"a>c", "b>c", "c>hagroup"});
+}
+
+}  // namespace duet::cli::test

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// The attributes that agents write: when a write is answered, and how it reaches the other node.
+#include "core/model/node_attributes.hpp"
+#include "tests/unit/core/node/database.hpp"
+
+namespace duet::test {
+
+namespace {
+
+std::string shared_value(Pair& pair, NodeId observer, const AttributeKey& key) {
+  const std::string* value = attribute_in_force(pair.state(observer), key);
+  return value != nullptr ? *value : "unset";
+}
+
+AdminRequest writing(const AttributeKey& key, const std::string& value) {
+  AdminRequest request;
+  request.body = ClusterAction{WriteAttribute{key, value}};
+  return request;
+}
+
+}  // namespace
+
+TEST_CASE("attributes: a write reaches both nodes, and an unchanged one costs nothing", "[node]") {
+  Fenced pair;
+  pair.write(n1, "pingd", "1");
+  CHECK(shared_value(pair, n4, {AttributeKind::transient, n1, "pingd"}) == "1");
+  const int writes = pair.node(n1).asked_to_write;
+  int messages = 0;
+  pair.spy = [&](const StreamMessage&) { ++messages; };
+  pair.write(n1, "pingd", "1");
+  CHECK(messages == 0);
+  CHECK(pair.node(n1).asked_to_write == writes);
+}
+
+TEST_CASE("attributes: a permanent write is answered when it is durable", "[node][RM5]") {
+  Fenced pair;
+  pair.node(n1).disk_slow = true;
+  const auto client = pair.ask(n1, writing({AttributeKind::permanent, n4, "master-db"}, "-1000"));
+  pair.advance(1500ms);
+  CHECK_FALSE(pair.node(n1).answers.contains(client));
+  pair.flush_disk(n1);
+  pair.run();
+  REQUIRE(pair.node(n1).answers.contains(client));
+  CHECK_FALSE(pair.node(n1).answers[client].error);
+}
+
+TEST_CASE("attributes: a write is answered and read back while the peer is lost and not fenced", "[node]") {
+  Fenced pair;
+  pair.fence_works = false;
+  pair.lose(n4);
+  const AttributeKey key{AttributeKind::permanent, n4, "master-db"};
+  const AdminReply reply = pair.act(n1, WriteAttribute{key, "-1000"});
+  CHECK_FALSE(reply.error);
+  CHECK(reply.emergency);
+  CHECK(pair.node(n1).core->view(pair.now, {}).state.attributes.at(key).in_force == "-1000");
+}
+
+TEST_CASE("attributes: the promotion lock has one holder, whose new duetd learns that the peer has it", "[node]") {
+  Fenced pair;
+  const AttributeKey lock{AttributeKind::cluster, {}, promotion_lock_name("db")};
+  REQUIRE_FALSE(pair.act(n1, WriteAttribute{lock, "server1"}).emergency);
+  CHECK(pair.act(n4, WriteAttribute{lock, "server4"}).error);
+  pair.lose(n1, LeaveReason::process_down);
+  pair.restart(n1);
+  pair.meet();
+  CHECK_FALSE(pair.act(n1, WriteAttribute{lock, "server1"}).emergency);
+}
+
+TEST_CASE("attributes: after a power cut of both, only the permanent ones remain", "[node]") {
+  Fenced pair;
+  const AttributeKey permanent{AttributeKind::permanent, n4, "a"};
+  REQUIRE_FALSE(pair.act(n1, WriteAttribute{permanent, "kept"}).error);
+  pair.write(n1, "b", "lost");
+  pair.separate();
+  pair.boot(n1, std::string(64, 'c'));
+  pair.boot(n4, std::string(64, 'd'));
+  pair.meet();
+  CHECK(shared_value(pair, n4, permanent) == "kept");
+  CHECK(shared_value(pair, n4, {AttributeKind::transient, n1, "b"}) == "unset");
+  CHECK(pair.node(n1).disk.attributes.size() == 1);
+}
+
+TEST_CASE("attributes: what a node wrote alone is published before its join report", "[node][RM3]") {
+  Fenced pair;
+  pair.lose(n1);
+  pair.advance(30s);
+  const AttributeKey key{AttributeKind::permanent, n1, "master-db"};
+  REQUIRE_FALSE(pair.act(n4, WriteAttribute{key, "-1000"}).error);
+  pair.separate();
+  pair.boot(n1, std::string(64, 'c'));
+  pair.boot(n4, std::string(64, 'd'));
+  Words sent;
+  pair.spy = [&](const StreamMessage& message) {
+    if (message.sender != n4) return;
+    if (std::holds_alternative<AttributeWrite>(message.body)) sent.emplace_back("attribute");
+    if (std::holds_alternative<JoinReport>(message.body)) sent.emplace_back("report");
+  };
+  pair.meet();
+  CHECK(sent == Words{"attribute", "report"});
+  CHECK(shared_value(pair, n1, key) == "-1000");
+}
+
+}  // namespace duet::test
