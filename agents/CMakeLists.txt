@@ -2,3 +2,4 @@
 # agents: small programs that execd runs.
 add_subdirectory(fence_xvm)
 add_subdirectory(ipaddr2)
+add_subdirectory(tools)

@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: Apache-2.0
+# agents/tools: the programs that OCF agents and DRBD call.
+duet_library(tools LAYER 6
+  SOURCES attribute_tools.cpp drbd_handlers.cpp query_tools.cpp tool.cpp
+  DEPENDS base model message
+  LINKS fmt::fmt)
+duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp DEPENDS tools codec clock ipc)
+# Agents call it several times in each operation, so it loads no library that it does not use.
+target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections)
+foreach(name IN ITEMS attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd
+                      duet-fence-peer duet-unfence-peer)
+  file(CREATE_LINK duet-agent-tool "${CMAKE_CURRENT_BINARY_DIR}/${name}" SYMBOLIC)
+  install(FILES "${CMAKE_CURRENT_BINARY_DIR}/${name}" DESTINATION libexec/duet/tools)
+endforeach()

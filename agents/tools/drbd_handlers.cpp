@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// DRBD's fence-peer and after-resync-target handlers. While the copies differ, they keep the node with the old data
+// from being promoted.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "agents/tools/tool.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/node_attributes.hpp"
+
+namespace duet::tools {
+
+namespace {
+
+// What DRBD makes of the exit code of its fence-peer handler. Any other keeps its I/O suspended.
+constexpr int peer_is_outdated = 4;
+constexpr int peer_is_unreachable = 5;
+constexpr int peer_was_fenced = 7;
+constexpr Duration fencing_patience = 90s;
+
+Result<AttributeKey> lock_of(const ClusterView& view, const Call& call) {
+  for (const Primitive& primitive : view.effective.primitives) {
+    const auto name = primitive.parameters.find("drbd_resource");
+    if (name == primitive.parameters.end() || name->second != call.drbd_resource) continue;
+    return AttributeKey{AttributeKind::cluster, {}, promotion_lock_name(primitive.id)};
+  }
+  return fail(Errc::refused, fmt::format("no resource has drbd_resource='{}'", escape_line(call.drbd_resource, 80)));
+}
+
+Reply refused(const Error& error) {
+  return {exit_error, {}, failed(error).error};
+}
+
+/// Without fencing, an unreachable node is only assumed to be down.
+bool peer_is_down(const ClusterView& view) {
+  return std::ranges::any_of(view.state.nodes, [&](const auto& item) {
+    const auto& evidence = item.second.evidence;
+    return item.first != view.self && evidence && evidence->kind != EvidenceKind::fencing_disabled &&
+           evidence->left_running.empty();
+  });
+}
+
+}  // namespace
+
+Reply fence_peer(const Call& call, Cluster& cluster) {
+  const Instant deadline = cluster.now() + fencing_patience;
+  for (auto view = cluster.view();; view = cluster.view(view->generation)) {
+    const auto lock = view ? lock_of(*view, call) : tl::unexpected{view.error()};
+    if (!lock) return refused(lock.error());
+    const std::string* holder = attribute_in_force(view->state, *lock);
+    if (holder != nullptr && *holder != view->node_name) {
+      return {
+          exit_error, {}, fmt::format("the data here is outdated: only {} may be promoted", escape_line(*holder, 80))};
+    }
+    const auto peer_has_it = cluster.write({*lock, view->node_name});
+    if (!peer_has_it) return refused(peer_has_it.error());
+    if (peer_is_down(*view)) return {peer_was_fenced};
+    if (*peer_has_it) return {peer_is_outdated};
+    if (cluster.now() >= deadline) return {peer_is_unreachable, {}, "the other node is unreachable and not fenced"};
+  }
+}
+
+Reply unfence_peer(const Call& call, Cluster& cluster) {
+  const auto view = cluster.view();
+  const auto lock = view ? lock_of(*view, call) : tl::unexpected{view.error()};
+  const auto written = lock ? cluster.write({*lock, std::nullopt}) : tl::unexpected{lock.error()};
+  return written ? Reply{} : refused(written.error());
+}
+
+}  // namespace duet::tools

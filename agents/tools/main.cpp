@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// Connects a tool to this node's duetd, and prints its answer.
+#include <fmt/core.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+
+#include "agents/tools/tool.hpp"
+#include "core/codec/ipc_codec.hpp"
+#include "platform/clock/clock.hpp"
+#include "platform/ipc/client.hpp"
+
+namespace {
+
+using namespace duet;
+
+/// Agents keep running while duetd restarts, and an error would fail their operation.
+constexpr Duration restart_patience = 30s;
+constexpr useconds_t retry_pause_us = 50'000;
+
+class LocalCluster : public tools::Cluster {
+ public:
+  Result<ClusterView> view(std::uint64_t newer_than) override {
+    auto reply = ask(GetCluster{newer_than, newer_than == 0 ? 0U : 1000U});
+    if (!reply) return tl::unexpected{reply.error()};
+    if (auto* view = std::get_if<ClusterView>(&*reply)) return std::move(*view);
+    return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
+  }
+
+  Result<bool> write(const WriteAttribute& write) override {
+    AdminRequest request;
+    request.body = ClusterAction{write};
+    const auto reply = ask(std::move(request));
+    if (!reply) return tl::unexpected{reply.error()};
+    if (const auto* answer = std::get_if<AdminReply>(&*reply)) return !answer->emergency;
+    return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
+  }
+
+  Instant now() override { return boot_now(); }
+
+ private:
+  /// All requests may be repeated.
+  Result<IpcReplyBody> ask(IpcRequestBody body) {
+    const Bytes request = encode(IpcRequest{1, std::move(body)});
+    const Instant deadline = boot_now() + restart_patience;
+    for (;; usleep(retry_pause_us)) {
+      auto reply = ask_once(request, deadline);
+      const Errc code = reply ? Errc::refused : reply.error().code;
+      const bool passes = code == Errc::not_running || code == Errc::disconnected || code == Errc::busy;
+      if (!passes || boot_now() >= deadline) return reply;
+      client_.reset();
+    }
+  }
+
+  Result<IpcReplyBody> ask_once(const Bytes& request, Instant deadline) {
+    if (!client_) {
+      auto connected = ipc::Client::connect("/run/duet/duetd.sock", {0});
+      if (!connected) return tl::unexpected{connected.error()};
+      client_.emplace(std::move(*connected));
+    }
+    if (auto sent = client_->send(request, deadline); !sent) return tl::unexpected{sent.error()};
+    const auto frame = client_->receive(deadline, ipc_reply_max);
+    auto reply = frame ? decode_ipc_reply(*frame) : tl::unexpected{frame.error()};
+    if (!reply) return tl::unexpected{reply.error()};
+    const auto* answer = std::get_if<AdminReply>(&reply->body);
+    if (answer != nullptr && answer->error) return tl::unexpected{*answer->error};
+    const auto* view = std::get_if<ClusterView>(&reply->body);
+    if (view != nullptr && view->effective.nodes.empty()) return fail(Errc::not_running, "duetd is still starting");
+    return std::move(reply->body);
+  }
+
+  std::optional<ipc::Client> client_;
+};
+
+std::string variable(const char* name) {
+  const char* value = std::getenv(name);
+  return value != nullptr ? value : "";
+}
+
+tools::Reply run_duet(std::vector<std::string> arguments) {
+  arguments.insert(arguments.begin(), "duet");
+  std::vector<char*> argv;
+  argv.reserve(arguments.size() + 1);
+  for (std::string& word : arguments) argv.push_back(word.data());
+  argv.push_back(nullptr);
+  execv("/usr/bin/duet", argv.data());
+  return {tools::exit_error, {}, fmt::format("cannot run /usr/bin/duet: {}", std::strerror(errno))};
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  if (argc < 1) return tools::exit_usage;
+  const std::string_view path = argv[0];
+  const tools::Call call{std::string{path.substr(path.rfind('/') + 1)},
+                         {argv + 1, argv + argc},
+                         variable("OCF_RESOURCE_INSTANCE"),
+                         variable("DRBD_RESOURCE")};
+  LocalCluster cluster;
+  tools::Reply reply = tools::run_tool(call, cluster);
+  if (!reply.instead.empty()) reply = run_duet(std::move(reply.instead));
+  const std::string error = reply.error.empty() ? "" : fmt::format("{}: {}\n", call.program, reply.error);
+  static_cast<void>(std::fputs(error.c_str(), stderr));
+  if (std::fputs(reply.out.c_str(), stdout) == EOF || std::fflush(stdout) != 0) return tools::exit_error;
+  return reply.exit_code;
+}
