@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S1a: never up on two nodes. S1b: each start is justified by the may-run set as one can derive it from the trace.
+// S24: the same for promotions and the may-be-promoted set. The instances of a clone may be up on both nodes.
 // S2: after a failed stop nothing starts before there is evidence.
 #include <fmt/format.h>
 
@@ -19,7 +20,7 @@ class TruthOverlap final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::config && event.get("stonith") == "no") fencing_off_ = true;
-    if (event.kind != TraceKind::truth_up) return;
+    if (event.kind != TraceKind::truth_up || model_.is_cloned(std::string{event.get("resource")})) return;
     evaluated();
     const bool twice = model_.is_up(std::string{event.get("resource")}, 3 - event.node);
     const bool lied = model_.lied_about(model_.node(1).boot) || model_.lied_about(model_.node(2).boot);
@@ -31,9 +32,27 @@ class TruthOverlap final : public Checker {
   bool fencing_off_ = false;  ///< S18: once the administrator has done without fencing, doubles are not excluded
 };
 
+/// What only one node may have: a resource that is not cloned, or the promoted role.
+struct Exclusive {
+  const char* invariant;
+  std::string_view action;  ///< that takes it
+  std::string_view code;    ///< of a probe that finds it held
+  bool (*is_released)(const TraceEvent& result);
+  bool (*applies)(const ClusterModel& model, const std::string& resource);
+};
+
+constexpr Exclusive running{"S1b", "start", "0", says_stopped,
+                            [](const ClusterModel& model, const std::string& id) { return !model.is_cloned(id); }};
+constexpr Exclusive promoted{
+    "S24", "promote", "8", says_unpromoted,
+    [](const ClusterModel& model, const std::string& id) { return model.is_promoted_once(id); }};
+
 class JustifiedStart final : public Checker {
  public:
-  explicit JustifiedStart(const ClusterModel& model) : Checker{"S1b"}, model_{model} {}
+  JustifiedStart(const ClusterModel& model, const Exclusive& what)
+      : Checker{what.invariant}, model_{model}, what_{what} {}
+
+  [[nodiscard]] bool needs_clones() const override { return &what_ == &promoted; }
 
   void on(Duration now, const TraceEvent& event) override {
     switch (event.kind) {
@@ -49,7 +68,7 @@ class JustifiedStart final : public Checker {
         if (event.get("process") == "duetd") return new_life(event.node);
         return;
       case TraceKind::op_begin:
-        if (event.get("action") != "start") return;
+        if (event.get("action") != what_.action) return;
         check(now, event);
         sent_.erase({event.node, OpNumber::parse(event.get("op"))});
         return ordered(known_[event.node], event, event.node, event.boot);
@@ -116,7 +135,7 @@ class JustifiedStart final : public Checker {
     const std::string_view body = event.get("body");
     const auto about = static_cast<NodeNumber>(number(event, body == "order" ? "target" : "sender"));
     if (event.kind == TraceKind::msg_recv) remember(now, event, about);
-    if (body == "order" && event.get("action") == "start") {
+    if (body == "order" && event.get("action") == what_.action) {
       const auto target = static_cast<NodeNumber>(number(event, "target"));
       if (event.kind == TraceKind::msg_send) {  // counts from here on, until it is delivered and refused
         forget_lost_order(event);
@@ -128,7 +147,7 @@ class JustifiedStart final : public Checker {
     if (event.kind == TraceKind::msg_send) return;
     const auto sender = static_cast<NodeNumber>(number(event, "sender"));
     // Who orders a start knows first-hand what runs on itself, also when its own result could not be read here.
-    if (body == "order" && event.get("action") == "start" && sender != event.node) {
+    if (body == "order" && event.get("action") == what_.action && sender != event.node) {
       const std::pair itself{std::string{event.get("resource")}, sender};
       if (known_[sender][itself].stopped) known_[event.node][itself] = known_[sender][itself];
     }
@@ -146,26 +165,27 @@ class JustifiedStart final : public Checker {
     may.since = op;
   }
 
-  static void result(Knowledge& known, const TraceEvent& event, NodeNumber node, const std::string& boot,
-                     std::string_view highest_text) {
+  void result(Knowledge& known, const TraceEvent& event, NodeNumber node, const std::string& boot,
+              std::string_view highest_text) const {
     if (number(event, "interval_ms") != 0) return;
     MayRun& may = known[{std::string{event.get("resource")}, node}];
     const OpNumber highest = OpNumber::parse(highest_text);
     if (may.boot != boot) may = MayRun{};  // what an older boot was ordered to do says nothing about this one
     if (highest < may.since) return;
     if (event.get("status") == "voided") {
-      if (event.get("action") == "start" && !may.stopped) may.stopped = may.before;
-    } else if (says_stopped(event)) {
+      if (event.get("action") == what_.action && !may.stopped) may.stopped = may.before;
+    } else if (what_.is_released(event)) {
       may.stopped = boot;
-    } else if (event.get("action") == "start" || event.get("rc") == "0") {
+    } else if (event.get("action") == what_.action || event.get("rc") == what_.code) {
       may.stopped = may.before = std::nullopt;
     }
     may.boot = boot;
   }
 
   void check(Duration now, const TraceEvent& event) {
-    evaluated();
     const std::string resource{event.get("resource")};
+    if (!what_.applies(model_, resource)) return;
+    evaluated();
     for (const auto& [other, node] : model_.nodes()) {
       if (other == event.node) continue;
       const auto may = known_[event.node].find({resource, other});
@@ -173,14 +193,15 @@ class JustifiedStart final : public Checker {
         const bool was_in = model_.recorded(event.node, other).contains(boot);
         const bool known_stopped = may != known_[event.node].end() && may->second.stopped == boot;
         if (!was_in || known_stopped || model_.excluded(event.node, other, boot, resource)) continue;
-        return violated(now,
-                        fmt::format("n{} starts {} ({}), but boot {} of n{} may run it: neither stopped nor excluded",
-                                    event.node, resource, event.get("op"), model_.age(other, boot), other));
+        return violated(
+            now, fmt::format("n{} {}s {} ({}), but boot {} of n{} may run it: neither stopped nor excluded", event.node,
+                             what_.action, resource, event.get("op"), model_.age(other, boot), other));
       }
     }
   }
 
   const ClusterModel& model_;
+  const Exclusive& what_;
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
@@ -211,7 +232,7 @@ class FailedStop final : public Checker {
     if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;
     evaluated();
     for (const auto& [resource, node, boot] : failed_) {
-      if (resource != event.get("resource")) continue;
+      if (resource != event.get("resource") || (node != event.node && model_.is_cloned(resource))) continue;
       // A boot that never joined here has no part in anything (E7), as for S1b.
       if (node != event.node && !model_.recorded(event.node, node).contains(boot)) continue;
       if (node != event.node && untold_.contains({resource, node, boot})) continue;
@@ -244,7 +265,8 @@ class FailedStop final : public Checker {
 
 void add_activity_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<TruthOverlap>(model));
-  all.push_back(std::make_unique<JustifiedStart>(model));
+  all.push_back(std::make_unique<JustifiedStart>(model, running));
+  all.push_back(std::make_unique<JustifiedStart>(model, promoted));
   all.push_back(std::make_unique<FailedStop>(model));
 }
 

@@ -40,6 +40,9 @@ class Checker {
   /// Runs that end early, without a liveness phase, may have nothing for it to judge.
   [[nodiscard]] virtual bool needs_whole_runs() const { return id_.starts_with('L'); }
 
+  /// Only a cluster with a promotable clone gives it something to judge.
+  [[nodiscard]] virtual bool needs_clones() const { return false; }
+
   [[nodiscard]] const std::string& id() const { return id_; }
   /// How often the invariant was really put to the test. 0 over a whole run of seeds is itself a failure.
   [[nodiscard]] std::uint64_t evaluations() const { return evaluations_; }

@@ -12,7 +12,7 @@ namespace duet::checker {
 
 using Checkers = std::vector<std::unique_ptr<Checker>>;
 
-/// S1a, S1b, S2: exclusive activity.
+/// S1a, S1b, S2, S24: exclusive activity.
 void add_activity_checkers(Checkers& all, const ClusterModel& model);
 /// S3a, S3b, S3c, S3d: the configuration never goes back.
 void add_commit_checkers(Checkers& all, const ClusterModel& model);

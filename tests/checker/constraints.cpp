@@ -24,7 +24,10 @@ class RightOrder final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     book_.on(now, event);
-    const std::string resource{event.get("resource")};
+    const std::string_view action = event.get("action");
+    const bool of_role = action == "promote" || action == "demote";
+    const std::string resource = of_role ? promoted_role(event.get("resource")) : std::string{event.get("resource")};
+    const bool stops = action == "stop" || action == "demote";
     switch (event.kind) {
       case TraceKind::truth_up:
         died_.erase({resource, event.node});
@@ -33,12 +36,12 @@ class RightOrder final : public Checker {
         if (!stopping_.contains({resource, event.node})) died_.insert({resource, event.node});
         return;
       case TraceKind::exec_begin:
-        if (event.get("action") == "stop") stopping_.insert({resource, event.node});
-        if (event.get("action") == "stop") return before_stop(now, event, resource);
-        if (event.get("action") == "start") return before_start(now, event, resource);
+        if (stops) stopping_.insert({resource, event.node});
+        if (stops) return before_stop(now, event, resource);
+        if (acquires(event)) return before_start(now, event, resource);
         return;
       case TraceKind::exec_end:
-        if (event.get("action") == "stop") stopping_.erase({resource, event.node});
+        if (stops) stopping_.erase({resource, event.node});
         return;
       case TraceKind::boot:
         std::erase_if(stopping_, [&](const auto& entry) { return entry.second == event.node; });
@@ -60,6 +63,10 @@ class RightOrder final : public Checker {
     for (const std::string& order : split(event.get("orders"), ';')) {
       const std::vector<std::string> sides = split(order, '>');
       if (sides.size() == 2) pairs.insert({sides[0], sides[1], false});
+    }
+    for (const std::string& order : split(event.get("after_promotion"), ';')) {
+      const std::vector<std::string> sides = split(order, '>');
+      if (sides.size() == 2) pairs.insert({promoted_role(sides[0]), sides[1], false});
     }
     return pairs;
   }

@@ -159,7 +159,7 @@ class StaleBoot final : public Checker {
     const bool met =
         event.kind == TraceKind::join && number(event, "member") == other;  // S1b says whether that is enough
     if (proved || met) entitled_[event.node] = event.boot;
-    if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;
+    if (event.kind != TraceKind::op_begin || !acquires(event)) return;
     evaluated();
     if (entitled_[event.node] == event.boot) return;
     violated(now, fmt::format("n{} starts {} in a boot that has not seen n{} nor proved that it is down", event.node,

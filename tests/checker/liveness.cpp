@@ -66,7 +66,7 @@ class Bound final : public Checker {
     const auto count = std::ranges::count_if(split(event.get("nodes"), ','), [&](const std::string& node) {
       return model_.is_up(resource, static_cast<NodeNumber>(std::stoul(node)));
     });
-    if (count == 1) return;
+    if (count == 1 || (count == 2 && model_.is_cloned(resource))) return;
     violated(now, fmt::format("{} should run on n{}, it runs on {} of them", resource, event.get("nodes"), count));
   }
 

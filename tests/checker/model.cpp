@@ -104,6 +104,19 @@ bool says_stopped(const TraceEvent& event) {
   return event.get("action") == "probe" && (code == "7" || code == "2" || code == "5");
 }
 
+bool says_unpromoted(const TraceEvent& event) {
+  const bool tells = event.get("action") == "demote" || event.get("action") == "probe";
+  return says_stopped(event) || (tells && event.get("status") == "done" && event.get("rc") == "0");
+}
+
+bool acquires(const TraceEvent& event) {
+  return event.get("action") == "start" || event.get("action") == "promote";
+}
+
+bool changes_resource(const TraceEvent& event) {
+  return acquires(event) || event.get("action") == "stop" || event.get("action") == "demote";
+}
+
 bool is_device_check(const TraceEvent& event) {
   const bool of_device = event.kind == TraceKind::dev_result || event.kind == TraceKind::decision;
   return of_device && event.get("action") == "monitor";
@@ -139,6 +152,8 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       return;
     case TraceKind::commit_durable:
       on_durable(now, node.disk, event);
+      for (std::string& id : split(event.get("clones"), ',')) cloned_.insert(std::move(id));
+      for (std::string& id : split(event.get("promoted_once"), ',')) promoted_once_.insert(std::move(id));
       if (event.get("step") == "join")
         node.noted[static_cast<NodeNumber>(number(event, "target"))] = event.get("target_boot");
       return;

@@ -37,6 +37,16 @@ struct OpNumber {
 [[nodiscard]] std::string cause_key(const TraceEvent& event);
 /// The end of a stop or a probe that proves that the resource does not run there.
 [[nodiscard]] bool says_stopped(const TraceEvent& event);
+/// The end of an operation that proves that the instance there is not promoted.
+[[nodiscard]] bool says_unpromoted(const TraceEvent& event);
+/// The event is about a start or a promote.
+[[nodiscard]] bool acquires(const TraceEvent& event);
+/// The event is about a start, stop, promote or demote.
+[[nodiscard]] bool changes_resource(const TraceEvent& event);
+/// The name under which the truth of a promotable resource's promoted role is traced.
+[[nodiscard]] inline std::string promoted_role(std::string_view resource) {
+  return std::string{resource} + ":promoted";
+}
 /// The health check of a fence device: nothing has happened to the cluster.
 [[nodiscard]] bool is_device_check(const TraceEvent& event);
 
@@ -95,6 +105,10 @@ class ClusterModel {
   /// Hashes of the configurations by which the node may act now: the committed one first, the prepared one, and those
   /// of the last 2 s, whose orders may still begin.
   [[nodiscard]] std::vector<std::string> in_force(Duration now, NodeNumber id) const;
+  /// In any configuration of the trace so far.
+  [[nodiscard]] bool is_cloned(const std::string& resource) const { return cloned_.contains(resource); }
+  /// Likewise: promotable, with promoted-max=1.
+  [[nodiscard]] bool is_promoted_once(const std::string& resource) const { return promoted_once_.contains(resource); }
   /// In truth, whatever the cluster believes.
   [[nodiscard]] const std::set<Place>& up() const { return up_; }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber id) const { return up_.contains({resource, id}); }
@@ -109,6 +123,8 @@ class ClusterModel {
   std::map<std::pair<NodeNumber, NodeNumber>, std::set<std::string>> recorded_;
   std::set<std::string> lied_about_;
   std::set<Place> up_;
+  std::set<std::string> cloned_;
+  std::set<std::string> promoted_once_;
 };
 
 }  // namespace duet::checker

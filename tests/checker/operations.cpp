@@ -82,7 +82,7 @@ class ProbeFirst final : public Checker {
       probed_[event.node].insert(resource);
     }
     if (event.kind != TraceKind::op_begin) return;
-    if (event.get("action") != "start" && event.get("action") != "stop") return;
+    if (!changes_resource(event)) return;
     evaluated();
     if (!probed_[event.node].contains(resource)) {
       violated(now, fmt::format("n{} begins {} of {} before a probe since its daemon started", event.node,
@@ -115,7 +115,7 @@ class FreshDecision final : public Checker {
     if (event.kind == TraceKind::proc_exit) {
       std::erase_if(undecided_, [&](const auto& run) { return run.first.first == event.node; });
     }
-    if (event.get("action") != "start") return;
+    if (!acquires(event)) return;
     if (event.kind == TraceKind::op_begin) decided(now, event);
     if (event.kind == TraceKind::exec_begin) begun(now, event);
   }

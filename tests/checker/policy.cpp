@@ -52,7 +52,7 @@ class HandsOff final : public Checker {
   void operation(Duration now, const TraceEvent& event) {
     const std::string_view action = event.get("action");
     const auto rules = book_.in_force(now, event.node);
-    if ((action != "start" && action != "stop") || rules.empty()) return;
+    if (!changes_resource(event) || rules.empty()) return;
     evaluated();
     const std::string resource{event.get("resource")};
     const char* why = nullptr;
@@ -94,7 +94,7 @@ class LooksAgain final : public Checker {
     if (event.kind == TraceKind::commit_durable) durable(now, event, node);
     const std::string resource{event.get("resource")};
     if (event.kind == TraceKind::op_end && event.get("action") == "probe") node.probed[resource] = now;
-    if (event.kind != TraceKind::op_begin || (event.get("action") != "start" && event.get("action") != "stop")) return;
+    if (event.kind != TraceKind::op_begin || !changes_resource(event)) return;
     follow(event.node, node);
     if (!node.ended) return;
     evaluated();
@@ -183,7 +183,7 @@ class ProvenFencing final : public Checker {
     if (event.kind == TraceKind::commit_durable && event.get("step") == "entry") learn(event);
     if (event.kind == TraceKind::dev_result && event.get("rc") == "0") good_runs_.insert(run_key(event));
     if (event.kind == TraceKind::decision && event.get("rule") == "device_answered") answered(event);
-    if (event.kind == TraceKind::op_begin && event.get("action") == "start") check(now, event);
+    if (event.kind == TraceKind::op_begin && acquires(event)) check(now, event);
   }
 
  private:

@@ -43,6 +43,12 @@ struct Rules {
   bool fencing = true;
 };
 
+/// The agent has succeeded, or has found its instance promoted.
+bool is_good(const TraceEvent& end) {
+  const bool looks = end.get("action") == "probe" || end.get("action") == "monitor";
+  return end.get("status") == "done" && (end.get("rc") == "0" || (looks && end.get("rc") == "8"));
+}
+
 Pairs pairs(std::string_view text, char between) {
   Pairs all;
   for (const std::string& one : split(text, ';')) {
@@ -115,7 +121,7 @@ class AtRest final : public Checker {
   /// A restart that is being delayed is still part of the transition (L12). Only from the seventh quick failure in a
   /// row is that delay longer than `quiet`.
   [[nodiscard]] bool precedes_delayed_restart(Duration now, const TraceEvent& event) {
-    const bool good = event.get("status") == "done" && event.get("rc") == "0";
+    const bool good = is_good(event);
     if (event.kind != TraceKind::exec_end || good || event.get("action") == "probe") return false;
     FailureRun& run = failure_runs_[{std::string{event.get("resource")}, event.node}];
     run.count = now - run.last <= 2 * longest_restart_delay ? run.count + 1 : 1;
@@ -128,7 +134,7 @@ class AtRest final : public Checker {
       case TraceKind::exec_begin:
       case TraceKind::exec_end: {
         const bool monitor = !event.get("interval_ms").empty();
-        return !monitor || (event.kind == TraceKind::exec_end && event.get("rc") != "0");
+        return !monitor || (event.kind == TraceKind::exec_end && event.get("rc") != "0" && !is_good(event));
       }
       case TraceKind::digest:
       case TraceKind::resource_use:
@@ -190,7 +196,7 @@ class AtRest final : public Checker {
   }
 
   void ended(const TraceEvent& event, const Place& here) {
-    const bool good = event.get("status") == "done" && event.get("rc") == "0";
+    const bool good = is_good(event);
     if (!good) failure_[here] = fmt::format("{}/{}", here.first, event.get("action"));
     if (!event.get("interval_ms").empty()) {
       if (!good) monitor_failed(event, here);

@@ -85,7 +85,7 @@ class Standing final : public Checker {
       return violated(now, fmt::format("n{} begins {} of {} although it was fenced", event.node, event.get("action"),
                                        event.get("resource")));
     }
-    if (event.get("action") != "start") return;
+    if (!acquires(event)) return;
     evaluated();
     const NodeModel& self = model_.node(event.node);
     // A start makes this boot the place of a resource, whether it succeeds or not (protocol.md 4).

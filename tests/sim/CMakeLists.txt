@@ -28,6 +28,8 @@ duet_test(sim_test LABEL sim
 # A fixed slice on every build; tools/test runs fresh seeds for minutes.
 add_test(NAME sim.seeds COMMAND duet-sim --seeds 1..60 --self-check)
 set_tests_properties(sim.seeds PROPERTIES LABELS sim TIMEOUT 900)
+add_test(NAME sim.clones COMMAND duet-sim --clones --seeds 1..60 --self-check)
+set_tests_properties(sim.clones PROPERTIES LABELS sim TIMEOUT 900)
 # Plans that once showed a mistake, or that show a mutant.
 add_test(NAME sim.corpus COMMAND duet-sim --corpus "${CMAKE_CURRENT_SOURCE_DIR}/corpus")
 set_tests_properties(sim.corpus PROPERTIES LABELS sim TIMEOUT 900)

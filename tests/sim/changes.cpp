@@ -5,18 +5,19 @@
 
 #include <algorithm>
 
+#include "core/model/members.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {
 
 namespace {
 
-/// Primitives outside groups, and groups: what a constraint may name.
+/// Primitives outside groups, groups and clones: what a constraint may name.
 std::vector<ObjectId> units(const ClusterConfig& config) {
   std::vector<ObjectId> all;
   for (const Group& group : config.groups) all.push_back(group.id);
   for (const Primitive& each : config.primitives) {
-    if (config.group_of(each.id) == nullptr) all.push_back(each.id);
+    if (config.group_of(each.id) == nullptr) all.push_back(outermost(config, each.id));
   }
   return all;
 }

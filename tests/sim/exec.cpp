@@ -9,6 +9,8 @@
 
 #include "core/base/invariant.hpp"
 #include "core/message/run_event.hpp"
+#include "core/model/node_attributes.hpp"
+#include "tests/checker/model.hpp"
 
 namespace duet::sim {
 
@@ -16,9 +18,15 @@ namespace {
 
 constexpr int ocf_ok = 0;
 constexpr int ocf_not_running = 7;
+constexpr int ocf_promoted = 8;
 
 bool asks_only(Action action) {
-  return action == Action::probe || action == Action::monitor;
+  return action == Action::probe || action == Action::monitor || action == Action::notify;
+}
+
+/// Agent faults are drawn for start and stop, and hit the change of a role in the same way.
+Action without_role(Action action) {
+  return action == Action::promote ? Action::start : action == Action::demote ? Action::stop : action;
 }
 
 }  // namespace
@@ -162,8 +170,8 @@ void SimExec::begin(std::uint64_t number) {
     return it != table_.end() && !it->second.outcome;
   };
   if (how.has_effect && !asks_only(order.action)) {
-    machine_.in_boot(how.effect_at, [this, still_runs, resource = order.resource, up = order.action == Action::start] {
-      if (still_runs()) set_truth(resource, up);
+    machine_.in_boot(how.effect_at, [this, still_runs, number] {
+      if (still_runs()) take_effect(table_.at(number).order);
     });
   }
   if (how.hangs || how.ends_at > order.timeout) {
@@ -175,11 +183,34 @@ void SimExec::begin(std::uint64_t number) {
   machine_.in_boot(how.ends_at, [this, still_runs, number, how] {
     if (!still_runs()) return;
     const RunAgent& ended = table_.at(number).order;
-    int code = how.exit_code;
-    if (asks_only(ended.action) && code == ocf_ok && !how.blind)
-      code = is_up(ended.resource) ? ocf_ok : ocf_not_running;
-    finish(number, OpStatus::done, code);
+    if (asks_only(ended.action)) write_score(ended);
+    finish(number, OpStatus::done, how.exit_code == ocf_ok ? true_code(ended, how.blind) : how.exit_code);
   });
+}
+
+void SimExec::take_effect(const RunAgent& order) {
+  if (order.action == Action::start || order.action == Action::stop) {
+    set_truth(order.resource, order.action == Action::start);
+  } else {
+    set_truth(checker::promoted_role(order.resource), order.action == Action::promote && is_up(order.resource));
+  }
+  write_score(order);
+}
+
+int SimExec::true_code(const RunAgent& order, bool blind) const {
+  const bool looks = order.action == Action::probe || order.action == Action::monitor;
+  if (looks && is_up(checker::promoted_role(order.resource))) return ocf_promoted;
+  const bool needs_instance = looks || order.action == Action::promote || order.action == Action::demote;
+  return needs_instance && !blind && !is_up(order.resource) ? ocf_not_running : ocf_ok;
+}
+
+void SimExec::write_score(const RunAgent& order) {
+  if (!order.meta.contains("promoted_max")) return;
+  std::optional<std::string> score;
+  if (is_up(order.resource)) score = is_up(checker::promoted_role(order.resource)) ? "1001" : "1000";
+  const bool permanent = plan_.option("permanent_scores") != 0;
+  machine_.write_attribute(permanent ? AttributeKind::permanent : AttributeKind::transient,
+                           promotion_score_name(order.resource), score);
 }
 
 SimExec::Behaviour SimExec::behaviour(const RunAgent& order) {
@@ -208,7 +239,7 @@ SimExec::Behaviour SimExec::behaviour(const RunAgent& order) {
       break;
     case AgentFault::Kind::hangs:
       how.hangs = true;
-      how.has_effect = order.action == Action::start && rng_.chance(1, 2);
+      how.has_effect = acquires(order.action) && rng_.chance(1, 2);
       break;
   }
   return how;
@@ -217,7 +248,7 @@ SimExec::Behaviour SimExec::behaviour(const RunAgent& order) {
 const AgentFault* SimExec::fault(const RunAgent& order) const {
   for (const AgentFault& each : faults_) {
     if (each.until <= scheduler_.now()) continue;
-    if (each.action && *each.action != order.action) continue;
+    if (each.action && *each.action != without_role(order.action)) continue;
     if (each.resource.empty() || each.resource == order.resource) return &each;
   }
   return nullptr;
@@ -254,6 +285,7 @@ bool SimExec::idle() const {
 
 void SimExec::set_truth(const ObjectId& resource, bool up) {
   if (is_up(resource) == up) return;
+  if (!up) set_truth(checker::promoted_role(resource), false);
   truth_[resource] = up;
   machine_.emit(TraceEvent{up ? TraceKind::truth_up : TraceKind::truth_down, 0, {}, 0, {{"resource", resource}}});
 }

@@ -98,6 +98,11 @@ class SimExec {
   [[nodiscard]] Behaviour behaviour(const RunAgent& order);
   [[nodiscard]] const AgentFault* fault(const RunAgent& order) const;
   void set_truth(const ObjectId& resource, bool up);
+  void take_effect(const RunAgent& order);
+  /// What a sound agent returns when it ends.
+  [[nodiscard]] int true_code(const RunAgent& order, bool blind) const;
+  /// As DRBD does: in every operation, and higher where it is promoted.
+  void write_score(const RunAgent& order);
   void reply(const ExecReply& reply);
   void trace_run(TraceKind kind, const Run& run);
 

@@ -69,11 +69,13 @@ class Expecter {
   std::set<NodeId> allowed(const Primitive& each) {
     std::set<NodeId> nodes = usable_;
     const Group* group = config_.group_of(each.id);
+    const Clone* clone = config_.clone_around(each.id);
     const bool opt_in =
         config_.properties.contains("symmetric-cluster") && !is_on(config_.properties, "symmetric-cluster");
     std::set<NodeId> named;
     for (const LocationConstraint& location : config_.locations) {
-      const bool mine = location.resource == each.id || (group != nullptr && location.resource == group->id);
+      const bool mine = location.resource == each.id || (group != nullptr && location.resource == group->id) ||
+                        (clone != nullptr && location.resource == clone->id);
       if (mine) named.insert(location.node);
       if (mine && location.score < Score{0}) {
         if (location.score.is_minus_infinity()) {

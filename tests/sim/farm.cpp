@@ -86,6 +86,7 @@ class Farm {
     for (const auto& [id, count] : result_.evaluations) {
       if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0 || id == options_.out_of_reach) continue;
       if (options_.ends_early && checker::Suite{}.by_name().at(id)->needs_whole_runs()) continue;
+      if (!options_.has_clones && checker::Suite{}.by_name().at(id)->needs_clones()) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }

@@ -2,8 +2,10 @@
 // What a program that runs on a simulated node may use of it.
 #pragma once
 
+#include <optional>
 #include <string>
 
+#include "core/model/attribute.hpp"
 #include "core/trace/trace.hpp"
 #include "tests/sim/scheduler.hpp"
 
@@ -17,6 +19,8 @@ class Machine {
   /// Records an event; node and boot are filled in.
   virtual void emit(TraceEvent event) = 0;
   virtual void reboot(const std::string& why) = 0;
+  /// As crm_attribute does for an agent, but without waiting for the answer. Lost while duetd does not run.
+  virtual void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) = 0;
   /// CLOCK_BOOTTIME of this boot.
   [[nodiscard]] virtual Instant clock() const = 0;
   [[nodiscard]] virtual std::string boot_id() const = 0;

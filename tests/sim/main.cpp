@@ -48,6 +48,7 @@ struct Arguments {
   std::string fingerprint;
   std::size_t enumerate = 0;
   bool storm = false;
+  bool clones = false;
   bool rewrite = false;
   bool canary = false;
   std::string plan_directory;
@@ -69,8 +70,14 @@ bool parse_range(const std::string& text, FarmOptions& farm) {
 }
 
 std::string family_of(const Arguments& arguments) {
+  if (arguments.clones) return arguments.storm ? "--clones --storm " : "--clones ";
   if (arguments.storm) return "--storm ";
   return arguments.enumerate == 0 ? "" : fmt::format("--enumerate {} ", arguments.enumerate);
+}
+
+Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
+  Plan plan = arguments.storm ? draw_storm(seed) : draw_plan(seed);
+  return arguments.clones ? with_clones(std::move(plan)) : plan;
 }
 
 /// One seed or plan, in this process: a debugger and sanitizers see it.
@@ -143,7 +150,8 @@ int run_many(const Arguments& arguments) {
   farm.family = family_of(arguments);
   farm.ends_early = !farm.family.empty();
   if (arguments.enumerate == 3) farm.out_of_reach = "S17";  // none of the core dozen brings another version
-  if (arguments.storm) farm.plan_of = draw_storm;
+  if (arguments.storm || arguments.clones) farm.plan_of = [&](std::uint64_t seed) { return plan_of(arguments, seed); };
+  farm.has_clones = arguments.clones;
   std::optional<Enumeration> enumeration;
   if (arguments.enumerate != 0) {
     enumeration.emplace(arguments.enumerate);
@@ -226,9 +234,8 @@ int run(const Arguments& arguments) {
     return run_one(*plan, arguments);
   }
   if (arguments.seed == 0) return run_many(arguments);
-  const auto draw = arguments.storm ? draw_storm : draw_plan;
-  const std::optional<Plan> plan =
-      arguments.enumerate == 0 ? draw(arguments.seed) : Enumeration{arguments.enumerate}.plan(arguments.seed);
+  const std::optional<Plan> plan = arguments.enumerate == 0 ? plan_of(arguments, arguments.seed)
+                                                            : Enumeration{arguments.enumerate}.plan(arguments.seed);
   if (!plan) {
     std::cerr << "there is nothing at this number: fewer moments follow the first fault\n";
     return status_usage;
@@ -257,6 +264,7 @@ int main(int argc, char** argv) {
       ->check(CLI::Range(1, 3));
   app.add_flag("--storm", arguments.storm, "the faults of each seed in a sixth of the time, and no liveness phase")
       ->excludes("--enumerate");
+  app.add_flag("--clones", arguments.clones, "with a clone and a promotable clone")->excludes("--enumerate");
   app.add_option("--step", arguments.step, "with --enumerate: only every so manieth combination");
   app.add_option("--coverage", arguments.coverage, "which fault met which state of the cluster is added there");
   app.add_option("--fingerprint", arguments.fingerprint, "write a hash of all commands of each run to this file");

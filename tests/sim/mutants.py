@@ -34,11 +34,13 @@ def run(command, seconds, mutant=""):
 
 def by_seeds(options, name, seeds):
     """(killed, how, output)"""
-    status, output = run([options.simulator, "--mutant", name, "--max-seeds", seeds, "--jobs", options.jobs],
+    seeds, *family = seeds.split(",")
+    simulator = [options.simulator, *(f"--{word}" for word in family)]
+    status, output = run([*simulator, "--mutant", name, "--max-seeds", seeds, "--jobs", options.jobs],
                          options.seconds)
     how = output.strip().splitlines()[-1].partition(f"mutant {name} ")[2] if output else "took too long"
     # One that crashes or hangs is not tried without the mutant by the simulator itself.
-    if status == 0 and run([options.simulator, "--seed", how.split()[-1]], options.seconds)[0] != 0:
+    if status == 0 and run([*simulator, "--seed", how.split()[-1]], options.seconds)[0] != 0:
         return False, f"{how}, which fails without it", output
     return status == 0, how, output
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "tests/sim/requests.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -164,6 +165,12 @@ void SimNode::emit(TraceEvent event) {
   event.node = id().get();
   event.boot = boot_id_;
   world_.record(std::move(event));
+}
+
+void SimNode::write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) {
+  constexpr std::uint64_t no_administrator = 1ULL << 40U;  // a client number that SimAdmin never reaches
+  if (driver_ == nullptr) return;
+  driver_->ask(no_administrator, action_request(WriteAttribute{{kind, id(), name}, std::move(value)}, "crm_attribute"));
 }
 
 Instant SimNode::clock() const {

@@ -46,6 +46,7 @@ class SimNode final : public Machine {
   // Machine
   void in_boot(Duration delay, Scheduler::Task task) override { in_boot<Scheduler::Task>(delay, std::move(task)); }
   void emit(TraceEvent event) override;
+  void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) override;
   void reboot(const std::string& why) override;
   [[nodiscard]] Instant clock() const override;
   [[nodiscard]] std::string boot_id() const override { return boot_id_; }

@@ -124,6 +124,7 @@ void draw_further(Plan& plan) {
   o["salvage"] = 1;  // 0: nothing is saved of a damaged store
   o["clock"] = 0;    // 1: every reading of the wall clock is noise (S13)
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
+  for (const char* name : {"clones", "notify", "permanent_scores"}) o[name] = 0;  // see with_clones()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -420,6 +421,15 @@ Plan draw_storm(std::uint64_t seed) {
   plan.options["liveness"] = 0;
   draw_slow_join(plan);
   return in_order(std::move(plan));
+}
+
+Plan with_clones(Plan plan) {
+  Rng rng{plan.seed, "clones"};
+  plan.options["clones"] = 1;
+  plan.options["notify"] = rng.range(0, 1);
+  plan.options["permanent_scores"] = rng.range(0, 1);
+  plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
+  return plan;
 }
 
 std::string to_text(const Plan& plan) {

@@ -58,6 +58,8 @@ struct FaultKind {
 /// The same faults in a sixth of the time, and the run ends when all is well after them. Mistakes that are left need
 /// several faults to meet, and most of the cost of a run is its quiet time.
 [[nodiscard]] Plan draw_storm(std::uint64_t seed);
+/// The same faults for a cluster that also has a clone, and a promotable clone with an address on its promoted node.
+[[nodiscard]] Plan with_clones(Plan plan);
 
 [[nodiscard]] std::string to_text(const Plan& plan);
 /// Lines: "seed N", "small" (a small cluster without surprises), "option NAME VALUE", "fault ...", "# comment".

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/model/maintenance.hpp"
+#include "core/model/members.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {
@@ -89,6 +90,30 @@ ConfigEdit constraint(const std::vector<std::string>& units, std::size_t number,
   return AddColocation{ColocationConstraint{id, units[later], earlier, score}};
 }
 
+/// `web` runs on both nodes. `db` is promoted on one, where `db-ip` follows it.
+void add_clones(const Plan& plan, std::vector<ConfigEdit>& edits) {
+  Rng rng{plan.seed, "cloned resources"};
+  Primitive db = primitive("db", plan, rng);
+  Operation promoted = db.operations.back();
+  promoted.interval += 1s;
+  promoted.extra["role"] = "Promoted";
+  if (rng.chance(1, 3)) promoted.on_fail = OnFail::demote;
+  db.operations.push_back(std::move(promoted));
+  edits.emplace_back(CreateResource{std::move(db), std::nullopt});
+  for (const char* id : {"web", "db-ip"}) edits.emplace_back(CreateResource{primitive(id, plan, rng), std::nullopt});
+  const std::string notify = plan.option("notify") != 0 ? "true" : "false";
+  edits.emplace_back(CreateClone{{"db-clone", "db", {{"promotable", "true"}, {"notify", notify}}}});
+  edits.emplace_back(CreateClone{{"web-clone", "web", {{"notify", notify}}}});
+  edits.emplace_back(AddColocation{
+      {"ip-with-db", "db-ip", "db-clone", Score::infinity(), ResourceRole::started, ResourceRole::promoted}});
+  OrderConstraint order;
+  order.id = "ip-after-db";
+  order.first = "db-clone";
+  order.first_action = OrderAction::promote;
+  order.then = "db-ip";
+  edits.emplace_back(AddOrder{order});
+}
+
 NamedRequest wrong_request(const ClusterConfig& config, Rng& rng) {
   switch (rng.below(4)) {
     case 0:
@@ -138,8 +163,7 @@ std::optional<NamedRequest> resource_request(const ClusterConfig& config, Rng& r
       if (!id.starts_with("x")) return create_request(config, rng);
       return edit(DeleteObjects{{id}, false}, "resource delete " + id);
     case 5: {
-      const Group* group = config.group_of(id);
-      const ObjectId unit = group == nullptr ? id : group->id;
+      const ObjectId unit = outermost(config, id);
       return NamedRequest{action_request(MoveResource{unit, any_node(rng)}, "resource move " + unit), "move", ""};
     }
     default:
@@ -310,6 +334,7 @@ AdminRequest initial_configuration(const Plan& plan) {
   const auto constraints = std::min(units.size(), static_cast<std::size_t>(plan.option("constraints")));
   const std::size_t first = rng.below(units.size());
   for (std::size_t i = 0; i < constraints; ++i) edits.push_back(constraint(units, first + i, rng));
+  if (plan.option("clones") != 0) add_clones(plan, edits);
   return edit_request(std::move(edits), "initial configuration");
 }
 

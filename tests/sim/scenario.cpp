@@ -28,6 +28,7 @@ Scenario::Scenario(World& world)
   if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * 5s;
   bounds_.fence = world.fence.action_time() * (plan.option("topology") >= 3 ? 2 : 1) + 200ms;
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
+  if (plan.option("clones") != 0) bounds_.start += agent * 4 + 2s;  // a demote, a promote, and their notifications
   bounds_.own = 1s;
 }
 
