@@ -6,7 +6,6 @@ from harness.runner import expect
 
 VIP_WORDS = ["resource", "create", "VIP", "ocf:heartbeat:IPaddr2", "ip=10.77.0.101", "cidr_netmask=24"]
 
-CLONES = ["Error: duet does not support clones", "  Why:  each resource runs on one node at a time"]
 ID_RULE = "  Fix:  a letter or '_', then letters, digits, '_', '.', '-'; at most 64"
 TIME_RULE = "  Fix:  interval=30s; also 30 (seconds), 2min, 500ms, 1h"
 PUPPET = "ocf:labtest:Puppet"
@@ -54,8 +53,7 @@ CASES = [
     ("last fence device", ["stonith", "delete", "vmfence"], 107,
      ["Error: this would delete the last fence device while stonith-enabled=true: nothing could be started any more",
       "  Fix:  add --yes to proceed"]),
-    ("clones", ["resource", "create", "x", PUPPET, "clone"], 1, CLONES),
-    ("clone", ["resource", "clone", "VIP"], 1, CLONES),
+    ("bundle", ["resource", "create", "x", PUPPET, "bundle", "b"], 1, ["Error: duet does not support bundles"]),
     ("name with a newline", ["resource", "create", "x\ny", PUPPET], 64,
      ["Error: 'x\\ny' is not a valid resource id", ID_RULE]),
     ("name with a control byte", ["resource", "create", "x\x1b[31m", PUPPET], 64,

@@ -19,7 +19,8 @@ libxml2 libfmt9 libssl3 libmicrohttpd12""".split()
 # "host": a node on which the fence host can run, too. "vm": a machine with a kernel.
 RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
            "vm": BASE + ["linux-image-cloud-amd64", "initramfs-tools", "busybox", "openssh-server"],
-           "pacemaker": BASE + ["pacemaker", "pacemaker-cli-utils", "pcs", "python3"]}
+           "pacemaker": BASE + ["pacemaker", "pacemaker-cli-utils", "pcs", "python3"],
+           "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
 
 # The packages enable their services, and corosync leaves a one-node configuration that nodes would form a ring with.
 DISABLED = """corosync.service haproxy.service pacemaker.service pcsd.service pcsd-ruby.service apache2.service
@@ -116,6 +117,8 @@ def _customise(root):
     for unit in DISABLED:
         procs.run([*systemctl, "disable", unit], check=False)
     procs.run([*systemctl, "mask", *MASKED])
+    if os.path.exists(os.path.join(root, "usr/sbin/pacemaker-remoted")):  # installed only because PAF depends on it
+        procs.run([*systemctl, "mask", "pacemaker_remote.service"])
     for path in ("etc/corosync/corosync.conf", "etc/machine-id", "etc/hostname", "etc/resolv.conf"):
         try:
             os.unlink(os.path.join(root, path))

@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A PostgreSQL client for the lab's host: inserts a row every 20 ms until its input closes, then prints what it saw.
+
+usage: sql_client.py FLOATING-ADDRESS FIRST-ROW NODE-ADDRESS...
+The nodes trust the lab's network, so the protocol needs only its start-up message and simple queries.
+"""
+
+import json
+import select
+import socket
+import struct
+import sys
+import time
+
+
+def query(address, text):
+    """The first column of the last row, or ""; None if the server does not confirm the statement in time."""
+    start = b"\0\3\0\0user\0postgres\0\0"
+    statement = text.encode() + b"\0"
+    try:
+        with socket.create_connection((address, 5432), timeout=0.2) as line:
+            line.settimeout(1)
+            line.sendall(struct.pack("!i", len(start) + 4) + start)
+            reader, value, ready = line.makefile("rb"), "", 0
+            while ready < 2:
+                kind, size = struct.unpack("!ci", reader.read(5))
+                body = reader.read(size - 4)
+                if kind in b"EN":  # a notice says that a commit has not reached the standby
+                    return None
+                value = body[6:].decode() if kind == b"D" else value
+                ready += kind == b"Z"
+                if kind == b"Z" and ready == 1:
+                    line.sendall(b"Q" + struct.pack("!i", len(statement) + 4) + statement)
+            return value
+    except (OSError, struct.error):
+        return None
+
+
+def main():
+    """See the top of the file."""
+    floating, row, nodes = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
+    seen = {"acknowledged": [], "times": [], "two_primaries": 0}
+    while not select.select([sys.stdin], [], [], 0.02)[0]:
+        row += 1
+        if query(floating, f"insert into rows values ({row})") is not None:
+            seen["acknowledged"].append(row)
+            seen["times"].append(time.time())
+        # The first node is asked again: it may have been demoted between two answers.
+        seen["two_primaries"] += all(query(node, "select pg_is_in_recovery()") == "f" for node in [*nodes, nodes[0]])
+    json.dump(seen, sys.stdout)
+
+
+if __name__ == "__main__":
+    main()

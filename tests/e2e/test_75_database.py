@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: Apache-2.0
+"""examples/postgresql-pair with Debian's PAF and synchronous replication, and the uplink rule of the haproxy pair."""
+
+import contextlib
+import json
+import os
+import subprocess
+import time
+
+from harness.roles import promoted, wait_promoted
+from harness.runner import expect, figure
+from lab import example, network
+from lab.settings import HOST_IP, VIP
+
+CLIENT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "harness", "sql_client.py")
+SCRIPTS = example.DATABASE_IN_NODE
+
+
+def _sql(c, node, text):
+    return c.nodes[node].run(["psql", "-h", VIP, "-U", "postgres", "-Atc", text], timeout=20).stdout.strip()
+
+
+def _wait_for_standby(c, node):
+    def score():
+        return c.node_state(node, node).get("attributes", {}).get("master-db")
+    c.wait(lambda: score() == "1000", 45, f"{node} may take over", 0.3)
+
+
+def _database(c):
+    """Follows the example's page; server1 is the primary."""
+    c.duet("server1", 'stonith create vmfence fence_xvm pcmk_host_map="server1:Node1;server4:Node4" notice=yes')
+    for name, node in c.nodes.items():
+        c.sh(name, f"own={node.spec.address} {SCRIPTS}/prepare.sh")
+    c.sh("server1", f"other=server4 {SCRIPTS}/cluster.sh", timeout=120)
+    _sql(c, "server1", "create table rows (id bigint)")
+    c.sh("server4", f"{SCRIPTS}/copy.sh")
+    for name in c.nodes:
+        c.sh(name, "echo \"synchronous_standby_names = '*'\" >>$(echo /etc/postgresql/*/main/conf.d)/ha.conf")
+    _sql(c, "server1", "select pg_reload_conf()")
+    c.duet("server4", "node unstandby server4")
+    _wait_for_standby(c, "server4")
+
+
+@contextlib.contextmanager
+def _writing(c, what, goes_on=True):
+    """A client writes during the block. Without a standby its writes wait, so they need not go on afterwards."""
+    addresses = [node.spec.address for node in c.nodes.values()]
+    argv = ["/usr/bin/python3", CLIENT, VIP, str(int(time.time() * 1000)), *addresses]
+    argv = network.inside(c.lab.settings, argv)
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
+        time.sleep(1)
+        yield
+        ended = time.time()
+        time.sleep(2)
+        seen = json.loads(client.communicate(timeout=20)[0])
+    survivor = next(name for name in c.nodes if promoted(c, "db-clone", name) == [name])
+    stored = {int(row) for row in _sql(c, survivor, "select id from rows").split()}
+    lost = set(seen["acknowledged"]) - stored
+    expect(seen["acknowledged"] and not lost, f"{what}: of {len(seen['acknowledged'])} rows, {len(lost)} are lost")
+    expect(seen["two_primaries"] == 0, f"{what}: the client saw two primaries")
+    if goes_on:
+        times = seen["times"]
+        expect(times[-1] > ended, f"{what}: no write was acknowledged afterwards")
+        figure(f"PostgreSQL, {what}: write gap", max(b - a for a, b in zip(times, times[1:])), 15)
+
+
+def _serves(c, node):
+    wait_promoted(c, "db-clone", node, 60)
+    c.wait_started("dbip", node)
+
+
+def test_switchover_killed_postmaster_and_power_cut(c):
+    """No acknowledged row is lost, and the client never sees two primaries."""
+    _database(c)
+    with _writing(c, "switchover"):
+        c.duet("server1", "resource move db-clone --promoted --wait=60")
+        _serves(c, "server4")
+        _wait_for_standby(c, "server1")
+    expect(not c.failed_actions(), c.text_status("server4"))
+    with _writing(c, "killed postmaster"):
+        c.sh("server4", "kill -9 $(head -1 /var/lib/postgresql/*/main/postmaster.pid)")
+        c.wait(lambda: c.failed_actions("server4"), 5, "the failure is noticed before the next monitor")
+        c.duet("server4", "resource enable db-clone --wait=60", check=False)
+        _serves(c, "server4")
+        c.wait(lambda: _sql(c, "server4", "select count(*) from pg_stat_replication") == "1", 30, "streaming", 0.3)
+    _wait_for_standby(c, "server1")
+    with _writing(c, "power cut", goes_on=False):
+        c.server4.crash()
+        began = time.time()
+        _serves(c, "server1")
+        figure("PostgreSQL, power cut: until the address is back", time.time() - began, 6)
+
+
+def test_pulled_cable(c):
+    """The primary is fenced before the standby is promoted."""
+    _database(c)
+    with _writing(c, "pulled cable", goes_on=False):
+        c.server1.unplug()
+        _serves(c, "server4")
+        expect(c.fencings()["Node1"] == 1, f"fencings: {c.fencings()}")
+
+
+def _block_ping(c, node, blocked):
+    rules = "table inet uplink { chain out { type filter hook output priority 0; icmp type echo-request drop; }; }"
+    c.nodes[node].run(["nft", rules if blocked else "delete table inet uplink"])
+
+
+def test_uplink_rule(c):
+    """The group leaves a node that has lost its uplink, and stays when both lose it."""
+    c.ready("server1")
+    c.sh("server1", f"gateway={HOST_IP} {example.IN_NODE}/uplink.sh")
+
+    def values():
+        status = c.status()
+        return [c.node_state(name, status=status)["attributes"].get("pingd") for name in c.nodes]
+    c.wait(lambda: values() == ["1000", "1000"], 20, "both reach the gateway", 0.3)
+    c.wait_served("server1")
+    started = c.unit_start("server1")
+    for blocked, expected in ((True, "0"), (False, "1000")):
+        for name in c.nodes:
+            _block_ping(c, name, blocked)
+        c.wait(lambda expected=expected: values() == [expected] * 2, 30, f"pingd is {expected} on both", 0.3)
+        expect(c.unit_start("server1") == started, c.text_status("server1"))
+    _block_ping(c, "server1", True)
+    c.wait_served("server4")
+
+
+test_switchover_killed_postmaster_and_power_cut.fresh = True
+test_switchover_killed_postmaster_and_power_cut.recipe = "database"
+test_pulled_cable.fresh = True
+test_pulled_cable.recipe = "database"
+test_uplink_rule.fresh = True
+test_uplink_rule.recipe = "database"
