@@ -12,9 +12,9 @@ namespace duet::tools {
 
 namespace {
 
-std::string given_or(const GivenOptions& given, char letter, std::string otherwise = {}) {
+std::string given_or(const GivenOptions& given, char letter, const std::string& otherwise = {}) {
   const auto found = given.find(letter);
-  return found == given.end() ? std::move(otherwise) : found->second;
+  return found == given.end() ? otherwise : found->second;
 }
 
 /// A transient attribute ends when its node is known to be down.

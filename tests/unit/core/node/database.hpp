@@ -24,7 +24,8 @@ struct Fenced : Pair {
 
   /// As an agent on that node does, for its own node.
   void write(NodeId id, const std::string& name, std::optional<std::string> value, Duration delay = {}) {
-    REQUIRE_FALSE(act(id, WriteAttribute{{AttributeKind::transient, id, name}, std::move(value), delay}).error);
+    const AdminReply reply = act(id, WriteAttribute{{AttributeKind::transient, id, name}, std::move(value), delay});
+    REQUIRE_FALSE(reply.error);
   }
 
   void forget_operations() {
