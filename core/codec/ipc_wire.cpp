@@ -84,6 +84,7 @@ void put_facts(EventFacts& wire, const duet::EventFacts& value) {
   wire.set_fence_action(to_wire(value.fence_action));
   wire.set_commit(value.commit);
   wire.set_author(display_text(value.author, limits::text_length));
+  wire.set_promoted_role(value.promoted_role);
 }
 
 /// The events of a later version stay readable, by their text.
@@ -103,6 +104,7 @@ void take_facts(Check& check, const EventFacts& wire, duet::EventFacts& value) {
   take_enum(check, "fence_action", wire.fence_action(), value.fence_action);
   value.commit = wire.commit();
   check.text("author", wire.author(), limits::text_length, value.author);
+  value.promoted_role = wire.promoted_role();
 }
 
 }  // namespace

@@ -65,6 +65,7 @@ struct EventFacts {
   FenceAction fence_action{};        ///< of fence
   std::uint64_t commit = 0;          ///< its index
   std::string author = {};           ///< of a commit or request: user@node
+  bool promoted_role = false;        ///< the monitor is that of the promoted role
   friend bool operator==(const EventFacts&, const EventFacts&) = default;
 };
 

@@ -152,7 +152,8 @@ void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect&
                    .detail = result.outcome.reason,
                    .status = result.outcome.status,
                    .exit_code = result.outcome.exit_code,
-                   .interval = result.interval};
+                   .interval = result.interval,
+                   .promoted_role = effect.promoted_expected};
   if (result.id.valid()) {
     const auto order = orders_.extract({result.resource, node});
     event.cause = order ? order.mapped() : trigger_;

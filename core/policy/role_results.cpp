@@ -70,6 +70,7 @@ std::int32_t code_without_role(Action action, bool promoted_expected, bool unman
 }
 
 void add_role_effect(Action action, bool promoted_expected, std::int32_t code, FailureEffect& effect) {
+  effect.promoted_expected = promoted_expected;
   switch (action) {
     case Action::probe:
       return of_role_probe(code, effect);

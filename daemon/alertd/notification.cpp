@@ -68,14 +68,16 @@ std::pair<int, std::string_view> execution_status(OpStatus status) {
 Attributes resource_variables(const ClusterEvent& event, const EventFacts& facts) {
   const auto [status, words] = execution_status(facts.status);
   const int code = status != 0 && facts.exit_code == 0 ? 1 : facts.exit_code;
-  // Only a monitor with role=Stopped fails with code 0.
+  // Of the monitors without the promoted role, only one with role=Stopped fails with code 0.
   const bool expects_stopped =
       facts.action == EventAction::probe || (facts.action == EventAction::monitor && code == 0);
   return {{"kind", "resource"},
           {"rsc", event.subject},
           {"task", std::string{facts.action == EventAction::probe ? "monitor" : to_string(facts.action)}},
           {"interval", std::to_string(facts.interval / 1ms)},
-          {"target_rc", expects_stopped ? "7" : "0"},
+          {"target_rc", facts.promoted_role ? "8"
+                        : expects_stopped   ? "7"
+                                            : "0"},
           {"rc", std::to_string(code)},
           {"status", std::to_string(status)},
           {"exec_time", std::to_string(event.took_ms)},

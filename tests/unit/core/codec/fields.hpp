@@ -168,7 +168,7 @@ DUET_FIELDS(ClusterView, 18);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 1);
 DUET_FIELDS(GetEvents, 1);
-DUET_FIELDS(EventFacts, 9);
+DUET_FIELDS(EventFacts, 10);
 DUET_FIELDS(ClusterEvent, 11);
 DUET_FIELDS(EventsReply, 1);
 DUET_FIELDS(IpcReply, 2);

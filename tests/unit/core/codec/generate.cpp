@@ -719,7 +719,8 @@ ClusterEvent Generator::event() {
                               duration(),
                               pick<FenceAction>(),
                               u64(),
-                              name()};
+                              name(),
+                              below(2) == 0};
           })};
 }
 

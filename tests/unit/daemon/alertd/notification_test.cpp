@@ -35,6 +35,8 @@ TEST_CASE("notification: an operation has Pacemaker's variables", "[alertd]") {
   CHECK(late["desc"] + "/" + late["status"] + "/" + late["rc"] == "Timed Out/2/1");
   auto probe = of({EventAction::probe, EventResult::ok});
   CHECK(probe["task"] + "/" + probe["interval"] + "/" + probe["target_rc"] == "monitor/0/7");
+  auto demoted = of({.action = EventAction::monitor, .result = EventResult::failed, .promoted_role = true});
+  CHECK(demoted["rc"] + "/" + demoted["target_rc"] == "0/8");
 }
 
 TEST_CASE("notification: nodes and fencings have Pacemaker's variables, and the steps between have none", "[alertd]") {
