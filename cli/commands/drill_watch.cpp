@@ -57,6 +57,17 @@ DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, Nod
   report_.observer = before.node_name;
   if (method.fenced) report_.stopped = running_there(before, target);
   if (!resource.empty()) report_.stopped = {resource};
+  for (const ObjectId& id : report_.stopped) {
+    if (std::ranges::count(promoted_nodes(before, id), target) > 0) promoted_.insert(id);
+  }
+  if (method.fenced) {
+    // The other instance of a clone goes on serving.
+    const std::vector<ObjectId> surviving = running_there(before, before.self);
+    std::erase_if(report_.stopped, [&](const ObjectId& id) {
+      return before.effective.clone_around(id) != nullptr && !promoted_.contains(id) &&
+             std::ranges::count(surviving, id) > 0;
+    });
+  }
   down_.insert(report_.stopped.begin(), report_.stopped.end());
   for (const FenceEvent& event : before.state.fencing) old_fencings_.insert(event.id);
 }
@@ -65,10 +76,13 @@ void DrillWatch::take(const ClusterEvent& event) {
   report_.events.push_back(event);
   const EventStep step = step_of(event);
   if (step == EventStep::joined && event.node == target_) back_ = true;
+  const bool promoted =
+      event.facts && event.facts->action == EventAction::promote && event.facts->result == EventResult::ok;
+  const bool serves = promoted_.contains(event.subject) ? promoted : step == EventStep::started;
   if (step == EventStep::stopped) {
     if (down_.empty()) ++more_interruptions_;
     down_.insert(event.subject);
-  } else if (step == EventStep::started && down_.erase(event.subject) > 0) {
+  } else if (serves && down_.erase(event.subject) > 0) {
     if (event.subject == report_.resource) back_ = true;
     if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
   }

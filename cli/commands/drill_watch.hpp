@@ -73,6 +73,7 @@ class DrillWatch {
   NodeId target_;
   DrillReport report_;
   std::set<ObjectId> down_;               ///< what does not run because of the fault
+  std::set<ObjectId> promoted_;           ///< those of them that serve again only when they are promoted
   std::set<std::string> old_fencings_;    ///< ids of those before the fault
   std::map<std::string, NodeId> fenced_;  ///< by id
   bool back_ = false;                     ///< the node, or the resource

@@ -48,7 +48,7 @@ Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
   add_outlook(view, *config, state, *not_fenced, simulation);
   std::vector<OutageStep> steps;
   for (const auto& step : simulation.steps) {
-    if (!step.resource.empty()) steps.push_back({step.action == "start", step.resource});
+    if (step.action == "start" || step.action == "stop") steps.push_back({step.action == "start", step.resource});
   }
   if (const auto events = shell.events(0)) {
     std::string outage = expected_outage(steps, *events);

@@ -2,13 +2,17 @@
 """Clones and promotable clones of unmodified agents, and the programs that those agents call."""
 
 import json
+import re
 
 from harness.roles import promoted, wait_promoted
 from harness.runner import expect, figure
 from harness.watch import Watch
-from lab import example
+from lab import example, web
 
 TOOLS = "/usr/libexec/duet/tools"
+ALERT_AGENT = """#!/bin/sh
+logger -t note-alert "$CRM_alert_rsc $CRM_alert_task $CRM_alert_rc $CRM_alert_target_rc"
+"""
 
 
 def _stateful(c):
@@ -65,6 +69,42 @@ def test_promotion_after_a_power_cut(c):
     expect(promoted(c, "state-clone") == ["server4"] and c.unit_start("server4") == started, c.text_status("server4"))
 
 
+def test_roles_in_predictions_monitoring_and_a_drill(c):
+    """simulate, --dry-run, the metrics, the page, alerts and crash-test all know the promoted role."""
+    _stateful(c)
+    lost = c.duet("server4", "simulate --down server1").stdout
+    expect("Promote state server4" in lost and "-> server4 (promoted)" in lost, lost)
+    moved = c.duet("server1", "resource move state-clone --promoted --dry-run").stdout
+    expect(0 <= moved.find("Demote state server1") < moved.find("Promote state server4"), moved)
+
+    web.enable(c.lab)
+    fetch = f"curl -s --retry 5 --retry-all-errors http://127.0.0.1:{web.PORT}"
+    active = [line for line in c.sh("server1", f"{fetch}/metrics").splitlines()
+              if 'clone="state-clone"' in line and line.endswith('status="active"} 1')]
+    expect([re.search(r'role="(\w+)"', line)[1] for line in active] == ["promoted", "unpromoted"], active)
+    page = c.sh("server1", f"{fetch}/")
+    expect(">Promoted<" in page and ">Unpromoted<" in page, page)
+
+    for node in c.nodes.values():
+        node.write("/usr/local/bin/note-alert", ALERT_AGENT, 0o755)
+    c.duet("server1", "alert create id=note path=/usr/local/bin/note-alert")
+    c.sh("server1", "echo slave >$(echo /run/resource-agents/Stateful-state*)")
+
+    def alerts():
+        return c.sh("server1", "journalctl -o cat -t note-alert").splitlines()
+    c.wait(lambda: {"state monitor 0 8", "state promote 0 0"} <= set(alerts()), 20, "alerts of the lost role", 0.5)
+    c.duet("server1", "alert delete note")
+    c.duet("server1", "resource cleanup")
+    c.duet("server1", "resource move state-clone server1 --promoted --wait=30", check=False)
+    c.wait_served("server1")
+    c.wait_settled()
+
+    c.pair()
+    drill = c.duet("server4", "crash-test server1 --method=poweroff --yes --output-format=json", timeout=200)
+    report = json.loads(drill.stdout)["drills"][0]
+    expect("state" in report["stopped"] and promoted(c, "state-clone") == ["server4"], report)
+
+
 def test_attributes_across_a_reboot(c):
     """A permanent attribute outlasts the boot of its node, and a transient one does not."""
     c.ready("server1")
@@ -105,3 +145,4 @@ def test_haproxy_as_a_clone(c):
 
 
 test_haproxy_as_a_clone.fresh = True
+test_roles_in_predictions_monitoring_and_a_drill.fresh = True

@@ -2,6 +2,7 @@
 // Clones, roles, rules and sets on the command line: what is stored, exported and shown.
 #include <nlohmann/json.hpp>
 
+#include "cli/commands/drill_watch.hpp"
 #include "cli/commands/wait.hpp"
 #include "core/model/node_attributes.hpp"
 #include "status/status_parts.hpp"
@@ -113,6 +114,34 @@ TEST_CASE("clones: a ban with --promoted is a ban of the role", "[cli]") {
   const LocationConstraint& ban = daemon.view.effective.locations.back();
   CHECK(ban.node == server1);
   CHECK(ban.role == ResourceRole::promoted);
+}
+
+TEST_CASE("clones: a crash test counts the service as back at the promotion on the survivor", "[cli]") {
+  FakeDaemon daemon = with_database();
+  daemon.view.self = server4;
+  const DrillMethod& method = *find_drill_method("poweroff");
+  CHECK(DrillWatch{method, daemon.view, server1, ""}.end("", {}).stopped == std::vector<ObjectId>{"VIP", "haproxy"});
+  promote(daemon, server1);
+  for (const char* id : {"VIP", "haproxy"}) stop_everywhere(daemon.view, id);
+  DrillWatch watch{method, daemon.view, server1, ""};
+  const auto event = [](std::int64_t unix_ms, NodeId node, EventAction action, EventStep step) {
+    ClusterEvent made{.unix_ms = unix_ms, .kind = EventKind::resource, .node = node, .subject = "db"};
+    made.step = step;
+    made.facts = EventFacts{action, EventResult::ok};
+    return made;
+  };
+  watch.see(daemon.view, {event(2000, server4, EventAction::promote, EventStep::other),
+                          event(9000, server1, EventAction::start, EventStep::started)});
+  CHECK(watch.end("", {}).served_ms == 2000);
+}
+
+TEST_CASE("clones: they can be made in a file", "[cli]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  const PlanFile file{duet(daemon, "config --output-format json").out};
+  commit(daemon, "-f " + file.path() + " resource create a Dummy");
+  commit(daemon, "-f " + file.path() + " resource clone a");
+  CHECK_THAT(file.text(), Contains("a-clone"));
 }
 
 TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
