@@ -107,7 +107,9 @@ def _full() -> list[Stage]:
     return [Stage([_ALL, _build(release, "release", options=["-DBUILD_TESTING=OFF"])], [_NODE_ROOT]),
             Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 3)], computing),
             Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1)]),
-            Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS), _LINT])]
+            Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS),
+                         Part("fresh clone seeds", (BUILD,), partial(parts.fresh_clone_seeds, FULL_SEEDS_SECONDS)),
+                         _LINT])]
 
 
 def _quick() -> list[Stage]:

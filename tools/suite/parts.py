@@ -177,6 +177,11 @@ def fresh_seeds(seconds, min_seeds):
     return _simulate("fresh seeds", what, seconds * 3 + 600)
 
 
+def fresh_clone_seeds(seconds: int) -> Count:
+    """As fresh_seeds(), with clones and roles."""
+    return _simulate("fresh clone seeds", ["--clones", f"--for={seconds}", "--keep-going"], seconds * 3 + 600)
+
+
 def _sanitized_seed(seed, storm):
     """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
     name = f"{'storm' if storm else 'seed'} {seed}"
