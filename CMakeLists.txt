@@ -39,7 +39,8 @@ add_subdirectory(systemd)
 add_subdirectory(docs/man)
 
 install(FILES docs/alerts.md DESTINATION share/doc/duet)
-install(DIRECTORY examples/haproxy-pair DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
+install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair
+        DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
 install(FILES docs/limitations.md docs/monitoring.md docs/operating.md DESTINATION share/doc/duet)
 
 if(BUILD_TESTING)

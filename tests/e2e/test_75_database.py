@@ -2,66 +2,39 @@
 """examples/postgresql-pair with Debian's PAF and synchronous replication, and the uplink rule of the haproxy pair."""
 
 import contextlib
-import json
-import os
-import subprocess
 import time
 
 from harness.roles import promoted, wait_promoted
 from harness.runner import expect, figure
-from lab import example, network
-from lab.settings import HOST_IP, VIP
-
-CLIENT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "harness", "sql_client.py")
-SCRIPTS = example.DATABASE_IN_NODE
-
-
-def _sql(c, node, text):
-    return c.nodes[node].run(["psql", "-h", VIP, "-U", "postgres", "-Atc", text], timeout=20).stdout.strip()
-
-
-def _wait_for_standby(c, node):
-    def score():
-        return c.node_state(node, node).get("attributes", {}).get("master-db")
-    c.wait(lambda: score() == "1000", 45, f"{node} may take over", 0.3)
+from lab import example
+from lab.database import Database, Writer
+from lab.settings import HOST_IP
 
 
 def _database(c):
     """Follows the example's page; server1 is the primary."""
     c.duet("server1", 'stonith create vmfence fence_xvm pcmk_host_map="server1:Node1;server4:Node4" notice=yes')
-    for name, node in c.nodes.items():
-        c.sh(name, f"own={node.spec.address} {SCRIPTS}/prepare.sh")
-    c.sh("server1", f"other=server4 {SCRIPTS}/cluster.sh", timeout=120)
-    _sql(c, "server1", "create table rows (id bigint)")
-    c.sh("server4", f"{SCRIPTS}/copy.sh")
-    for name in c.nodes:
-        c.sh(name, "echo \"synchronous_standby_names = '*'\" >>$(echo /etc/postgresql/*/main/conf.d)/ha.conf")
-    _sql(c, "server1", "select pg_reload_conf()")
-    c.duet("server4", "node unstandby server4")
-    _wait_for_standby(c, "server4")
+    database = Database(c.lab, "duet")
+    database.set_up(synchronous=True)
+    return database
 
 
 @contextlib.contextmanager
 def _writing(c, what, goes_on=True):
     """A client writes during the block. Without a standby its writes wait, so they need not go on afterwards."""
-    addresses = [node.spec.address for node in c.nodes.values()]
-    argv = ["/usr/bin/python3", CLIENT, VIP, str(int(time.time() * 1000)), *addresses]
-    argv = network.inside(c.lab.settings, argv)
-    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as client:
-        time.sleep(1)
+    with Writer(c.lab, watch_roles=True) as writer:
         yield
         ended = time.time()
         time.sleep(2)
-        seen = json.loads(client.communicate(timeout=20)[0])
     survivor = next(name for name in c.nodes if promoted(c, "db-clone", name) == [name])
-    stored = {int(row) for row in _sql(c, survivor, "select id from rows").split()}
-    lost = set(seen["acknowledged"]) - stored
-    expect(seen["acknowledged"] and not lost, f"{what}: of {len(seen['acknowledged'])} rows, {len(lost)} are lost")
-    expect(seen["two_primaries"] == 0, f"{what}: the client saw two primaries")
+    stored = {int(row) for row in Database(c.lab, "duet").sql(c.nodes[survivor], "select id from rows").split()}
+    acknowledged = writer.acknowledged()
+    lost = set(acknowledged) - stored
+    expect(not lost, f"{what}: of {len(acknowledged)} rows, {len(lost)} are lost")
+    expect(not writer.saw_two_primaries(), f"{what}: the client saw two primaries")
     if goes_on:
-        times = seen["times"]
-        expect(times[-1] > ended, f"{what}: no write was acknowledged afterwards")
-        figure(f"PostgreSQL, {what}: write gap", max(b - a for a, b in zip(times, times[1:])), 15)
+        expect(max(acknowledged.values()) > ended, f"{what}: no write was acknowledged afterwards")
+        figure(f"PostgreSQL, {what}: write gap", writer.gap(), 15)
 
 
 def _serves(c, node):
@@ -71,19 +44,18 @@ def _serves(c, node):
 
 def test_switchover_killed_postmaster_and_power_cut(c):
     """No acknowledged row is lost, and the client never sees two primaries."""
-    _database(c)
+    database = _database(c)
     with _writing(c, "switchover"):
         c.duet("server1", "resource move db-clone --promoted --wait=60")
         _serves(c, "server4")
-        _wait_for_standby(c, "server1")
+        database.wait_for_standby(c.server1)
     expect(not c.failed_actions(), c.text_status("server4"))
     with _writing(c, "killed postmaster"):
-        c.sh("server4", "kill -9 $(head -1 /var/lib/postgresql/*/main/postmaster.pid)")
+        database.kill_postmaster(c.server4)
         c.wait(lambda: c.failed_actions("server4"), 5, "the failure is noticed before the next monitor")
         c.duet("server4", "resource enable db-clone --wait=60", check=False)
         _serves(c, "server4")
-        c.wait(lambda: _sql(c, "server4", "select count(*) from pg_stat_replication") == "1", 30, "streaming", 0.3)
-    _wait_for_standby(c, "server1")
+        database.wait_for_standby(c.server1)
     with _writing(c, "power cut", goes_on=False):
         c.server4.crash()
         began = time.time()

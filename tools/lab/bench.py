@@ -41,15 +41,15 @@ class DuetPair:
     def __init__(self, lab):
         self.lab = lab
 
-    def up(self, journal, build_dir):
-        """A new lab with the tutorial's group running."""
-        self.lab.up(journal, self.recipe, build_dir, files=files())
+    def up(self, journal, build_dir, database=False):
+        """A new lab with the tutorial's group running; or with PostgreSQL installed and only the fence device."""
+        self.lab.up(journal, "database" if database else self.recipe, build_dir, files=files())
         self.lab.wait_corosync(40)
         node = self.lab.node("server1")
         wait_online(node, "duet")
         code = self.lab.node("server4").run([self.tool, "token"]).stdout.strip()
         node.run([self.tool, "cluster", "auth", "server4", f"--token={code}"])
-        for words in RESOURCES:
+        for words in RESOURCES[:1] if database else RESOURCES:
             node.run([self.tool, *words], timeout=120)
 
     def stop_all(self):
@@ -75,9 +75,9 @@ class PacemakerPair:
     def __init__(self, lab):
         self.lab = lab
 
-    def up(self, journal, _):
+    def up(self, journal, _, database=False):
         """A new lab; pcs authenticates, sets up, starts and creates the same group."""
-        self.lab.up(journal, self.recipe, None, cluster=False, files=files())
+        self.lab.up(journal, "pacemaker-database" if database else self.recipe, None, cluster=False, files=files())
         for node in self.lab.nodes.values():
             node.sh("echo hacluster:lab | chpasswd; systemctl start pcsd")
         for node in self.lab.nodes.values():
@@ -88,7 +88,7 @@ class PacemakerPair:
         node.run(["pcs", "cluster", "setup", "TestCluster", *names, *self.settings], timeout=90)
         node.run(["pcs", "cluster", "start", "--all"], timeout=90)
         wait_online(node, "pcs")
-        for words in RESOURCES:
+        for words in RESOURCES[:1] if database else RESOURCES:
             node.run(["pcs", *words], timeout=120)
 
     def stop_all(self):

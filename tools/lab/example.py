@@ -4,11 +4,14 @@
 import os
 
 from .build import ROOT
+from .node import Node
 
 FOLDER = os.path.join(ROOT, "examples", "haproxy-pair")
 IN_NODE = "/usr/local/share/haproxy-pair"
 DATABASE_FOLDER = os.path.join(ROOT, "examples", "postgresql-pair")
 DATABASE_IN_NODE = "/usr/local/share/postgresql-pair"
+DISK_FOLDER = os.path.join(ROOT, "examples", "drbd-pair")
+DISK_IN_NODE = "/usr/local/share/drbd-pair"
 
 
 def files():
@@ -20,4 +23,11 @@ def files():
            for name in ("cluster.sh", "clone.sh", "uplink.sh")},
         **{f"{DATABASE_IN_NODE}/{name}": (os.path.join(DATABASE_FOLDER, name), 0o755)
            for name in ("prepare.sh", "copy.sh", "cluster.sh")},
+        **{f"{DISK_IN_NODE}/{name}": (os.path.join(DISK_FOLDER, name), 0o755) for name in ("prepare.sh", "cluster.sh")},
     }
+
+
+def run(node: Node, script: str, tool: str, **variables: str) -> None:
+    """A script of an example. With the tool "pcs" it configures Pacemaker, for the words are the same."""
+    other_manager = f"sed -e 's/^duet /pcs /' -e 's/ duetd$/ pacemaker/' {script} | sh"
+    node.run(["sh", "-c", other_manager if tool == "pcs" else script], timeout=180, env=variables)

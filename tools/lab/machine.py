@@ -23,6 +23,8 @@ remember_owner = 0
 # What costs an emulated processor most and protects nothing here: guards against speculation, a clock that is a device.
 LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 
+SPARE_SIZE = "32M"  # of the empty disk vdc, for DRBD
+
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 # pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
 # of the speed, and believes it more than the HPET. Its clock races then, and each service of its boot times out.
@@ -47,6 +49,9 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
     </disk>
     <disk type='file' device='disk'>
       <driver name='qemu' type='raw'/><source file='{files}'/><target dev='vdb' bus='virtio'/><readonly/>
+    </disk>
+    <disk type='file' device='disk'>
+      <driver name='qemu' type='raw' cache='writeback'/><source file='{spare}'/><target dev='vdc' bus='virtio'/>
     </disk>
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/><model type='virtio'/></interface>
     <serial type='file'><source path='{console}' append='on'/></serial>
@@ -113,12 +118,14 @@ def start(settings, journal, layers, prepare=()):
     for spec in NODES:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
+        procs.run(["qemu-img", "create", "-q", "-f", "raw", f"{folder}/spare.img", SPARE_SIZE])
         _mask_generators(layers[-1], f"{folder}/upper")
         with tarfile.open(f"{folder}/files.tar", "w") as archive:
             archive.add(f"{folder}/upper", arcname=".")
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
+            spare=f"{folder}/spare.img",
             lean=LEAN, trace=trace_path(settings), console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 

@@ -18,9 +18,10 @@ libxml2 libfmt9 libssl3 libmicrohttpd12""".split()
 
 # "host": a node on which the fence host can run, too. "vm": a machine with a kernel.
 RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
-           "vm": BASE + ["linux-image-cloud-amd64", "initramfs-tools", "busybox", "openssh-server"],
+           "vm": BASE + ["linux-image-cloud-amd64", "initramfs-tools", "busybox", "openssh-server", "drbd-utils"],
            "pacemaker": BASE + ["pacemaker", "pacemaker-cli-utils", "pcs", "python3"],
            "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
+RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 
 # The packages enable their services, and corosync leaves a one-node configuration that nodes would form a ring with.
 DISABLED = """corosync.service haproxy.service pacemaker.service pcsd.service pcsd-ruby.service apache2.service

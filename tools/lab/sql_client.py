@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A PostgreSQL client for the lab's host: inserts a row every 20 ms until its input closes, then prints what it saw.
+"""A PostgreSQL client for the lab's host: inserts a row every 20 ms until its input closes.
 
-usage: sql_client.py FLOATING-ADDRESS FIRST-ROW NODE-ADDRESS...
+usage: sql_client.py FLOATING-ADDRESS FIRST-ROW [NODE-ADDRESS...]
+It prints "ROW TIME" for each acknowledged row, and "two TIME" whenever all the named nodes are primaries.
 The nodes trust the lab's network, so the protocol needs only its start-up message and simple queries.
 """
 
-import json
 import select
 import socket
 import struct
@@ -13,7 +13,7 @@ import sys
 import time
 
 
-def query(address, text):
+def query(address: str, text: str) -> str | None:
     """The first column of the last row, or ""; None if the server does not confirm the statement in time."""
     start = b"\0\3\0\0user\0postgres\0\0"
     statement = text.encode() + b"\0"
@@ -36,18 +36,16 @@ def query(address, text):
         return None
 
 
-def main():
+def main() -> None:
     """See the top of the file."""
     floating, row, nodes = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
-    seen = {"acknowledged": [], "times": [], "two_primaries": 0}
     while not select.select([sys.stdin], [], [], 0.02)[0]:
         row += 1
         if query(floating, f"insert into rows values ({row})") is not None:
-            seen["acknowledged"].append(row)
-            seen["times"].append(time.time())
+            print(row, time.time(), flush=True)
         # The first node is asked again: it may have been demoted between two answers.
-        seen["two_primaries"] += all(query(node, "select pg_is_in_recovery()") == "f" for node in [*nodes, nodes[0]])
-    json.dump(seen, sys.stdout)
+        if nodes and all(query(node, "select pg_is_in_recovery()") == "f" for node in [*nodes, nodes[0]]):
+            print("two", time.time(), flush=True)
 
 
 if __name__ == "__main__":
