@@ -56,7 +56,7 @@ def _panic_while_writing(c, node):
 def _mirrored(c):
     """Follows the example's page; returns the node that serves."""
     c.duet("server1", "resource op defaults timeout=80s")
-    c.duet("server1", f"{DEVICE} notice=yes")
+    c.duet("server1", DEVICE.replace(" op ", " notice=yes op "))
     for node in c.nodes.values():
         example.run(node, f"{example.DISK_IN_NODE}/prepare.sh", "duet", disk="/dev/vdc")
     example.run(c.server1, f"{example.DISK_IN_NODE}/cluster.sh", "duet")
