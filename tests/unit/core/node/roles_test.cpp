@@ -73,6 +73,20 @@ TEST_CASE("roles: the survivor is promoted only after the fencing", "[node]") {
   CHECK(pair.changes_on(n4) == Words{"promote db", "start ip"});
 }
 
+TEST_CASE("roles: a lost node must be fenced before a promotion even if its instance was stopped", "[node][RM6]") {
+  Database pair;
+  pair.change({AddLocation{{"ban", "db-clone", n4, Score::minus_infinity()}}});
+  pair.forget_operations();
+  pair.fence_works = false;
+  pair.lose(n4);
+  pair.score(n1, "1001");
+  pair.advance(30s);
+  CHECK(pair.changes_on(n1).empty());
+  pair.fence_works = true;
+  pair.advance(90s);
+  CHECK(pair.promoted_on() == n1);
+}
+
 TEST_CASE("roles: a failed promoted instance is demoted, stopped, started and promoted", "[node]") {
   Database pair;
   pair.serve();
