@@ -51,10 +51,6 @@ install(FILES completion/_duet DESTINATION share/zsh/vendor-completions)
 
 # The digest of the fence key from the archive, as in agents/fence_xvm: loading libcrypto for each command takes longer
 # than most commands.
-find_library(DUET_CRYPTO_ARCHIVE NAMES libcrypto.a)
-if(NOT DUET_CRYPTO_ARCHIVE)
-  set(DUET_CRYPTO_ARCHIVE "")
-endif()
 duet_program(duet DESTINATION bin SOURCES main.cpp DEPENDS cli xvm LINKS ${DUET_CRYPTO_ARCHIVE})
 target_link_options(duet PRIVATE -Wl,--as-needed,--gc-sections)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/schema/" DESTINATION share/duet/schema)

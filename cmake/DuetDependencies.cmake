@@ -20,3 +20,9 @@ if(BUILD_TESTING)
   find_package(CLI11 REQUIRED)
   find_package(Catch2 REQUIRED)
 endif()
+
+# For programs that start often and use only the plain SHA functions.
+find_library(DUET_CRYPTO_ARCHIVE NAMES libcrypto.a)
+if(NOT DUET_CRYPTO_ARCHIVE)
+  set(DUET_CRYPTO_ARCHIVE "")
+endif()

@@ -6,10 +6,6 @@ duet_library(fencexvm LAYER 6
 target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Only the plain SHA functions are used. From the archive they are 40 kB; loading the shared library for them would cost
 # more than half of the start (docs/performance.md).
-find_library(DUET_CRYPTO_ARCHIVE NAMES libcrypto.a)
-if(NOT DUET_CRYPTO_ARCHIVE)
-  set(DUET_CRYPTO_ARCHIVE "")
-endif()
 # Not to sbin: that file belongs to Debian's fence-virt (docs/adr/0019-fence-xvm-path.md).
 duet_program(fence_xvm DESTINATION libexec/duet SOURCES main.cpp DEPENDS fencexvm xvm LINKS ${DUET_CRYPTO_ARCHIVE})
 # It starts for every monitor: no library is loaded that it does not use, and the C++ library is inside.

@@ -4,9 +4,11 @@ duet_library(tools LAYER 6
   SOURCES attribute_tools.cpp drbd_handlers.cpp query_tools.cpp tool.cpp
   DEPENDS base model message
   LINKS fmt::fmt)
-duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp DEPENDS tools codec clock ipc)
-# Agents call it several times in each operation, so it loads no library that it does not use.
-target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections)
+duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp DEPENDS tools codec clock ipc
+             LINKS ${DUET_CRYPTO_ARCHIVE})
+# Agents call it several times in each operation, so it loads no library that it does not use. The archive is
+# searched before the library that needs SHA-256, hence -u.
+target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections,-u,SHA256_Init)
 foreach(name IN ITEMS attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd
                       duet-fence-peer duet-unfence-peer)
   file(CREATE_LINK duet-agent-tool "${CMAKE_CURRENT_BINARY_DIR}/${name}" SYMBOLIC)

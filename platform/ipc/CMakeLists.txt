@@ -4,3 +4,5 @@ duet_library(ipc LAYER 3
   SOURCES channel.cpp client.cpp frame.cpp framed_socket.cpp listen.cpp peer.cpp server.cpp wait.cpp
   DEPENDS base clock loop
   LINKS fmt::fmt)
+# In a batch with the server, a client would load libqb, and with it libsystemd and its libraries.
+set_source_files_properties(channel.cpp framed_socket.cpp server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
