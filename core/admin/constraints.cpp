@@ -20,6 +20,11 @@ bool resource_exists(const ClusterConfig& config, std::string_view id) {
   return config.primitive(id) != nullptr || config.group(id) != nullptr || config.clone(id) != nullptr;
 }
 
+/// Scripts for Pacemaker also say where a fence device is to run.
+bool can_be_located(const ClusterConfig& config, std::string_view id) {
+  return resource_exists(config, id) || config.device(id) != nullptr;
+}
+
 /// An identical one is `unchanged`, another one with this id is `exists`.
 template <class Constraint>
 Outcome check_id(const ClusterConfig& config, const std::vector<Constraint>& list, const Constraint& asked) {
@@ -53,7 +58,7 @@ bool erase_id(std::vector<Constraint>& list, std::string_view id) {
 
 Outcome apply(ClusterConfig& config, const AddLocation& request) {
   const LocationConstraint& asked = request.constraint;
-  if (!resource_exists(config, asked.resource)) return not_found(config, "resource", asked.resource);
+  if (!can_be_located(config, asked.resource)) return not_found(config, "resource", asked.resource);
   if (config.node(asked.node) == nullptr) return not_found(config, "node", config.node_name(asked.node));
   // A second wish about the same resource and node replaces the first, as pcs does; what ban and move have made is
   // theirs and stays beside it.
@@ -74,7 +79,7 @@ Outcome apply(ClusterConfig& config, const AddLocation& request) {
 
 Outcome apply(ClusterConfig& config, const AddLocationRule& request) {
   const LocationRule& asked = request.rule;
-  if (!resource_exists(config, asked.resource)) return not_found(config, "resource", asked.resource);
+  if (!can_be_located(config, asked.resource)) return not_found(config, "resource", asked.resource);
   if (auto error = check_id(config, config.rules, asked)) return error;
   for (LocationRule item : config.rules) {
     item.id = asked.id;

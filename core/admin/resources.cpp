@@ -82,6 +82,7 @@ bool delete_one(ClusterConfig& config, const ObjectId& id) {
     return true;
   }
   if (config.device(id) != nullptr) {
+    drop_constraints(config, id);
     for (FenceLevel& level : config.levels) std::erase(level.devices, id);
     std::erase_if(config.levels, [](const FenceLevel& level) { return level.devices.empty(); });
     std::erase_if(config.devices, [&](const FenceDevice& item) { return item.id == id; });

@@ -9,6 +9,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet {
 
@@ -143,7 +144,7 @@ std::string_view feature_beyond_first_release(const ClusterConfig& config) {
     return std::ranges::count(primitive.operations, OnFail::demote, &Operation::on_fail) > 0;
   };
   if (std::ranges::any_of(config.primitives, demotes)) return "on-fail=demote";
-  return config.rules.empty() ? "" : "location rules";
+  return config.rules.empty() ? setting_without_effect(config) : "location rules";
 }
 
 }  // namespace duet

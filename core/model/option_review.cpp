@@ -13,6 +13,7 @@
 #include "core/model/option_tables.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet {
 
@@ -43,6 +44,7 @@ class OptionReview {
 
   std::vector<Finding> run() {
     properties();
+    constraints();
     operation_defaults();
     resource_meta("resource defaults", config_.resource_defaults);
     for (const Group& group : config_.groups) resource_meta(group.id, group.meta);
@@ -76,7 +78,25 @@ class OptionReview {
     if (!is_valid_value(option.kind, value)) unreadable(owner, option.name, value, allowed_form(option.kind));
   }
 
+  void constraints() {
+    const auto of_device = [&](const auto& item) {
+      if (config_.device(item.resource) == nullptr) return;
+      no_effect(item.id, "the location of a fence device", "each node uses a device to fence the other, never itself");
+    };
+    const auto in_group = [&](const auto& item) {
+      if (repeats_group(config_, item)) no_effect(item.id, "the constraint", "it repeats what the group says");
+    };
+    std::ranges::for_each(config_.locations, of_device);
+    std::ranges::for_each(config_.rules, of_device);
+    std::ranges::for_each(config_.colocations, in_group);
+    std::ranges::for_each(config_.orders, in_group);
+  }
+
   void properties() {
+    for (const auto& [name, value] : config_.properties) {
+      const TuningProperty* tuning = tuning_property(name);
+      if (tuning != nullptr && tuning->accepts(value)) no_effect("properties", name, tuning->why);
+    }
     for (const PropertyInfo& property : known_properties()) {
       const auto set = config_.properties.find(std::string{property.name});
       if (set == config_.properties.end()) continue;
@@ -113,6 +133,7 @@ class OptionReview {
   static bool is_note(std::string_view name) { return name == "description" || name.starts_with("utilization."); }
 
   void unknown_meta(std::string_view owner, const std::string& name) {
+    if (name == "allow-migrate") return no_effect(owner, name, "a resource is moved by a stop and a start");
     std::vector<std::string_view> known;
     for (const AttributeInfo& option : known_meta_attributes()) known.push_back(option.name);
     if (is_note(name) || !nearest(name, known).empty()) return;  // validate() reports a misspelling

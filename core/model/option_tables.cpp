@@ -52,7 +52,7 @@ constexpr std::array clone_attributes{
     AttributeInfo{"ordered", ValueKind::boolean, "false", "true: instances start one after the other"},
     AttributeInfo{"master-max", ValueKind::count, "1", "Old name of promoted-max"},
     AttributeInfo{"clone-node-max", ValueKind::count, "1", "Only 1 is supported"},
-    AttributeInfo{"promoted-node-max", ValueKind::count, "1", "Only 1 is supported"},
+    AttributeInfo{"promoted-node-max", ValueKind::count, "1", "A node has one instance, so more than 1 means 1"},
     AttributeInfo{"master-node-max", ValueKind::count, "1", "Old name of promoted-node-max"},
     AttributeInfo{"clone-min", ValueKind::count, "0", "Only 0 and 1 are supported, and mean the same"},
     AttributeInfo{"globally-unique", ValueKind::boolean, "false", "Only false is supported"},

@@ -25,10 +25,11 @@ void check_clone_meta(const Clone& clone, Findings& out) {
     if (!is_valid_value(option.kind, value)) {
       error(out, clone.id, fmt::format("{}: '{}' is not a value of {}", clone.id, escape_line(value, 80), name),
             std::string{allowed_form(option.kind)});
-    } else if ((name == "globally-unique" && parse_bool(value) == true) ||
-               (name.ends_with("node-max") && value != "1")) {
+    } else if ((name == "globally-unique" && parse_bool(value) == true) || (name == "clone-node-max" && value != "1")) {
       error(out, clone.id, fmt::format("{}: {}={}: unique clones are not supported", clone.id, name, value),
             "a clone has one instance on each node; create a resource for each instance that differs");
+    } else if (name.ends_with("node-max") && value == "0") {
+      error(out, clone.id, fmt::format("{}: {}=0 is not supported", clone.id, name), "promoted-max=0");
     } else if (name == "clone-min" && value != "0" && value != "1") {
       error(out, clone.id, fmt::format("{}: clone-min={} would keep services down when a node fails", clone.id, value),
             "omit clone-min: one instance is enough for what is ordered after the clone");

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/model/validate_parts.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet::validation {
 
@@ -115,7 +116,7 @@ void check_orders(const ClusterConfig& config, Findings& out) {
   for (const OrderConstraint& order : config.orders) {
     // "Never at the same time" has no direction, and a start that waits for a stop cannot be followed as a chain.
     if (order.kind == OrderKind::serialize || brings_up(order.first_action) != brings_up(order.then_action)) continue;
-    if (order.first == order.then) continue;
+    if (order.first == order.then || repeats_group(config, order)) continue;
     const std::string_view first = without_clone(config, order.first);
     const std::string_view then = without_clone(config, order.then);
     if (brings_up(order.first_action)) {
@@ -142,7 +143,7 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
   };
   std::map<std::pair<std::string_view, std::string_view>, const ColocationConstraint*> pairs;
   for (const ColocationConstraint& item : config.colocations) {
-    if (item.resource == item.with) continue;
+    if (item.resource == item.with || repeats_group(config, item)) continue;
     graph.add(without_clone(config, item.with), without_clone(config, item.resource));
     if (unit(item.with) != unit(item.resource)) units.add(unit(item.with), unit(item.resource));
     const auto [known, fresh] =

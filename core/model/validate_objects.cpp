@@ -153,12 +153,14 @@ class ObjectCheck {
 
   void constraints() {
     for (const LocationConstraint& item : config_.locations) {
-      resource(item.id, item.resource);
+      if (!devices_.contains(item.resource)) resource(item.id, item.resource);
       if (config_.node(item.node) == nullptr) {
         error(out_, item.id, fmt::format("constraint {} names node {}: no such node", item.id, item.node.get()));
       }
     }
-    for (const LocationRule& item : config_.rules) resource(item.id, item.resource);
+    for (const LocationRule& item : config_.rules) {
+      if (!devices_.contains(item.resource)) resource(item.id, item.resource);
+    }
     for (const ColocationConstraint& item : config_.colocations) {
       resource(item.id, item.resource);
       resource(item.id, item.with);

@@ -15,6 +15,7 @@
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
 #include "core/model/validate_parts.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet::validation {
 
@@ -70,6 +71,10 @@ void check_property(std::string_view name, const std::string& value, Findings& o
   const auto info = std::find_if(known.begin(), known.end(), [&](const PropertyInfo& property) {
     return property.name == name || (!property.alias.empty() && property.alias == name);
   });
+  if (const TuningProperty* tuning = tuning_property(name)) {
+    if (tuning->accepts(value)) return;
+    return error(out, name, fmt::format("{}={}: duet does not support {}", name, shown(value), tuning->lacks));
+  }
   if (info == known.end()) {
     std::vector<std::string_view> words;
     for (const PropertyInfo& property : known) words.push_back(property.name);

@@ -12,6 +12,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet::node {
 
@@ -39,6 +40,10 @@ std::optional<Error> too_new_for_first_release(const ClusterConfig& config, cons
   };
   if (std::ranges::any_of(edits, of_roles)) {
     return Error{Errc::refused, "the other node cannot handle clones or location rules",
+                 "it runs an older version of duet", "upgrade the other node first"};
+  }
+  if (const std::string_view setting = setting_without_effect(config); !setting.empty()) {
+    return Error{Errc::refused, fmt::format("the other node cannot handle {}", setting),
                  "it runs an older version of duet", "upgrade the other node first"};
   }
   if (config.properties.contains("power-state-check")) {

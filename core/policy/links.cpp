@@ -2,6 +2,7 @@
 // Resolves groups, clones and constraints to edges between the resources of the picture.
 #include <algorithm>
 
+#include "core/model/without_effect.hpp"
 #include "core/policy/picture.hpp"
 
 namespace duet::policy {
@@ -115,6 +116,7 @@ void Picture::add_orders() {
   }
   for (const Clone& clone : input.config.clones) add_clone_orders(clone);
   for (const OrderConstraint& item : input.config.orders) {
+    if (repeats_group(input.config, item)) continue;
     const OrderEdge edge{.kind = item.kind,
                          .first_action = as_start_or_stop(item.first_action),
                          .then_action = as_start_or_stop(item.then_action),

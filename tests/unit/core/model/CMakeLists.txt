@@ -5,5 +5,6 @@ duet_test(model_test LABEL unit
           outcome_text_test.cpp properties_test.cpp score_test.cpp similar_test.cpp state_test.cpp text_test.cpp
           validate_test.cpp validate_graph_test.cpp validate_objects_test.cpp validate_values_test.cpp
           option_review_test.cpp
-          alerts_test.cpp reason_test.cpp clone_test.cpp node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp
+          alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
+          node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp
   DEPENDS model)

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// What scripts for Pacemaker configure, and Duet stores although it changes nothing. The first release refuses all of
+// it.
+#pragma once
+
+#include <string_view>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+struct TuningProperty {
+  std::string_view name;
+  std::string_view why;         ///< it has no effect
+  std::string_view only = {};   ///< if not empty, any other value asks for a feature that Duet lacks
+  std::string_view lacks = {};  ///< that feature
+  [[nodiscard]] bool accepts(std::string_view value) const;
+};
+
+/// Null for any other name.
+[[nodiscard]] const TuningProperty* tuning_property(std::string_view name);
+
+/// It keeps together what one group keeps together anyway.
+[[nodiscard]] bool repeats_group(const ClusterConfig& config, const ColocationConstraint& colocation);
+/// It orders a group after its own first member, or before its own last one.
+[[nodiscard]] bool repeats_group(const ClusterConfig& config, const OrderConstraint& order);
+
+/// The first kind of those settings that the configuration has, in a few words; empty if it has none.
+[[nodiscard]] std::string_view setting_without_effect(const ClusterConfig& config);
+
+}  // namespace duet
