@@ -32,10 +32,13 @@ duet_library(cli LAYER 7
     shell/json_input.cpp commands/watch.cpp shell/screen.cpp
     commands/alert.cpp commands/alert_check.cpp commands/table_alert.cpp render/alert_text.cpp
     commands/clone.cpp commands/constraint_rule.cpp commands/constraint_set.cpp
+    cib/cib.cpp cib/constraints.cpp cib/defaults.cpp cib/history.cpp cib/locations.cpp cib/properties.cpp
+    cib/reading.cpp cib/resources.cpp cib/status.cpp cib/xml_tree.cpp commands/import.cpp commands/other_names.cpp
+    commands/resource_sets.cpp render/import_json.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
           status
           follow
-  LINKS fmt::fmt nlohmann_json::nlohmann_json)
+  LINKS fmt::fmt nlohmann_json::nlohmann_json PkgConfig::XML2)
 target_compile_definitions(duet_cli PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Its alias Json is another type than that of the files in render/, so it cannot share a batch with them.
 set_source_files_properties(shell/config_json_reader.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -16,6 +16,7 @@
 #include <thread>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/commands/other_names.hpp"
 #include "cli/commands/run.hpp"
 #include "cli/shell/connection.hpp"
 #include "cli/shell/files.hpp"
@@ -102,8 +103,10 @@ std::string host_name() {
   return ::gethostname(name.data(), HOST_NAME_MAX) == 0 ? name.data() : "";
 }
 
-Machine make_machine(const AgentPaths& paths) {
+Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   Machine machine;
+  machine.as_pcs = program_name == "pcs";
+  machine.trusted_keys = [] { return read_file("/etc/duet/trusted-keys").value_or(""); };
   machine.unit_enabled = [units = paths.units](std::string_view unit) { return unit_enabled_at_boot(units, unit); };
   machine.unit_active = [](std::string_view unit) { return unit_has_cgroup("/sys/fs/cgroup", std::string{unit}); };
   machine.read_line = read_line;
@@ -163,6 +166,8 @@ int main(int count, char** values) {
   std::signal(SIGPIPE, SIG_IGN);
   ::tzset();
   const std::vector<std::string> arguments(values + (count > 0 ? 1 : 0), values + count);
+  const std::string_view path = count > 0 ? values[0] : "";
+  const std::string_view program = path.substr(path.rfind('/') + 1);
   const std::string mode = color_mode(arguments);
   const bool out_terminal = ::isatty(STDOUT_FILENO) == 1;
   const bool err_terminal = ::isatty(STDERR_FILENO) == 1;
@@ -180,11 +185,13 @@ int main(int count, char** values) {
     Shell shell{{[&](std::string_view text) { out.write(text); }, out_terminal,
                  wants_color(mode, out_terminal, variable), 80, [&] { out.flush(); }, [&] { return out.broken(); }},
                 {write_err, err_terminal, false, columns()},
-                make_machine(paths),
+                make_machine(paths, program),
                 socket_connection({.timeout = timeout}),
                 setup_connection({.path = "/run/duet/admind.sock", .timeout = timeout}),
                 directory_catalog(paths, run_agent)};
-    code = run(shell, arguments);
+    const auto own = own_arguments(program, arguments);
+    if (!own) shell.fail(own.error());
+    code = own ? run(shell, *own) : static_cast<int>(own.error().code);
   }
   out.flush();
   if (!out.lost().empty()) {  // of a backup, say, on a full disk

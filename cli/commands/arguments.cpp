@@ -258,6 +258,11 @@ std::vector<std::pair<std::string, std::string>> operation_options(const Operati
   return options;
 }
 
+std::string literal_secret(Shell& shell, const std::string& typed, std::string_view forms) {
+  shell.warn("other users of this machine can see a secret that is given as an argument", forms);
+  return typed;
+}
+
 Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const std::string& typed, std::string forms) {
   if (typed == "-") {
     const bool asks = shell.machine().input_is_terminal;
@@ -272,6 +277,7 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
     if (!text) return tl::unexpected(text.error());
     return text->substr(0, text->find_first_of("\r\n"));
   }
+  if (shell.machine().as_pcs) return literal_secret(shell, typed, forms);
   return failure({.code = Exit::failed,
                   .id = "E28",
                   .what = "secrets are not taken from the command line",

@@ -60,8 +60,10 @@ void drop_empty(Attributes& attributes);
 /// Operation options as text, for display and for commands; without the action.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> operation_options(const Operation& operation);
 
+/// Takes a secret from the arguments, with a warning that names the safer `forms`.
+[[nodiscard]] std::string literal_secret(Shell& shell, const std::string& typed, std::string_view forms);
 /// The secret that `-` (a prompt, or a line of standard input) or `@FILE` (its first line) stands for. One that was
-/// typed is refused (E28); `forms` says how else.
+/// typed is refused (E28) unless the program is called as pcs; `forms` says how else.
 [[nodiscard]] Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const std::string& typed,
                                                std::string forms);
 /// Reads `passwd=@FILE` and `passwd=-`; refuses a secret that stands in the arguments (E28).

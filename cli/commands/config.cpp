@@ -86,7 +86,7 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   std::string file;
-  std::string scope;
+  std::string scope = call.has("config") ? "configuration" : "";
   for (const std::string& word : call.args) {
     constexpr std::string_view prefix = "scope=";
     (word.starts_with(prefix) ? scope : file) = word.starts_with(prefix) ? word.substr(prefix.size()) : word;

@@ -79,14 +79,14 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
     return usage_failure("a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]",
                          "duet constraint location VIP prefers server1=100");
   }
-  if (auto found = need(config, resource, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, resource, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
   const bool avoid = call.args[1] == "avoids";
   std::vector<LocationConstraint> constraints;
   for (std::size_t i = 2; i < call.args.size(); ++i) {
     auto one = location_of(config, resource, call.args[i], avoid);
     if (!one) return tl::unexpected(one.error());
     const std::string name = config.node_name(one->node);
-    if (one->score.is_infinity() || one->score.is_minus_infinity()) {
+    if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
       shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
                              (avoid ? "off " : "to ") + name, name));
     }
@@ -100,7 +100,7 @@ Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (auto good = check_id(call.args[0], "constraint"); !good) return tl::unexpected(good.error());
-  if (auto found = need(config, call.args[1], Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, call.args[1], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
   auto node = find_node(config, call.args[2]);
   if (!node) return tl::unexpected(node.error());
   LocationConstraint constraint{call.args[0], call.args[1], *node, Score::infinity()};
@@ -250,6 +250,10 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   std::vector<std::string> words = call.args;
   ColocationConstraint constraint{"", "", "", Score::infinity()};
   if (auto good = take_roles(config, words, constraint); !good) return tl::unexpected(good.error());
+  // pcs 0.9 also takes "A B".
+  if (words.size() > 1 && words[1] != "with" && need(config, words[1], Wanted::resource)) {
+    words.insert(words.begin() + 1, "with");
+  }
   if (words.size() < 3 || words[1] != "with") {
     return usage_failure("a colocation is: A with B [SCORE]", "duet constraint colocation add haproxy with VIP");
   }

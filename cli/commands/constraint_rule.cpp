@@ -78,6 +78,10 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       if (!kind)
         return usage_failure(fmt::format("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
       order.kind = *kind;
+    } else if (name == "score" && !options.contains("kind")) {
+      const auto score = to_score(value);
+      if (!score) return tl::unexpected(score.error());
+      order.kind = *score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
     } else if (name == "symmetrical") {
       const auto on = parse_bool(value);
       if (!on) return usage_failure(fmt::format("symmetrical {} is neither true nor false", cited(value)));
@@ -87,7 +91,7 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       order.id = value;
     } else {
       return usage_failure(fmt::format("{} is not an option of an order constraint", cited(name)),
-                           "kind, symmetrical, id");
+                           "kind or score, symmetrical, id");
     }
   }
   return {};
@@ -97,7 +101,7 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, call.args[0], Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, call.args[0], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
   const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
   const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
   auto options = parse_attributes({call.args.begin() + 2, expression_begins}, true);

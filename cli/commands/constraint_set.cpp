@@ -8,23 +8,13 @@
 #include "cli/commands/constraint_rule.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
+#include "cli/commands/resource_sets.hpp"
 #include "cli/grammar/words.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
 
 namespace {
-
-struct ResourceSet {
-  std::vector<ObjectId> members;
-  bool sequential = true;
-  OrderAction action = OrderAction::start;
-  ResourceRole role = ResourceRole::started;
-
-  /// The members through which the set is tied to a neighbouring one.
-  [[nodiscard]] std::vector<ObjectId> head() const { return sequential ? std::vector{members.front()} : members; }
-  [[nodiscard]] std::vector<ObjectId> tail() const { return sequential ? std::vector{members.back()} : members; }
-};
 
 struct SetWords {
   std::vector<ResourceSet> sets;
@@ -107,21 +97,9 @@ Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector
   if (auto good = set_order_options(common, parsed->options); !good) return tl::unexpected(good.error());
   const std::string base = base_id((*view)->effective, "order", *parsed);
   std::vector<ConfigEdit> edits;
-  const auto add = [&](const ObjectId& first, OrderAction first_action, const ObjectId& then, OrderAction then_action) {
-    edits.emplace_back(AddOrder{{fmt::format("{}-{}", base, edits.size() + 1), first, then, first_action, then_action,
-                                 common.kind, common.symmetrical}});
-  };
-  const ResourceSet* previous = nullptr;
-  for (const ResourceSet& set : parsed->sets) {
-    for (const ObjectId& first : previous != nullptr ? previous->tail() : std::vector<ObjectId>{}) {
-      for (const ObjectId& then : set.head()) add(first, previous->action, then, set.action);
-    }
-    const bool all_pairs = common.kind == OrderKind::serialize;
-    for (std::size_t k = 1; k < set.members.size() && (set.sequential || all_pairs); ++k) {
-      for (std::size_t j = all_pairs ? 0 : k - 1; j < k; ++j)
-        add(set.members[j], set.action, set.members[k], set.action);
-    }
-    previous = &set;
+  for (OrderConstraint& order : order_pairs(parsed->sets, common)) {
+    order.id = fmt::format("{}-{}", base, edits.size() + 1);
+    edits.emplace_back(AddOrder{std::move(order)});
   }
   return submit_pairs(shell, call, std::move(edits), base);
 }
@@ -140,21 +118,9 @@ Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call, const std::v
   if (!score) return tl::unexpected(score.error());
   const std::string base = base_id((*view)->effective, "colocation", *parsed);
   std::vector<ConfigEdit> edits;
-  const auto add = [&](const ObjectId& resource, ResourceRole role, const ObjectId& with, ResourceRole with_role) {
-    edits.emplace_back(
-        AddColocation{{fmt::format("{}-{}", base, edits.size() + 1), resource, with, *score, role, with_role}});
-  };
-  // As in Pacemaker, a member follows the one before it, but a set follows the one after it.
-  const ResourceSet* previous = nullptr;
-  for (const ResourceSet& set : parsed->sets) {
-    for (const ObjectId& follower : previous != nullptr ? previous->head() : std::vector<ObjectId>{}) {
-      for (const ObjectId& leader : set.tail()) add(follower, previous->role, leader, set.role);
-    }
-    for (std::size_t k = 1; k < set.members.size() && set.sequential; ++k) {
-      for (std::size_t j = *score < Score{0} ? 0 : k - 1; j < k; ++j)
-        add(set.members[k], set.role, set.members[j], set.role);
-    }
-    previous = &set;
+  for (ColocationConstraint& colocation : colocation_pairs(parsed->sets, {{}, {}, {}, *score})) {
+    colocation.id = fmt::format("{}-{}", base, edits.size() + 1);
+    edits.emplace_back(AddColocation{std::move(colocation)});
   }
   return submit_pairs(shell, call, std::move(edits), base);
 }

@@ -124,11 +124,17 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
 
 }  // namespace
 
+ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {
+  return {std::move(nodes), [&shell](const std::string& warning) { shell.warn(warning); }, shell.machine().unix_ms()};
+}
+
 Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
-  auto read = read_config_file(path == "-" ? "/dev/stdin" : path,
-                               {now.nodes, [&shell](const std::string& warning) { shell.warn(warning); }});
-  if (!read) return read;
-  ClusterConfig file = std::move(*read);
+  auto read = read_config_file(path, config_context(shell, now.nodes), now);
+  if (!read) return tl::unexpected(read.error());
+  return completed_config(now, std::move(read->config), prune);
+}
+
+Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, bool prune) {
   for (const Node& node : file.nodes) {
     const Node* known = now.node(node.name);
     if (known != nullptr && known->id == node.id) continue;

@@ -2,7 +2,7 @@
 // What a configuration file asks for, seen from the configuration that is there.
 #pragma once
 
-#include "cli/shell/shell.hpp"
+#include "cli/shell/config_file.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {
@@ -13,5 +13,11 @@ namespace duet::cli {
 /// not there, and as read_config_file(). "-" is standard input.
 [[nodiscard]] Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path,
                                                      bool prune);
+
+/// The same for what has been read already.
+[[nodiscard]] Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, bool prune);
+
+/// For reading a file: its warnings go to the shell.
+[[nodiscard]] ConfigContext config_context(Shell& shell, std::vector<Node> nodes = {});
 
 }  // namespace duet::cli

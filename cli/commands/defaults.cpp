@@ -2,6 +2,8 @@
 // Defaults of all resources and of all operations: shown without values, changed with them.
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change.hpp"
 #include "cli/commands/handlers.hpp"
@@ -36,7 +38,18 @@ Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope 
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   if (call.args.empty()) return show_defaults(shell, (*view)->effective, scope);
-  auto values = parse_attributes(call.args);
+  std::vector<std::string> words = call.args;
+  if (call.words.ends_with(" set") && words.front() == "create") {
+    const auto meta = std::ranges::find(words, "meta");
+    const auto is_id_option = [](const std::string& word) { return word.starts_with("id="); };
+    if (meta == words.end() || !std::all_of(words.begin() + 1, meta, is_id_option) ||
+        std::ranges::count(words, "rule") > 0) {
+      return usage_failure("duet has one set of defaults, without a score or a rule", "set create meta name=value...");
+    }
+    if (meta != words.begin() + 1) shell.note("Note: duet has one set of defaults, so the id is not stored\n");
+    words.erase(words.begin(), meta + 1);
+  }
+  auto values = parse_attributes(words);
   if (!values) return tl::unexpected(values.error());
   std::vector<ConfigEdit> edits{SetAttributes{scope, std::move(*values)}};
   return submit(shell, call, {.body = std::move(edits)});

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands/change.hpp"
+#include "cli/commands/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
@@ -71,7 +72,7 @@ Outcome<Exit> why_not(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) {
-    auto file = file_connection(call.args[0]);
+    auto file = file_connection(call.args[0], config_context(shell), false);
     if (!file) return tl::unexpected(file.error());
     shell.connect_to(std::move(*file));
   }

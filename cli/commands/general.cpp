@@ -105,6 +105,12 @@ Outcome<Exit> version(Shell& shell, const Invocation& call) {
     shell.out(version_json(DUET_VERSION, capabilities));
     return Exit::ok;
   }
+  if (shell.machine().as_pcs) {
+    // Scripts choose their syntax by this number, and the lines of `property config` are those of that version.
+    shell.out("0.10.18\n");
+    if (call.has("full")) shell.out(fmt::format("duet.{} pcmk.cib.roles.promoted-unpromoted\n", DUET_VERSION));
+    return Exit::ok;
+  }
   shell.out(fmt::format("duet {}\n", DUET_VERSION));
   if (call.has("full")) shell.out(fmt::format("capabilities: {}\n", join(capabilities, " ")));
   return Exit::ok;

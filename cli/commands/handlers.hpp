@@ -62,7 +62,9 @@ HandlerType why, why_not, verify;
 // config.cpp
 HandlerType config_show, config_adopt, export_config, cluster_cib, config_backup, history, show_commit, diff_commits;
 // whole_config.cpp
-HandlerType rollback, confirm_changes, apply_file, config_restore;
+HandlerType rollback, confirm_changes, apply_file, config_restore, cib_push;
+// import.cpp
+HandlerType import_cib;
 // report.cpp
 HandlerType report;
 // crash_test.cpp

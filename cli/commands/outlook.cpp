@@ -4,27 +4,28 @@
 
 #include <fmt/core.h>
 
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {
 
-std::string place_name(const ClusterConfig& config, const ClusterState& state, const ObjectId& id) {
-  std::string names;
+namespace {
+
+/// The members of the cluster on which it is active.
+std::vector<std::pair<std::string, bool>> nodes_and_promotion(const ClusterConfig& config, const ClusterState& state,
+                                                              const ObjectId& id) {
+  std::vector<std::pair<std::string, bool>> found;
   for (const Node& node : config.nodes) {
     const ResourceOnNode* on = state.find(id, node.id);
     const auto there = state.nodes.find(node.id);
     const bool here = there != state.nodes.end() && there->second.membership != Membership::absent;
     if (on == nullptr || !here || (on->activity != Activity::running && on->activity != Activity::failed)) continue;
-    if (config.clone_around(id) == nullptr) return node.name;
-    names += fmt::format("{}{}{}", names.empty() ? "" : ", ", node.name,
-                         on->promotion == Promotion::none ? "" : " (promoted)");
+    found.emplace_back(node.name, on->promotion != Promotion::none);
   }
-  return names;
+  return found;
 }
-
-namespace {
 
 void add_steps(const ClusterConfig& config, const Forecast& result, const std::set<NodeId>& not_fenced,
                Simulation& simulation) {
@@ -49,6 +50,10 @@ void add_steps(const ClusterConfig& config, const Forecast& result, const std::s
 void add_end(const ClusterView& view, const ClusterConfig& config, const Forecast& result, const Plan& rest,
              Simulation& simulation) {
   for (const Primitive& primitive : config.primitives) {
+    auto& roles = simulation.final_roles[primitive.id];
+    for (const auto& [node, is_promoted] : nodes_and_promotion(config, result.end, primitive.id)) {
+      roles[node] = is_promoted ? "Promoted" : is_promotable(config, primitive.id) ? "Unpromoted" : "Started";
+    }
     const auto decision = rest.placement.find(primitive.id);
     simulation.places.push_back({primitive.id, place_name(view.effective, view.state, primitive.id),
                                  place_name(config, result.end, primitive.id),
@@ -63,6 +68,15 @@ void add_end(const ClusterView& view, const ClusterConfig& config, const Forecas
 }
 
 }  // namespace
+
+std::string place_name(const ClusterConfig& config, const ClusterState& state, const ObjectId& id) {
+  std::string names;
+  for (const auto& [node, is_promoted] : nodes_and_promotion(config, state, id)) {
+    if (config.clone_around(id) == nullptr) return node;
+    names += fmt::format("{}{}{}", names.empty() ? "" : ", ", node, is_promoted ? " (promoted)" : "");
+  }
+  return names;
+}
 
 void add_outlook(const ClusterView& view, const ClusterConfig& config, const ClusterState& state,
                  const std::set<NodeId>& not_fenced, Simulation& simulation) {

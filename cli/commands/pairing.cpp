@@ -80,6 +80,18 @@ std::string plain_fingerprint(std::string text) {
   return text;
 }
 
+/// The keys of those hosts that the text has, each on a line that may end with a comment.
+std::vector<std::string> keys_in(std::string_view text, const std::vector<NodeOutcome>& hosts) {
+  std::vector<std::string> keys;
+  for (const std::string_view line : split(text, '\n')) {
+    std::string key{line.substr(0, line.find('#'))};
+    std::erase_if(key, [](unsigned char c) { return c <= ' ' || c > '~'; });
+    key = plain_fingerprint(std::move(key));
+    if (!key.empty() && std::ranges::count(hosts, key, &NodeOutcome::fingerprint) > 0) keys.push_back(std::move(key));
+  }
+  return keys;
+}
+
 /// In groups that an eye can compare.
 std::string readable_fingerprint(std::string_view digits) {
   constexpr std::size_t group = 8;
@@ -92,12 +104,13 @@ std::string readable_fingerprint(std::string_view digits) {
 }
 
 Failure unconfirmed(const NodeOutcome& node) {
-  return {
-      .code = Exit::dangerous,
-      .what = fmt::format("the key of {} is not confirmed, nothing was sent", node.node),
-      .why = fmt::format("it presents the key {}", readable_fingerprint(node.fingerprint)),
-      .fix = fmt::format("'duet token' on {} shows its key and a code: --token=CODE, or --fingerprint=KEY", node.node),
-      .subject = node.node};
+  return {.code = Exit::dangerous,
+          .what = fmt::format("the key of {} is not confirmed, nothing was sent", node.node),
+          .why = fmt::format("it presents the key {}", readable_fingerprint(node.fingerprint)),
+          .fix = fmt::format("'duet token' on {} shows its key and a code: --token=CODE, --fingerprint=KEY, or the key "
+                             "as a line of /etc/duet/trusted-keys",
+                             node.node),
+          .subject = node.node};
 }
 
 /// Asks once about each machine that nobody has vouched for, as ssh does. This machine itself needs no question.
@@ -132,7 +145,10 @@ Outcome<void> ask_for_password(Shell& shell, const Invocation& call, PairHosts& 
     if (!line || line->empty()) return failure({.what = "no user name was given", .fix = "-u hacluster"});
     request.user = *line;
   }
-  auto password = read_secret(shell, "Password", call.value("password").value_or("-"), "-p @/root/ha.pw  or  -p -");
+  const std::string typed = call.value("password").value_or("-");
+  const std::string forms = "-p @/root/ha.pw  or  -p -";
+  auto password = typed == "-" || typed.starts_with('@') ? read_secret(shell, "Password", typed, forms)
+                                                         : literal_secret(shell, typed, forms);
   if (!password) return tl::unexpected(password.error());
   request.password = std::move(*password);
   return {};
@@ -200,6 +216,8 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
   for (const auto& [name, value] : call.options) {
     if (name == "fingerprint") request.fingerprints.push_back(plain_fingerprint(value));
   }
+  const std::string trusted = shell.machine().trusted_keys ? shell.machine().trusted_keys() : "";
+  for (std::string& key : keys_in(trusted, unpaired)) request.fingerprints.push_back(std::move(key));
   if (auto good = confirm_keys(shell, unpaired, request); !good) return tl::unexpected(good.error());
   if (auto good = ask_for_password(shell, call, request); !good) return tl::unexpected(good.error());
   return order(shell, std::move(request));
@@ -263,12 +281,17 @@ Outcome<Exit> pcsd_status(Shell& shell, const Invocation& call) {
     if (!node.fingerprint.empty()) shell.out(fmt::format("    key: {}\n", readable_fingerprint(node.fingerprint)));
     if (node.facts) shell.out(fmt::format("    version: {}\n", escape_line(node.facts->version)));
   }
-  return all ? Exit::ok : Exit::failed;
+  constexpr Exit not_authorized_in_pcs{2};
+  return all ? Exit::ok : shell.machine().as_pcs ? not_authorized_in_pcs : Exit::failed;
 }
 
 Outcome<Exit> not_needed(Shell& shell, const Invocation& call) {
   if (shell.format == Format::json) return unchanged(shell);
   const bool local = call.words == "client local-auth";
+  if (call.words == "cluster cib-upgrade") {
+    shell.note("'cluster cib-upgrade' is not needed: every version of the CIB is read as it is\n");
+    return Exit::ok;
+  }
   shell.note(fmt::format(
       "'{}' is not needed: {}\n", call.words,
       local ? "local users are identified by their system account" : "keys are pinned when nodes are authorized"));

@@ -9,6 +9,7 @@
 #include "cli/commands/change.hpp"
 #include "cli/commands/change_review.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/old_properties.hpp"
 #include "cli/commands/show.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/simple_json.hpp"
@@ -16,6 +17,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/options.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet::cli {
 
@@ -27,6 +29,10 @@ const PropertyInfo* find_property(std::string_view name) {
     return property.name == name || (!property.alias.empty() && property.alias == name);
   });
   return found == known.end() ? nullptr : &*found;
+}
+
+bool is_of_pacemaker(std::string_view name) {
+  return tuning_property(name) != nullptr || default_instead_of(name);
 }
 
 /// E04
@@ -62,17 +68,28 @@ std::string value_of(const ClusterConfig& config, const PropertyInfo& property) 
   return {};
 }
 
+/// `values` may have properties that have become defaults.
 Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes values) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  const bool same = std::all_of(values.begin(), values.end(), [&](const auto& entry) {
-    return value_of(config, *find_property(entry.first)) == entry.second;
+  std::vector<ConfigEdit> edits;
+  std::erase_if(values, [&](const auto& entry) {
+    const auto successor = default_instead_of(entry.first);
+    if (!successor) return false;
+    shell.note(fmt::format("Note: {} is stored as the default {}\n", entry.first, successor->name));
+    edits.emplace_back(SetAttributes{successor->scope, {{successor->name, entry.second}}});
+    return true;
   });
+  const bool same =
+      edits.empty() && std::all_of(values.begin(), values.end(), [&](const auto& entry) {
+        const PropertyInfo* known = find_property(entry.first);
+        return value_of(config, known != nullptr ? *known : PropertyInfo{entry.first, {}, {}, {}, {}}) == entry.second;
+      });
   const auto fencing = values.find("stonith-enabled");
   if (fencing != values.end() && !parse_bool(fencing->second).value_or(true)) warn_of_disabled_fencing(shell, config);
   if (same && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
-  std::vector<ConfigEdit> edits{SetAttributes{AttributeScope::properties, std::move(values)}};
+  if (!values.empty()) edits.emplace_back(SetAttributes{AttributeScope::properties, std::move(values)});
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -83,6 +100,10 @@ Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
   if (!typed) return tl::unexpected(typed.error());
   Attributes values;
   for (const auto& [name, value] : *typed) {
+    if (is_of_pacemaker(name)) {
+      values[name] = value;
+      continue;
+    }
     const PropertyInfo* property = find_property(name);
     if (property == nullptr) return no_property(name);
     const std::string allowed = wrong_property_value(*property, value);
@@ -101,8 +122,8 @@ Outcome<Exit> property_unset(Shell& shell, const Invocation& call) {
   Attributes values;
   for (const auto& name : call.args) {
     const PropertyInfo* property = find_property(name);
-    if (property == nullptr) return no_property(name);
-    values[std::string{property->name}] = "";
+    if (property == nullptr && !is_of_pacemaker(name)) return no_property(name);
+    values[property != nullptr ? std::string{property->name} : name] = "";
   }
   return change_properties(shell, call, std::move(values));
 }
@@ -127,8 +148,11 @@ Outcome<std::vector<const PropertyInfo*>> named_properties(const std::vector<std
 
 Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
   if (call.has("defaults")) return property_defaults(shell, call);
-  auto wanted = named_properties(call.args);
+  std::vector<std::string> own = call.args;
+  std::erase_if(own, [](const std::string& name) { return tuning_property(name) != nullptr; });
+  auto wanted = named_properties(own);
   if (!wanted) return tl::unexpected(wanted.error());
+  if (own.empty() && !call.args.empty()) wanted->clear();
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const bool defaults = call.has("all") || !call.args.empty();
@@ -145,6 +169,11 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
       text += fmt::format(" {}: {} (default)\n", name, property->default_value);
     }
     if (!value.empty() || defaults) values[name] = value.empty() ? std::string{property->default_value} : value;
+  }
+  for (const auto& [name, value] : (*view)->effective.properties) {
+    if (tuning_property(name) == nullptr || (!call.args.empty() && std::ranges::count(call.args, name) == 0)) continue;
+    text += fmt::format(" {}: {}\n", name, escape_line(value));
+    values[name] = shown.properties[name] = value;
   }
   if (shell.format == Format::cmd) {
     print_commands(shell, shown);

@@ -9,6 +9,7 @@
 
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change.hpp"
+#include "cli/commands/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/commands/table.hpp"
@@ -43,6 +44,11 @@ bool is_status(const Invocation& call) {
 bool works_on_file(const Invocation& call) {
   constexpr auto words = std::to_array<std::string_view>({"config",
                                                           "export",
+                                                          "cluster cib",
+                                                          "resource",
+                                                          "resource status",
+                                                          "stonith",
+                                                          "stonith status",
                                                           "resource config",
                                                           "resource create",
                                                           "resource update",
@@ -110,7 +116,7 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("'{}' does not work on a file", call.words),
                          "-f is for commands that read or change the configuration");
   }
-  auto file = file_connection(*call.value("file"));
+  auto file = file_connection(*call.value("file"), config_context(shell), call.command->words.ends_with(" create"));
   if (!file) return tl::unexpected(file.error());
   shell.connect_to(std::move(*file));
   return {};

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // simulate: the policy of duetd on a copy of the state to which something has happened.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/cib/status.hpp"
 #include "cli/commands/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
@@ -26,16 +31,50 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   return (*commit)->config;
 }
 
-}  // namespace
+/// A prediction asks no device, so it also holds for the agent that will replace one which duet cannot use.
+void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
+  for (FenceDevice& device : config.devices) {
+    if (device.agent.starts_with("fence_")) continue;
+    simulation.notes.push_back(
+        fmt::format("duet cannot use the stonith plug-in {} of {}; the prediction assumes a fence agent in its place",
+                    device.agent, device.id));
+    device.agent = "fence_assumed";
+  }
+  // Pacemaker sets it when sbd runs. Fencing by the watchdog alone has a property of its own, which stays unsupported.
+  if (const auto watchdog = config.properties.extract("have-watchdog");
+      watchdog && parse_bool(watchdog.mapped()) == true) {
+    simulation.notes.emplace_back("duet does not work with sbd; the prediction assumes fence devices that need none");
+  }
+}
 
-Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
+/// From here on the shell sees the cluster of the CIB. False: its configuration is invalid, so there is no prediction.
+Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simulation) {
+  const auto root = read_xml_file(path);
+  if (!root) return tl::unexpected(root.error());
+  const std::int64_t now = shell.machine().unix_ms();
+  auto cib = read_cib(*root, {.unix_ms = now});
+  if (!cib) return tl::unexpected(cib.error());
+  assume_working_devices(cib->config, simulation);
+  review_cib(*cib);
+  simulation.unsupported = cib->texts(Fate::unsupported);
+  if (std::ranges::any_of(validate(cib->config), &Finding::error)) {
+    simulation.notes.emplace_back("there is no prediction, because duet would refuse this configuration");
+    return false;
+  }
+  if (const std::size_t count = cib->texts(Fate::no_effect).size(); count > 0) {
+    simulation.notes.push_back(fmt::format("settings without effect: {}; 'duet import' lists them", count));
+  }
+  shell.connect_to(fixed_connection(cib_view(*root, *cib, now, simulation)));
+  return true;
+}
+
+Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulation) {
   auto found = shell.view();
   if (!found) return tl::unexpected(found.error());
   const ClusterView& view = **found;
   auto config = wanted_config(shell, call, view.effective);
   if (!config) return tl::unexpected(config.error());
 
-  Simulation simulation;
   for (const Primitive& item : view.effective.primitives) {
     const std::string place = place_name(view.effective, view.state, item.id);
     if (config->primitive(item.id) != nullptr || place.empty()) continue;
@@ -54,8 +93,21 @@ Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
     std::string outage = expected_outage(steps, *events);
     if (!outage.empty()) simulation.notes.push_back(outage.substr(0, outage.size() - 1));
   }
+  return {};
+}
+
+}  // namespace
+
+Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
+  Simulation simulation;
+  const auto cib = call.value("cib");
+  const Outcome<bool> is_valid = cib ? enter_cib(shell, *cib, simulation) : true;
+  if (!is_valid) return tl::unexpected(is_valid.error());
+  if (auto good = *is_valid ? predict(shell, call, simulation) : Outcome<void>{}; !good) {
+    return tl::unexpected(good.error());
+  }
   shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
-  return simulation.all_served() ? Exit::ok : Exit::failed;
+  return (cib ? simulation.unsupported.empty() : simulation.all_served()) ? Exit::ok : Exit::failed;
 }
 
 }  // namespace duet::cli

@@ -49,7 +49,7 @@ constexpr std::array cluster_table{
             .kind = Kind::change,
             .run = host_deauth},
     Command{.words = "pcsd status",
-            .also = "status pcsd",
+            .also = "status pcsd;cluster pcsd-status",
             .synopsis = "[NODE]... [--full]",
             .summary = "Show whether duet-admind responds on each node; --full adds key and version.",
             .options = "full",
@@ -58,28 +58,30 @@ constexpr std::array cluster_table{
             .json = true,
             .run = pcsd_status},
     Command{.words = "pcsd certkey",
-            .also = "pcsd sync-certificates;client local-auth",
+            .also = "pcsd sync-certificates;client local-auth;cluster cib-upgrade",
             .synopsis = "[...]",
             .summary = "Accepted for pcs compatibility; not needed, as nodes authenticate by their keys.",
             .options = "username password force",
             .examples = "pcsd sync-certificates",
             .json = true,
             .run = not_needed},
-    Command{.words = "cluster setup",
-            .synopsis = "NAME NODE [addr=ADDRESS]... NODE [addr=ADDRESS]... [transport knet|udpu|udp [name=value]...] "
-                        "[link|compression|crypto|totem|quorum name=value...]... [--enable] [--start [--wait[=N]]] "
-                        "[--overwrite]",
-            .summary = "Create a two-node cluster. Both nodes are checked before anything is changed.",
-            .options = "name enable start overwrite transport token wait_for_all encryption no-keys-sync local",
-            .examples = "cluster setup TestCluster server1 server4 --enable --start --wait\n"
-                        "cluster setup --name TestCluster server1 server4 | pcs 0.9 syntax\n"
-                        "cluster setup TestCluster server1 addr=10.0.0.1 addr=10.1.0.1 server4 addr=10.0.0.4 "
-                        "addr=10.1.0.4 | two links\n"
-                        "cluster setup TestCluster server1 server4 totem token=fast | detect a node failure after 1 s",
-            .exits = "0 set up, or already set up   107 a node is in another cluster: needs --overwrite",
-            .see = "duet cluster auth, duet cluster start",
-            .kind = Kind::change,
-            .run = cluster_setup},
+    Command{
+        .words = "cluster setup",
+        .synopsis = "NAME NODE [addr=ADDRESS]... NODE [addr=ADDRESS]... [transport knet|udpu|udp [name=value]...] "
+                    "[link|compression|crypto|totem|quorum name=value...]... [--enable] [--start [--wait[=N]]] "
+                    "[--overwrite]",
+        .summary = "Create a two-node cluster. Both nodes are checked before anything is changed.",
+        .options =
+            "name enable start overwrite transport token wait_for_all encryption no-keys-sync no-cluster-uuid local",
+        .examples = "cluster setup TestCluster server1 server4 --enable --start --wait\n"
+                    "cluster setup --name TestCluster server1 server4 | pcs 0.9 syntax\n"
+                    "cluster setup TestCluster server1 addr=10.0.0.1 addr=10.1.0.1 server4 addr=10.0.0.4 "
+                    "addr=10.1.0.4 | two links\n"
+                    "cluster setup TestCluster server1 server4 totem token=fast | detect a node failure after 1 s",
+        .exits = "0 set up, or already set up   107 a node is in another cluster: needs --overwrite",
+        .see = "duet cluster auth, duet cluster start",
+        .kind = Kind::change,
+        .run = cluster_setup},
     Command{.words = "cluster start",
             .synopsis = "[--all | NODE...] [--wait[=N]]",
             .summary = "Start corosync and duetd (default: on this node); --wait waits until nodes join.",

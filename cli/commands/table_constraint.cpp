@@ -121,7 +121,7 @@ constexpr std::array constraint_table{
             .examples = "constraint colocation add haproxy with VIP\nconstraint colocation add app with db -INFINITY\n"
                         "constraint colocation add VIP with Promoted db-clone",
             .kind = Kind::change,
-            .min_args = 3,
+            .min_args = 2,
             .run = colocation_add},
     Command{.words = "constraint colocation set",
             .synopsis = "A B... [sequential=B] [role=ROLE] [set C...]... [setoptions [score=SCORE] [id=ID]]",

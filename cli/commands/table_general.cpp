@@ -57,13 +57,10 @@ constexpr Command later(std::string_view words, std::string_view summary, std::s
 }
 
 constexpr std::array later_ones{
-    later("cluster cib-push", "Load a CIB."),
     later("cluster edit", "Edit the CIB.", "duet resource update, duet resource meta, duet property set"),
-    later("cluster cib-upgrade", "Upgrade the CIB."),
     later("stonith sbd", "Watchdog self-fencing."),
     later("tag", "Tags."),
     later("acl", "Roles.", "root and members of the group haclient can administer the cluster"),
-    later("import", "Import a configuration."),
     later("resource bundle", "Bundles."),
     later("cluster node add-remote", "Remote nodes."),
     later("cluster node add-guest", "Guest nodes."),

@@ -141,16 +141,17 @@ constexpr std::array status_table{
             .run = watch_command},
     Command{.words = "simulate",
             .synopsis = "[--down=NODE] [--down-link=N|all] [--fence-host-down[=DEVICE]] [--fail=ID@NODE] "
-                        "[--standby=NODE] [-f FILE] [--at=N]",
+                        "[--standby=NODE] [-f FILE] [--at=N] [--cib=FILE]",
             .summary = "Predict the actions and placement after a failure or change. Changes nothing.",
-            .options = "down down-link fence-host-down fail standby at",
+            .options = "down down-link fence-host-down fail standby at cib",
             .examples = "simulate --down server1 | server1 becomes unreachable\n"
                         "simulate --down-link all | all links fail: which node is fenced?\n"
                         "simulate --fence-host-down --down server1 | the fence host is down as well\n"
                         "simulate --fail VIP@server1 | VIP fails on server1\n"
                         "simulate -f cluster.json | the file is applied\n"
-                        "simulate --at 12 --down server1 | with the configuration of commit 12",
-            .exits = "0 all running resources would still run   1 some would not",
+                        "simulate --at 12 --down server1 | with the configuration of commit 12\n"
+                        "simulate --cib cib.xml | what duet would do with a Pacemaker cluster; needs no duetd",
+            .exits = "0 all running resources would still run   1 some would not; with --cib: something is unsupported",
             .see = "duet why; --dry-run of a command",
             .json = true,
             .max_args = 0,

@@ -125,7 +125,13 @@ constexpr std::string_view differences = R"(Differences from pcs
   exit codes   outside a promotable clone, 8 (promoted) from a probe or monitor means running, and 9 is an ordinary
                failure. 190 (degraded) is a successful start and a failed stop
   colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start, and
-               that one does not start while the stop has failed
+               that one does not start while the stop has failed. A finite negative score never moves the other
+               resource. A mandatory colocation moves the other resource, despite its stickiness, to where both can
+               run, and a promotion score draws it like a location score
+  unmanaged    the members of a group that come after an unmanaged one keep running when that one has stopped
+  roles        if probes find two promoted instances, both are demoted before one is promoted again
+  migration    there is no live migration and no reload: the resource is stopped and started, with what comes after it
+  two copies   with multiple-active=stop_unexpected, not every later member of the group is restarted
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
   stop orders  an order that names a stop sequences the operations that are due. It does not restart a resource, nor
                keep one running because the resource that should start first cannot
@@ -139,7 +145,10 @@ constexpr std::string_view differences = R"(Differences from pcs
                running on an unreachable node
   sets         a resource set is stored as the constraints between pairs that it stands for
   attributes   what agents write is kept beside the configuration, and is not part of its history or its export
-  Not supported: unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
+  prediction   'simulate --cib' does not notice changed parameters, and fences no node that has never been a member
+               or that no other node is online to fence
+  Not supported: SBD, stonith plug-ins, health strategies, placement by utilization, require-all=false,
+  unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
   A cluster has exactly two nodes.
 )";
 

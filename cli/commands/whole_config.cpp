@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// Changes of the configuration as a whole: rollback, apply, config restore. All of them name the configuration that is
-// wanted; core/admin finds the edits that lead there.
-#include <fmt/core.h>
+// Changes of the configuration as a whole: rollback, apply, restore, cib-push. All of them name the configuration that
+// is wanted; core/admin finds the edits that lead there.
+#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "cli/commands/arguments.hpp"
 #include "cli/commands/change_review.hpp"
 #include "cli/commands/declared.hpp"
 #include "cli/commands/deleting.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/object_checks.hpp"
 #include "cli/grammar/words.hpp"
+#include "cli/render/cib_xml.hpp"
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "core/admin/admin.hpp"
@@ -108,6 +110,20 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
   return change_to(shell, call, *asked, prune);
 }
 
+/// The cluster's configuration with the changes that lead from the original file to `changed`.
+Outcome<ClusterConfig> with_difference(Shell& shell, const ClusterConfig& now, const std::string& original_path,
+                                       const ClusterConfig& changed) {
+  const auto original = declared_config(shell, now, original_path, true);
+  if (!original) return original;
+  const auto edits = edits_between(*original, changed);
+  if (!edits) return failure(to_failure(edits.error()));
+  if (edits->empty()) return now;
+  auto result = apply_edits(now, *edits, true);
+  if (result) return std::move(*result);
+  if (result.error().code == Errc::unchanged) return now;
+  return failure(to_failure(result.error()));
+}
+
 }  // namespace
 
 Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
@@ -135,6 +151,35 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto path = call.value("file");
   if (!path) return usage_failure("no file to apply", "duet apply -f FILE, or -f - for standard input");
   return change_to_file(shell, call, *path, call.has("prune"));
+}
+
+Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
+  auto words = take_filters(call.args, {"scope", "diff-against"});
+  if (!words) return tl::unexpected(words.error());
+  if (words->rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
+  const std::string& scope = words->values["scope"];
+  const std::string& original = words->values["diff-against"];
+  if (!scope.empty() && (std::ranges::count(cib_scopes, scope) == 0 || !original.empty())) {
+    return usage_failure(fmt::format("scope {} cannot be pushed", cited(scope)),
+                         fmt::format("without diff-against, one of: {}", fmt::join(cib_scopes, ", ")));
+  }
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& now = (*view)->effective;
+  auto file = read_config_file(words->rest.front(), config_context(shell, now.nodes), now, scope);
+  if (!file) return tl::unexpected(file.error());
+  auto asked = completed_config(now, std::move(file->config), true);
+  if (asked && !original.empty()) asked = with_difference(shell, now, original, *asked);
+  if (!asked) return tl::unexpected(asked.error());
+  // What a copy of the present configuration lacks was deleted from it on purpose. Another file may just not know it.
+  const bool is_current = file->commit == (*view)->committed.position || !original.empty();
+  if (!is_current && file->commit > ConfigPosition{} && !same_objects(now, *asked)) {
+    shell.warn(fmt::format("the file is a copy of commit {}, and replaces the changes made since", file->commit->index),
+               "to push only your own changes: diff-against=ORIGINAL-FILE");
+  }
+  auto done = change_to(shell, call, std::move(*asked), !is_current);
+  if (done && *done == Exit::ok && !call.has("dry-run") && shell.format == Format::text) shell.out("CIB updated\n");
+  return done;
 }
 
 Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "cli/grammar/words.hpp"
+#include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 
 namespace duet::cli {
@@ -221,7 +222,13 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
   Invocation call;
   call.options = std::move(parts->options);
   std::vector<std::string> typed;
-  for (const auto& argument : arguments) typed.push_back(escape_line(shell_word(argument), longest_argument));
+  for (const auto& argument : arguments) {
+    // This text goes into the history.
+    const auto pair = name_value(argument);
+    const bool hides = pair && is_secret(pair->first) && !pair->second.empty() && pair->second != "-" &&
+                       !pair->second.starts_with('@');
+    typed.push_back(escape_line(shell_word(hides ? pair->first + "=<hidden>" : argument), longest_argument));
+  }
   call.typed = join(typed, " ");
   const auto& words = parts->words;
   if (words.empty()) return call;

@@ -23,7 +23,8 @@ namespace {
 
 class CibWriter {
  public:
-  CibWriter(const ClusterView& view, std::string_view scope) : config_{view.effective}, scope_{scope} {}
+  CibWriter(const ClusterView& view, std::string_view scope, Secrets secrets)
+      : config_{view.effective}, scope_{scope}, secrets_{secrets} {}
 
   void configuration() {
     const bool whole = scope_.empty() || scope_ == "configuration";
@@ -54,9 +55,10 @@ class CibWriter {
     if (values.empty()) return;
     out_.open(element, {{"id", id}});
     for (const auto& [name, value] : values) {
-      out_.leaf("nvpair", {{"id", fmt::format("{}-{}", id, name)},
-                           {"name", name},
-                           {"value", is_secret(name) ? std::string{hidden_secret} : value}});
+      out_.leaf("nvpair",
+                {{"id", fmt::format("{}-{}", id, name)},
+                 {"name", name},
+                 {"value", secrets_ == Secrets::hidden && is_secret(name) ? std::string{hidden_secret} : value}});
     }
     out_.close();
   }
@@ -239,13 +241,14 @@ class CibWriter {
 
   const ClusterConfig& config_;
   std::string_view scope_;
+  Secrets secrets_;
   XmlWriter out_;
 };
 
 }  // namespace
 
-std::string cib_xml(const ClusterView& view, std::string_view scope) {
-  CibWriter writer{view, scope};
+std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets) {
+  CibWriter writer{view, scope, secrets};
   if (!scope.empty()) {
     writer.configuration();
     return writer.out().take();

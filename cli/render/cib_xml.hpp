@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "cli/render/config_text.hpp"
 #include "core/message/ipc.hpp"
 
 namespace duet::cli {
@@ -15,7 +16,8 @@ inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    
                                                             "resources",        "constraints", "rsc_defaults",
                                                             "fencing-topology", "op_defaults", "alerts"};
 
-/// `scope`: one of cib_scopes; empty: all of it. Secrets are hidden. `status` is empty: `duet status` has that.
-[[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {});
+/// `scope`: one of cib_scopes; empty: all of it. `status` is empty: `duet status` has that.
+[[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {},
+                                  Secrets secrets = Secrets::hidden);
 
 }  // namespace duet::cli

@@ -46,6 +46,7 @@ std::string simulation_text(const Simulation& simulation) {
   }
   for (const auto& wait : simulation.waits) text += fmt::format("Waits: {}\n", escape_line(wait, 400));
   for (const auto& note : simulation.notes) text += fmt::format("Note: {}\n", escape_line(note, 400));
+  for (const auto& item : simulation.unsupported) text += fmt::format("Unsupported: {}\n", item);
   if (!simulation.settled) text += "The cluster would not reach a stable state.\n";
   return text + "Nothing was changed.\n";
 }
@@ -65,6 +66,16 @@ std::string simulation_json(const Simulation& simulation) {
   }
   json["waits"] = simulation.waits;
   json["notes"] = simulation.notes;
+  json["final"] = simulation.final_roles;
+  json["fenced"] = json["actions"] = Json::array();
+  for (const auto& step : simulation.steps) {
+    if (step.action == "fence") {
+      json["fenced"].push_back(step.node);
+    } else {
+      json["actions"].push_back({{"action", step.action}, {"resource", step.resource}, {"node", step.node}});
+    }
+  }
+  json["unsupported"] = simulation.unsupported;
   return json_text(json);
 }
 

@@ -2,6 +2,7 @@
 // What `duet simulate` found, as text and as JSON (schema duet.simulation/1). Pure.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,9 @@ struct Simulation {
   std::vector<std::string> notes;  ///< what else is to be known of that situation
   bool settled = true;             ///< false: it would not come to rest
   bool split = false;              ///< both nodes would run the same
+  /// Resource, node, and Started, Promoted or Unpromoted.
+  std::map<std::string, std::map<std::string, std::string>> final_roles;
+  std::vector<std::string> unsupported;  ///< of a CIB: what the prediction lacks
 
   /// Nothing that runs now is without a node in the end, or on two.
   [[nodiscard]] bool all_served() const;

@@ -16,10 +16,16 @@ namespace {
 
 /// As it is, unless it has what XML cannot have.
 std::string attribute_text(const std::string& value) {
-  const bool plain = is_utf8(value) && std::none_of(value.begin(), value.end(), [](char c) {
-                       return static_cast<unsigned char>(c) < ' ' || c == '\x7F';
+  const auto is_blank = [](char c) { return c == '\t' || c == '\n' || c == '\r'; };
+  const bool plain = is_utf8(value) && std::none_of(value.begin(), value.end(), [&](char c) {
+                       return (static_cast<unsigned char>(c) < ' ' && !is_blank(c)) || c == '\x7F';
                      });
-  return escape_xml(plain ? value : escape_line(value));
+  // A parser would turn these into spaces.
+  std::string text;
+  for (const char c : escape_xml(plain ? value : escape_line(value))) {
+    text += is_blank(c) ? fmt::format("&#{};", static_cast<int>(c)) : std::string{c};
+  }
+  return text;
 }
 
 }  // namespace

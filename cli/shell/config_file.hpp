@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `-f FILE`: a configuration in a file instead of a cluster. The file is what `duet config --output-format=json` prints
-// (schema duet.config/1).
+// (schema duet.config/1), or a CIB.
 #pragma once
 
 #include <functional>
@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/cib/cib.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/model/config.hpp"
 
@@ -18,17 +19,28 @@ namespace duet::cli {
 struct ConfigContext {
   std::vector<Node> nodes = {};                       ///< the cluster's; the file may omit them, or their ids
   std::function<void(const std::string&)> warn = {};  ///< of each key that is ignored
+  std::int64_t unix_ms = 0;                           ///< the present, for what expires in a CIB
 };
 
 /// Error 65: no JSON, another schema, a value of the wrong kind, a name that is not known; says where. What the values
 /// mean is not checked: see validate().
 [[nodiscard]] Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigContext& context = {});
 
-/// The same from a file. Error 1: it cannot be read.
-[[nodiscard]] Outcome<ClusterConfig> read_config_file(const std::string& path, const ConfigContext& context = {});
+/// `path` may be "-". Errors: 1 it cannot be read, 65 see parse_xml().
+[[nodiscard]] Outcome<XmlElement> read_xml_file(const std::string& path);
+
+/// A file in either format, as a Cib: only its `commit` is particular to XML. Errors: 1 it cannot be read, 65 as above,
+/// or a CIB with something that cannot be carried over. `base` and `scope` as in CibContext.
+[[nodiscard]] Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& context,
+                                            const ClusterConfig& base = {}, const std::string& scope = {});
 
 /// Answers as duetd would that has this configuration and has just begun: nothing runs. A change is written to the file
-/// before it is answered. Errors: 1 the file cannot be read or written, 65 as above, 64 what needs a cluster.
-[[nodiscard]] Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path);
+/// in its format before it is answered. With `may_create`, a missing file is an empty CIB, as in pcs. Errors: 1 the
+/// file cannot be read or written, 65 as above, 64 what needs a cluster.
+[[nodiscard]] Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path,
+                                                                   const ConfigContext& context, bool may_create);
+
+/// Answers with that view, and takes no changes.
+[[nodiscard]] std::unique_ptr<Connection> fixed_connection(ClusterView view);
 
 }  // namespace duet::cli

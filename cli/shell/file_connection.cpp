@@ -2,7 +2,11 @@
 // A configuration file in the place of duetd. Edits go through core/admin, so that a file takes and refuses exactly
 // what the cluster would.
 #include <fmt/core.h>
+#include <unistd.h>
 
+#include <cerrno>
+
+#include "cli/render/cib_xml.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
@@ -18,9 +22,10 @@ constexpr std::size_t largest_file = 16UL * 1024 * 1024;  // 1,000 resources tak
 
 class FileConnection final : public Connection {
  public:
-  FileConnection(std::string path, ClusterConfig config) : path_{std::move(path)} {
-    view_.generation = 1;
-    show(std::move(config));
+  /// Without a path it takes no changes.
+  FileConnection(std::string path, ClusterView view, bool is_xml)
+      : path_{std::move(path)}, view_{std::move(view)}, is_xml_{is_xml} {
+    view_.generation = 2;
     if (!view_.effective.nodes.empty()) {
       view_.self = view_.effective.nodes.front().id;
       view_.node_name = view_.effective.nodes.front().name;
@@ -35,13 +40,15 @@ class FileConnection final : public Connection {
     }
     const auto* change = std::get_if<AdminRequest>(&body);
     const auto* edits = change == nullptr ? nullptr : std::get_if<std::vector<ConfigEdit>>(&change->body);
-    if (edits == nullptr) return needs_cluster();
+    if (edits == nullptr || path_.empty()) return needs_cluster();
     AdminReply reply;
     auto config = apply_edits(view_.effective, *edits, change->confirmed);
     if (!config) {
       reply.error = config.error();
     } else if (!change->dry_run) {
-      if (auto written = write_named_file(path_, config_json(*config, Secrets::shown)); !written) {
+      const auto text = is_xml_ ? as_cib(*config) : config_json(*config, Secrets::shown);
+      if (!text) return tl::unexpected(text.error());
+      if (auto written = write_named_file(path_, *text); !written) {
         return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
       }
       show(std::move(*config));
@@ -56,6 +63,19 @@ class FileConnection final : public Connection {
                     .what = "this command needs a running cluster; a file holds only the configuration",
                     .fix = "leave out -f"});
   }
+  [[nodiscard]] Outcome<std::string> as_cib(const ClusterConfig& config) const {
+    ClusterView changed = view_;
+    changed.effective = config;
+    std::string xml = cib_xml(changed, {}, Secrets::shown);
+    const auto root = parse_xml(xml);
+    CibContext context;
+    context.base.name = config.name;
+    const auto again = root ? read_cib(*root, context) : tl::unexpected(root.error());
+    if (again && same_objects(again->config, config)) return xml;
+    return failure({.what = "a CIB cannot hold this change, so the file was left as it is",
+                    .why = "it has no place for some settings, such as the lifetime of a ban",
+                    .fix = "make the change in the cluster, or in a file from 'duet export'"});
+  }
   void show(ClusterConfig config) {
     ++view_.generation;
     view_.committed.config = config;
@@ -63,29 +83,90 @@ class FileConnection final : public Connection {
   }
   std::string path_;
   ClusterView view_;
+  bool is_xml_;
 };
+
+Outcome<std::string> text_of_file(const std::string& path) {
+  auto text = read_file(path == "-" ? "/dev/stdin" : path, largest_file);
+  if (text) return std::move(*text);
+  return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
+                  .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
+}
+
+tl::unexpected<Failure> in_file(const std::string& path, Failure what) {
+  what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
+  return failure(std::move(what));
+}
+
+Outcome<Cib> parse_cib_text(std::string_view text, const ConfigContext& context, CibContext cib_context) {
+  if (cib_context.base.nodes.empty()) cib_context.base.nodes = context.nodes;
+  const auto root = parse_xml(text);
+  if (!root) return tl::unexpected(root.error());
+  auto cib = read_cib(*root, cib_context);
+  if (!cib) return cib;
+  if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
+    return failure({.code = Exit::data,
+                    .what = "some of this CIB cannot be carried over",
+                    .detail = std::move(lost),
+                    .fix = "remove that from the file, or write the rest to another: duet import FILE NEW-FILE"});
+  }
+  for (const std::string& note : cib->texts(Fate::no_effect)) {
+    if (context.warn) context.warn(note);
+  }
+  return cib;
+}
+
+Outcome<Cib> parse_either(const std::string& path, std::string_view text, const ConfigContext& context,
+                          CibContext cib_context) {
+  if (looks_like_xml(text)) {
+    auto cib = parse_cib_text(text, context, std::move(cib_context));
+    return cib ? std::move(cib) : in_file(path, cib.error());
+  }
+  if (!cib_context.scope.empty() && cib_context.scope != "configuration") {
+    return usage_failure("a scope can only be taken from a CIB", "duet cluster cib FILE");
+  }
+  auto config = parse_config_json(text, context);
+  if (!config) return in_file(path, config.error());
+  return Cib{std::move(*config), {}, {}};
+}
 
 }  // namespace
 
-Outcome<ClusterConfig> read_config_file(const std::string& path, const ConfigContext& context) {
-  const auto text = read_file(path, largest_file);
-  if (!text) {
-    return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
-                    .fix = "create the file: duet config --output-format=json > FILE"});
-  }
-  auto config = parse_config_json(*text, context);
-  if (!config) {
-    Failure what = config.error();
-    what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
-    return failure(std::move(what));
-  }
-  return std::move(*config);
+Outcome<XmlElement> read_xml_file(const std::string& path) {
+  const auto text = text_of_file(path);
+  if (!text) return tl::unexpected(text.error());
+  auto root = parse_xml(*text);
+  return root ? std::move(root) : in_file(path, root.error());
 }
 
-Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path) {
-  auto config = read_config_file(path);
-  if (!config) return tl::unexpected(config.error());
-  return std::unique_ptr<Connection>{std::make_unique<FileConnection>(path, std::move(*config))};
+Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& context, const ClusterConfig& base,
+                              const std::string& scope) {
+  const auto text = text_of_file(path);
+  if (!text) return tl::unexpected(text.error());
+  return parse_either(path, *text, context, {base, scope, context.unix_ms});
+}
+
+Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, const ConfigContext& context,
+                                                     bool may_create) {
+  const bool is_new = may_create && ::access(path.c_str(), F_OK) != 0 && errno == ENOENT;
+  const auto text = is_new ? Outcome<std::string>{"<configuration/>"} : text_of_file(path);
+  if (!text) return tl::unexpected(text.error());
+  auto file = parse_either(path, *text, context, {.unix_ms = context.unix_ms});
+  if (!file) return tl::unexpected(file.error());
+  if (file->is_partial) {
+    return failure({.code = Exit::data,
+                    .what = fmt::format("'{}' holds only one section of a CIB", escape_line(path, 200)),
+                    .fix = "save all of it: duet cluster cib FILE"});
+  }
+  ClusterView view;
+  view.committed.position = file->commit.value_or(ConfigPosition{});
+  view.effective = view.committed.config = std::move(file->config);
+  return std::unique_ptr<Connection>{
+      std::make_unique<FileConnection>(path == "-" ? "" : path, std::move(view), looks_like_xml(*text))};
+}
+
+std::unique_ptr<Connection> fixed_connection(ClusterView view) {
+  return std::make_unique<FileConnection>("", std::move(view), true);
 }
 
 }  // namespace duet::cli

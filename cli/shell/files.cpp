@@ -59,6 +59,11 @@ Outcome<std::string> read_small_file(const std::string& path) {
   return text;
 }
 
+bool is_same_file(const std::string& one, const std::string& other) {
+  std::error_code missing;
+  return std::filesystem::equivalent(one, other, missing);
+}
+
 Result<void> write_named_file(const std::string& path, std::string_view content) {
   const auto failed = [&path](int error) {
     return fail(Errc::storage, fmt::format("{}: {}", escape_line(path, 200), std::strerror(error)));

@@ -88,6 +88,9 @@ struct Machine {
   std::function<std::unique_ptr<Screen>()> screen = {};
   /// Asks duet-alertd, and waits at most so long.
   std::function<Result<AlertReply>(const AlertRequest&, Duration)> ask_alertd = {};
+  bool as_pcs = false;  ///< the program was called by that name
+  /// The file of the fingerprints that `cluster auth` accepts without a question; empty if there is none.
+  std::function<std::string()> trusted_keys = {};
 };
 
 class AgentCatalog;

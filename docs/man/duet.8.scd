@@ -88,11 +88,14 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	keeps up to 1000 of the events that it has seen, also across a reboot. A failing resource cannot push a fencing out
 	of them. Older events are in the journal.
 
-*duet simulate* [--down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_]
+*duet simulate* [--down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_] [--cib=_FILE_]
 	Predict what would happen if a node were lost, a link failed, no fence device responded, a resource failed, a node
 	were put in standby, a file were applied, or the configuration were that of commit _N_. Shows each action and each
 	placement with its reason. The options can be combined. Changes nothing. The exit code is 1 if a resource that is
 	running now would no longer run, or would run on both nodes.
+
+	With *--cib* the cluster is that of Pacemaker's CIB, with its status, and no duetd is needed. The exit code is then 1
+	if the CIB has something that Duet does not support.
 
 *duet crash-test* --list | _NODE_ --method=_METHOD_ [--resource=_ID_] [--probe=_URL_] [--repeat=_N_] [--sync] [--dry-run]
 	Deliberately inject a fault on _NODE_, then report the recovery step by step, with a verdict. Run it on the other
@@ -579,15 +582,16 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster auth* [_NODE_[:_PORT_] [addr=_ADDRESS_[:_PORT_]]]... [--token=_CODE_ | -u _USER_ -p -]
 	Pair this node with other nodes, in both directions. The code that *duet token* prints on the other node is
 	sufficient. With a user name (such as _hacluster_) and password, which are prompted for unless given, you must first
-	confirm the fingerprint of an unknown node, as with ssh: the password is never sent to an unverified key.
+	confirm the fingerprint of an unknown node, as with ssh: the password is never sent to an unverified key. A
+	script gives the fingerprint with *--fingerprint*, or as a line of _/etc/duet/trusted-keys_.
 
 *duet host deauth* [_NODE_]...
 	Remove the keys of paired nodes (default: all) and refuse their connections.
 
-*duet pcsd status* [_NODE_]... [--full]
+*duet pcsd status* [_NODE_]... [--full], also *duet cluster pcsd-status*
 	Show whether duet-admind responds on each node; *--full* adds its fingerprint and version.
 
-*duet pcsd certkey*, *duet pcsd sync-certificates*, *duet client local-auth*
+*duet pcsd certkey*, *duet pcsd sync-certificates*, *duet client local-auth*, *duet cluster cib-upgrade*
 	Accepted for pcs compatibility; not needed.
 
 *duet cluster setup* _NAME_ _NODE_ [addr=_ADDRESS_]... _NODE_ [addr=_ADDRESS_]... [_OPTIONS_] [--enable] [--start [--wait]] [--overwrite]
@@ -649,9 +653,20 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Print corosync.conf.
 
 *duet cluster cib* [_FILE_] [scope=_PART_]
-	Print the configuration as Pacemaker CIB XML, or write it to a file, for programs that read that format. Duet cannot
-	import it. _PART_ is one of configuration, crm_config, nodes, resources, constraints, fencing-topology,
-	rsc_defaults, op_defaults.
+	Print the configuration as Pacemaker CIB XML, or write it to a file, which *-f* can change. _PART_ is one of
+	configuration (or *--config*), crm_config, nodes, resources, constraints, fencing-topology, rsc_defaults,
+	op_defaults, alerts.
+
+*duet cluster cib-push* _FILE_ [scope=_PART_ | diff-against=_ORIGINAL_] [--config]
+	Replace the configuration, or one part of it, by that of a CIB, in one commit. With *diff-against* only the
+	difference between the two files is applied. A file that is not a copy of the present configuration deletes nothing
+	without *--yes*.
+
+*duet import* _CIB-FILE_|- [_NEW-FILE_]
+	List what of Pacemaker's CIB carries over, what has no effect, and what cannot be carried over; the exit code is 1 if
+	there is anything of the last kind. _NEW-FILE_ gets the configuration as JSON. No cluster is needed or changed.
+	_/usr/share/doc/duet/from-pacemaker.md_ has the details, and describes the names *pcs*, *crm_mon*, *crm_verify* and
+	*stonith_admin* of the package duet-pcs.
 
 *duet cluster sync*
 	Copy corosync.conf from this node to the other node.
@@ -863,7 +878,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *--overwrite*
 	If a node already belongs to a cluster, destroy that cluster first. For *report*: replace an existing file.
 
-*--transport*=_TYPE_, *--wait\_for\_all*=_0|1_, *--encryption*=_0|1_, *--local*, *--no-keys-sync*
+*--transport*=_TYPE_, *--wait\_for\_all*=_0|1_, *--encryption*=_0|1_, *--local*, *--no-keys-sync*, *--no-cluster-uuid*
 	Accepted for pcs compatibility. Encryption is always on.
 
 *--fence-map*=_MAP_
@@ -920,7 +935,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 # SECRETS
 
 Passwords, keys, tokens and SNMP communities are not accepted on the command line, where other users can see them. Use
-*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed.
+*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed. Only *-p* of
+*duet host auth*, and any command that is called as *pcs*, accept them as arguments, with a warning.
 
 Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
 unreachable when a secret was set, copy the secret to it with *duet cluster sync*.
@@ -1003,6 +1019,9 @@ _/run/duet/admind.sock_
 
 _/etc/cluster/fence\_xvm.key_
 	Key of fence_xvm, the same on both nodes and the fence host.
+
+_/etc/duet/trusted-keys_
+	Fingerprints that *duet host auth* accepts without a question, one on each line.
 
 _/usr/share/duet/schema/_
 	Schemas of the JSON output.

@@ -227,6 +227,8 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   };
   machine.input_is_terminal = call.input_terminal;
   machine.root = call.root;
+  machine.as_pcs = call.as_pcs;
+  machine.trusted_keys = [&call] { return call.trusted_keys; };
   machine.host_name = "server1";
   machine.corosync_conf = [&call]() -> Outcome<std::string> {
     if (!call.corosync_conf.empty()) return call.corosync_conf;

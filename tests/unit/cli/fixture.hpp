@@ -73,6 +73,8 @@ struct Call {
   /// What a fence agent answers, by the parameters that it gets; absent: "on".
   std::function<std::pair<int, std::string>(const std::map<std::string, std::string>&)> device = {};
   std::function<std::unique_ptr<Screen>()> screen = {};  ///< absent: there is no terminal
+  bool as_pcs = false;
+  std::string trusted_keys = {};  ///< the file
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

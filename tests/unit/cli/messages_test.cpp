@@ -125,7 +125,7 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "Error: a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]\n"},
       {"constraint order VIP than haproxy", 64, "Error: an order is: [ACTION] A then [ACTION] B\n"},
       {"constraint order VIP then haproxy kind=Maybe", 64, "Error: 'Maybe' is not a kind\n"},
-      {"constraint colocation add VIP haproxy x", 64, "Error: a colocation is: A with B [SCORE]\n"},
+      {"constraint colocation add VIP and haproxy", 64, "Error: a colocation is: A with B [SCORE]\n"},
       {"constraint delete nothere", 105, "Error: no constraint 'nothere'\n"},
       {"node standby server9", 105, "Error: no node 'server9'\n"},
       {"node standby --all server1", 64, "Error: --all cannot be combined with node names\n"},

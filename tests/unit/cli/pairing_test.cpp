@@ -74,12 +74,17 @@ TEST_CASE("cluster auth: no password travels to a key that nobody has confirmed"
   CHECK(pairing.last().first_use);
 }
 
-TEST_CASE("cluster auth: a password in the arguments is refused", "[cli][auth][E28]") {
+TEST_CASE("cluster auth: a password in the arguments goes only to a trusted key, with a warning", "[cli][auth]") {
   Pairing pairing;
-  const auto done = pairing.run("cluster auth server1 -u hacluster -p secret");
-  CHECK(done.code == 1);
-  CHECK_THAT(done.err, Catch::Contains("Fix:  -p @/root/ha.pw  or  -p -\n"));
-  CHECK(pairing.daemon.admind.requests.size() == 1);
+  const std::string line = "host auth server4 -u hacluster -p hunter2";
+  CHECK(pairing.run(line, {.trusted_keys = std::string(64, 'b') + "\n# " + pairing_key + "\n"}).code == 107);
+  for (const auto& request : pairing.daemon.admind.requests) CHECK(std::get<PairHosts>(request).password.empty());
+  const auto done = pairing.run(line, {.trusted_keys = "\xEF\xBB\xBFSHA256:" + pairing_key + "\t# server4\r\n"});
+  CHECK(done.code == 0);
+  CHECK_THAT(done.err, Catch::Contains("-p @/root/ha.pw  or  -p -\n") && !Catch::Contains("hunter2"));
+  CHECK(pairing.last().password == "hunter2");
+  CHECK(pairing.last().fingerprints == std::vector<std::string>{pairing_key});
+  CHECK_FALSE(pairing.last().first_use);
 }
 
 TEST_CASE("cluster auth: a code needs no question", "[cli][auth]") {

@@ -22,7 +22,9 @@ const std::vector<std::string> nothing_wrong;
 
 /// What to type where the first example of the help does not do: it names a file, or a view has too little.
 std::string line_of(const Command& command, const std::string& fence_key, const std::string& report) {
+  static const PlanFile cib{"<configuration/>"};
   const std::map<std::string_view, std::string> others{
+      {"import", "import " + cib.path()},
       {"stonith key generate", "stonith key generate --dry-run"},
       {"stonith key show-digest", "stonith key show-digest " + fence_key},
       {"config backup", "config backup"},

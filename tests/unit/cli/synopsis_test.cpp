@@ -309,6 +309,9 @@ export cmd
 export json
 apply -f FILE
 apply -f FILE --prune --yes
+cluster cib-push FILE --config
+resource defaults set create id=mine meta resource-stickiness=5
+constraint colocation add haproxy VIP
 simulate --down server1 --fail VIP@server1
 simulate --down-link all --fence-host-down=vmfence
 verify

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `duet import` found, as JSON (schema duet.import/1). Pure.
+#pragma once
+
+#include <string>
+
+#include "cli/cib/cib.hpp"
+
+namespace duet::cli {
+
+[[nodiscard]] std::string import_json(const Cib& cib);
+
+}  // namespace duet::cli

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+// import, simulate --cib, and the way of pcs scripts: cluster cib, -f, cib-push.
+#include <nlohmann/json.hpp>
+
+#include "cli/commands/other_names.hpp"
+#include "cli/grammar/words.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/cib_samples.hpp"
+#include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/cli/plan_file.hpp"
+#include "tests/unit/cli/schema.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+/// The tutorial's cluster, and a copy of its CIB.
+struct Script {
+  FakeDaemon daemon;
+  PlanFile copy{""};
+
+  Script() {
+    daemon.view = tutorial_view();
+    save();
+  }
+  void save() { run("cluster cib " + copy.path()); }
+  Printed run(const std::string& line, const Call& call = {}) {
+    Printed printed = duet(daemon, line, call);
+    INFO(line << "\n" << printed.err);
+    REQUIRE(printed.code == 0);
+    return printed;
+  }
+  void edit(const std::string& line) { run("-f " + copy.path() + " " + line); }
+  [[nodiscard]] std::string push() const { return "cluster cib-push " + copy.path(); }
+  [[nodiscard]] const ClusterConfig& config() const { return daemon.view.effective; }
+};
+
+std::string node_state_xml(const std::string& name, const std::string& history, const std::string& attribute = {},
+                           const std::string& member = "true") {
+  return "<node_state uname='" + name + "' in_ccm='" + member + "' crmd='online' join='member' expected='member'>" +
+         "<transient_attributes>" + attribute + "</transient_attributes><lrm><lrm_resources>" + history +
+         "</lrm_resources></lrm></node_state>";
+}
+
+std::string history_xml(const std::string& id, const std::string& operation, bool monitor_failed = false) {
+  return "<lrm_resource id='" + id + "'><lrm_rsc_op call-id='1' operation='" + operation +
+         "' interval='0' rc-code='0' op-status='0'/>" +
+         (monitor_failed ? "<lrm_rsc_op call-id='2' operation='monitor' interval='10000' rc-code='7' op-status='0'/>"
+                         : "") +
+         "</lrm_resource>";
+}
+
+nlohmann::json predicted(const std::string& resources, const std::string& status, const std::string& options = {}) {
+  const PlanFile file{cib_of(
+      "<resources><primitive id='plug' class='stonith' type='fence_xvm'/>" + resources + "</resources>", status)};
+  FakeDaemon daemon;
+  daemon.down = true;
+  const Printed printed = duet(daemon, "simulate --output-format json --cib " + file.path() + " " + options);
+  INFO(printed.err);
+  CHECK(against_schema(printed.out) == std::vector<std::string>{});
+  auto answer = nlohmann::json::parse(printed.out);
+  CHECK(printed.code == (answer["unsupported"].empty() ? 0 : 1));
+  return answer;
+}
+
+std::string actions_in(const nlohmann::json& answer) {
+  std::vector<std::string> steps;
+  for (const auto& step : answer["actions"])
+    steps.push_back(join({step["action"], step["resource"], step["node"]}, " "));
+  return join(steps, ", ");
+}
+
+}  // namespace
+
+TEST_CASE("cib-push: changes made to a copy arrive in one commit, and a copy alone changes nothing", "[cli][cib]") {
+  Script script;
+  script.run("resource ban VIP server4 lifetime=1h --yes");
+  script.run("constraint location VIP rule score=5 site eq 'a b' or ( defined x and y gt integer 2 )");
+  script.save();
+  const std::size_t before = script.daemon.requests.size();
+  script.run(script.push());
+  CHECK(script.daemon.requests.size() == before);
+  script.edit("resource create marker Dummy op monitor interval=30s");
+  script.edit("constraint order VIP then marker");
+  script.edit("stonith");
+  CHECK_THAT(script.copy.text(), Catch::StartsWith("<?xml"));
+  CHECK(script.run(script.push() + " --config").out == "CIB updated\n");
+  CHECK(script.daemon.requests.size() == before + 1);
+  CHECK(script.config().orders.at(0).then == "marker");
+  CHECK(script.config().locations.at(0).lifetime == 1h);
+}
+
+TEST_CASE("cib-push: an outdated copy deletes nothing without --yes, and its difference can be pushed", "[cli][cib]") {
+  Script script;
+  const PlanFile original{script.copy.text()};
+  script.edit("resource create mine Dummy");
+  script.run("resource create theirs Dummy");
+  CHECK(duet(script.daemon, script.push()).code == 107);
+  script.run(script.push() + " diff-against=" + original.path());
+  CHECK(script.config().primitive("mine") != nullptr);
+  CHECK(script.config().primitive("theirs") != nullptr);
+}
+
+TEST_CASE("cib-push: a scope leaves the other sections alone", "[cli][cib]") {
+  Script script;
+  script.edit("resource create mine Dummy");
+  script.edit("property set stonith-timeout=99s");
+  script.run(script.push() + " scope=crm_config");
+  CHECK(script.config().properties.at("stonith-timeout") == "99s");
+  CHECK(script.config().primitive("mine") == nullptr);
+  const PlanFile part{"<constraints><rsc_location id='l' rsc='VIP' node='server4' score='3'/></constraints>"};
+  script.run("cluster cib-push " + part.path());
+  CHECK(script.config().locations.at(0).score == Score{3});
+  CHECK(duet(script.daemon, "-f " + part.path() + " property set batch-limit=1").code == 65);
+}
+
+TEST_CASE("cib files: what one side cannot hold is refused, and nothing changes", "[cli][cib]") {
+  Script script;
+  const std::string text = script.copy.text();
+  CHECK(duet(script.daemon, "-f " + script.copy.path() + " resource ban VIP server4 lifetime=1h --yes").code == 1);
+  CHECK(script.copy.text() == text);
+  const PlanFile foreign{cib_of("<resources><bundle id='web'/></resources>")};
+  const Printed pushed = duet(script.daemon, "cluster cib-push --yes " + foreign.path());
+  CHECK(pushed.code == 65);
+  CHECK_THAT(pushed.err, Catch::Contains("bundle web"));
+  CHECK(script.daemon.requests.empty());
+}
+
+TEST_CASE("import: lists the three kinds, and writes what carries over for apply", "[cli][cib]") {
+  const PlanFile cib{cib_of("<crm_config>" + pair_xml("cluster_property_set", "batch-limit", "9") +
+                            "</crm_config><resources><bundle id='web'/>" + dummy_xml("a") + "</resources>")};
+  Script script;
+  const Printed printed = duet(script.daemon, "import " + cib.path() + " " + script.copy.path());
+  CHECK(printed.code == 1);
+  CHECK_THAT(printed.out,
+             Catch::Contains("  resource a (ocf:heartbeat:Dummy)\nNo effect:\n  properties: batch-limit") &&
+                 Catch::Contains("Cannot be carried over:\n  bundle web"));
+  script.run("apply -f " + script.copy.path());
+  CHECK(script.config().primitive("a") != nullptr);
+  CHECK(duet(script.daemon, "import " + cib.path() + " " + cib.path()).code == 64);
+}
+
+TEST_CASE("simulate --cib: plays the status to rest without a daemon", "[cli][cib]") {
+  const std::string monitor = "<operations><op name='monitor' interval='10s'/></operations>";
+  const std::string a = dummy_xml("a", monitor + pair_xml("meta_attributes", "migration-threshold", "3"));
+  const std::string idle = node_state_xml("server1", "");
+  const std::string running = idle + node_state_xml("server4", history_xml("a", "start"));
+  CHECK(actions_in(predicted(a, "")) == "start a server1");
+  CHECK(predicted(a, running)["final"].dump() == R"({"a":{"server4":"Started"}})");
+  CHECK(actions_in(predicted(a, running, "--standby server4")) == "stop a server4, start a server1");
+  CHECK(actions_in(predicted("", running)) == "stop a server4");
+  const auto failed = [&](const char* count) {
+    return idle + node_state_xml("server4", history_xml("a", "start", true),
+                                 pair_xml("instance_attributes", "fail-count-a#monitor_10000", count));
+  };
+  CHECK(actions_in(predicted(a, failed("1"))) == "stop a server4, start a server4");
+  CHECK(actions_in(predicted(a, failed("3"))) == "stop a server4, start a server1");
+  const auto lost = predicted(a, idle + node_state_xml("server4", history_xml("a", "start"), "", "false"));
+  CHECK(lost["fenced"] == nlohmann::json::array({"server4"}));
+  CHECK(actions_in(lost) == "start a server1");
+  CHECK(predicted(a + "<bundle id='web'/>", running)["unsupported"].size() == 1);
+}
+
+TEST_CASE("simulate --cib: the scores of the status decide the roles", "[cli][cib]") {
+  const auto scored = [](const std::string& node, const std::string& operation, const std::string& score) {
+    return node_state_xml(node, history_xml("db:0", operation), pair_xml("instance_attributes", "master-db:0", score));
+  };
+  const auto answer = predicted("<master id='ms'>" + dummy_xml("db") + "</master>",
+                                scored("server1", "promote", "5") + scored("server4", "start", "10"));
+  CHECK(actions_in(answer) == "demote db server1, promote db server4");
+  CHECK(answer["final"].dump() == R"({"db":{"server1":"Unpromoted","server4":"Promoted"}})");
+}
+
+TEST_CASE("pcs scripts: settings without effect are stored with a warning, and can be removed", "[cli][cib]") {
+  Script script;
+  for (const char* line : {"property set cluster-recheck-interval=1min", "constraint location vmfence avoids server1",
+                           "constraint colocation add VIP haproxy INFINITY"}) {
+    CHECK_THAT(script.run(line).err, Catch::Contains("has no effect"));
+  }
+  CHECK_THAT(script.run("property config cluster-recheck-interval").out, Catch::EndsWith("interval: 1min\n"));
+  script.run("property unset cluster-recheck-interval");
+  script.run("stonith delete vmfence --yes");
+  CHECK(script.config().locations.empty());
+  script.run("property set default-resource-stickiness=100");
+  CHECK(script.config().resource_defaults.at("resource-stickiness") == "100");
+  script.run("constraint order VIP then haproxy score=0");
+  CHECK(script.config().orders.at(0).kind == OrderKind::optional);
+}
+
+TEST_CASE("as pcs: a secret among the arguments is taken with a warning, and stays out of the history", "[cli][cib]") {
+  Script script;
+  const Printed printed = script.run("stonith update vmfence passwd=hunter2 --force", {.as_pcs = true});
+  CHECK_THAT(printed.err, Catch::Contains("can see a secret") && !Catch::Contains("hunter2"));
+  CHECK(script.daemon.admind.secrets == std::vector<std::string>{"hunter2"});
+  for (const AdminRequest& request : script.daemon.requests) CHECK_THAT(request.command, !Catch::Contains("hunter2"));
+  CHECK_THAT(script.run("--version", {.as_pcs = true}).out, Catch::StartsWith("0.10."));
+}
+
+TEST_CASE("other names: the options of Pacemaker's programs become commands", "[cli][cib]") {
+  const auto translated = [](const char* program, const std::string& line) {
+    const auto words = own_arguments(program, words_of(line));
+    return words ? join(*words, " ") : "refused";
+  };
+  CHECK(translated("crm_mon", "-1rX") == "status --output-format=xml");
+  CHECK(translated("crm_mon", "--output-as xml") == "status --output-format=xml");
+  CHECK(translated("crm_verify", "-V -x cib.xml") == "verify cib.xml");
+  CHECK(translated("stonith_admin", "--fence=server4") == "stonith fence server4 --off --yes");
+  CHECK(translated("stonith_admin", "-H *") == "stonith history show");
+  CHECK(translated("pcs", "status --full") == "status --full");
+  for (const char* line : {"", "-B", "-B *", "-B a -F b", "-U server4", "-B --help"}) {
+    CHECK(translated("stonith_admin", line) == "refused");
+  }
+}
+
+}  // namespace duet::cli::test
