@@ -38,7 +38,7 @@ add_subdirectory(cli)
 add_subdirectory(systemd)
 add_subdirectory(docs/man)
 
-install(FILES docs/alerts.md DESTINATION share/doc/duet)
+install(FILES docs/alerts.md docs/from-pacemaker.md DESTINATION share/doc/duet)
 install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair
         DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
 install(FILES docs/limitations.md docs/monitoring.md docs/operating.md DESTINATION share/doc/duet)
