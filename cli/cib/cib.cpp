@@ -42,7 +42,8 @@ void read_cib_nodes(CibReading& reading, const XmlElement& section, const Cluste
     if (!reading.may_add(100)) return;
     reading.only(*element, {"uname", "type"}, {"instance_attributes", "utilization"});
     Node node{cib_node_id(*element, base, config), (*element)["uname"],
-              with_plain_score_names(reading.values(*element, "instance_attributes"))};
+              reading.values(*element, "instance_attributes")};
+    if (reading.is_foreign()) node.attributes = with_plain_score_names(std::move(node.attributes));
     for (const auto& [name, value] : reading.values(*element, "utilization")) {
       node.attributes["utilization." + name] = value;
     }
@@ -109,9 +110,11 @@ void read_cib_sections(CibReading& reading, const XmlElement& configuration, con
 }
 
 std::optional<ConfigPosition> commit_of_cib(const XmlElement& root) {
-  const auto epoch = whole_number(root["admin_epoch"]);
-  const auto index = whole_number(root["epoch"]);
-  if (root["update-client"] != "duet" || !epoch || !index) return std::nullopt;
+  const auto words = split(root.child("crm_config").comment, ' ');
+  const bool in_comment = words.size() == 4 && words[0] == "duet" && words[1] == "commit";
+  const auto epoch = whole_number(in_comment ? words[2] : root["admin_epoch"]);
+  const auto index = whole_number(in_comment ? words[3] : root["epoch"]);
+  if ((!in_comment && root["update-client"] != "duet") || !epoch || !index) return std::nullopt;
   return ConfigPosition{static_cast<std::uint32_t>(*epoch), *index};
 }
 
@@ -182,6 +185,7 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
   }
   if (is_section) scope = root.name;
   CibReading reading{root, context};
+  reading.cib.commit = commit_of_cib(root);
   reading.only(configuration, {},
                {"crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "fencing-topology",
                 "alerts", "tags", "acls"});
@@ -195,7 +199,6 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
                     .why = "it stands for more resources, values or constraints than a configuration can hold",
                     .fix = "see the limits in /usr/share/doc/duet/limitations.md"});
   }
-  reading.cib.commit = commit_of_cib(root);
   reading.cib.is_partial = !scope.empty();
   return std::move(reading.cib);
 }

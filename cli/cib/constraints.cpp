@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "cli/cib/reading.hpp"
 #include "cli/commands/resource_sets.hpp"
@@ -86,8 +85,11 @@ void add_cib_order(CibReading& reading, const XmlElement& element, OrderConstrai
         known.then_action != order.then_action) {
       continue;
     }
+    if (known.symmetrical != order.symmetrical ||
+        (known.kind == OrderKind::serialize) != (order.kind == OrderKind::serialize)) {
+      return reading.note(Fate::unsupported, element, fmt::format("{} orders the same steps in another way", known.id));
+    }
     known.kind = std::min(known.kind, order.kind);
-    known.symmetrical = known.symmetrical || order.symmetrical;
     return reading.note(Fate::carried_over, element, fmt::format("it is merged with {}", known.id));
   }
   order.id = cib_constraint_id(reading, order.id);
@@ -203,7 +205,7 @@ ObjectId cib_constraint_id(CibReading& reading, std::string wanted) {
 void read_cib_constraints(CibReading& reading, const XmlElement& section) {
   reading.only(section, {}, {"rsc_location", "rsc_order", "rsc_colocation"});
   ClusterConfig& config = reading.cib.config;
-  const std::vector<LocationConstraint> earlier = std::exchange(config.locations, {});
+  config.locations.clear();
   config.rules.clear();
   config.orders.clear();
   config.colocations.clear();
@@ -212,11 +214,6 @@ void read_cib_constraints(CibReading& reading, const XmlElement& section) {
     if (element.name == "rsc_location") read_cib_location(reading, element);
     if (element.name == "rsc_order") read_cib_order(reading, element);
     if (element.name == "rsc_colocation") read_cib_colocation(reading, element);
-  }
-  // `cluster cib` shows a ban without its lifetime, which pushing the file back must not remove.
-  for (LocationConstraint& location : config.locations) {
-    const auto same = std::ranges::find(earlier, location.id, &LocationConstraint::id);
-    if (same != earlier.end() && location.lifetime == Duration{0}) location.lifetime = same->lifetime;
   }
 }
 

@@ -44,6 +44,15 @@ void give_meta(ClusterConfig& config, Primitive& primitive, const XmlElement& ru
 }
 
 /// `wanted` has the options to give.
+void fill_operations(std::vector<Operation>& operations, const AgentRef& agent, const XmlElement& rule,
+                     const Operation& wanted) {
+  for (Operation& operation : operations) {
+    if (!selects(rule, agent, &operation)) continue;
+    if (!operation.timeout) operation.timeout = wanted.timeout;
+    if (!operation.on_fail) operation.on_fail = wanted.on_fail;
+  }
+}
+
 void give_options(const ClusterConfig& config, Primitive& primitive, const XmlElement& rule, const Operation& wanted) {
   std::vector<Operation>& operations = primitive.operations;
   std::vector<std::string> implied{"start", "stop"};
@@ -55,11 +64,7 @@ void give_options(const ClusterConfig& config, Primitive& primitive, const XmlEl
       operations.push_back(std::move(operation));
     }
   }
-  for (Operation& operation : operations) {
-    if (!selects(rule, primitive.agent, &operation)) continue;
-    if (!operation.timeout) operation.timeout = wanted.timeout;
-    if (!operation.on_fail) operation.on_fail = wanted.on_fail;
-  }
+  fill_operations(operations, primitive.agent, rule, wanted);
 }
 
 void give_selected(CibReading& reading, const XmlElement& set, Attributes values, bool of_operations) {
@@ -76,6 +81,14 @@ void give_selected(CibReading& reading, const XmlElement& set, Attributes values
   for (Primitive& primitive : config.primitives) {
     of_operations ? give_options(config, primitive, rule, *to_operation({"start", values}))
                   : give_meta(config, primitive, rule, values);
+  }
+  for (FenceDevice& device : config.devices) {
+    const AgentRef agent{"stonith", "", device.agent};
+    if (of_operations) {
+      fill_operations(device.operations, agent, rule, *to_operation({"start", values}));
+    } else if (selects(rule, agent, nullptr)) {
+      device.meta.insert(values.begin(), values.end());
+    }
   }
   reading.note(Fate::carried_over, set,
                "its values go to the resources that its rule selects now, and to no later one");

@@ -7,6 +7,7 @@
 
 #include "cli/cib/reading.hpp"
 #include "cli/grammar/words.hpp"
+#include "core/base/duration_text.hpp"
 #include "core/model/members.hpp"
 #include "core/model/rule.hpp"
 
@@ -25,7 +26,7 @@ std::optional<Rule> read_cib_expression(CibReading& reading, const XmlElement& e
     if (kind < Rule::Kind::eq) return Rule{kind, {}, element["attribute"]};
     // A node's id in duet is corosync's, which need not be that of the CIB.
     const XmlElement* node = element["attribute"] == "#id" ? reading.with_id(element["value"]) : nullptr;
-    if (node != nullptr && node->name == "node" && kind <= Rule::Kind::ne)
+    if (node != nullptr && node->name == "node" && reading.is_foreign() && kind <= Rule::Kind::ne)
       return Rule{kind, {}, "#uname", {}, (*node)["uname"]};
     return Rule{kind, {}, element["attribute"], element["type"], element["value"]};
   }
@@ -65,8 +66,10 @@ bool is_made_by_command(const ObjectId& id) {
 void add_cib_location(CibReading& reading, const XmlElement& element, const std::string& node_name,
                       LocationConstraint constraint) {
   ClusterConfig& config = reading.cib.config;
-  const Node* node = config.node(node_name);
-  if (node == nullptr) {
+  if (config.nodes.empty())
+    return reading.note(Fate::unsupported, element, "it names a node, and the file has no nodes");
+  const auto node = std::ranges::find_if(config.nodes, [&](const Node& each) { return is_node_name(each, node_name); });
+  if (node == config.nodes.end()) {
     return reading.note(Fate::no_effect, element, fmt::format("there is no node {}; left out", cited(node_name)));
   }
   constraint.node = node->id;
@@ -147,6 +150,18 @@ std::vector<ObjectId> matching_resources(CibReading& reading, const XmlElement& 
   return ids;
 }
 
+bool uses_submatch(const XmlElement& element) {
+  return (element["attribute"] + element["score-attribute"]).find('%') != std::string::npos ||
+         std::ranges::any_of(element.children, uses_submatch);
+}
+
+/// `cluster cib` has it in a comment, for the schema has no place for it: "ID ends TIME after it was made".
+Duration lifetime_in_comment(const XmlElement& location) {
+  const auto words = split(location.comment, ' ');
+  const bool is_lifetime = words.size() == 7 && words[1] == "ends" && words.back() == "made";
+  return is_lifetime ? parse_duration(words[2]).value_or(Duration{0}) : Duration{0};
+}
+
 /// With the resources and roles of the constraint.
 std::vector<LocationConstraint> located(CibReading& reading, const XmlElement& element) {
   std::vector<LocationConstraint> found;
@@ -182,6 +197,9 @@ void read_cib_location(CibReading& reading, const XmlElement& location) {
   if (discovery == "exclusive") {
     reading.note(Fate::unsupported, location, "resource-discovery=exclusive: ban the resource from the other node");
   }
+  if (location.attributes.contains("rsc-pattern") && uses_submatch(location)) {
+    return reading.note(Fate::unsupported, location, "duet cannot put a part of the resource's id into a rule");
+  }
   for (LocationConstraint& constraint : located(reading, location)) {
     if (!reading.may_add(1 + location.children.size())) return;
     for (const XmlElement* rule : location.all("rule")) {
@@ -191,6 +209,7 @@ void read_cib_location(CibReading& reading, const XmlElement& location) {
     const auto score = cib_score(reading, location);
     if (!score) return;
     constraint.score = *score;
+    constraint.lifetime = lifetime_in_comment(location);
     add_cib_location(reading, location, location["node"], std::move(constraint));
   }
 }

@@ -32,7 +32,8 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
     (of_operations ? config.operation_defaults : config.resource_defaults).emplace(successor->name, value);
     reading.note(Fate::carried_over, section, fmt::format("{} becomes the default {}", name, successor->name));
   } else if (name == "cluster-name") {
-    if (config.name.empty()) config.name = value;  // corosync.conf has the name of a cluster that exists
+    if (config.name.empty()) config.name = value;
+    reading.note(Fate::no_effect, section, "cluster-name is left out: corosync.conf has the name");
   } else if (std::ranges::count(records, name) > 0) {
     reading.note(Fate::no_effect, section, fmt::format("{} is Pacemaker's own record, and is left out", name));
   } else if (name.ends_with("_REPL_INFO") || name.starts_with("hana_")) {
@@ -47,7 +48,7 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
 
 std::optional<bool> is_level_target(const XmlElement& level, const Node& node) {
   if (level.attributes.contains("target-pattern")) return matches_pattern(level["target-pattern"], node.name);
-  if (!level.attributes.contains("target-attribute")) return level["target"] == node.name;
+  if (!level.attributes.contains("target-attribute")) return is_node_name(node, level["target"]);
   const auto found = node.attributes.find(level["target-attribute"]);
   return found != node.attributes.end() && found->second == level["target-value"];
 }

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "cli/grammar/words.hpp"
+#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 
@@ -22,6 +23,9 @@ constexpr std::size_t most_values_and_constraints = 40'000;
 CibReading::CibReading(const XmlElement& root, const CibContext& context)
     : cib{context.base, {}, {}}, unix_ms{cib_unix_ms(root, context.unix_ms)} {
   index(root);
+  const std::string& schema = root["validate-with"];
+  is_before_pacemaker_2 =
+      !schema.empty() && schema != "none" && (schema < "pacemaker-3" || schema.starts_with("transitional"));
 }
 
 void CibReading::index(const XmlElement& element) {
@@ -88,8 +92,10 @@ void CibReading::add_values(const XmlElement& set, Attributes& values) {
   for (const XmlElement* written : set.all("nvpair")) {
     const XmlElement& pair = resolved(*written);
     const std::string& name = written->attributes.contains("name") ? (*written)["name"] : pair["name"];
-    if (pair["value"].empty() || pair["value"] == "#default") {
+    if (pair["value"].empty() || (pair["value"] == "#default" && is_foreign())) {
       note(Fate::no_effect, pair, fmt::format("{} has no value, and is left out", cited(name)));
+    } else if (pair["value"] == "lrm://" && is_foreign()) {
+      note(Fate::unsupported, pair, fmt::format("cibsecret has the value of {}; write it into the file", cited(name)));
     } else if (!values.emplace(name, pair["value"]).second && values[name] != pair["value"]) {
       note(Fate::no_effect, pair, fmt::format("another value of {} takes precedence", cited(name)));
     }
@@ -124,6 +130,10 @@ std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& elem
   const auto role = text.empty() ? ResourceRole::started : parse_role(text);
   if (!role) reading.note(Fate::unsupported, element, fmt::format("duet does not support the role {}", cited(text)));
   return role;
+}
+
+bool is_node_name(const Node& node, std::string_view name) {
+  return ascii_lower(node.name) == ascii_lower(name);
 }
 
 std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text) {

@@ -17,6 +17,8 @@ class CibReading {
 
   CibReading(const XmlElement& root, const CibContext& context);
 
+  /// Duet has not written it, so its names and values mean what they do in Pacemaker.
+  [[nodiscard]] bool is_foreign() const { return !cib.commit; }
   /// The note begins with the element's name and id.
   void note(Fate fate, const XmlElement& about, std::string_view text);
   /// Notes the other attributes and children as unsupported, besides `id` and `description`. True if there are none.
@@ -38,6 +40,7 @@ class CibReading {
 
   Cib cib;
   std::int64_t unix_ms = 0;
+  bool is_before_pacemaker_2 = false;
   /// Templates, tags, and the groups and clones of fence devices: what a constraint on them applies to.
   std::map<std::string, std::vector<ObjectId>> stands_for;
   std::map<std::string, std::size_t> constraint_ids;  ///< how often each has been asked for
@@ -69,6 +72,8 @@ void read_cib_alerts(CibReading& reading, const XmlElement& section);
 [[nodiscard]] std::optional<Score> cib_score(CibReading& reading, const XmlElement& element);
 [[nodiscard]] std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& element,
                                                    const std::string& attribute);
+/// Pacemaker compares the names of nodes without case.
+[[nodiscard]] bool is_node_name(const Node& node, std::string_view name);
 /// By the POSIX extended expression, as in Pacemaker; empty if that is invalid.
 [[nodiscard]] std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text);
 

@@ -8,6 +8,7 @@
 #include "cli/commands/arguments.hpp"
 #include "cli/grammar/words.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -54,6 +55,7 @@ std::optional<Operation> read_cib_operation(CibReading& reading, const XmlElemen
 }
 
 void add_cib_operations(CibReading& reading, const XmlElement& owner, std::vector<Operation>& operations) {
+  if (owner.all("operations").size() > 1) reading.note(Fate::unsupported, owner, "it has <operations> twice");
   const XmlElement& list = reading.resolved(owner.child("operations"));
   reading.only(list, {}, {"op"});
   const auto own = static_cast<std::ptrdiff_t>(operations.size());
@@ -80,6 +82,7 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   Attributes meta = reading.values(element, "meta_attributes");
   for (const auto& [name, value] : reading.values(element, "utilization")) meta["utilization." + name] = value;
   if (!element["description"].empty()) meta.emplace("description", element["description"]);
+  if (!reading.is_foreign()) return meta;
   // Heartbeat wrote "1.0", of which Pacemaker reads the whole number.
   if (meta.contains("priority") && meta["priority"].ends_with(".0"))
     meta["priority"].resize(meta["priority"].size() - 2);
@@ -96,6 +99,15 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   return meta;
 }
 
+/// Pacemaker 1.1 also finds these among the parameters.
+void move_old_options(const CibReading& reading, Attributes& parameters, Attributes& meta) {
+  if (!reading.is_before_pacemaker_2) return;
+  for (const AttributeInfo& option : known_meta_attributes()) {
+    if (option.name == "priority") continue;  // agents have a parameter of that name
+    if (auto found = parameters.extract(std::string{option.name})) meta.insert(std::move(found));
+  }
+}
+
 /// What the primitive has already takes precedence.
 void fill_primitive(CibReading& reading, const XmlElement& element, Primitive& primitive) {
   reading.only(element, {"class", "provider", "type", "template"},
@@ -105,6 +117,7 @@ void fill_primitive(CibReading& reading, const XmlElement& element, Primitive& p
   }
   primitive.parameters.merge(reading.values(element, "instance_attributes"));
   primitive.meta.merge(cib_meta(reading, element));
+  move_old_options(reading, primitive.parameters, primitive.meta);
   add_cib_operations(reading, element, primitive.operations);
 }
 
@@ -145,11 +158,12 @@ bool read_cib_container(CibReading& reading, const XmlElement& element, Attribut
   reading.only(element, {},
                {"primitive", is_group ? "" : "group", "meta_attributes", "instance_attributes", "utilization"});
   Attributes parameters = reading.values(element, "instance_attributes");
+  Attributes meta = cib_meta(reading, element);
+  move_old_options(reading, parameters, meta);
   parameters.merge(inherited);
   ClusterConfig& config = reading.cib.config;
   const std::size_t devices = config.devices.size();
   std::vector<ObjectId> children = read_cib_children(reading, element, parameters);
-  Attributes meta = cib_meta(reading, element);
   for (std::size_t i = devices; i < config.devices.size(); ++i) {
     reading.note(Fate::no_effect, element, fmt::format("the fence device {} is taken out of it", config.devices[i].id));
     if (meta.contains("target-role")) config.devices[i].meta.emplace("target-role", meta["target-role"]);

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <memory>
 #include <span>
+#include <utility>
 
 #include "core/base/escape.hpp"
 
@@ -20,6 +21,7 @@ struct TreeBuilder {
   std::vector<XmlElement> open{1};  ///< the first one gets the root as its child
   std::size_t elements = 0;
   std::string refusal;
+  std::string comment;
 
   void refuse(std::string why) {
     if (refusal.empty()) refusal = std::move(why);
@@ -42,6 +44,7 @@ void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, c
     return builder.refuse(fmt::format("it has more than {} elements", xml_element_limit));
   }
   XmlElement& element = builder.open.emplace_back(XmlElement{chars(name)});
+  element.comment = std::exchange(builder.comment, {});
   constexpr std::size_t fields = 5;  // name, prefix, URI, and the begin and the end of the value
   const std::span all{attributes, static_cast<std::size_t>(count) * fields};
   for (std::size_t at = 0; at < all.size(); at += fields) {
@@ -51,10 +54,15 @@ void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, c
 
 void end_element(void* user, const xmlChar* /*name*/, const xmlChar* /*prefix*/, const xmlChar* /*uri*/) {
   auto& builder = *static_cast<TreeBuilder*>(user);
+  builder.comment.clear();
   if (builder.open.size() < 2) return;
   XmlElement element = std::move(builder.open.back());
   builder.open.pop_back();
   builder.open.back().children.push_back(std::move(element));
+}
+
+void keep_comment(void* user, const xmlChar* text) {
+  static_cast<TreeBuilder*>(user)->comment = chars(text);
 }
 
 void document_type(void* user, const xmlChar* /*name*/, const xmlChar* /*external*/, const xmlChar* /*system*/) {
@@ -105,6 +113,7 @@ Outcome<XmlElement> parse_xml(std::string_view text) {
   handler.initialized = XML_SAX2_MAGIC;
   handler.startElementNs = begin_element;
   handler.endElementNs = end_element;
+  handler.comment = keep_comment;
   handler.internalSubset = document_type;
   handler.serror = parser_error;
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// An XML document as plain values: elements and attributes, without text and comments.
+// An XML document as plain values: elements and attributes, without text.
 #pragma once
 
 #include <cstddef>
@@ -16,6 +16,7 @@ struct XmlElement {
   std::string name;
   Attributes attributes = {};
   std::vector<XmlElement> children = {};
+  std::string comment = {};  ///< the one just before it
 
   /// Empty if it is missing.
   [[nodiscard]] const std::string& operator[](const std::string& attribute) const;

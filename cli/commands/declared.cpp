@@ -155,6 +155,8 @@ Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig 
   Secretary secretary;
   rename_aliases(file.properties);
   secretary.fill("the properties", file.properties, &now.properties);
+  secretary.fill("the resource defaults", file.resource_defaults, &now.resource_defaults);
+  secretary.fill("the operation defaults", file.operation_defaults, &now.operation_defaults);
   for (Node& node : file.nodes) secretary.fill(node.name, node.attributes, &now.node(node.id)->attributes);
   fill_objects(secretary, file.primitives, now.primitives);
   fill_objects(secretary, file.groups, now.groups);

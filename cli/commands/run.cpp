@@ -116,7 +116,10 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("'{}' does not work on a file", call.words),
                          "-f is for commands that read or change the configuration");
   }
-  auto file = file_connection(*call.value("file"), config_context(shell), call.command->words.ends_with(" create"));
+  const std::string path = *call.value("file");
+  const bool may_create =
+      call.command->words.ends_with(" create") && (shell.machine().as_pcs || path.ends_with(".xml"));
+  auto file = file_connection(path, config_context(shell), may_create);
   if (!file) return tl::unexpected(file.error());
   shell.connect_to(std::move(*file));
   return {};

@@ -13,6 +13,7 @@
 #include "cli/commands/object_checks.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/cib_xml.hpp"
+#include "cli/render/config_text.hpp"
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "core/admin/admin.hpp"
@@ -119,9 +120,17 @@ Outcome<ClusterConfig> with_difference(Shell& shell, const ClusterConfig& now, c
   if (!edits) return failure(to_failure(edits.error()));
   if (edits->empty()) return now;
   auto result = apply_edits(now, *edits, true);
-  if (result) return std::move(*result);
-  if (result.error().code == Errc::unchanged) return now;
-  return failure(to_failure(result.error()));
+  if (!result)
+    return result.error().code == Errc::unchanged ? Outcome<ClusterConfig>{now} : failure(to_failure(result.error()));
+  // An edit may replace a whole group or list of operations, and with it what others have changed there.
+  const CommandDifference meant = command_difference(*original, changed);
+  std::vector<std::string> lost = command_difference(now, *result).removed;
+  std::erase_if(lost, [&](const std::string& line) { return std::ranges::count(meant.removed, line) > 0; });
+  if (lost.empty()) return std::move(*result);
+  return failure({.code = Exit::exists,
+                  .what = "the push would overwrite what has been changed since the original file was saved",
+                  .detail = std::move(lost),
+                  .fix = "save the CIB again, and repeat your changes"});
 }
 
 }  // namespace

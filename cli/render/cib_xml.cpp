@@ -24,11 +24,13 @@ namespace {
 class CibWriter {
  public:
   CibWriter(const ClusterView& view, std::string_view scope, Secrets secrets)
-      : config_{view.effective}, scope_{scope}, secrets_{secrets} {}
+      : config_{view.effective}, scope_{scope}, secrets_{secrets}, position_{view.committed.position} {}
 
   void configuration() {
     const bool whole = scope_.empty() || scope_ == "configuration";
     if (whole) out_.open("configuration");
+    // Without <cib> around it, this tells cib-push of which commit the file is a copy.
+    if (scope_ == "configuration") out_.comment(fmt::format("duet commit {} {}", position_.epoch, position_.index));
     const std::array<std::pair<std::string_view, void (CibWriter::*)()>, 7> parts{
         {{"crm_config", &CibWriter::properties},
          {"nodes", &CibWriter::nodes},
@@ -242,6 +244,7 @@ class CibWriter {
   const ClusterConfig& config_;
   std::string_view scope_;
   Secrets secrets_;
+  ConfigPosition position_;
   XmlWriter out_;
 };
 

@@ -87,6 +87,8 @@ std::vector<std::string> plan_lines(const ClusterConfig& now, const ClusterConfi
   }
   plan.compare("resource", now.primitives, asked.primitives, id, differs);
   plan.compare("group", now.groups, asked.groups, id, group_change);
+  plan.compare("clone", now.clones, asked.clones, id,
+               [](const Clone& a, const Clone& b) { return join(changed_parameters(a.meta, b.meta), " "); });
   plan.compare("fence device", now.devices, asked.devices, id, differs);
   plan.compare(
       "fencing level", now.levels, asked.levels,
@@ -95,6 +97,7 @@ std::vector<std::string> plan_lines(const ClusterConfig& now, const ClusterConfi
         return fmt::format("{} (now)  {} (asked)", join(a.devices, ","), join(b.devices, ","));
       });
   plan.compare("constraint", now.locations, asked.locations, id, nothing);
+  plan.compare("constraint", now.rules, asked.rules, id, nothing);
   plan.compare("constraint", now.orders, asked.orders, id, nothing);
   plan.compare("constraint", now.colocations, asked.colocations, id, nothing);
   plan.compare("alert", now.alerts, asked.alerts, id, nothing);

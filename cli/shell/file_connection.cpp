@@ -73,7 +73,7 @@ class FileConnection final : public Connection {
     const auto again = root ? read_cib(*root, context) : tl::unexpected(root.error());
     if (again && same_objects(again->config, config)) return xml;
     return failure({.what = "a CIB cannot hold this change, so the file was left as it is",
-                    .why = "it has no place for some settings, such as the lifetime of a ban",
+                    .why = "it has no place for some settings, such as a value with control characters",
                     .fix = "make the change in the cluster, or in a file from 'duet export'"});
   }
   void show(ClusterConfig config) {
@@ -98,6 +98,19 @@ tl::unexpected<Failure> in_file(const std::string& path, Failure what) {
   return failure(std::move(what));
 }
 
+/// Other mistakes are for `verify` to report, but these would keep whatever walks the resources from ending.
+std::optional<ObjectId> id_inside_itself(const ClusterConfig& config) {
+  for (const Clone& clone : config.clones) {
+    if (config.clone(clone.child) != nullptr) return clone.child;
+  }
+  for (const Group& group : config.groups) {
+    for (const ObjectId& member : group.members) {
+      if (config.clone(member) != nullptr || config.group(member) != nullptr) return member;
+    }
+  }
+  return std::nullopt;
+}
+
 Outcome<Cib> parse_cib_text(std::string_view text, const ConfigContext& context, CibContext cib_context) {
   if (cib_context.base.nodes.empty()) cib_context.base.nodes = context.nodes;
   const auto root = parse_xml(text);
@@ -110,8 +123,8 @@ Outcome<Cib> parse_cib_text(std::string_view text, const ConfigContext& context,
                     .detail = std::move(lost),
                     .fix = "remove that from the file, or write the rest to another: duet import FILE NEW-FILE"});
   }
-  for (const std::string& note : cib->texts(Fate::no_effect)) {
-    if (context.warn) context.warn(note);
+  for (const CibNote& note : cib->notes) {
+    if (context.warn) context.warn(note.text);
   }
   return cib;
 }
@@ -157,6 +170,11 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
     return failure({.code = Exit::data,
                     .what = fmt::format("'{}' holds only one section of a CIB", escape_line(path, 200)),
                     .fix = "save all of it: duet cluster cib FILE"});
+  }
+  if (const auto id = id_inside_itself(file->config)) {
+    return in_file(path, {.code = Exit::data,
+                          .what = fmt::format("'{}' is used as the id of two objects, or nested in the wrong kind",
+                                              escape_line(*id, 80))});
   }
   ClusterView view;
   view.committed.position = file->commit.value_or(ConfigPosition{});

@@ -103,6 +103,7 @@ bool repeats_group(const ClusterConfig& config, const ColocationConstraint& colo
 
 bool repeats_group(const ClusterConfig& config, const OrderConstraint& order) {
   if (order.first_action != OrderAction::start || order.then_action != OrderAction::start) return false;
+  if (order.kind == OrderKind::serialize) return false;
   const Group* before = config.group(order.first);
   const Group* after = config.group(order.then);
   return (after != nullptr && !after->members.empty() && after->members.front() == order.first) ||

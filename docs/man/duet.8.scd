@@ -935,8 +935,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 # SECRETS
 
 Passwords, keys, tokens and SNMP communities are not accepted on the command line, where other users can see them. Use
-*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed. Only *-p* of
-*duet host auth*, and any command that is called as *pcs*, accept them as arguments, with a warning.
+*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed. Only *-p*, and
+any command that is called as *pcs*, accept them as arguments, with a warning.
 
 Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
 unreachable when a secret was set, copy the secret to it with *duet cluster sync*.

@@ -76,6 +76,8 @@ TEST_CASE("cib-push: changes made to a copy arrive in one commit, and a copy alo
   Script script;
   script.run("resource ban VIP server4 lifetime=1h --yes");
   script.run("constraint location VIP rule score=5 site eq 'a b' or ( defined x and y gt integer 2 )");
+  script.run("constraint location haproxy rule score=1 #id eq 1");
+  script.run("resource defaults token=abcd");
   script.save();
   const std::size_t before = script.daemon.requests.size();
   script.run(script.push());
@@ -101,6 +103,26 @@ TEST_CASE("cib-push: an outdated copy deletes nothing without --yes, and its dif
   CHECK(script.config().primitive("theirs") != nullptr);
 }
 
+TEST_CASE("cib-push: the changes of others are not lost in silence", "[cli][cib]") {
+  Script script;
+  const PlanFile original{script.copy.text()};
+  script.run("constraint location hagroup rule score=5 defined site");
+  CHECK(duet(script.daemon, script.push()).code == 107);
+  script.edit("resource create mine Dummy --group hagroup");
+  CHECK(duet(script.daemon, script.push() + " diff-against=" + original.path()).code == 108);
+  CHECK(script.config().rules.size() == 1);
+  script.run("cluster cib --config " + script.copy.path());
+  script.edit("constraint delete location-hagroup");
+  script.run(script.push());
+  CHECK(script.config().rules.empty());
+}
+
+TEST_CASE("-f: a clone that contains its own id is refused", "[cli][cib]") {
+  const PlanFile file{cib_of("<resources><clone id='a'>" + dummy_xml("a") + "</clone></resources>")};
+  FakeDaemon daemon;
+  CHECK(duet(daemon, "-f " + file.path() + " config").code == 65);
+}
+
 TEST_CASE("cib-push: a scope leaves the other sections alone", "[cli][cib]") {
   Script script;
   script.edit("resource create mine Dummy");
@@ -117,7 +139,7 @@ TEST_CASE("cib-push: a scope leaves the other sections alone", "[cli][cib]") {
 TEST_CASE("cib files: what one side cannot hold is refused, and nothing changes", "[cli][cib]") {
   Script script;
   const std::string text = script.copy.text();
-  CHECK(duet(script.daemon, "-f " + script.copy.path() + " resource ban VIP server4 lifetime=1h --yes").code == 1);
+  CHECK(duet(script.daemon, "-f " + script.copy.path() + " resource meta VIP description=\a").code == 1);
   CHECK(script.copy.text() == text);
   const PlanFile foreign{cib_of("<resources><bundle id='web'/></resources>")};
   const Printed pushed = duet(script.daemon, "cluster cib-push --yes " + foreign.path());

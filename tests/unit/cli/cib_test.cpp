@@ -60,6 +60,13 @@ TEST_CASE("cib: the spellings of Pacemaker 1.1", "[cli][cib]") {
   CHECK(cib.config.orders.at(0).kind == OrderKind::optional);
 }
 
+TEST_CASE("cib: a target-role among the parameters counts where Pacemaker 1.1 would read it", "[cli][cib]") {
+  const auto root = parse_xml("<cib validate-with='pacemaker-1.2'><configuration><resources>" +
+                              dummy_xml("a", pair_xml("instance_attributes", "target-role", "Stopped")) +
+                              "</resources></configuration></cib>");
+  CHECK(read_cib(*root, {})->config.primitives.at(0).meta == Attributes{{"target-role", "Stopped"}});
+}
+
 TEST_CASE("cib: templates, references and inherited parameters are resolved", "[cli][cib]") {
   const Cib cib = imported(
       "<resources><template id='t' class='ocf' provider='heartbeat' type='Dummy'><instance_attributes id='shared'>"
@@ -99,7 +106,7 @@ TEST_CASE("cib: sets, tags and patterns become constraints of single resources",
   const Cib cib =
       imported(with_constraints("<rsc_order id='o'><resource_set><resource_ref id='a'/><resource_ref id='b'/>"
                                 "<resource_ref id='c'/></resource_set></rsc_order>"
-                                "<rsc_location id='l' rsc='both' node='server1' score='5'/>"
+                                "<rsc_location id='l' rsc='both' node='SERVER1' score='5'/>"
                                 "<rsc_location id='m' rsc-pattern='!^[bc]' node='server1' score='2'/>") +
                "<tags><tag id='both'><obj_ref id='a'/><obj_ref id='b'/></tag></tags>");
   CHECK(cib.config.orders == std::vector<OrderConstraint>{{"o", "a", "b"}, {"o-2", "b", "c"}});
@@ -159,6 +166,11 @@ TEST_CASE("cib: whatever cannot be carried over is named", "[cli][cib]") {
       {"<crm_config>" + pair_xml("cluster_property_set", "placement-strategy", "balanced") + "</crm_config>" +
            resource(dummy_xml("a", pair_xml("utilization", "cpu", "2"))),
        "placement by utilization"},
+      {resource(dummy_xml("a", pair_xml("instance_attributes", "passwd", "lrm://"))), "cibsecret"},
+      {resource(dummy_xml("a", "<operations/><operations/>")), "twice"},
+      {with_constraints("<rsc_location rsc-pattern='(a)'><rule score-attribute='of-%1'/></rsc_location>"), "part of"},
+      {with_constraints("<rsc_order first='a' then='b'/><rsc_order first='a' then='b' kind='Serialize'/>"),
+       "another way"},
       {three_resources() + three_resources(), "twice"},
       {"<future/>", "future"}};
   for (const auto& [sections, expected] : cases) {

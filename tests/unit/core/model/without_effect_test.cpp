@@ -55,6 +55,7 @@ TEST_CASE("without effect: what the first release accepted in a group does not s
   ClusterConfig config = group_and_device();
   config.colocations.push_back({"c", "b", "a", Score::infinity()});
   config.orders.push_back({"o", "a", "b"});
+  config.orders.push_back({.id = "p", .first = "a", .then = "g", .kind = OrderKind::serialize});
   CHECK(setting_without_effect(config).empty());
 }
 
