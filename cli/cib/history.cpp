@@ -207,7 +207,7 @@ void mark_migration_targets(ClusterView& view, const XmlElement& status) {
     const Node* target = view.effective.node((*operation)["migrate_target"]);
     if (target == nullptr || view.effective.primitive(id) == nullptr) continue;
     const auto later = settled_at.find({id, target->name});
-    if (later != settled_at.end() && later->second >= small_number((*operation)["last-rc-change"])) continue;
+    if (later != settled_at.end() && later->second > small_number((*operation)["last-rc-change"])) continue;
     ResourceOnNode& place = view.state.resources[id].on[target->id];
     if (!place.probed || place.may_run) continue;
     place.activity = Activity::failed;
