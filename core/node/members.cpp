@@ -50,8 +50,12 @@ void MembershipChanges::change_group(const ViewChanged& view) {
   const bool meets_anew = channel_.awaits_hellos() && !mutant::active("PM12");
   if (grew || !view.left.empty() || was_solo != channel_.is_solo() || meets_anew) channel_.next_epoch();
   join_.abort();
-  // What a node that is gone has ordered must not begin. The end of solo changes nothing for a node that stays alone.
-  if (!(was_solo && alone)) executor_.void_unbegun(false, "the membership changed before it could begin");
+  // What a node that is gone has ordered must not begin. For a node that stays alone, the end of solo affects only a
+  // start or promote that is still waiting, for a monitor perhaps: its order has not gone through the stream (S12).
+  const bool stays_alone = was_solo && alone;
+  if (!stays_alone || !channel_.is_solo()) {
+    executor_.void_unbegun(stays_alone, "the membership changed before it could begin");
+  }
   // Rings of this node alone may follow each other quickly, and a fencing that waits must not begin anew with each.
   if (!was_solo && !(alone && same_members)) heartbeat_.require_proof();
   heartbeat_.send_now();
