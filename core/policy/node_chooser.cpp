@@ -75,6 +75,23 @@ bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
          !(total_score(board, board.unit_of(i).members, node, ColocationScores::ignore) < Score{0});
 }
 
+/// The instances of a clone that must be with resource `i` cannot follow it, so it goes where one of them can run.
+void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
+  std::map<std::string_view, std::pair<std::size_t, Nodes>> clones;
+  for (const std::size_t index : board.resource(i).followers) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    const Resource& follower = board.resource(edge.resource);
+    if (!edge.score.is_infinity() || edge.on || !follower.home || !follower.options.critical) continue;
+    Nodes& nodes = clones.try_emplace(follower.id(), edge.resource, Nodes(board.nodes())).first->second.second;
+    nodes[*follower.home] = !board.cannot_run[edge.resource] && !board.is_immobile(edge.resource) &&
+                            can_be_on(board, edge.resource, *follower.home);
+  }
+  for (const auto& [id, clone] : clones) {
+    const Nodes& possible = clone.second;
+    if (has_node(possible) && !fit.narrow([&](std::size_t n) { return possible[n]; }, clone.first)) ++fit.missing;
+  }
+}
+
 /// All resources that are bound to the chain, directly or not, share its node or do not run. If they cannot agree, the
 /// nearer one decides.
 void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
@@ -87,6 +104,7 @@ void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
       ++fit.missing;
       continue;
     }
+    narrow_by_cloned_followers(board, one, fit);
     for (const std::size_t other : board.bound[one]) {
       if (met[other] || board.is_immobile(other) || board.cannot_run[other]) continue;
       met[other] = true;

@@ -56,6 +56,8 @@ bool Progress::leaves(std::size_t resource, std::size_t node) const {
 
 /// What runs on the other node depends on the instance there, not on this one.
 std::optional<Progress::Spot> Progress::first_up_after(const OrderEdge& order, std::size_t node) const {
+  // If `then` stays on the other node, whatever comes after it depends on the instance there too.
+  if (order.on && !is_up(order.then, *order.on) && needs_[order.then].founded) return std::nullopt;
   const std::optional<Spot>& up = first_up_[order.then * facts_.nodes.size() + node];
   return up && order.binds(node) && order.binds(up->node) ? up : std::nullopt;
 }

@@ -87,6 +87,24 @@ TEST_CASE("roles: a lost node must be fenced before a promotion even if its inst
   CHECK(pair.promoted_on() == n1);
 }
 
+TEST_CASE("roles: the unpromoted instance can stop beside what depends on the promoted one", "[node]") {
+  Database pair;
+  pair.serve();
+  pair.change({DeleteConstraints{{"with"}}, AddLocation{{"away", "ip", n1, Score::minus_infinity()}}});
+  pair.forget_operations();
+  pair.change({AddLocation{{"ban", "db-clone", n4, Score::minus_infinity()}}});
+  CHECK(pair.changes_on(n4) == Words{"stop db"});
+}
+
+TEST_CASE("roles: what a clone is colocated with goes where an instance can run", "[node]") {
+  Database pair;
+  pair.change({CreateResource{primitive("disk"), std::nullopt}, AddLocation{{"likes", "disk", n4, Score{50}}},
+               AddColocation{{"on-disk", "db-clone", "disk", Score::infinity()}},
+               AddLocation{{"ban", "db-clone", n4, Score::minus_infinity()}}});
+  CHECK(pair.runs_on("disk") == n1);
+  CHECK(pair.runs_on("db") == n1);
+}
+
 TEST_CASE("roles: a failed promoted instance is demoted, stopped, started and promoted", "[node]") {
   Database pair;
   pair.serve();
