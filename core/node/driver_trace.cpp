@@ -10,6 +10,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/model/without_effect.hpp"
 #include "core/node/node_core.hpp"
 
 namespace duet {
@@ -136,7 +137,7 @@ TraceText rules_text(const ClusterConfig& config) {
   for (const OrderConstraint& order : config.orders) {
     const bool plain = order.kind == OrderKind::mandatory && order.symmetrical &&
                        order.first_action == OrderAction::start && order.then_action == OrderAction::start;
-    if (!plain || config.clone_around(order.first) != nullptr) continue;
+    if (!plain || config.clone_around(order.first) != nullptr || repeats_group(config, order)) continue;
     for (const ObjectId& first : primitives_of(config, order.first)) {
       for (const ObjectId& then : primitives_of(config, order.then)) orders += fmt::format("{}>{};", first, then);
     }
@@ -333,6 +334,7 @@ TraceEvent config_event(const ConfigEntry& entry) {
   std::string together;
   std::string apart;
   for (const ColocationConstraint& one : config.colocations) {
+    if (repeats_group(config, one)) continue;
     if (one.score.is_infinity() && one.role == ResourceRole::started) together += each_pair(one);
     if (one.score.is_minus_infinity() && one.role == ResourceRole::started && one.with_role == ResourceRole::started)
       apart += each_pair(one);

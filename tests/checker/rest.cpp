@@ -32,8 +32,9 @@ using Pairs = std::vector<std::pair<std::string, std::string>>;
 struct Rules {
   Pairs together;  ///< (dependent, base)
   Pairs apart;
-  Pairs orders;    ///< (first, then)
-  Pairs in_group;  ///< the same, neighbours of a group
+  Pairs orders;           ///< (first, then)
+  Pairs in_group;         ///< the same, neighbours of a group
+  Pairs after_promotion;  ///< the same, with the promoted role of the first
   std::set<Place> banned;
   std::set<std::string> hands_off;  ///< unmanaged
   std::set<std::string> tolerant;   ///< with an on-fail under which a failed one stays where it is
@@ -70,6 +71,7 @@ Rules parse(const TraceEvent& event) {
   for (auto& pair : pairs(event.get("together"), '>')) rules.together.push_back(std::move(pair));
   rules.apart = pairs(event.get("apart"), '>');
   rules.orders = pairs(event.get("orders"), '>');
+  rules.after_promotion = pairs(event.get("after_promotion"), '>');
   for (const auto& [resource, node] : pairs(event.get("banned"), '@')) {
     rules.banned.insert({resource, static_cast<NodeNumber>(node.front() - '0')});
   }
@@ -316,7 +318,7 @@ class AtRest final : public Checker {
     };
     for (bool more = true; more;) {
       more = false;
-      for (const Pairs* pairs : {&rules.orders, &rules.in_group}) {
+      for (const Pairs* pairs : {&rules.orders, &rules.in_group, &rules.after_promotion}) {
         for (const auto& [first, then] : *pairs) {
           if (!holds(then) && !behind.contains(then)) continue;
           more = behind.insert(first).second || more;

@@ -303,8 +303,9 @@ void SimExec::kill_resource() {
     if (up) candidates.push_back(resource);
   }
   if (candidates.empty()) return;
-  const ObjectId resource = candidates[rng_.below(candidates.size())];
-  set_truth(resource, false);
+  const ObjectId victim = candidates[rng_.below(candidates.size())];
+  set_truth(victim, false);
+  const ObjectId resource = victim.substr(0, victim.find(':'));  // also of an instance that only lost its role
   if (!watched_.contains(resource) || plan_.option("hints") == 0) return;
   machine_.in_boot(rng_.between(1ms, 20ms), [this, resource] { reply(ResourceHint{resource, "unit inactive"}); });
 }

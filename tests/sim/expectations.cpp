@@ -120,6 +120,17 @@ class Expecter {
     allowed_[dependent] = common;
   }
 
+  /// The clone runs only beside another resource, and its promoted role is wanted on the other node. No agent gives a
+  /// score where no instance runs, so nothing says that a promotion would be possible there.
+  [[nodiscard]] bool needs_unknown_score(const ColocationConstraint& each, const ObjectId& with,
+                                         const ObjectId& resource) const {
+    const auto confines = [&](const ColocationConstraint& other) {
+      return other.resource == each.with && other.score.is_infinity();
+    };
+    return each.with_role == ResourceRole::promoted && std::ranges::any_of(config_.colocations, confines) &&
+           !std::ranges::includes(allowed_.at(resource), allowed_.at(with));
+  }
+
   void spread() {
     for (const Group& group : config_.groups) {
       for (std::size_t i = 1; i < group.members.size(); ++i) together(group.members[i - 1], group.members[i]);
@@ -127,7 +138,7 @@ class Expecter {
     for (const ColocationConstraint& each : config_.colocations) {
       for (const ObjectId& with : primitives_of(config_, each.with)) {
         for (const ObjectId& resource : primitives_of(config_, each.resource)) {
-          if (each.score.is_infinity()) {
+          if (each.score.is_infinity() && !needs_unknown_score(each, with, resource)) {
             together(with, resource);
           } else {
             open_.insert({with, resource});

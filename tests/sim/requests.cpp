@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
 #include "tests/sim/request_parts.hpp"
@@ -272,6 +273,12 @@ std::vector<AdminRequest> managed_again(const ClusterConfig& config) {
     monitor.id = each.id;
     monitor.operations = {operation("monitor", 20s, 20s)};
     if (!monitored) all.push_back(edit_request({monitor}, "resource update op"));
+    const auto of_promoted = [](const Operation& op) { return role_of(op) == ResourceRole::promoted; };
+    if (is_promotable(config, each.id) && std::ranges::none_of(each.operations, of_promoted)) {
+      monitor.operations = {operation("monitor", 61s, 20s)};  // an interval that no other change draws
+      monitor.operations.front().extra["role"] = "Promoted";
+      all.push_back(edit_request({monitor}, "resource update op"));
+    }
     for (const char* name : {"maintenance", "is-managed"}) {
       if (each.meta.contains(name)) all.push_back(edit_request({meta_update(each.id, name, "")}, "resource meta"));
     }
