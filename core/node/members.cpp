@@ -52,10 +52,7 @@ void MembershipChanges::change_group(const ViewChanged& view) {
   join_.abort();
   // What a node that is gone has ordered must not begin. For a node that stays alone, the end of solo affects only a
   // start or promote that is still waiting, for a monitor perhaps: its order has not gone through the stream (S12).
-  const bool stays_alone = was_solo && alone;
-  if (!stays_alone || !channel_.is_solo()) {
-    executor_.void_unbegun(stays_alone, "the membership changed before it could begin");
-  }
+  executor_.void_unbegun(was_solo && alone, "the membership changed before it could begin");
   // Rings of this node alone may follow each other quickly, and a fencing that waits must not begin anew with each.
   if (!was_solo && !(alone && same_members)) heartbeat_.require_proof();
   heartbeat_.send_now();

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "core/policy/starting.hpp"
 
@@ -78,15 +79,20 @@ bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
 /// The instances of a clone that must be with resource `i` cannot follow it, so it goes where one of them can run.
 void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
   std::map<std::string_view, std::pair<std::size_t, Nodes>> clones;
+  std::set<std::string_view> left_alone;
   for (const std::size_t index : board.resource(i).followers) {
     const ColocationEdge& edge = board.picture.colocations[index];
     const Resource& follower = board.resource(edge.resource);
     if (!edge.score.is_infinity() || edge.on || !follower.home || !follower.options.critical) continue;
+    const ResourceStatus& status = board.status(edge.resource);
+    // Like any follower that is left to the administrator, it draws nothing, and must not be left behind either.
+    if (status.is_manual && status.is_active_on_member) left_alone.insert(follower.id());
     Nodes& nodes = clones.try_emplace(follower.id(), edge.resource, Nodes(board.nodes())).first->second.second;
     nodes[*follower.home] = !board.cannot_run[edge.resource] && !board.is_immobile(edge.resource) &&
                             can_be_on(board, edge.resource, *follower.home);
   }
   for (const auto& [id, clone] : clones) {
+    if (left_alone.contains(id)) continue;
     const Nodes& possible = clone.second;
     if (has_node(possible) && !fit.narrow([&](std::size_t n) { return possible[n]; }, clone.first)) ++fit.missing;
   }

@@ -77,6 +77,61 @@ TEST_CASE("clones: they are refused while the peer runs the first release", "[no
   CHECK(pair.act(n1, WriteAttribute{{AttributeKind::transient, n1, "a"}, "1"}).error);
 }
 
+TEST_CASE("clones: a blocked instance does not drive away what it is colocated with", "[node]") {
+  Fenced pair;
+  Primitive web = primitive("web");
+  web.operations.back().on_fail = OnFail::block;
+  pair.change({CreateResource{primitive("disk"), std::nullopt}, CreateResource{web, std::nullopt},
+               CreateClone{{"web-clone", "web", {}}}, AddColocation{{"with", "web-clone", "disk", Score::infinity()}}});
+  const NodeId active = pair.runs_on("disk").value();
+  pair.forget_operations();
+  pair.node(active).next_exit["web monitor"] = 1;
+  pair.advance(15s);
+  REQUIRE_FALSE(pair.state(active).find("web", active)->failures.empty());
+  CHECK(pair.changes_on(active).empty());
+}
+
+TEST_CASE("clones: with ordered, the second instance starts after the first", "[node]") {
+  const bool ordered = GENERATE(false, true);
+  Fenced pair;
+  pair.node(n1).hanging.insert("web start");
+  pair.change({CreateResource{primitive("web"), std::nullopt},
+               CreateClone{{"web-clone", "web", {{"ordered", ordered ? "true" : "false"}}}}});
+  CHECK(pair.node(n4).running["web"] == !ordered);
+  pair.node(n1).hanging.clear();
+  pair.let_go(n1);
+  pair.advance(1s);
+  CHECK(pair.node(n4).running["web"]);
+}
+
+TEST_CASE("clones: with interleave, an instance waits only for the other clone on its own node", "[node]") {
+  const bool interleave = GENERATE(false, true);
+  Fenced pair;
+  pair.node(n1).hanging.insert("base start");
+  pair.change({CreateResource{primitive("base"), std::nullopt}, CreateResource{primitive("web"), std::nullopt},
+               CreateClone{{"base-clone", "base", {}}},
+               CreateClone{{"web-clone", "web", {{"interleave", interleave ? "true" : "false"}}}},
+               AddOrder{{.id = "after", .first = "base-clone", .then = "web-clone"}}});
+  CHECK_FALSE(pair.node(n1).running["web"]);
+  CHECK(pair.node(n4).running["web"] == interleave);
+  pair.node(n1).hanging.clear();
+  pair.let_go(n1);
+  pair.advance(1s);
+  CHECK((pair.node(n1).running["web"] && pair.node(n4).running["web"]));
+}
+
+TEST_CASE("clones: a cloned group keeps its order on each node, and recovers on that node alone", "[node]") {
+  Fenced pair;
+  pair.change({CreateResource{primitive("a"), GroupPlace{"g", {}, {}}},
+               CreateResource{primitive("b"), GroupPlace{"g", {}, {}}}, CreateClone{{"g-clone", "g", {}}}});
+  for (const NodeId node : {n1, n4}) CHECK(pair.changes_on(node) == Words{"start a", "start b"});
+  pair.forget_operations();
+  pair.node(n4).running["a"] = false;
+  pair.advance(12s);
+  CHECK(pair.changes_on(n4) == Words{"stop b", "stop a", "start a", "start b"});
+  CHECK(pair.changes_on(n1).empty());
+}
+
 TEST_CASE("rules: a resource follows a node attribute", "[node]") {
   Fenced pair;
   pair.change({CreateResource{primitive("ip"), std::nullopt},
