@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
-# After prepare.sh: makes a file system on the DRBD device, which the cluster mounts where the floating address is.
+# After prepare.sh: ERASES both disks by making a file system, which the cluster mounts where the floating address is.
 # Run it as root on one node, in a cluster that has a fence device.
 #
 #   ip=192.168.122.100 ./cluster.sh
@@ -9,8 +9,12 @@ set -eu
 ip=${ip:-10.77.0.100}
 netmask=${netmask:-24}
 
-# Both disks are empty, so there is nothing to copy. DRBD refuses this if one of them has data.
 drbdadm wait-connect data
+if [ "$(drbdadm dstate data)" != Inconsistent/Inconsistent ]; then
+    echo "the disks have been used since prepare.sh, or DRBD is not connected; nothing was changed" >&2
+    exit 1
+fi
+# Both disks are empty, so there is nothing to copy.
 drbdadm new-current-uuid --clear-bitmap data/0
 drbdadm primary data
 mkfs.ext4 -q /dev/drbd0

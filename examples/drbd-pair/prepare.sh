@@ -11,6 +11,11 @@ first_ip=${first_ip:-10.77.0.11}
 second=${second:-server4}
 second_ip=${second_ip:-10.77.0.14}
 
+if [ -n "$(wipefs "$disk")" ] || [ -e /etc/drbd.d/data.res ]; then
+    echo "$disk is not empty, or /etc/drbd.d/data.res exists; nothing was changed" >&2
+    exit 1
+fi
+
 # resource-and-stonith: a primary that loses its peer acknowledges no write until the handler has answered.
 cat >/etc/drbd.d/data.res <<END
 resource data {

@@ -26,6 +26,7 @@ hot_standby_feedback = on
 primary_conninfo = 'host=$ip user=postgres application_name=$(uname -n)'
 END
 
+cp -n "$conf/pg_hba.conf" "$conf/pg_hba.conf.before"
 # The two refusals keep a node from replicating from itself.
 cat >"$conf/pg_hba.conf" <<END
 local all         all                 peer

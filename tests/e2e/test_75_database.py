@@ -4,6 +4,7 @@
 import contextlib
 import time
 
+from harness import checkers
 from harness.roles import promoted, wait_promoted
 from harness.runner import expect, figure
 from lab import example
@@ -70,6 +71,11 @@ def test_pulled_cable(c):
         c.server1.unplug()
         _serves(c, "server4")
         expect(c.fencings()["Node1"] == 1, f"fencings: {c.fencings()}")
+    story = c.duet("server4", "events -n 200").stdout
+    expect(0 <= story.find("fenced: verified off") < story.find("db promoted", story.find("is to be fenced")), story)
+    checkers.expect_judged(c, ("S24",))
+    again = c.server4.run([f"{example.DATABASE_IN_NODE}/copy.sh"], check=False)
+    expect("nothing was changed" in again.stderr, f"copy.sh on the primary: {again.stderr}")
 
 
 def _block_ping(c, node, blocked):

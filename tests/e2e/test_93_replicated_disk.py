@@ -62,6 +62,9 @@ def _mirrored(c):
     example.run(c.server1, f"{example.DISK_IN_NODE}/cluster.sh", "duet")
     active = c.wait(lambda: c.where("address"), 60, "the address is started")
     _wait_in_sync(c, active)
+    for script in ("prepare.sh", "cluster.sh"):
+        again = c.nodes[active].run([f"{example.DISK_IN_NODE}/{script}"], check=False, env={"disk": "/dev/vdc"})
+        expect("nothing was changed" in again.stderr, f"{script} on disks in use: {again.stderr}")
     return active
 
 
