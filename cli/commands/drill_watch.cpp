@@ -49,6 +49,11 @@ std::vector<ObjectId> running_there(const ClusterView& view, NodeId node) {
   return ids;
 }
 
+bool DrillReport::serves_after(const ClusterEvent& event) const {
+  if (!promoted.contains(event.subject)) return step_of(event) == EventStep::started;
+  return event.facts && event.facts->action == EventAction::promote && event.facts->result == EventResult::ok;
+}
+
 DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, NodeId target, const ObjectId& resource)
     : method_{method}, target_{target} {
   report_.method = method.name;
@@ -58,13 +63,13 @@ DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, Nod
   if (method.fenced) report_.stopped = running_there(before, target);
   if (!resource.empty()) report_.stopped = {resource};
   for (const ObjectId& id : report_.stopped) {
-    if (std::ranges::count(promoted_nodes(before, id), target) > 0) promoted_.insert(id);
+    if (std::ranges::count(promoted_nodes(before, id), target) > 0) report_.promoted.insert(id);
   }
   if (method.fenced) {
     // The other instance of a clone goes on serving.
     const std::vector<ObjectId> surviving = running_there(before, before.self);
     std::erase_if(report_.stopped, [&](const ObjectId& id) {
-      return before.effective.clone_around(id) != nullptr && !promoted_.contains(id) &&
+      return before.effective.clone_around(id) != nullptr && !report_.promoted.contains(id) &&
              std::ranges::count(surviving, id) > 0;
     });
   }
@@ -76,13 +81,10 @@ void DrillWatch::take(const ClusterEvent& event) {
   report_.events.push_back(event);
   const EventStep step = step_of(event);
   if (step == EventStep::joined && event.node == target_) back_ = true;
-  const bool promoted =
-      event.facts && event.facts->action == EventAction::promote && event.facts->result == EventResult::ok;
-  const bool serves = promoted_.contains(event.subject) ? promoted : step == EventStep::started;
   if (step == EventStep::stopped) {
     if (down_.empty()) ++more_interruptions_;
     down_.insert(event.subject);
-  } else if (serves && down_.erase(event.subject) > 0) {
+  } else if (report_.serves_after(event) && down_.erase(event.subject) > 0) {
     if (event.subject == report_.resource) back_ = true;
     if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
   }

@@ -45,6 +45,10 @@ struct DrillReport {
   std::string probed;                     ///< address; empty: nobody asked the service itself
   ProbeFinding probe;
   std::vector<std::string> complaints;  ///< why it failed; empty: it passed
+  std::set<ObjectId> promoted = {};     ///< those of `stopped` that were promoted
+
+  /// The resource of the event serves again: it has been started, or promoted if it was before.
+  [[nodiscard]] bool serves_after(const ClusterEvent& event) const;
 };
 
 /// What is started on a node by the cluster, in the order of the configuration.
@@ -73,7 +77,6 @@ class DrillWatch {
   NodeId target_;
   DrillReport report_;
   std::set<ObjectId> down_;               ///< what does not run because of the fault
-  std::set<ObjectId> promoted_;           ///< those of them that serve again only when they are promoted
   std::set<std::string> old_fencings_;    ///< ids of those before the fault
   std::map<std::string, NodeId> fenced_;  ///< by id
   bool back_ = false;                     ///< the node, or the resource

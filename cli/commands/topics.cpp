@@ -46,6 +46,7 @@ constexpr std::string_view status_words = R"(Terms in the status output
   Node   online, standby, maintenance, pending (joining), OFFLINE (known to be down),
          UNCLEAN (unreachable and not known to be down: resources that may run there are not started elsewhere)
   Role   Started, Starting, Stopping, Stopped, FAILED, UNKNOWN (may be running on an unreachable node)
+         of a promotable clone also Promoted, Unpromoted, Promoting, Demoting
   Flags  disabled, unmanaged, maintenance, blocked, failure ignored, UNCLEAN
 )";
 
@@ -53,9 +54,11 @@ constexpr std::string_view scores = R"(Scores: how strongly a resource prefers a
 
   A score is an integer; INFINITY means must, -INFINITY means must not (a ban). For each node, these are added up:
     constraint location    'prefers server1=100' adds 100, 'avoids server1=100' subtracts 100
+    location rule          adds its score on each node whose attributes satisfy it
     resource-stickiness    counts for the current node; for a group, the sum over its members
   The highest total wins. Ties go to the current node, then the node with fewer resources, then the lower node id.
   A ban, standby or too many failures (migration-threshold) exclude a node regardless of its total.
+  The promoted role goes to the highest total that is not negative; the agent adds its own score to that.
   To see the scores that apply: duet why-not ID NODE
 )";
 

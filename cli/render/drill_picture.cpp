@@ -31,9 +31,7 @@ std::vector<Row> rows(const DrillReport& report, std::int64_t end) {
   for (const ClusterEvent& event : report.events) {
     // Only the node that was harmed can join: the other one has watched.
     const bool joined = step_of(event) == EventStep::joined;
-    const bool started =
-        step_of(event) == EventStep::started ||
-        (event.facts && event.facts->action == EventAction::promote && event.facts->result == EventResult::ok);
+    const bool started = report.serves_after(event);
     const bool stopped = step_of(event) == EventStep::stopped;
     if (!joined && !started && !stopped) continue;
     const std::string& what = joined ? report.target : event.subject;

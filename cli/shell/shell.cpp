@@ -19,7 +19,7 @@ namespace duet::cli {
 
 namespace {
 
-/// What is asked of duetd, for --debug. Of a change the typed command: secrets are never typed (E28).
+/// What is asked of duetd, for --debug. Of a change the typed command, in which parse() has hidden the secrets.
 std::string request_text(const IpcRequestBody& body) {
   if (const auto* change = std::get_if<AdminRequest>(&body)) {
     return fmt::format("{} '{}'", change->dry_run ? "preview of" : "change", escape_line(change->command, 200));

@@ -144,6 +144,16 @@ TEST_CASE("clones: they can be made in a file", "[cli]") {
   CHECK_THAT(file.text(), Contains("a-clone"));
 }
 
+TEST_CASE("sets: in a colocation set each member follows the one before it", "[cli]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* id : {"a", "b", "c"}) commit(daemon, std::string{"resource create "} + id + " Dummy");
+  commit(daemon, "constraint colocation set a b set c");
+  std::vector<std::string> pairs;
+  for (const auto& item : daemon.view.effective.colocations) pairs.push_back(item.resource + " with " + item.with);
+  CHECK(pairs == std::vector<std::string>{"b with a", "a with c"});
+}
+
 TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
