@@ -767,7 +767,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *-f*, *--file*=_FILE_
 	Use a configuration file instead of the cluster's configuration, with any command that reads or changes the
 	configuration. The file has the format that *duet config --output-format=json* prints; secrets are hidden in that
-	output and must be filled in. Needs no daemon.
+	output and must be filled in. It may also be a CIB (*duet cluster cib*). Needs no daemon.
 
 *--corosync\_conf*=_FILE_
 	Read and change this file instead of the cluster's corosync.conf. Applies to *cluster config*, *link*, *rename* and
@@ -852,6 +852,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *-u*, *--username*=_USER_; *-p*, *--password*=_-_|_@FILE_
 	An administrator account on the other node, such as _hacluster_. The password is read from standard input or a file.
+	Any other value is the password itself, which other users can see.
 
 *--fingerprint*=_SHA256_
 	The expected fingerprint of the other node's key. May be given more than once.
@@ -934,9 +935,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 # SECRETS
 
-Passwords, keys, tokens and SNMP communities are not accepted on the command line, where other users can see them. Use
-*passwd=@*_FILE_, or *passwd=-* to read a line from standard input. Secrets are never displayed. Only *-p*, and
-any command that is called as *pcs*, accept them as arguments, with a warning.
+Give passwords, keys, tokens and SNMP communities as *passwd=@*_FILE_, or as *passwd=-* to read a line from standard
+input. Other users can see a command line, so a secret there is refused; only *-p*, and any command that is called as
+*pcs*, take it with a warning. Secrets are never displayed.
 
 Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
 unreachable when a secret was set, copy the secret to it with *duet cluster sync*.

@@ -22,7 +22,7 @@ COMMAND = re.compile(r"(?:^|[#$(;] ?|-- +|sudo +)duet +([a-z][^|;&)#]*)")
 # What must be found, or this check has gone blind: (code, part of the finding).
 BAD = (("core/nothing/here.cpp", "no such file"), ("sudo tools/demo explode server1", "no command 'explode'"),
        ("cmake --preset fast", "no preset"), ("duet resorce create", "no command 'resorce"),
-       ("tools/demo exec server1 -- duet import", "later version"), ("duet status --fulll", "no option"))
+       ("tools/demo exec server1 -- duet acl", "later version"), ("duet status --fulll", "no option"))
 
 
 def documents():
