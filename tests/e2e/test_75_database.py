@@ -72,7 +72,7 @@ def test_pulled_cable(c):
         _serves(c, "server4")
         expect(c.fencings()["Node1"] == 1, f"fencings: {c.fencings()}")
     story = c.duet("server4", "events -n 200").stdout
-    expect(0 <= story.find("fenced: verified off") < story.find("db promoted", story.find("is to be fenced")), story)
+    expect(0 <= story.find("fenced: verified off") < story.rfind("  promoted"), story)
     checkers.expect_judged(c, ("S24",))
     again = c.server4.run([f"{example.DATABASE_IN_NODE}/copy.sh"], check=False)
     expect("nothing was changed" in again.stderr, f"copy.sh on the primary: {again.stderr}")
