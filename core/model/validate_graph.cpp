@@ -41,6 +41,21 @@ class Graph {
     return {};
   }
 
+  /// Whether `to` is `from` or comes after it.
+  [[nodiscard]] bool reaches(std::string_view from, std::string_view to) const {
+    std::set<std::string_view> seen{first(from)};
+    std::vector<std::string_view> waiting{first(from)};
+    while (!waiting.empty()) {
+      const auto targets = edges_.find(waiting.back());
+      waiting.pop_back();
+      if (targets == edges_.end()) continue;
+      for (const std::string_view next : targets->second) {
+        if (seen.insert(next).second) waiting.push_back(next);
+      }
+    }
+    return seen.contains(last(to));
+  }
+
  private:
   struct Frame {
     std::string_view at;
@@ -170,9 +185,45 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
         "remove one of the colocation constraints: duet constraint colocation");
 }
 
+/// An agent scores its instance once that runs, so an instance that needs the promoted role waits for itself. This is
+/// no error, because a stored score or a constraint on the role ends the wait.
+void check_promotions(const ClusterConfig& config, Findings& out) {
+  if (config.clones.empty()) return;
+  struct NeedsRole {
+    std::string_view constraint;
+    std::string_view clone;
+    std::string_view resource;
+  };
+  Graph needs{config};
+  std::vector<NeedsRole> of_role;
+  const auto add = [&](const ObjectId& constraint, const ObjectId& base, const ObjectId& dependent, bool promoted) {
+    needs.add(without_clone(config, base), without_clone(config, dependent));
+    if (promoted) of_role.push_back({constraint, without_clone(config, base), without_clone(config, dependent)});
+  };
+  for (const ColocationConstraint& item : config.colocations) {
+    if (!item.score.is_infinity() || item.role != ResourceRole::started) continue;
+    add(item.id, item.with, item.resource, item.with_role == ResourceRole::promoted);
+  }
+  for (const OrderConstraint& item : config.orders) {
+    if (item.kind != OrderKind::mandatory || !brings_up(item.first_action)) continue;
+    if (item.then_action != OrderAction::start) continue;
+    add(item.id, item.first, item.then, item.first_action == OrderAction::promote);
+  }
+  for (const NeedsRole& each : of_role) {
+    if (!needs.reaches(each.resource, each.clone)) continue;
+    warning(
+        out, each.constraint,
+        fmt::format("{0} needs the promoted {1} ({2}), and {1} needs {0} to start: without a stored promotion "
+                    "score neither starts",
+                    each.resource, each.clone, each.constraint),
+        fmt::format("remove the constraint that makes {} depend on {}: duet constraint", each.clone, each.resource));
+  }
+}
+
 }  // namespace
 
 void check_graphs(const ClusterConfig& config, Findings& out) {
+  check_promotions(config, out);
   check_orders(config, out);
   check_colocations(config, out);
 }

@@ -28,4 +28,17 @@ TEST_CASE("validate: a role needs a promotable clone, and a rule an expression",
   CHECK(finds(config, "constraint r:", true));
 }
 
+TEST_CASE("validate: an instance that depends on what needs its promoted role is a warning", "[model]") {
+  ClusterConfig config = valid_config();
+  config.clones = {{"K", "A", {{"promotable", "true"}}}};
+  config.orders = {{.id = "o", .first = "K", .then = "G", .first_action = OrderAction::promote}};
+  config.colocations = {{"c", "K", "G", Score::infinity(), ResourceRole::promoted, ResourceRole::started}};
+  CHECK_FALSE(finds(config, "neither starts", false));
+  config.colocations.front().role = ResourceRole::started;
+  CHECK(finds(config, "G needs the promoted A (o), and A needs G to start", false));
+  config.colocations = {{"c", "G", "K", Score::infinity(), ResourceRole::started, ResourceRole::promoted}};
+  config.orders = {{.id = "o", .first = "B", .then = "K"}};
+  CHECK(finds(config, "G needs the promoted A (c)", false));
+}
+
 }  // namespace duet::test
