@@ -42,6 +42,11 @@ class Expecter {
     if (is_on(config.properties, "stop-all-resources")) {
       for (const Primitive& each : config.primitives) stopped_.insert(each.id);
     }
+    for (const Clone& clone : config.clones) {
+      for (const ObjectId& id : primitives_of(config, clone.child)) {
+        if (needing_promotion_of(id).contains(id)) open_.insert(id);
+      }
+    }
     // First what is stopped, with everything that depends on it; it pulls nothing to a node.
     const auto allowed_alone = allowed_;
     const auto open_alone = open_;
@@ -116,7 +121,8 @@ class Expecter {
     std::set_intersection(allowed_[base].begin(), allowed_[base].end(), allowed_[dependent].begin(),
                           allowed_[dependent].end(), std::inserter(common, common.begin()));
     if (common.empty()) open_.insert({base, dependent});  // which of them gives way is the policy's affair
-    if (!stopped_.contains(dependent)) allowed_[base] = common;
+    // A clone runs on every node that allows it, wherever its dependent is.
+    if (!stopped_.contains(dependent) && config_.clone_around(base) == nullptr) allowed_[base] = common;
     allowed_[dependent] = common;
   }
 
@@ -129,6 +135,32 @@ class Expecter {
     };
     return each.with_role == ResourceRole::promoted && std::ranges::any_of(config_.colocations, confines) &&
            !std::ranges::includes(allowed_.at(resource), allowed_.at(with));
+  }
+
+  /// What cannot start until `id` is promoted. If that includes `id`, its agent never runs to give a score.
+  [[nodiscard]] std::set<ObjectId> needing_promotion_of(const ObjectId& id) const {
+    std::set<ObjectId> found;
+    const auto follow = [&](const ObjectId& base, const ObjectId& dependent, bool promoted) {
+      for (const ObjectId& each : primitives_of(config_, base)) {
+        if (!found.contains(each) && !(promoted && each == id)) continue;
+        for (const ObjectId& next : primitives_of(config_, dependent)) found.insert(next);
+      }
+    };
+    for (std::size_t round = 0; round <= config_.primitives.size(); ++round) {
+      for (const Group& group : config_.groups) {
+        for (std::size_t i = 1; i < group.members.size(); ++i) follow(group.members[i - 1], group.members[i], false);
+      }
+      for (const ColocationConstraint& each : config_.colocations) {
+        if (!each.score.is_infinity() || each.role != ResourceRole::started) continue;
+        follow(each.with, each.resource, each.with_role == ResourceRole::promoted);
+      }
+      for (const OrderConstraint& each : config_.orders) {
+        if (each.kind != OrderKind::mandatory || each.then_action != OrderAction::start) continue;
+        if (each.first_action == OrderAction::stop || each.first_action == OrderAction::demote) continue;
+        follow(each.first, each.then, each.first_action == OrderAction::promote);
+      }
+    }
+    return found;
   }
 
   void spread() {
