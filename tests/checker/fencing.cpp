@@ -47,7 +47,20 @@ class TrueCause final : public Checker {
         slept_[event.node] = now;
         return;
       case TraceKind::proc_exit:
-        if (event.get("process") == "duetd") gone_[event.node] = silent_from(now, event.node);
+        if (event.get("process") != "duetd") return;
+        gone_[event.node] = silent_from(now, event.node);
+        outside_.erase(event.node);
+        return;
+      case TraceKind::boot:
+        outside_.erase(event.node);
+        return;
+      case TraceKind::view:
+        if (!event.text.contains("members")) return;
+        if (event.get("members").empty()) {
+          outside_.try_emplace(event.node, now);
+        } else {
+          outside_.erase(event.node);
+        }
         return;
       case TraceKind::admin_req:
         if (event.get("what") == "fence") asked_[static_cast<NodeNumber>(number(event, "target"))] = now;
@@ -140,11 +153,14 @@ class TrueCause final : public Checker {
     if (failed && rules_.contains(rule)) failed_by_rule_.insert(event.boot);
   }
 
-  /// A duetd that ends as its machine wakes has said nothing since that fell asleep.
+  /// A duetd that ends as its machine wakes has said nothing since that fell asleep, and one that ends outside the
+  /// process group nothing since it left.
   [[nodiscard]] Duration silent_from(Duration now, NodeNumber node) const {
     const auto slept = slept_.find(node);
     const bool wakes = slept != slept_.end() && now - model_.node(node).pause_changed < 100ms;
-    return wakes ? slept->second : now;
+    const Duration since = wakes ? slept->second : now;
+    const auto outside = outside_.find(node);
+    return outside == outside_.end() ? since : std::min(since, outside->second);
   }
 
   [[nodiscard]] bool is_silent(Duration now, NodeNumber target, const TraceEvent& event) const {
@@ -171,8 +187,9 @@ class TrueCause final : public Checker {
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, Duration> asked_;
-  std::map<NodeNumber, Duration> gone_;   ///< since when the last duetd that ended has been silent
-  std::map<NodeNumber, Duration> slept_;  ///< when the last pause began
+  std::map<NodeNumber, Duration> gone_;     ///< since when the last duetd that ended has been silent
+  std::map<NodeNumber, Duration> slept_;    ///< when the last pause began
+  std::map<NodeNumber, Duration> outside_;  ///< since when the running duetd has been outside the process group
 };
 
 /// Two nodes that powered each other off, in the same boots. Outside the promise is what happens, while the two are at

@@ -61,6 +61,11 @@ TEST_CASE("fencing: a dispatch passes when its cause is true", "[checker][S4]") 
   CHECK(violated_by(both_up + slept + "30 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5")).empty());
   CHECK(violated_by(both_up + slept + "31 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5"))
             .contains("S4"));
+  // A duetd that has lost corosync cannot be heard, unless it joins again.
+  const std::string outside = "4 n2/b view members= ring=0\n";
+  const std::string killed = "14 n2/b proc_exit process=duetd\n" + dispatch_of("silent", "34.5");
+  CHECK_FALSE(violated_by(both_up + outside + killed).contains("S4"));
+  CHECK(violated_by(both_up + outside + "10 n2/b view members=1,2 joined=2 ring=3\n" + killed).contains("S4"));
   // Its next duetd counts from when it could be heard.
   const std::string gone = "4 n2/b proc_exit process=duetd\n4 n1/a view members=1 left=2 reason=process_down ring=4\n";
   CHECK(violated_by(both_up + gone + "33 n2/b proc_start process=duetd\n" + dispatch_of("silent", "34.5")).empty());
