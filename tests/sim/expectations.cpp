@@ -170,6 +170,9 @@ class Expecter {
     for (const ColocationConstraint& each : config_.colocations) {
       for (const ObjectId& with : primitives_of(config_, each.with)) {
         for (const ObjectId& resource : primitives_of(config_, each.resource)) {
+          // Between members of one group the order of the group alone says who needs whom.
+          const Group* group = config_.group_of(with);
+          if (each.score.is_infinity() && group != nullptr && group == config_.group_of(resource)) continue;
           if (each.score.is_infinity() && !needs_unknown_score(each, with, resource)) {
             together(with, resource);
           } else {
