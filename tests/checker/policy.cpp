@@ -119,7 +119,7 @@ class LooksAgain final : public Checker {
 
   void durable(Duration now, const TraceEvent& event, Node& node) {
     const std::string hash{event.get("hash")};
-    if (event.get("step") == "entry") node.prepared[hash] = now;
+    if (event.get("step") == "entry") node.prepared.try_emplace(hash, now);  // a joining node writes it again
     if (event.get("step") != "committed") return;
     // From the entry on it may have been in force: the marker of that comes later. A node that is still joining may
     // write the entry when the other one has long committed it.

@@ -138,4 +138,12 @@ TEST_CASE("policy: after maintenance nothing begins before a new look", "[checke
           std::set<std::string>{"S11"});
   }
   CHECK(violated_by(probed + committed_config("maintenance=2,") + ends + ordered_start("30")).empty());
+  // An entry that is written twice counts from the first time.
+  const std::string resting = probed + committed_config("maintenance_mode=yes");
+  const auto entry = [](const std::string& at) {
+    return at + " n1/a commit_durable step=entry epoch=1 index=3 hash=h2\n";
+  };
+  const std::string early = "19 n1/a op_end resource=r action=probe op=1.1.2 status=done rc=7\n";
+  CHECK(violated_by(resting + entry("18") + early + ends + ordered_start("30")).empty());
+  CHECK(violated_by(resting + early + entry("19.5") + ends + ordered_start("30")) == std::set<std::string>{"S11"});
 }
