@@ -23,7 +23,7 @@ using nlohmann::json;
 // L13 (no keys), nor what only `expect` events ask for: docs/testing.md.
 const std::set<std::string> judged_in_lab{"L2",  "L5",  "S1a", "S1b", "S2",  "S3a", "S3b", "S3c",
                                           "S3d", "S3e", "S3f", "S4",  "S5",  "S6",  "S7",  "S8",
-                                          "S9",  "S10", "S11", "S12", "S16", "S18", "S20"};
+                                          "S9",  "S10", "S11", "S12", "S16", "S18", "S20", "S24"};
 
 std::optional<TimedEvent> parse(const std::string& line) {
   const json object = json::parse(line, nullptr, false);
