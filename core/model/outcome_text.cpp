@@ -2,7 +2,7 @@
 // See outcome_text.hpp.
 #include "core/model/outcome_text.hpp"
 
-#include "core/base/invariant.hpp"
+#include "core/model/text.hpp"
 
 namespace duet {
 
@@ -38,22 +38,7 @@ std::optional<std::string_view> exit_code_text(std::int32_t code) {
 }
 
 std::string_view agent_action(Action action) {
-  switch (action) {
-    case Action::probe:
-    case Action::monitor:
-      return "monitor";
-    case Action::start:
-      return "start";
-    case Action::stop:
-      return "stop";
-    case Action::promote:
-      return "promote";
-    case Action::demote:
-      return "demote";
-    case Action::notify:
-      return "notify";
-  }
-  invariant_failed("Action out of range", __FILE__, __LINE__);
+  return to_string(action == Action::probe ? Action::monitor : action);
 }
 
 }  // namespace duet
