@@ -28,19 +28,13 @@ bool left_behind(const Assessment& facts, std::size_t i) {
   return false;
 }
 
-/// An edge to the instance for one node counts only if the resource is known to be there.
-template <class Edge>
-bool applies(const Edge& edge, std::optional<std::size_t> node) {
-  return !edge.on || edge.on == node;
-}
-
 template <class Down>
 std::optional<Why> unmet_order(const Assessment& facts, std::size_t i, std::optional<std::size_t> node,
                                const Down& down) {
   const Picture& picture = facts.picture;
   for (const std::size_t index : picture.resources[i].before) {
     const OrderEdge& edge = picture.orders[index];
-    if (!edge.holds_back() || !applies(edge, node)) continue;
+    if (!edge.holds_back() || !edge.binds(node)) continue;
     const bool left = left_failed(facts, edge.first) || (left_behind(facts, edge.first) && !left_behind(facts, i));
     if (!left && (!down(edge.first) || (edge.substitute && !down(*edge.substitute)))) continue;
     if (facts.resources[i].is_active && (left || !edge.symmetrical || facts.resources[edge.first].is_manual)) continue;
@@ -59,7 +53,7 @@ std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optio
   for (const auto* edges : {&picture.resources[i].colocations, &picture.resources[i].group_colocations}) {
     for (const std::size_t index : *edges) {
       const ColocationEdge& edge = picture.colocations[index];
-      if (!edge.score.is_infinity() || !applies(edge, node)) continue;
+      if (!edge.score.is_infinity() || !edge.binds(node)) continue;
       // The last member of a group may stay behind one that people have in hand, while one in front is down.
       const auto front = std::ranges::find_if(edge.front, [&](std::size_t m) {
         return down(m) && !facts.resources[m].is_manual && !facts.resources[m].holder;

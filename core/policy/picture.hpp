@@ -45,7 +45,8 @@ struct OrderEdge {
   /// The other instance. It satisfies the order if `first` runs nowhere.
   std::optional<std::size_t> substitute = {};
 
-  [[nodiscard]] bool binds(std::size_t node) const { return !on || *on == node; }
+  /// An edge to the instance for one node does not bind a resource whose node is not known.
+  [[nodiscard]] bool binds(std::optional<std::size_t> node) const { return !on || on == node; }
   [[nodiscard]] bool between_starts() const {
     return first_action == OrderAction::start && then_action == OrderAction::start;
   }
@@ -63,7 +64,7 @@ struct ColocationEdge {
   std::vector<std::size_t> front;                ///< if it must be with a group: the members before `with`
   std::optional<std::size_t> on = {};  ///< `with` is the instance for this node, and the edge concerns no other
 
-  [[nodiscard]] bool binds(std::size_t node) const { return !on || *on == node; }
+  [[nodiscard]] bool binds(std::optional<std::size_t> node) const { return !on || on == node; }
 };
 
 /// What is placed: a primitive, or an instance or the promoted role of a cloned one (instances.hpp).

@@ -148,7 +148,7 @@ bool Progress::is_held_up_by_order(std::size_t i, OrderAction action) const {
   return std::ranges::any_of(picture_.resources[i].before, [&](std::size_t index) {
     const OrderEdge& order = picture_.orders[index];
     if (order.kind != OrderKind::mandatory || order.then_action != action) return false;
-    if (order.on && order.on != placed_[i].node) return false;
+    if (!order.binds(placed_[i].node)) return false;
     return of(order.first, order.first_action).held_up || (order.pulls_down() && resources_[order.first].stop.held_up);
   });
 }

@@ -120,7 +120,7 @@ class Finder {
       const OrderEdge& edge = picture_.orders[index];
       const bool goes_down = needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop);
       if (!edge.pulls_down() || !goes_down || needs_[edge.first].clone_stays) continue;
-      const bool applies = !edge.on || edge.on == placed_[i].node;
+      const bool applies = edge.binds(placed_[i].node);
       need.below_goes_down = need.below_goes_down || (applies && !facts_.resources[i].is_active);
       for (std::size_t n = 0; n < nodes(); ++n) {
         if (need.stop[n] || !edge.binds(n) || !facts_.at(i, n).is_active() || !ours(i, n)) continue;
