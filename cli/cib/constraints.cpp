@@ -37,7 +37,8 @@ std::vector<ObjectId> cib_members(CibReading& reading, const XmlElement& constra
 /// The sets of the constraint; empty if one cannot be carried over.
 std::vector<ResourceSet> read_cib_sets(CibReading& reading, const XmlElement& constraint) {
   std::vector<ResourceSet> sets;
-  for (const XmlElement* written : constraint.all("resource_set")) {
+  const std::vector<const XmlElement*> all = constraint.all("resource_set");
+  for (const XmlElement* written : all) {
     const XmlElement& element = reading.resolved(*written);
     reading.only(element, {"sequential", "require-all", "ordering", "action", "role"}, {"resource_ref"});
     const auto action = cib_action(reading, element, "action", OrderAction::start);
@@ -47,7 +48,7 @@ std::vector<ResourceSet> read_cib_sets(CibReading& reading, const XmlElement& co
     for (const XmlElement* member : element.all("resource_ref")) {
       std::ranges::copy(cib_members(reading, constraint, (*member)["id"]), std::back_inserter(set.members));
     }
-    const bool is_last = written == constraint.all("resource_set").back();
+    const bool is_last = written == all.back();
     if (parse_bool(element["require-all"]) == false && constraint.name == "rsc_order" && !is_last &&
         set.members.size() > 1) {
       reading.note(Fate::unsupported, element,
