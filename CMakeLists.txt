@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Duet: top of the build. One static library per folder; each folder lists its own sources.
 cmake_minimum_required(VERSION 3.25)
+list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
+include(DuetDefaults)
 project(duet VERSION 0.1.0 LANGUAGES CXX)
 
-list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(CTest)
 include(DuetOptions)
 include(DuetDependencies)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The libraries of Debian 12 that we use, found once. Their headers are SYSTEM: our warnings do not apply to them.
+# The libraries that we use, found once. Their headers are SYSTEM: our warnings do not apply to them.
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(fmt REQUIRED)
@@ -14,7 +14,8 @@ pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(XML2 REQUIRED IMPORTED_TARGET libxml-2.0)
 pkg_check_modules(LIBVIRT REQUIRED IMPORTED_TARGET libvirt)
 pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl>=7.85)
-pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
+# Not by pkg-config: in Debian 13, pam.pc requires a package that libpam0g-dev does not depend on.
+find_library(DUET_PAM NAMES pam REQUIRED)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
 if(BUILD_TESTING)
   find_package(CLI11 REQUIRED)

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Language standard, warnings, sanitizers and hardening that every target of ours is built with.
+include(DuetProbes)
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -8,7 +10,8 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 add_compile_options(-fPIE -pthread)
 
 set(DUET_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=LIST; empty for none")
-option(DUET_HARDEN "Hardening flags of a release (PIE, full RELRO, stack protector, control-flow protection)" OFF)
+option(DUET_HARDEN "Hardening flags of a release (PIE, full RELRO, stack protector, control-flow protection)" ON)
+option(DUET_WARNINGS_AS_ERRORS "For developers: a warning stops the build" OFF)
 
 option(DUET_MUTANTS "Compile the seeded mutants in (for the simulator only; cannot be hardened or installed)" OFF)
 if(DUET_MUTANTS)
@@ -26,7 +29,8 @@ endif()
 # `release` is built from nothing more often than changed: there three dozen save another quarter.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 12 CACHE STRING "Files that are compiled at once")
 # Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
-add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+duet_accepted_flags(prefix_map "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+add_compile_options(${prefix_map})
 
 # GCC collects its garbage less often where memory allows: the same code in a tenth less time. The presets keep this
 # option out of the compiler cache's keys.
@@ -38,9 +42,12 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND mib_per_job GREATER_EQUAL 2048)
 endif()
 
 add_library(duet_warnings INTERFACE)
-target_compile_options(duet_warnings INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum
-  -Werror -D_GLIBCXX_ASSERTIONS)
+duet_accepted_flags(warnings
+  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
+if(DUET_WARNINGS_AS_ERRORS)
+  list(APPEND warnings -Werror)
+endif()
+target_compile_options(duet_warnings INTERFACE ${warnings} -D_GLIBCXX_ASSERTIONS)
 # In a batch, a file also shadows the names of other files. Which ones depends on the batch size and the compiler, so
 # only `gate` and `dev` keep the warning.
 option(DUET_WARN_SHADOW_IN_BATCHES "Keep -Wshadow although CMAKE_UNITY_BUILD is set" OFF)
@@ -54,10 +61,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 
 add_library(duet_test_options INTERFACE)
-if(CMAKE_BUILD_TYPE STREQUAL "Debug")
-  # A test's own code runs once: half of its build would be optimisation. _FORTIFY_SOURCE needs optimisation.
-  target_compile_options(duet_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
-endif()
+# A test's own code runs once: half of its build would be optimisation. _FORTIFY_SOURCE needs optimisation.
+target_compile_options(duet_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
 
 if(DUET_SANITIZE)
   add_compile_options(-fsanitize=${DUET_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
@@ -69,7 +74,8 @@ if(DUET_SANITIZE)
 endif()
 
 if(DUET_HARDEN)
-  add_compile_options(-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fstack-clash-protection
-    -fcf-protection -ftrivial-auto-var-init=zero)
+  duet_accepted_flags(hardening -fstack-protector-strong -fstack-clash-protection -fcf-protection
+    -mbranch-protection=standard -ftrivial-auto-var-init=zero)
+  add_compile_options(-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2 ${hardening})
   add_link_options(-pie -Wl,-z,relro,-z,now,-z,noexecstack -Wl,--as-needed)
 endif()
