@@ -23,7 +23,7 @@ bool digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-std::string quoted(std::string_view text) {
+std::string quoted_name(std::string_view text) {
   return fmt::format("'{}'", escape_line(text, 80));
 }
 
@@ -73,12 +73,13 @@ class ObjectCheck {
     std::optional<NodeId> last;
     for (const Node& node : config_.nodes) {
       if (!good_node_name(node.name)) {
-        error(out_, node.name, fmt::format("{} is not a node name", quoted(node.name)),
+        error(out_, node.name, fmt::format("{} is not a node name", quoted_name(node.name)),
               "letters, digits, '.', '_' and '-', at most 255");
       }
-      if (node.id.get() == 0) error(out_, node.name, fmt::format("node {} has id 0", quoted(node.name)), "1 or more");
+      if (node.id.get() == 0)
+        error(out_, node.name, fmt::format("node {} has id 0", quoted_name(node.name)), "1 or more");
       if (!names.insert(node.name).second) {
-        error(out_, node.name, fmt::format("two nodes have the name {}", quoted(node.name)));
+        error(out_, node.name, fmt::format("two nodes have the name {}", quoted_name(node.name)));
       }
       if (last && !(*last < node.id)) {
         error(out_, node.name, fmt::format("node ids must ascend and differ: {}", node.id.get()));
@@ -89,13 +90,13 @@ class ObjectCheck {
 
   void id(std::string_view kind, const ObjectId& id, bool constraint = false) {
     if (constraint ? !is_constraint_id(id) : !good_id(id)) {
-      error(out_, escape_line(id, 80), fmt::format("{} is not a valid {} id", quoted(id), kind),
+      error(out_, escape_line(id, 80), fmt::format("{} is not a valid {} id", quoted_name(id), kind),
             "a letter or '_', then letters, digits, '.', '_' or '-'; at most 64 characters");
     }
     const auto [known, fresh] = kinds_.emplace(id, kind);
     if (!fresh) {
       error(out_, escape_line(id, 80),
-            fmt::format("id {} is used twice: for a {} and for a {}", quoted(id), known->second, kind));
+            fmt::format("id {} is used twice: for a {} and for a {}", quoted_name(id), known->second, kind));
     }
   }
 
@@ -126,7 +127,7 @@ class ObjectCheck {
       if (group.members.empty()) error(out_, group.id, fmt::format("group {} has no member", group.id));
       for (const ObjectId& member : group.members) {
         if (!primitives_.contains(member)) {
-          error(out_, group.id, fmt::format("group {}: member {} is not a resource", group.id, quoted(member)),
+          error(out_, group.id, fmt::format("group {}: member {} is not a resource", group.id, quoted_name(member)),
                 hint(member));
           continue;
         }
@@ -147,7 +148,7 @@ class ObjectCheck {
 
   void resource(std::string_view constraint, const ObjectId& name) {
     if (resources_.contains(name)) return;
-    error(out_, constraint, fmt::format("constraint {} names {}: no such resource", constraint, quoted(name)),
+    error(out_, constraint, fmt::format("constraint {} names {}: no such resource", constraint, quoted_name(name)),
           hint(name));
   }
 
@@ -186,7 +187,7 @@ class ObjectCheck {
       std::set<std::string_view> once;
       for (const ObjectId& device : level.devices) {
         if (!devices_.contains(device)) {
-          error(out_, {}, fmt::format("{}: no such fence device: {}", name, quoted(device)),
+          error(out_, {}, fmt::format("{}: no such fence device: {}", name, quoted_name(device)),
                 did_you_mean(device, {devices_.begin(), devices_.end()}));
         } else if (!once.insert(device).second) {
           error(out_, {}, fmt::format("{} has device {} twice", name, device));

@@ -15,7 +15,7 @@ namespace {
 
 /// JSON string of text that may hold anything: control bytes and broken UTF-8 are escaped first, so only `"` and `\`
 /// are left to escape.
-std::string quoted(std::string_view text) {
+std::string json_string(std::string_view text) {
   std::string out = "\"";
   for (const char c : escape_line(text)) {
     if (c == '"' || c == '\\') out.push_back('\\');
@@ -142,8 +142,9 @@ std::string_view to_string(TraceKind kind) {
 std::string to_json_line(const TraceEvent& event, std::int64_t time_ns) {
   std::string line = fmt::format("{{\"t\":{}.{:09},\"kind\":\"{}\",\"node\":{}", time_ns / 1'000'000'000,
                                  time_ns % 1'000'000'000, to_string(event.kind), event.node);
-  if (!event.boot.empty()) line += fmt::format(",\"boot\":{},\"start\":{}", quoted(event.boot), event.start);
-  for (const auto& [key, value] : event.text.by_name()) line += fmt::format(",{}:{}", quoted(key), quoted(value));
+  if (!event.boot.empty()) line += fmt::format(",\"boot\":{},\"start\":{}", json_string(event.boot), event.start);
+  for (const auto& [key, value] : event.text.by_name())
+    line += fmt::format(",{}:{}", json_string(key), json_string(value));
   return line + "}";
 }
 

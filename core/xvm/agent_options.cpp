@@ -35,7 +35,7 @@ constexpr std::array<AgentParameter, 16> parameters{{
      "TCP port on which the host calls back; 0 for any free port (fence-virt uses 1229)"},
 }};
 
-std::string quoted(std::string_view text) {
+std::string quoted_option(std::string_view text) {
   return "'" + escape_line(text, 200) + "'";
 }
 
@@ -87,24 +87,26 @@ class Reader {
 template <class Number>
 void Reader::set_number(Number& field, std::string_view key, std::string_view value, unsigned min, unsigned max) {
   const auto number = c_number(value, min, max);
-  if (!number) return error(concat("Invalid ", key, ": ", quoted(value), " (a number from ", min, " to ", max, ")"));
+  if (!number)
+    return error(concat("Invalid ", key, ": ", quoted_option(value), " (a number from ", min, " to ", max, ")"));
   field = static_cast<Number>(*number);
 }
 
 void Reader::set_type(HashType& field, std::string_view key, std::string_view value) {
   const auto type = parse_hash_type(value);
-  if (!type) return error(concat("Unsupported ", key, ": ", quoted(value), " (none, sha1, sha256, sha512)"));
+  if (!type) return error(concat("Unsupported ", key, ": ", quoted_option(value), " (none, sha1, sha256, sha512)"));
   field = *type;
 }
 
 void Reader::set_domain(std::string_view key, std::string_view value) {
   if (value.empty() || value.size() > domain_length_max || value.find('\0') != std::string_view::npos) {
-    return error(concat("Invalid domain name: ", quoted(value), " in ", key, " (1 to 63 characters)"));
+    return error(concat("Invalid domain name: ", quoted_option(value), " in ", key, " (1 to 63 characters)"));
   }
   std::string& domain = call_.options.domain;
   if (!domain_key_.empty() && domain != value) {
     // Pacemaker sends plug beside a configured port. Equal ones are one; of two different ones none is to be guessed.
-    return error(concat("Two different domains: ", domain_key_, "=", quoted(domain), " and ", key, "=", quoted(value)));
+    return error(concat("Two different domains: ", domain_key_, "=", quoted_option(domain), " and ", key, "=",
+                        quoted_option(value)));
   }
   domain = value;
   domain_key_ = key;
@@ -114,7 +116,7 @@ void Reader::set_debug(std::optional<std::string_view> value) {
   int& debug = call_.options.debug;
   const auto number = value ? c_number(*value, 0, 100) : std::optional{static_cast<unsigned>(debug) + 1};
   // Other agents take a file name here, and nobody's fencing shall fail for that.
-  if (!number) return warn("debug is not a number: " + quoted(*value));
+  if (!number) return warn("debug is not a number: " + quoted_option(*value));
   debug = static_cast<int>(*number);
 }
 
@@ -126,13 +128,13 @@ void Reader::set_family(std::string_view value) {
   } else if (same_word(value, "ipv6")) {
     family_ = Family::ipv6;
   } else {
-    error(concat("Unsupported family: ", quoted(value), " (auto, ipv4, ipv6)"));
+    error(concat("Unsupported family: ", quoted_option(value), " (auto, ipv4, ipv6)"));
   }
 }
 
 void Reader::set_group(std::string_view value) {
   group_ = parse_address(value);
-  if (!group_ || is_unspecified(*group_)) error("Not an IP address: multicast_address " + quoted(value));
+  if (!group_ || is_unspecified(*group_)) error("Not an IP address: multicast_address " + quoted_option(value));
 }
 
 void Reader::set_action(std::string_view value) {
@@ -142,7 +144,7 @@ void Reader::set_action(std::string_view value) {
       return;
     }
   }
-  error("Unsupported operation: " + quoted(value));
+  error("Unsupported operation: " + quoted_option(value));
 }
 
 void Reader::set(std::string_view key, std::optional<std::string_view> value) {
@@ -209,7 +211,7 @@ std::size_t read_letters(Reader& reader, std::string_view letters, std::optional
     }
     const AgentParameter* const parameter = by_letter(letter);
     if (parameter == nullptr) {
-      reader.error(concat("Unknown option: ", quoted(std::string{"-"} + letter)));
+      reader.error(concat("Unknown option: ", quoted_option(std::string{"-"} + letter)));
       continue;
     }
     if (!parameter->takes_value) {
@@ -239,7 +241,7 @@ void read_line(Reader& reader, std::string_view line) {
     if (same_word(key, ignored)) return;
   }
   const auto name = by_key(key);
-  if (!name) return reader.warn("Parse error: Ignoring unknown option " + quoted(key));
+  if (!name) return reader.warn("Parse error: Ignoring unknown option " + quoted_option(key));
   reader.set(*name, equals == std::string_view::npos ? std::nullopt : std::optional{line.substr(equals + 1)});
 }
 
@@ -329,7 +331,7 @@ AgentCall read_arguments(std::span<const std::string_view> arguments) {
     } else if (argument.size() > 1 && argument[0] == '-') {
       at += read_letters(reader, argument, next);
     } else {
-      reader.error("Not an option: " + quoted(argument));
+      reader.error("Not an option: " + quoted_option(argument));
       ++at;
     }
   }

@@ -57,7 +57,7 @@ std::string new_uuid() {
 }
 
 /// 'server1', 'server4'
-std::string quoted(const std::vector<std::string>& names) {
+std::string quoted_names(const std::vector<std::string>& names) {
   std::string text;
   for (const std::string& name : names) text += fmt::format("{}'{}'", text.empty() ? "" : ", ", name);
   return text;
@@ -112,10 +112,10 @@ SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
   change.overwrite = plan.overwrite;
   std::vector<SetupProgress> lines;
   if (!plan.destroyed.empty()) {
-    tools.progress.say({"", fmt::format("Destroying cluster on hosts: {}...", quoted(plan.destroyed))});
+    tools.progress.say({"", fmt::format("Destroying cluster on hosts: {}...", quoted_names(plan.destroyed))});
     for (const std::string& name : plan.destroyed) lines.push_back({name, "Successfully destroyed cluster"});
   }
-  lines.push_back({"", "Sending 'corosync authkey', 'duet keys', 'corosync.conf' to " + quoted(names)});
+  lines.push_back({"", "Sending 'corosync authkey', 'duet keys', 'corosync.conf' to " + quoted_names(names)});
   SetupResult result = change_files(tools, names, std::move(change), lines);
   if (!result.error) tools.progress.say({"", "Cluster has been successfully set up."});
   return result;
