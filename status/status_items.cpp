@@ -45,8 +45,9 @@ Place place_on(const ClusterView& view, const ResourceOnNode& on, const Node& no
     if (in_question(state) && (active || on.may_run)) place.role = "UNKNOWN";
     return place;
   }
-  const bool starting = on.pending && on.pending->action == Action::start;
-  const bool stopping = on.pending && on.pending->action == Action::stop;
+  const bool starting =
+      (on.pending && local_effect(on.pending->action) == Action::start) || on.transit == Transit::arrived;
+  const bool stopping = on.pending && local_effect(on.pending->action) == Action::stop;
   if (on.stop_failed || ((on.activity == Activity::failed || on.promotion == Promotion::failed) && !stopping)) {
     place.role = "FAILED";
   } else if (starting) {

@@ -98,7 +98,7 @@ std::vector<NodeId> active_nodes(const ClusterView& view, const std::vector<Obje
     const bool active = std::any_of(primitives.begin(), primitives.end(), [&](const ObjectId& id) {
       const ResourceOnNode* on = view.state.find(id, node.id);
       if (on == nullptr) return false;
-      const bool starting = on->pending && on->pending->action == Action::start;
+      const bool starting = on->pending && local_effect(on->pending->action) == Action::start;
       return on->activity == Activity::running || on->activity == Activity::failed || starting;
     });
     if (active) nodes.push_back(node.id);

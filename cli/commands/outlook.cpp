@@ -39,9 +39,9 @@ void add_steps(const ClusterConfig& config, const Forecast& result, const std::s
   }
   for (const auto& round : result.rounds) {
     for (const PlannedOp& step : round) {
-      if (step.action == Action::probe) continue;
-      simulation.steps.push_back(
-          {std::string{to_string(step.action)}, step.resource, config.node_name(step.node), step.why.text});
+      if (step.action == Action::probe || step.action == Action::migrate_to) continue;
+      simulation.steps.push_back({step.action == Action::migrate_from ? "migrate" : std::string{to_string(step.action)},
+                                  step.resource, config.node_name(step.node), step.why.text});
     }
   }
 }

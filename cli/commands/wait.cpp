@@ -226,7 +226,9 @@ std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& go
       const char* doing = action == Action::start     ? "starting"
                           : action == Action::stop    ? "stopping"
                           : action == Action::promote ? "promoting"
-                                                      : "demoting";
+                          : action == Action::demote  ? "demoting"
+                          : action == Action::reload  ? "reloading"
+                                                      : "migrating";
       steps.push_back(fmt::format("{}: {} on {}", primitive.id, doing, node.name));
     }
   }

@@ -48,6 +48,11 @@ std::string_view verb(Action action) {
       return "Demote";
     case Action::notify:
       return "Notify";
+    case Action::migrate_to:
+    case Action::migrate_from:
+      return "Migrate";
+    case Action::reload:
+      return "Reload";
   }
   return "Probe";
 }
@@ -56,7 +61,7 @@ std::string_view verb(Action action) {
 void add_waiting(const ClusterConfig& config, const Forecast& result, bool quorate, std::string& out) {
   const Plan rest = make_plan({config, result.end, quorate, {}, false});
   for (const PlannedOp& step : rest.operations) {
-    if (step.action == Action::probe || step.waits_for.empty()) continue;
+    if (step.action == Action::probe || step.action == Action::migrate_from || step.waits_for.empty()) continue;
     out += fmt::format("Waits: {} {} {}: {}\n", verb(step.action), step.resource, config.node_name(step.node),
                        step.waits_for.front().text);
   }
@@ -68,8 +73,9 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
   std::string out;
   for (const auto& round : result.rounds) {
     for (const PlannedOp& step : round) {
-      if (step.action == Action::probe) continue;
-      out += fmt::format("{} {} {}\n", verb(step.action), step.resource, after.node_name(step.node));
+      if (step.action == Action::probe || step.action == Action::migrate_to) continue;
+      out += fmt::format("{} {} {}{}\n", verb(step.action), step.resource, after.node_name(step.node),
+                         step.action == Action::reload ? " (a restart, if its agent cannot reload that change)" : "");
     }
   }
   for (const FenceDemand& demand : result.fences) {

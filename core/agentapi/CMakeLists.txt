@@ -7,6 +7,7 @@ duet_library(agentapi LAYER 1
     ocf_agent.cpp
     ocf_call.cpp
     kept_secrets.cpp
+    metadata_scan.cpp
     secrets.cpp
   DEPENDS base)
 

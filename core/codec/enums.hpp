@@ -27,7 +27,7 @@ struct WireOf<duet::OrderKind> : WireEnum<OrderKind, duet::OrderKind::serialize>
 template <>
 struct WireOf<duet::OrderAction> : WireEnum<OrderAction, duet::OrderAction::demote> {};
 template <>
-struct WireOf<duet::Action> : WireEnum<Action, duet::Action::notify> {};
+struct WireOf<duet::Action> : WireEnum<Action, duet::Action::reload> {};
 template <>
 struct WireOf<duet::OpStatus> : WireEnum<OpStatus, duet::OpStatus::voided> {};
 template <>
@@ -85,6 +85,9 @@ static_assert(to_wire(duet::OrderAction::start) == ORDER_ACTION_START &&
               to_wire(duet::OrderAction::stop) == ORDER_ACTION_STOP);
 static_assert(to_wire(duet::Action::probe) == ACTION_PROBE && to_wire(duet::Action::start) == ACTION_START &&
               to_wire(duet::Action::stop) == ACTION_STOP && to_wire(duet::Action::monitor) == ACTION_MONITOR);
+static_assert(to_wire(duet::Action::migrate_to) == ACTION_MIGRATE_TO &&
+              to_wire(duet::Action::migrate_from) == ACTION_MIGRATE_FROM &&
+              to_wire(duet::Action::reload) == ACTION_RELOAD);
 static_assert(to_wire(duet::Action::promote) == ACTION_PROMOTE && to_wire(duet::Action::demote) == ACTION_DEMOTE &&
               to_wire(duet::Action::notify) == ACTION_NOTIFY && to_wire(duet::OnFail::demote) == ON_FAIL_DEMOTE &&
               to_wire(duet::OrderAction::promote) == ORDER_ACTION_PROMOTE &&

@@ -89,7 +89,7 @@ void put_facts(EventFacts& wire, const duet::EventFacts& value) {
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::notify) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::reload) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 

@@ -42,6 +42,8 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_promotion(static_cast<std::uint32_t>(value.promotion));
   wire.set_may_be_promoted(value.may_be_promoted);
   wire.set_departure(static_cast<std::uint32_t>(value.departure));
+  wire.set_transit(static_cast<std::uint32_t>(value.transit));
+  wire.set_reload_refused(value.reload_refused);
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -68,6 +70,8 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   take_choice(check, "promotion", wire.promotion(), Promotion::failed, value.promotion);
   value.may_be_promoted = wire.may_be_promoted();
   take_choice(check, "departure", wire.departure(), Departure::promoted, value.departure);
+  take_choice(check, "transit", wire.transit(), Transit::arrived, value.transit);
+  value.reload_refused = wire.reload_refused();
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {

@@ -85,7 +85,7 @@ void Executor::refuse(const ObjectId& resource, Instant until) {
 void Executor::void_unbegun(bool only_starts, const std::string& why) {
   for (auto& [resource, lane] : lanes_) {
     if (lane.running && !only_starts) lane.running->outdated = true;
-    if (lane.queued && (!only_starts || acquires(lane.queued->action))) void_order(lane, why);
+    if (lane.queued && (!only_starts || activates(lane.queued->action))) void_order(lane, why);
   }
 }
 

@@ -87,7 +87,7 @@ void Executor::never_begun(Lane& lane) {
   lane.running.reset();
   if (!job.op.valid()) return;  // a monitor: it is still due
   notes_.push_back({false, job, voided("the request did not reach duet-execd")});
-  if (acquires(job.action) || outdated || lane.queued) {
+  if (activates(job.action) || outdated || lane.queued) {
     finish_order(lane, job, voided("the request did not reach duet-execd"));
   } else {
     lane.queued = std::move(job);
@@ -97,10 +97,12 @@ void Executor::never_begun(Lane& lane) {
 std::vector<ReportedOp> Executor::report() const {
   std::vector<ReportedOp> report;
   for (const KeptRun& kept : kept_) report.push_back({kept.resource, kept.op, kept.action, true, kept.outcome});
-  // Nobody in the new state waits for such a result: that the stop has failed would be lost (S2).
+  // Nobody in the new state waits for such a result: that the stop has failed would be lost (S2), or that
+  // the resource may have arrived on the other node.
   for (const Result& result : results_) {
     const OpResult& ended = result.message;
-    if (ended.action == Action::stop) report.push_back({ended.resource, ended.id, ended.action, true, ended.outcome});
+    if (local_effect(ended.action) == Action::stop)
+      report.push_back({ended.resource, ended.id, ended.action, true, ended.outcome});
   }
   for (const auto& [resource, lane] : lanes_) {
     if (lane.running && lane.running->job.op.valid()) {

@@ -3,4 +3,4 @@
 duet_library(fencing LAYER 4
   SOURCES agent.cpp device.cpp device_check.cpp device_parameters.cpp device_use.cpp fencer.cpp fencer_calls.cpp
           target_list.cpp trial.cpp unfencer.cpp race.cpp decision.cpp
-  DEPENDS message model base)
+  DEPENDS agentapi message model base)

@@ -14,11 +14,11 @@ namespace duet {
 namespace {
 
 constexpr auto action_words = std::to_array<std::string_view>(
-    {"start",    "stop",    "monitor",   "probe",        "check",    "expire", "clear",   "remove",
-     "join",     "leave",   "boot",      "membership",   "daemon",   "power",  "unfence", "quorum",
-     "corosync", "fence",   "power-off", "power-status", "power-on", "down",   "confirm", "self-fence",
-     "commit",   "request", "promote",   "demote",       "notify"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::notify) + 1);
+    {"start",    "stop",    "monitor",   "probe",        "check",    "expire",     "clear",        "remove",
+     "join",     "leave",   "boot",      "membership",   "daemon",   "power",      "unfence",      "quorum",
+     "corosync", "fence",   "power-off", "power-status", "power-on", "down",       "confirm",      "self-fence",
+     "commit",   "request", "promote",   "demote",       "notify",   "migrate_to", "migrate_from", "reload"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::reload) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
@@ -75,6 +75,12 @@ std::string event_text(const EventFacts& facts) {
       return operation_text(facts, "demote", "demoted");
     case EventAction::notify:
       return operation_text(facts, "notify", "notified");
+    case EventAction::migrate_to:
+      return operation_text(facts, "migrate_to", "migrated away");
+    case EventAction::migrate_from:
+      return operation_text(facts, "migrate_from", "migrated here");
+    case EventAction::reload:
+      return operation_text(facts, "reload", "reloaded");
     case EventAction::check:
       return facts.detail + ": checking";
     case EventAction::expire:

@@ -41,6 +41,9 @@ enum class EventAction : std::uint8_t {
   promote,
   demote,
   notify,
+  migrate_to,
+  migrate_from,
+  reload,
 };
 
 /// The numbers are on disk and on the wire: append only.

@@ -133,7 +133,6 @@ class OptionReview {
   static bool is_note(std::string_view name) { return name == "description" || name.starts_with("utilization."); }
 
   void unknown_meta(std::string_view owner, const std::string& name) {
-    if (name == "allow-migrate") return no_effect(owner, name, "a resource is moved by a stop and a start");
     std::vector<std::string_view> known;
     for (const AttributeInfo& option : known_meta_attributes()) known.push_back(option.name);
     if (is_note(name) || !nearest(name, known).empty()) return;  // validate() reports a misspelling
@@ -151,6 +150,12 @@ class OptionReview {
                                : fmt::format("duet resource clone {} {}=...", owner, name));
   }
 
+  [[nodiscard]] bool cannot_migrate(std::string_view owner) const {
+    const Primitive* primitive = config_.primitive(owner);
+    return config_.clone(owner) != nullptr || config_.clone_around(owner) != nullptr ||
+           (primitive != nullptr && primitive->agent.standard != "ocf");
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const AttributeInfo* option = option_named(known_meta_attributes(), name);
@@ -160,6 +165,8 @@ class OptionReview {
         unknown_meta(owner, name);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
         unreadable(owner, name, value, "Started or Stopped");
+      } else if (name == "allow-migrate" && parse_bool(value) == true && cannot_migrate(owner)) {
+        no_effect(owner, name, "only resources with an OCF agent migrate, and none of a clone");
       } else if (name == "migration-threshold" && value.starts_with('-')) {
         unreadable(owner, name, value, "0, a positive whole number or INFINITY");
       } else {
@@ -184,8 +191,13 @@ class OptionReview {
   void resource_operation(const Primitive& primitive, const Operation& operation) {
     constexpr std::array<std::string_view, 3> called{"start", "stop", "monitor"};
     constexpr std::array<std::string_view, 3> of_clones{"promote", "demote", "notify"};
+    constexpr std::array<std::string_view, 4> of_ocf{"migrate_to", "migrate_from", "reload", "reload-agent"};
     const std::string& owner = primitive.id;
-    if (is_listed(of_clones, operation.action)) {
+    if (is_listed(of_ocf, operation.action)) {
+      if (primitive.agent.standard != "ocf") {
+        return no_effect(owner, "operation " + operation.action, "duet runs it only for OCF agents");
+      }
+    } else if (is_listed(of_clones, operation.action)) {
       if (config_.clone_around(owner) == nullptr) {
         return no_effect(owner, "operation " + operation.action, "it is run only once the resource is cloned");
       }

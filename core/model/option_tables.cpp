@@ -16,6 +16,9 @@ namespace duet {
 namespace {
 
 constexpr std::array meta_attributes{
+    AttributeInfo{"allow-migrate", ValueKind::boolean, "false",
+                  "true: the resource moves by its agent's migrate_to and migrate_from, without a stop, if it is "
+                  "healthy and all that it needs runs on both nodes"},
     AttributeInfo{"critical", ValueKind::boolean, "true",
                   "If this resource cannot run on a node, the resources it is colocated with move too; false: they "
                   "stay and only this resource is stopped"},

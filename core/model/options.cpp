@@ -81,6 +81,10 @@ Requires default_requires(const ClusterOptions& cluster) {
 }
 
 const Operation* find_operation(const std::vector<Operation>& operations, std::string_view action, Duration interval) {
+  // OCF 1.1 has renamed it.
+  if (const Operation* newer = action == "reload" ? find_operation(operations, "reload-agent", interval) : nullptr) {
+    return newer;
+  }
   const auto it = std::find_if(operations.begin(), operations.end(), [&](const Operation& operation) {
     return operation.action == action && operation.interval == interval;
   });
@@ -162,6 +166,10 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   options.priority = read_score(meta("priority"), options.priority);
   options.needs = read_enum(meta("requires"), default_requires(cluster));
   options.critical = read_bool(meta("critical"), options.critical);
+  if (primitive.agent.standard == "ocf") {
+    options.migrates = clone == nullptr && read_bool(meta("allow-migrate"), false);
+    options.reloads = find_operation(primitive.operations, "reload", Duration{0}) != nullptr;
+  }
   return options;
 }
 

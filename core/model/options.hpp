@@ -48,6 +48,8 @@ struct ResourceOptions {
   std::int32_t priority = 0;
   Requires needs = Requires::fencing;
   bool critical = true;
+  bool migrates = false;  ///< allow-migrate, of an OCF agent outside a clone
+  bool reloads = false;   ///< an OCF agent with the operation reload or reload-agent
 };
 [[nodiscard]] ResourceOptions resource_options(const ClusterConfig& config, const Primitive& primitive);
 /// The same for callers that ask for many: cluster_options(config) and the group of the primitive (nullptr: none) are

@@ -66,6 +66,7 @@ std::string_view to_string(Reason reason) {
     case Reason::promotion_lock: return "promotion_lock";
     case Reason::phase: return "phase";
     case Reason::notification: return "notification";
+    case Reason::migration: return "migration";
   }
   // clang-format on
   return {};

@@ -106,6 +106,8 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     digest.add(std::uint64_t{place.unavailable.has_value()});
     digest.add(std::uint64_t{place.caused_fencing});
     digest.add(place.quick_failures);
+    if (place.transit != Transit::none) add_enum(digest, place.transit);
+    if (place.reload_refused) add_enum(digest, Action::reload);
   }
   digest.add(std::uint64_t{resource.unproven});
   if (resource.cloned) add_roles(digest, resource);
@@ -218,6 +220,9 @@ void ClusterState::set_first_release_rules(bool wanted) {
     for (auto& [node, place] : resource.on) {
       place.unavailable.reset();
       place.quick_failures = 0;
+      place.reload_refused = false;
+      if (place.transit != Transit::none) place.probed = false;
+      place.transit = Transit::none;
       std::erase_if(place.failures, [](const FailureRecord& failure) { return failure.action > Action::monitor; });
     }
   }

@@ -22,11 +22,32 @@ namespace duet {
 
 // ---- operations -----------------------------------------------------------------------------------------------------
 
-enum class Action : std::uint8_t { probe, start, stop, monitor, promote, demote, notify };
+enum class Action : std::uint8_t {
+  probe,
+  start,
+  stop,
+  monitor,
+  promote,
+  demote,
+  notify,
+  migrate_to,    ///< on the source of a live migration; with two nodes, the target is the other one
+  migrate_from,  ///< on its target
+  reload,
+};
 
-/// It takes something that the other node must not have, so it needs evidence and a fresh order (S1, S12).
+/// To its node, each half of a live migration is a stop or a start.
+[[nodiscard]] constexpr Action local_effect(Action action) {
+  return action == Action::migrate_to ? Action::stop : action == Action::migrate_from ? Action::start : action;
+}
+
+/// It takes something that the other node must not have, so it needs evidence (S1).
 [[nodiscard]] constexpr bool acquires(Action action) {
-  return action == Action::start || action == Action::promote;
+  return local_effect(action) == Action::start || action == Action::promote;
+}
+
+/// It makes something active, here or on the other node, so its order must be fresh (S12).
+[[nodiscard]] constexpr bool activates(Action action) {
+  return acquires(action) || action == Action::migrate_to;
 }
 
 enum class OpStatus : std::uint8_t {
@@ -87,6 +108,14 @@ enum class Promotion : std::uint8_t {
 /// What an instance was when its node went down. The numbers are on the wire.
 enum class Departure : std::uint8_t { none, active, promoted };
 
+/// A node's part in a live migration (migration.hpp). The numbers are on the wire.
+enum class Transit : std::uint8_t {
+  none,
+  leaving,   ///< the source, from the order of migrate_to until a stop or probe there has ended
+  expected,  ///< the target: the resource may appear there without an operation
+  arrived,   ///< the target: migrate_to has succeeded, and migrate_from is due
+};
+
 struct MayRun {
   BootId boot;
   OpId since;  ///< highest order to start; evidence E1, E2 of an older operation does not count
@@ -113,6 +142,8 @@ struct ResourceOnNode {
   /// been probed since belongs to that set too.
   bool may_be_promoted = false;
   Departure departure = Departure::none;  ///< of a clone, until the other instance has been notified
+  Transit transit = Transit::none;
+  bool reload_refused = false;  ///< the agent cannot reload what `needs_stop` is about
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
 };

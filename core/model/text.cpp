@@ -22,6 +22,12 @@ std::string_view to_string(Action value) {
       return "demote";
     case Action::notify:
       return "notify";
+    case Action::migrate_to:
+      return "migrate_to";
+    case Action::migrate_from:
+      return "migrate_from";
+    case Action::reload:
+      return "reload";
   }
   invariant_failed("Action out of range", __FILE__, __LINE__);
 }

@@ -46,8 +46,9 @@ inline constexpr std::array enum_values<MultipleActive>{MultipleActive::stop_sta
 template <>
 inline constexpr std::array enum_values<Requires>{Requires::nothing, Requires::quorum, Requires::fencing};
 template <>
-inline constexpr std::array enum_values<Action>{Action::probe,   Action::start,  Action::stop,  Action::monitor,
-                                                Action::promote, Action::demote, Action::notify};
+inline constexpr std::array enum_values<Action>{
+    Action::probe,  Action::start,  Action::stop,       Action::monitor,      Action::promote,
+    Action::demote, Action::notify, Action::migrate_to, Action::migrate_from, Action::reload};
 template <>
 inline constexpr std::array enum_values<OpStatus>{OpStatus::done,          OpStatus::timed_out,     OpStatus::error,
                                                   OpStatus::not_supported, OpStatus::not_installed, OpStatus::cancelled,

@@ -9,6 +9,7 @@
 #include "core/fencing/answer.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
+#include "core/model/migration.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/replica/membership.hpp"
 
@@ -69,6 +70,29 @@ void settle_role_change(ResourceState& resource, NodeId node, const OpResult& re
   }
 }
 
+/// Of the operations that change a running resource without a restart.
+void settle_live_change(const ClusterState& state, ResourceState& resource, NodeId node, Action action,
+                        const FailureEffect& meaning) {
+  if (action == Action::migrate_to) {
+    const MigrationEnd known = meaning.failure ? MigrationEnd::failed : MigrationEnd::succeeded;
+    return end_migration(state, resource, node, meaning.applies ? known : MigrationEnd::unknown);
+  }
+  if (meaning.applies) return;
+  if (action == Action::migrate_from) resource.on[node].probed = false;
+  if (action == Action::reload) resource.on[node].needs_stop = true;
+}
+
+/// Whatever the target of a migration sees may have changed by now. Its join needs a probe all the same.
+bool is_premature(ResourceOnNode& on, const OpResult& result) {
+  if (on.transit < Transit::expected || (result.action != Action::probe && result.action != Action::monitor)) {
+    return false;
+  }
+  if (result.outcome.status == OpStatus::voided || result.outcome.status == OpStatus::cancelled) return true;
+  on.probed = true;
+  if (on.activity == Activity::unknown) on.activity = Activity::stopped;
+  return true;
+}
+
 void count_quick_failure(Applied& at) {
   const std::int32_t counts = at.effects.meaning.counts;
   at.effects.restarts = counts > 0 && counts < Score::infinite && !at.state.first_release_rules;
@@ -106,7 +130,7 @@ void give_up_move(const Applied& at) {
 
 /// Evidence E1 and E2: an ordered stop or probe, newer than the last order to start, has found it stopped.
 void accept_proof_of_stop(Applied& at) {
-  if (!at.found(Activity::stopped) || !at.was_ordered()) return;
+  if (!at.found(Activity::stopped) || !at.was_ordered() || at.on.transit == Transit::expected) return;
   if (!at.on.may_run || at.result.highest >= at.on.may_run->since || mutant::active("PM2")) {
     at.on.may_run.reset();
     at.on.stop_failed = false;
@@ -176,11 +200,13 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   if (is_outdated(on, result)) return std::nullopt;
   on.highest_op = std::max(on.highest_op, result.highest);
   if (result.id.valid()) on.pending.reset();
+  if (is_premature(on, result)) return std::nullopt;
   const OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
   const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome,
                                          circumstances_of(state, config, found->second, node));
   if (result.action == Action::start) settle_unfinished_start(on, result);
   if (result.id.valid()) settle_role_change(found->second, node, result);
+  settle_live_change(state, found->second, node, result.action, meaning);
   if (!meaning.applies) return std::nullopt;
   apply_effect(found->second, node, result.action, result.interval, outcome, meaning);
   Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
@@ -188,6 +214,7 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   switch (result.action) {
     case Action::start:
     case Action::promote:
+    case Action::migrate_from:
       after_start(at);
       break;
     case Action::stop:
@@ -199,6 +226,8 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
     case Action::monitor:
     case Action::demote:
     case Action::notify:
+    case Action::migrate_to:
+    case Action::reload:
       break;
   }
   after_any_action(at);

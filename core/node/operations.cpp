@@ -23,6 +23,11 @@ RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const 
   job.interval = interval;
   job.parameters = primitive.parameters;
   job.meta = agent_meta(config, primitive, node.id, step);
+  for (const Node& one : config.nodes) {
+    if (action != Action::migrate_to && action != Action::migrate_from) break;
+    const bool is_source = (one.id == node.id) == (action == Action::migrate_to);
+    job.meta[is_source ? "migrate_source" : "migrate_target"] = one.name;
+  }
   job.node_name = node.name;
   job.timeout = operation_timeout(config, primitive.operations, agent_action(action), interval);
   return job;
@@ -33,7 +38,7 @@ void OperationRunner::run(const Order& order) {
   if (order.node != self() || primitive == nullptr) return;
   RunAgent job = job_for(config_.effective(), *primitive, step_.identity(), order.action, Duration{0},
                          order.step ? &*order.step : nullptr);
-  const bool start = acquires(order.action);
+  const bool start = activates(order.action);
   if (start) job.not_after = now() + limits::order_fresh;
   executor_.accept(order, std::move(job), now());
   if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending())) {

@@ -6,6 +6,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/migration.hpp"
 #include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
 
@@ -24,7 +25,7 @@ void OrderDispatcher::poll() {
 }
 
 bool OrderDispatcher::may_give(const PlannedOp& op) {
-  const bool start = acquires(op.action);
+  const bool start = activates(op.action);
   const bool out_of_turn = (mutant::active("M27") && op.action == Action::stop) ||
                            (mutant::active("M18") && start && !op.ready && op.waits_for.front().reason == Reason::stop);
   if (!op.ready && !out_of_turn) return false;
@@ -45,8 +46,14 @@ void OrderDispatcher::give(const PlannedOp& op) {
 }
 
 const char* OrderDispatcher::obstacle_to_start(const Order& order) {
+  NodeId target = order.node;
+  for (const auto& [id, on] : state_.resources.at(order.resource).on) {
+    if (order.action != Action::migrate_to || id == order.node) continue;
+    if (on.pending || state_.nodes[id].membership != Membership::joined) return "its target is not ready";
+    target = id;
+  }
   // Its sender did not know yet that the node is leaving, and nothing may begin there after the clean leave.
-  if (state_.nodes[order.node].leaving) return "the node is leaving";
+  if (state_.nodes[target].leaving) return "the node is leaving";
   const bool deleted = policy::is_being_deleted(state_, *config_.committed().primitive(order.resource));
   return deleted ? "the resource is being deleted" : nullptr;
 }
@@ -61,13 +68,15 @@ bool OrderDispatcher::apply(const StreamMessage& message, const Order& order) {
   }
   ResourceOnNode& on = found->second.on[order.node];
   if (on.pending) return false;  // one operation at a time (S9)
-  if (const char* obstacle = acquires(order.action) ? obstacle_to_start(order) : nullptr) {
+  if (const char* obstacle = activates(order.action) ? obstacle_to_start(order) : nullptr) {
     filter_.reject(message, obstacle);
     return false;
   }
   if (order.step) found->second.note_step(order.node, *order.step);
   if (order.action == Action::promote) on.may_be_promoted = true;
-  if (order.action == Action::start) {
+  note_transit_order(state_, found->second, order.node, order.action);
+  if (order.action == Action::reload) on.needs_stop = false;
+  if (local_effect(order.action) == Action::start) {
     on.needs_stop = false;  // from here on it refers to what this start makes
     on.may_run = MayRun{state_.nodes[order.node].incarnation.boot, order.id};
   }

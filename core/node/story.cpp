@@ -14,6 +14,9 @@ EventAction event_action(Action action) {
   if (action == Action::stop) return EventAction::stop;
   if (action == Action::promote) return EventAction::promote;
   if (action == Action::demote) return EventAction::demote;
+  if (action == Action::migrate_to) return EventAction::migrate_to;
+  if (action == Action::migrate_from) return EventAction::migrate_from;
+  if (action == Action::reload) return EventAction::reload;
   return action == Action::probe ? EventAction::probe : EventAction::monitor;
 }
 
@@ -21,7 +24,7 @@ EventStep event_step(const EventFacts& facts) {
   const bool done = facts.result == EventResult::ok || facts.result == EventResult::unverified;
   if (facts.action == EventAction::fence && facts.result == EventResult::requested) return EventStep::to_be_fenced;
   if (!done) return EventStep::other;
-  if (facts.action == EventAction::start) return EventStep::started;
+  if (facts.action == EventAction::start || facts.action == EventAction::migrate_from) return EventStep::started;
   if (facts.action == EventAction::stop) return EventStep::stopped;
   if (facts.action == EventAction::join) return EventStep::joined;
   return facts.action == EventAction::fence ? EventStep::fenced : EventStep::other;
@@ -166,7 +169,7 @@ void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect&
   }
   if (!effect.failure) {
     const bool news = result.action != Action::monitor && !(looked && effect.activity != Activity::running);
-    if (news) record(std::move(event), std::move(facts));
+    if (news && !effect.reload_refused) record(std::move(event), std::move(facts));
     return;
   }
   facts.result = EventResult::failed;

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "core/policy/edges.hpp"
+#include "core/policy/migrations.hpp"
 
 namespace duet::policy {
 
@@ -50,8 +51,15 @@ ActionGraph build_graph(const Assessment& facts, const Placement& placed, const 
   }
   for (const std::size_t i : order) {
     if (needs[i].starts) add(i, *placed[i].node, Action::start, needs[i].start_why);
+    for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+      const Copy& copy = facts.at(i, n);
+      if (!copy.needs_reload || needs[i].stop[n] || copy.control != Control::managed) continue;
+      add(i, n, Action::reload, {Reason::changed, "its parameters were changed"});
+    }
   }
   if (!graph.empty()) add_edges(facts, placed, needs, graph);
+  add_migrations(facts, placed, graph);
+  add_serialization(facts, graph);
   return graph;
 }
 

@@ -27,7 +27,8 @@ enum class EdgeKind : std::uint8_t {
   colocation,
   all_copies,  ///< copies that are active twice stop together
   serialize,
-  phase,  ///< of a clone; added by phases.cpp
+  phase,      ///< of a clone; added by phases.cpp
+  migration,  ///< added by migrations.cpp
 };
 
 struct Edge {
@@ -47,7 +48,7 @@ struct Vertex {
   std::optional<RoleStep> role_step = {};  ///< of a clone with notifications, if its turn has come
 };
 
-/// Probes in configuration order, then stops (what starts last stops first), then starts.
+/// Probes in configuration order, then stops (what starts last stops first), then starts and reloads.
 using ActionGraph = std::vector<Vertex>;
 
 [[nodiscard]] ActionGraph build_graph(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs);

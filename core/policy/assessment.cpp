@@ -13,16 +13,24 @@ namespace {
 Presence presence_of(const ResourceOnNode& state) {
   if (state.activity == Activity::failed) return Presence::failed;
   if (state.activity != Activity::running) return state.needs_stop ? Presence::leftover : Presence::stopped;
-  const bool stopping = state.pending && state.pending->action == Action::stop;
+  const bool stopping = state.pending && local_effect(state.pending->action) == Action::stop;
   return state.needs_stop || state.stop_failed || stopping ? Presence::degraded : Presence::running;
+}
+
+bool may_reload(const Resource& resource, const ResourceOnNode& state) {
+  const bool stopping = state.pending && local_effect(state.pending->action) == Action::stop;
+  return resource.options.reloads && state.activity == Activity::running && state.needs_stop && !state.reload_refused &&
+         !state.stop_failed && !stopping;
 }
 
 void observe(const Resource& resource, const NodeInfo& node, const ResourceOnNode& state, Copy& copy) {
   copy.state = &state;
   if ((resource.unmanaged || node.maintenance) && !mutant::active("M24")) copy.control = Control::unmanaged;
   if (!node.live) return;
-  copy.presence = presence_of(state);
-  if (state.pending) copy.in_progress = state.pending->action;
+  copy.needs_reload = may_reload(resource, state);
+  copy.presence = copy.needs_reload ? Presence::running : presence_of(state);
+  if (state.pending) copy.in_progress = local_effect(state.pending->action);
+  if (state.transit >= Transit::expected && !state.needs_stop) copy.in_progress = Action::start;
   copy.needs_probe = !state.probed || state.activity == Activity::unknown;
   const bool left_alone = copy.is_unmanaged() && !state.stop_failed && !state.pending;
   copy.serves = copy.presence == Presence::running || (copy.presence == Presence::degraded && left_alone);
@@ -35,7 +43,8 @@ void locate(Assessment& facts, std::size_t i) {
   bool on_member = false;
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     Copy& copy = facts.at(i, n);
-    copy.is_current = copy.occupies() || copy.in_progress == Action::start;
+    const bool moves_out = copy.state->transit == Transit::leaving;
+    copy.is_current = (copy.occupies() && !moves_out) || copy.in_progress == Action::start;
     anywhere = anywhere || copy.is_current;
     on_member = on_member || (copy.is_current && picture.nodes[n].joined);
     status.is_active = status.is_active || copy.is_active();

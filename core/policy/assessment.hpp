@@ -61,8 +61,10 @@ struct Copy {
   const ResourceOnNode* state = nullptr;  ///< never null
   Presence presence = Presence::unreported;
   Control control = Control::managed;
-  std::optional<Action> in_progress;  ///< on a node that reports
-  bool needs_probe = false;           ///< on a node that reports; independent of `presence`
+  /// On a node that reports. A live migration is a stop on its source and a start on its target.
+  std::optional<Action> in_progress;
+  bool needs_reload = false;  ///< it runs with old parameters, and its agent may be able to take the new ones
+  bool needs_probe = false;   ///< on a node that reports; independent of `presence`
   /// What needs it may run: it is running, or it is degraded and nobody is going to restart it.
   bool serves = false;
   /// It is active or starting here, or was here last and is nowhere else. For stickiness and ties.

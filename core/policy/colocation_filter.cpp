@@ -97,7 +97,8 @@ class ColocationFilter {
   /// The follower makes no room on this node for a leader whose place is in doubt.
   [[nodiscard]] bool stays_in_doubt(std::size_t leader, std::size_t node, bool either_copy) const {
     const Copy& copy = facts_.at(follower_, node);
-    const bool up = copy.occupies() || (copy.state->pending && copy.state->pending->action == Action::start);
+    const bool up =
+        copy.occupies() || (copy.state->pending && local_effect(copy.state->pending->action) == Action::start);
     const auto holder = board_.status(leader).holder;
     if (up) return holder || either_copy;
     // What ran here last may come back while nobody can tell what a lost node runs. A join tells in a moment.

@@ -41,6 +41,11 @@ class EdgeFinder {
       case Action::stop:
         add_stop_gate(vertex);
         break;
+      case Action::reload:
+        add_stop_gate(vertex);
+        return add_pending_maintenance(vertex);
+      case Action::migrate_to:  // added later, by migrations.cpp
+      case Action::migrate_from:
       case Action::probe:
       case Action::monitor:
       case Action::notify:
@@ -248,10 +253,13 @@ void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& gra
 void add_edges(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs, ActionGraph& graph) {
   const EdgeFinder finder{facts, placed, needs};
   for (Vertex& vertex : graph) finder.add_to(vertex);
-  // These two depend on which vertices are still ready.
+  // This depends on which vertices are still ready.
   for (std::size_t i = 0; i < needs.size(); ++i) {
     if (needs[i].all_at_once) stop_copies_together(i, graph);
   }
+}
+
+void add_serialization(const Assessment& facts, ActionGraph& graph) {
   for (const OrderEdge& order : facts.picture.orders) {
     if (order.kind == OrderKind::serialize) serialize(facts, order, graph);
   }

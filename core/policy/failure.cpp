@@ -137,6 +137,26 @@ FailureEffect of_role_action(std::int32_t code, Action action) {
   return effect;
 }
 
+/// An agent that cannot migrate can still start and stop there.
+FailureEffect of_migration(std::int32_t code, Action action) {
+  if (code != ocf_success && !is_degraded(code)) {
+    FailureEffect effect = failed(code, 1);
+    effect.hard_ban = effect.hard_ban && code != ocf_unimplemented;
+    return effect;
+  }
+  if (action == Action::migrate_from) return success(Activity::running);
+  FailureEffect effect = success(Activity::stopped);
+  effect.needs_stop = true;  // agents clean up the source in their stop, and only that is evidence (E1)
+  return effect;
+}
+
+FailureEffect of_reload(std::int32_t code) {
+  if (code != ocf_success && code != ocf_unimplemented && !is_degraded(code)) return failed(code, 1);
+  FailureEffect effect = success(Activity::running);
+  effect.needs_stop = effect.reload_refused = code == ocf_unimplemented;
+  return effect;
+}
+
 /// What the configuration of the resource adds to a result.
 void add_resource_rules(const ClusterConfig& config, const Primitive& primitive, Action action, FailureEffect& effect) {
   const ClusterOptions cluster = cluster_options(config);
@@ -176,6 +196,10 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
     effect = of_start(code, outcome.status, cluster_options(config).start_failure_is_fatal);
   } else if (action == Action::promote || action == Action::demote) {
     effect = of_role_action(code, action);
+  } else if (action == Action::migrate_to || action == Action::migrate_from) {
+    effect = of_migration(code, action);
+  } else if (action == Action::reload) {
+    effect = of_reload(code);
   } else {
     effect = of_stop(code, outcome.status != OpStatus::not_installed || circumstances.first_release_rules);
   }
@@ -253,8 +277,9 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   const bool still_running = effect.activity == Activity::running && place.activity == Activity::running;
   const bool looked_only = action == Action::probe || action == Action::monitor;
   // Nor does a start that succeeds: what was asked for while it ran holds for it.
-  const bool started = acquires(action) && effect.activity == Activity::running;
+  const bool started = (acquires(action) || action == Action::reload) && effect.activity == Activity::running;
   place.needs_stop = effect.needs_stop || (((looked_only && still_running) || started) && place.needs_stop);
+  place.reload_refused = place.needs_stop && (place.reload_refused || effect.reload_refused);
   place.activity = effect.activity;
   place.stop_failed = place.stop_failed || effect.stop_failed;
   place.hard_ban = place.hard_ban || effect.hard_ban;
@@ -264,6 +289,8 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   const bool probe = action == Action::probe || (action == Action::monitor && interval == Duration{0});
   if (probe) place.probed = true;
   if (probe) place.departure = Departure::none;
+  const bool has_ended_sending = probe || (action == Action::stop && !effect.failure);
+  if (has_ended_sending && place.transit == Transit::leaving) place.transit = Transit::none;
   if (probe || effect.activity != Activity::stopped) place.unavailable.reset();
   if (effect.unavailable) place.unavailable = outcome;
   // What still runs with the parameters of before a change proves nothing about the new ones.
@@ -287,7 +314,8 @@ void forget_changed(ResourceState& resource) {
   }
   for (auto& [node, place] : resource.on) {
     const bool here = place.activity == Activity::running || place.activity == Activity::failed;
-    const bool starts = place.pending && place.pending->action == Action::start;
+    const bool starts =
+        (place.pending && local_effect(place.pending->action) == Action::start) || place.transit >= Transit::expected;
     place.needs_stop = place.needs_stop || here || starts;
     const auto not_configured = [](const FailureRecord& record) {
       return record.action != Action::stop && effective_code(record.last) == ocf_not_configured;

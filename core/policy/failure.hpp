@@ -26,6 +26,7 @@ struct FailureEffect {
   bool settled = false;                   ///< stopped because it should be: nothing draws it back to this node
   bool stop_only = false;                 ///< multiple-active=stop_only
   bool unavailable = false;               ///< ResourceOnNode::unavailable
+  bool reload_refused = false;            ///< ResourceOnNode::reload_refused
   bool promoted_expected = false;         ///< the result is of the promoted role's monitor
   bool keeps_activity = false;            ///< a demote says nothing about the instance's health; `activity` is void
   std::optional<Promotion> promotion;     ///< of a promotable instance; empty: it stays

@@ -6,6 +6,7 @@
 
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/migration.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
 
@@ -22,7 +23,10 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   ResourceState& resource = state.resources[id];
   ResourceOnNode& place = resource.on[node];
   place.pending.reset();
-  const bool active = place.activity == Activity::running || place.activity == Activity::failed;
+  const bool has_arrived_unseen = place.transit == Transit::arrived;
+  note_transit_order(state, resource, node, action);
+  if (action == Action::reload) place.needs_stop = false;
+  const bool active = place.activity == Activity::running || place.activity == Activity::failed || has_arrived_unseen;
   OpOutcome outcome;
   if (action == Action::probe && !active) outcome.exit_code = not_running;
   if (action == Action::probe && active && place.promotion != Promotion::none) outcome.exit_code = running_promoted;
@@ -36,6 +40,8 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
     place.may_run = MayRun{state.nodes[node].incarnation.boot, place.highest_op};
     const bool has_arrived = place.promotion == Promotion::promoted || !is_promotable(config, id);
     if (resource.preferred == node && has_arrived) resource.preferred.reset();
+  } else if (action == Action::migrate_to) {
+    end_migration(state, resource, node, MigrationEnd::succeeded);
   } else if (action != Action::demote) {
     place.may_run.reset();
   }

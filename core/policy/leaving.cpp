@@ -58,6 +58,8 @@ Duration stopping_time(const ClusterConfig& config, const ClusterState& state, N
       return operation_timeout(config, primitive.operations, probe ? "monitor" : to_string(action), Duration{0});
     };
     sum += timeout(Action::stop);
+    if (resource_options(config, primitive).migrates)
+      sum += timeout(Action::migrate_to) + timeout(Action::migrate_from);
     if (is_promotable(config, primitive.id)) sum += timeout(Action::demote);
     if (is_notified(config, primitive)) sum += 4 * timeout(Action::notify);  // around the demote and the stop
     const auto resource = state.resources.find(primitive.id);

@@ -45,7 +45,8 @@ class PhasePlanner {
       : facts_{facts}, picture_{facts.picture}, graph_{graph}, first_{first}, clone_{picture_.resources[first]} {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) observe(n);
     for (std::size_t v = 0; v < graph.size(); ++v) {
-      if (!is_ours(graph[v].step.resource) || graph[v].step.action == Action::probe) continue;
+      const Step step = graph[v].step;
+      if (!is_ours(step.resource) || step.action == Action::probe || step.action == Action::reload) continue;
       vertices_.push_back(v);
       if (will_run(graph[v], needs)) enlist(wanted_.of(phase(graph[v])), id_of(graph[v].node));
     }

@@ -108,7 +108,7 @@ class Finder {
                            fmt::format("it is {} on more than one node", resource(i).is_role ? "promoted" : "active")};
       } else if (placed_[i].node != n) {
         need.stop[n] = misplaced_why(i, n);
-      } else if (place.activity == Activity::failed || place.needs_stop) {
+      } else if (place.activity == Activity::failed || (place.needs_stop && !facts_.at(i, n).needs_reload)) {
         need.stop[n] = failure_why(i, n);
       }
     }

@@ -90,6 +90,9 @@ void add_role_effect(Action action, bool promoted_expected, std::int32_t code, F
       // It is not tried twice: after a failure only the stop proves that the role is free.
       return set_role(effect, Promotion::none, effect.failure && !mutant::active("RM2"));
     case Action::notify:
+    case Action::migrate_to:
+    case Action::migrate_from:
+    case Action::reload:
       return;
   }
 }

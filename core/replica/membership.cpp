@@ -9,6 +9,7 @@
 #include "core/base/mutant.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
+#include "core/model/migration.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {
@@ -240,6 +241,9 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     on.probed = mutant::active("M13");
     on.pending.reset();
     on.activity = mutant::active("M13") ? Activity::stopped : Activity::unknown;
+    for (const auto& [other, there] : resource.on) {
+      if (there.transit == Transit::leaving && other != id) expect_migration(state, resource, other);
+    }
   }
   return ended;
 }
@@ -252,6 +256,7 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     if (found == state.resources.end()) continue;
     ResourceOnNode& on = found->second.on[id];
     on.highest_op = std::max(on.highest_op, op.id);
+    if (op.action == Action::migrate_to && !state.first_release_rules) expect_migration(state, found->second, id);
     // A probe may have looked before the node was away: the one of the join follows it.
     if (op.begun && !op.outcome && op.id.valid() && op.action != Action::probe) {
       on.pending = PendingOp{op.id, op.action, "begun before duetd was restarted"};

@@ -7,7 +7,7 @@ duet_library(execd LAYER 7
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
           unit_parts.cpp watches.cpp
-          network_returns.cpp
+          network_returns.cpp reloads.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process service setup trace units xvm
   LINKS fmt::fmt)
 
@@ -25,4 +25,4 @@ install(TARGETS duet-run RUNTIME DESTINATION libexec/duet)
 add_dependencies(duet_product duet-run)
 
 # The only program that loads libpam; see its own words.
-duet_program(duet-checkpw DESTINATION libexec/duet SOURCES duet_checkpw.cpp LINKS PkgConfig::PAM)
+duet_program(duet-checkpw DESTINATION libexec/duet SOURCES duet_checkpw.cpp LINKS ${DUET_PAM})

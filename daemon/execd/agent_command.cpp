@@ -50,11 +50,11 @@ Result<AgentFile> open_fence_agent(const std::string& name, const Settings& sett
   return missing ? open_agent(settings.fence_directory, name) : std::move(file);
 }
 
-OcfCall ocf_call(const RunAgent& order, Attributes parameters, const Settings& settings) {
+OcfCall ocf_call(const RunAgent& order, const std::string& action, Attributes parameters, const Settings& settings) {
   return {.resource = order.resource,
           .provider = order.agent.provider,
           .type = order.agent.type,
-          .action = std::string{agent_action(order.action)},
+          .action = action,
           .interval = order.interval,
           .timeout = order.timeout,
           .check_level = order.check_level,
@@ -172,9 +172,10 @@ OpOutcome resource_refusal(const Error& error) {
   return outcome;
 }
 
-Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings) {
+Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings,
+                                   const std::string& spelling) {
   AgentCommand command;
-  const std::string action{agent_action(order.action)};
+  const std::string action{spelling.empty() ? agent_action(order.action) : spelling};
   if (carrier == Carrier::init_script) {
     if (!is_agent_name(order.agent.type)) return tl::unexpected{bad_name(order.agent)};
     auto file = open_agent(settings.init_directory, order.agent.type);
@@ -187,7 +188,7 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
     if (!file) return tl::unexpected{file.error()};
     auto parameters = with_secrets(order.parameters, settings);
     if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
-    auto environment = ocf_environment(ocf_call(order, std::move(*parameters), settings));
+    auto environment = ocf_environment(ocf_call(order, action, std::move(*parameters), settings));
     if (!environment) return tl::unexpected{environment.error()};
     // The shell library falls back to standard error; the Python library logs nowhere unless it is told a file.
     if (file->interpreter.starts_with("python")) environment->emplace_back("HA_LOGFILE=/dev/stderr");
@@ -203,7 +204,8 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
 }
 
 bool says_running(Action action, const OpOutcome& outcome) {
-  if (outcome.status != OpStatus::done || action == Action::stop || action == Action::notify) return false;
+  if (outcome.status != OpStatus::done || local_effect(action) == Action::stop || action == Action::notify)
+    return false;
   const bool looks = action == Action::probe || action == Action::monitor;
   return outcome.exit_code == 0 || (looks && outcome.exit_code == code(OcfExit::running_promoted));
 }

@@ -40,7 +40,8 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 
 /// Program and environment of an order for an agent or an init script. Errors: not_found, not_permitted,
 /// invalid_argument, backend; see resource_refusal().
-[[nodiscard]] Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings);
+[[nodiscard]] Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const Settings& settings,
+                                                 const std::string& spelling = {});
 /// In either role.
 [[nodiscard]] bool says_running(Action action, const OpOutcome& outcome);
 /// The outcome would be evidence that an instance of a promotable clone is not promoted (S24).

@@ -42,7 +42,8 @@ LastStarts::LastStarts(std::string directory) : directory_{std::move(directory)}
 }
 
 Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgroup) {
-  const Start fresh{start, cgroup};
+  Start fresh{start, cgroup};
+  fresh.order.action = local_effect(start.action);
   if (auto kept = write(fresh); !kept) return kept;
   starts_.insert_or_assign(start.resource, fresh);
   return {};
@@ -51,6 +52,13 @@ Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgro
 void LastStarts::adopt(const RunAgent& look) {
   if (find(look.resource) != nullptr) return;
   if (const auto kept = remember(look, {}); !kept) log::write(log::Level::warning, kept.error().what);
+}
+
+void LastStarts::note_reload(const RunAgent& reload) {
+  const auto found = starts_.find(reload.resource);
+  if (found == starts_.end()) return;
+  found->second.order.parameters = reload.parameters;
+  if (const auto kept = write(found->second); !kept) log::write(log::Level::warning, kept.error().what);
 }
 
 void LastStarts::follow(const ObjectId& resource, const std::string& cgroup) {
@@ -97,7 +105,8 @@ const RunAgent* LastStarts::started_with(const ObjectId& resource) const {
 }
 
 RunAgent LastStarts::in_force(RunAgent order) const {
-  const RunAgent* const start = order.action == Action::start ? nullptr : started_with(order.resource);
+  const bool brings_parameters = local_effect(order.action) == Action::start || order.action == Action::reload;
+  const RunAgent* const start = brings_parameters ? nullptr : started_with(order.resource);
   if (start == nullptr) return order;
   order.agent = start->agent;
   order.parameters = start->parameters;

@@ -27,6 +27,8 @@ class LastStarts {
   /// This probe or monitor has found it running. If somebody else has started it, find() knows of it from here on;
   /// with what, nobody knows: it is stopped and looked at as the orders say.
   void adopt(const RunAgent& look);
+  /// It runs with the parameters of this reload from here on.
+  void note_reload(const RunAgent& reload);
   /// If the operation with this cgroup has replaced the processes of the start, they are watched there from now on.
   void follow(const ObjectId& resource, const std::string& cgroup);
   /// Not all that the last start or promote began, in that cgroup, could be killed.
@@ -37,7 +39,8 @@ class LastStarts {
   void forget(const ObjectId& resource);
   /// Null: none since it was stopped.
   [[nodiscard]] const Start* find(const ObjectId& resource) const;
-  /// The order as it is to be carried out: a start as it is, everything else with agent and parameters of the start.
+  /// The order as it is to be carried out: a start or reload as it is, everything else with agent and parameters of the
+  /// start.
   [[nodiscard]] RunAgent in_force(RunAgent order) const;
   [[nodiscard]] bool differs(const RunAgent& order) const;
 

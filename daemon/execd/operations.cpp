@@ -110,7 +110,7 @@ void Operations::adopt(const Place& place) {
   ++agents_;
 }
 
-void Operations::run(const RunAgent& order) {
+void Operations::run(const RunAgent& order, const std::string& spelling) {
   if (const auto known = operations_.find(order.run); known != operations_.end()) {
     // The same order again, after a connection that was lost: it is not begun twice.
     if (known->second.outcome) return hooks_.reply(RunEnded{order.run, *known->second.outcome, {}});
@@ -118,6 +118,7 @@ void Operations::run(const RunAgent& order) {
   }
   Operation fresh;
   fresh.order = order;
+  fresh.spelling = spelling;
   if (order.not_after && boot_now() > *order.not_after) {
     OpOutcome voided;
     voided.status = OpStatus::voided;
@@ -129,7 +130,7 @@ void Operations::run(const RunAgent& order) {
   if (!carrier) return hooks_.reply(RunEnded{order.run, refusal(carrier.error()), {}});
   auto place = make_place(order);
   if (!place) return hooks_.reply(RunEnded{order.run, refusal(place.error()), {}});
-  if (order.action == Action::start) {
+  if (local_effect(order.action) == Action::start) {
     if (auto kept = starts_.remember(order, place->cgroup); !kept) {
       places_.discard(*place);
       return hooks_.reply(RunEnded{order.run, refusal(kept.error()), {}});
@@ -171,7 +172,7 @@ void Operations::begin(Operation& operation) {
 }
 
 Result<void> Operations::begin_agent(Operation& operation) {
-  auto command = agent_command(starts_.in_force(operation.order), operation.carrier, settings_);
+  auto command = agent_command(starts_.in_force(operation.order), operation.carrier, settings_, operation.spelling);
   if (!command) return tl::unexpected{command.error()};
   auto process = Supervised::start(
       loop_, settings_.supervisor, operation.place.directory, operation.place.cgroup, *command,
@@ -214,7 +215,7 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
     result->err = hide_secrets(std::move(result->err), secrets);
     result->out = hide_secrets(std::move(result->out), secrets);
   }
-  if (result->survivors && acquires(order.action)) starts_.note_undead(order.resource, operation.place.cgroup);
+  if (result->survivors && activates(order.action)) starts_.note_undead(order.resource, operation.place.cgroup);
   OpOutcome outcome = agent_outcome(order, operation.carrier, *result);
   const bool failed = has_failed(order.action, outcome);
   agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
@@ -235,7 +236,7 @@ void Operations::after_loss(std::uint64_t run, bool died) {
   const auto found = operations_.find(run);
   if (found == operations_.end()) return;
   Operation& operation = found->second;
-  if (!died && acquires(operation.order.action)) starts_.note_undead(operation.order.resource, operation.place.cgroup);
+  if (!died && activates(operation.order.action)) starts_.note_undead(operation.order.resource, operation.place.cgroup);
   if (operation.cancelled) return conclude(operation, cancelled_outcome());
   // Lost with an earlier process of ours: what a start has done, or what there is to see, a probe tells. That is not a
   // failure (protocol.md 9). An agent that ends its supervisor before our eyes is one.
@@ -295,6 +296,9 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
     outcome.other_parameters = starts_.differs(operation.order);
     if (says_running(action, outcome)) starts_.adopt(operation.order);
   } else if (action == Action::promote || action == Action::demote || action == Action::notify) {
+    starts_.follow(operation.order.resource, operation.place.cgroup);
+  } else if (action == Action::reload && says_running(action, outcome)) {
+    starts_.note_reload(operation.order);
     starts_.follow(operation.order.resource, operation.place.cgroup);
   }
   log_end(operation.order, outcome);

@@ -38,7 +38,8 @@ class Operations {
   /// Takes up what an earlier process of duet-execd left in `place`.
   void adopt(const Place& place);
 
-  void run(const RunAgent& order);
+  /// `spelling`: the agent's own name for the action, if it has another than Duet.
+  void run(const RunAgent& order, const std::string& spelling = {});
   /// False if there is no such operation.
   bool cancel(std::uint64_t run);
   bool acknowledge(std::uint64_t run);
@@ -47,6 +48,7 @@ class Operations {
  private:
   struct Operation {
     RunAgent order;
+    std::string spelling;
     Place place;
     Carrier carrier{};
     std::unique_ptr<Supervised> process;

@@ -68,6 +68,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                      .ended = [this](const RunAgent& order,
                                      const OpOutcome& outcome) { watches_->operation_ended(order, outcome); }});
   transient_ = std::make_unique<TransientRuns>(loop_, settings_, *places_, units_.get(), send);
+  reloads_ = std::make_unique<Reloads>(loop_, settings_, *places_, last_starts_, *operations_, send);
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;
 }
 
@@ -146,6 +147,7 @@ void Service::disconnected(const std::string& why) {
   greeted_ = false;
   watches_->clear();
   transient_->end_all();
+  reloads_->end_all();
 }
 
 void Service::reply(const ExecReply& message) {
@@ -178,6 +180,7 @@ void Service::take(const ExecHello& hello) {
 }
 
 void Service::take(const RunAgent& order) {
+  if (order.action == Action::reload) return reloads_->run(order);
   operations_->run(order);
 }
 

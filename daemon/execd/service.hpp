@@ -10,6 +10,7 @@
 #include "daemon/execd/last_starts.hpp"
 #include "daemon/execd/operations.hpp"
 #include "daemon/execd/places.hpp"
+#include "daemon/execd/reloads.hpp"
 #include "daemon/execd/run_trace.hpp"
 #include "daemon/execd/settings.hpp"
 #include "daemon/execd/transient.hpp"
@@ -65,6 +66,7 @@ class Service {
   std::unique_ptr<Watches> watches_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<TransientRuns> transient_;
+  std::unique_ptr<Reloads> reloads_;
   std::unique_ptr<ipc::Server> server_;
   std::optional<uid_t> client_user_;
   std::optional<ipc::ConnectionId> client_;

@@ -173,6 +173,10 @@ void UnitOperation::take_state(const Result<units::UnitState>& state) {
     case Action::demote:
     case Action::notify:
       return take_error({Errc::invalid_argument, "a systemd unit has no roles and gets no notifications"});
+    case Action::migrate_to:
+    case Action::migrate_from:
+    case Action::reload:
+      return take_error({Errc::invalid_argument, "a systemd unit is neither migrated nor reloaded"});
   }
 }
 

@@ -26,7 +26,7 @@ bool is_active(const std::string& active_state) {
 
 /// A database is restarted by its demote.
 bool may_replace_processes(Action action) {
-  return acquires(action) || action == Action::stop || action == Action::demote;
+  return activates(action) || action == Action::stop || action == Action::demote || action == Action::reload;
 }
 
 /// Agents that put one address on this node, like IPaddr2, call it `ip`.
@@ -128,7 +128,7 @@ void Watches::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
   const bool runs = says_running(order.action, outcome);
   if (!runs || found == entries_.end() || found->second.present) return;
   Entry& entry = found->second;
-  if (order.action == Action::start) {
+  if (local_effect(order.action) == Action::start || order.action == Action::reload) {
     entry.generation = next_generation_++;
     if (!aim(entry)) return static_cast<void>(entries_.erase(found));
   }

@@ -55,6 +55,7 @@ class JustifiedStart final : public Checker {
   [[nodiscard]] bool needs_clones() const override { return &what_ == &promoted; }
 
   void on(Duration now, const TraceEvent& event) override {
+    if (&what_ == &running) follow_migration(now, event);
     switch (event.kind) {
       case TraceKind::msg_send:
       case TraceKind::msg_recv:
@@ -95,6 +96,27 @@ class JustifiedStart final : public Checker {
     std::pair<std::string, NodeNumber> key;
     MayRun before;
   };
+
+  /// migrate_to needs what a start needs. Whatever its target was known to be until it ended does not count after
+  /// that. migrate_from needs no evidence, but the last word of the other node must be that it has handed over.
+  void follow_migration(Duration now, const TraceEvent& event) {
+    const std::string_view action = event.get("action");
+    const std::pair here{std::string{event.get("resource")}, event.node};
+    if (event.kind == TraceKind::msg_recv && event.get("body") == "op_result" &&
+        number(event, "sender") != event.node && number(event, "interval_ms") == 0 && event.get("status") != "voided") {
+      handed_over_[here] = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
+    }
+    if (action == "migrate_to" && (event.kind == TraceKind::op_begin || event.kind == TraceKind::op_end)) {
+      if (event.kind == TraceKind::op_begin) check(now, event);
+      MayRun& target = known_[event.node][{here.first, 3 - event.node}];
+      target.stopped = target.before = std::nullopt;
+    }
+    if (action != "migrate_from" || event.kind != TraceKind::op_begin) return;
+    if (!handed_over_[here]) {
+      violated(now, fmt::format("n{} takes up {}, which the other node has not handed over", event.node, here.first));
+    }
+    ordered(known_[event.node], event, event.node, event.boot);
+  }
 
   /// Its operation numbers may begin anew: results of this life count whatever their number. What it ran it may still
   /// run; what was known to be stopped in this boot stays so, for no order to start it was given since.
@@ -204,6 +226,7 @@ class JustifiedStart final : public Checker {
   const Exclusive& what_;
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
+  std::map<Place, bool> handed_over_;                       ///< by the node that has heard of it
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };
 

@@ -65,6 +65,22 @@ TEST_CASE("activity: a start while the other node may run the resource is caught
   CHECK(violated_by(runs_on_n1 + order_to_n2) == std::set<std::string>{"S1b"});
 }
 
+TEST_CASE("activity: migrate_from needs a migrate_to that has succeeded", "[checker][S1]") {
+  const std::string sent =
+      "8 n2/b msg_recv body=op_result sender=1 sender_boot=a resource=r action=migrate_to op=2.2.1 "
+      "highest=2.2.1 status=done rc=";
+  const std::string taken_up = "\n9 n2/b op_begin resource=r action=migrate_from op=2.9.1 run=9 mode=normal\n";
+  CHECK_FALSE(duet::checker::violates("S1b", runs_on_n1 + sent + "0" + taken_up));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + sent + "1" + taken_up));
+}
+
+TEST_CASE("activity: after a migrate_to, the source needs new evidence to start", "[checker][S1]") {
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + R"(
+  7 n1/a op_end resource=r action=migrate_to op=2.2.1 status=done rc=1
+  9 n1/a op_begin resource=r action=start op=2.9.1 run=9 mode=normal
+)"));
+}
+
 TEST_CASE("activity: a start after the stop on the other node was delivered passes", "[checker][S1]") {
   const std::string stop = R"(
   8 n2/b msg_recv body=op_result sender=1 sender_boot=a resource=r action=stop op=2.2.1 highest=2.2.1 status=done rc=0

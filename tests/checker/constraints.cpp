@@ -27,7 +27,7 @@ class RightOrder final : public Checker {
     const std::string_view action = event.get("action");
     const bool of_role = action == "promote" || action == "demote";
     const std::string resource = of_role ? promoted_role(event.get("resource")) : std::string{event.get("resource")};
-    const bool stops = action == "stop" || action == "demote";
+    const bool stops = action == "stop" || action == "demote" || action == "migrate_to";
     switch (event.kind) {
       case TraceKind::truth_up:
         died_.erase({resource, event.node});

@@ -110,11 +110,12 @@ bool says_unpromoted(const TraceEvent& event) {
 }
 
 bool acquires(const TraceEvent& event) {
-  return event.get("action") == "start" || event.get("action") == "promote";
+  return event.get("action") == "start" || event.get("action") == "promote" || event.get("action") == "migrate_from";
 }
 
 bool changes_resource(const TraceEvent& event) {
-  return acquires(event) || event.get("action") == "stop" || event.get("action") == "demote";
+  const std::string_view action = event.get("action");
+  return acquires(event) || action == "stop" || action == "demote" || action == "migrate_to" || action == "reload";
 }
 
 bool is_device_check(const TraceEvent& event) {

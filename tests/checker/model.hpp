@@ -39,9 +39,9 @@ struct OpNumber {
 [[nodiscard]] bool says_stopped(const TraceEvent& event);
 /// The end of an operation that proves that the instance there is not promoted.
 [[nodiscard]] bool says_unpromoted(const TraceEvent& event);
-/// The event is about a start or a promote.
+/// The event is about a start, promote or migrate_from.
 [[nodiscard]] bool acquires(const TraceEvent& event);
-/// The event is about a start, stop, promote or demote.
+/// The event is about an operation that does more than look or notify.
 [[nodiscard]] bool changes_resource(const TraceEvent& event);
 /// The name under which the truth of a promotable resource's promoted role is traced.
 [[nodiscard]] inline std::string promoted_role(std::string_view resource) {

@@ -115,7 +115,7 @@ class FreshDecision final : public Checker {
     if (event.kind == TraceKind::proc_exit) {
       std::erase_if(undecided_, [&](const auto& run) { return run.first.first == event.node; });
     }
-    if (!acquires(event)) return;
+    if (!acquires(event) && event.get("action") != "migrate_to") return;
     if (event.kind == TraceKind::op_begin) decided(now, event);
     if (event.kind == TraceKind::exec_begin) begun(now, event);
   }

@@ -17,6 +17,8 @@ namespace duet::sim {
 namespace {
 
 constexpr int ocf_ok = 0;
+constexpr int ocf_error = 1;
+constexpr int ocf_unimplemented = 3;
 constexpr int ocf_not_running = 7;
 constexpr int ocf_promoted = 8;
 
@@ -24,9 +26,9 @@ bool asks_only(Action action) {
   return action == Action::probe || action == Action::monitor || action == Action::notify;
 }
 
-/// Agent faults are drawn for start and stop, and hit the change of a role in the same way.
+/// Agent faults are drawn for start and stop, and hit the change of a role and a migration in the same way.
 Action without_role(Action action) {
-  return action == Action::promote ? Action::start : action == Action::demote ? Action::stop : action;
+  return action == Action::promote ? Action::start : action == Action::demote ? Action::stop : local_effect(action);
 }
 
 }  // namespace
@@ -159,6 +161,7 @@ void SimExec::begin(std::uint64_t number) {
   const RunAgent& order = run.order;
   if (order.not_after && machine_.clock() > *order.not_after) return finish(number, OpStatus::voided, 0);
   run.begun = true;
+  if (order.action == Action::migrate_to) run.target_boot = machine_.peer_boot();
   trace_run(TraceKind::exec_begin, run);
   reply(RunBegun{number});
 
@@ -171,7 +174,7 @@ void SimExec::begin(std::uint64_t number) {
   };
   if (how.has_effect && !asks_only(order.action)) {
     machine_.in_boot(how.effect_at, [this, still_runs, number] {
-      if (still_runs()) take_effect(table_.at(number).order);
+      if (still_runs()) take_effect(table_.at(number));
     });
   }
   if (how.hangs || how.ends_at > order.timeout) {
@@ -184,11 +187,16 @@ void SimExec::begin(std::uint64_t number) {
     if (!still_runs()) return;
     const RunAgent& ended = table_.at(number).order;
     if (asks_only(ended.action)) write_score(ended);
-    finish(number, OpStatus::done, how.exit_code == ocf_ok ? true_code(ended, how.blind) : how.exit_code);
+    finish(number, OpStatus::done, how.exit_code == ocf_ok ? true_code(table_.at(number), how.blind) : how.exit_code);
   });
 }
 
-void SimExec::take_effect(const RunAgent& order) {
+void SimExec::take_effect(Run& run) {
+  const RunAgent& order = run.order;
+  if (order.action == Action::migrate_to && is_up(order.resource)) {
+    run.has_sent = machine_.send_to_peer(order.resource, run.target_boot, [&] { set_truth(order.resource, false); });
+  }
+  if (order.action >= Action::migrate_to) return;
   if (order.action == Action::start || order.action == Action::stop) {
     set_truth(order.resource, order.action == Action::start);
   } else {
@@ -197,10 +205,14 @@ void SimExec::take_effect(const RunAgent& order) {
   write_score(order);
 }
 
-int SimExec::true_code(const RunAgent& order, bool blind) const {
+int SimExec::true_code(const Run& run, bool blind) const {
+  const RunAgent& order = run.order;
+  if (order.action == Action::migrate_to) return run.has_sent ? ocf_ok : ocf_error;
+  if (order.action == Action::reload && order.run % 2 == 0) return ocf_unimplemented;
   const bool looks = order.action == Action::probe || order.action == Action::monitor;
   if (looks && is_up(checker::promoted_role(order.resource))) return ocf_promoted;
-  const bool needs_instance = looks || order.action == Action::promote || order.action == Action::demote;
+  const bool needs_instance =
+      order.action != Action::start && order.action != Action::stop && order.action != Action::notify;
   return needs_instance && !blind && !is_up(order.resource) ? ocf_not_running : ocf_ok;
 }
 
@@ -239,7 +251,7 @@ SimExec::Behaviour SimExec::behaviour(const RunAgent& order) {
       break;
     case AgentFault::Kind::hangs:
       how.hangs = true;
-      how.has_effect = acquires(order.action) && rng_.chance(1, 2);
+      how.has_effect = activates(order.action) && rng_.chance(1, 2);
       break;
   }
   return how;

@@ -71,6 +71,8 @@ class SimExec {
   struct Run {
     RunAgent order;
     bool begun = false;
+    std::string target_boot = {};  ///< of a migrate_to: where it sends to
+    bool has_sent = false;
     std::optional<OpOutcome> outcome;
   };
   struct Behaviour {
@@ -98,9 +100,9 @@ class SimExec {
   [[nodiscard]] Behaviour behaviour(const RunAgent& order);
   [[nodiscard]] const AgentFault* fault(const RunAgent& order) const;
   void set_truth(const ObjectId& resource, bool up);
-  void take_effect(const RunAgent& order);
+  void take_effect(Run& run);
   /// What a sound agent returns when it ends.
-  [[nodiscard]] int true_code(const RunAgent& order, bool blind) const;
+  [[nodiscard]] int true_code(const Run& run, bool blind) const;
   /// As DRBD does: in every operation, and higher where it is promoted.
   void write_score(const RunAgent& order);
   void reply(const ExecReply& reply);

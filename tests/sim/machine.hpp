@@ -2,6 +2,7 @@
 // What a program that runs on a simulated node may use of it.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -21,6 +22,12 @@ class Machine {
   virtual void reboot(const std::string& why) = 0;
   /// As crm_attribute does for an agent, but without waiting for the answer. Lost while duetd does not run.
   virtual void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) = 0;
+  /// The boot of the other node; empty while it is off.
+  [[nodiscard]] virtual std::string peer_boot() = 0;
+  /// Calls `release`, then makes the resource run on the other node. False, and neither, if that node is frozen, or has
+  /// another boot by now.
+  [[nodiscard]] virtual bool send_to_peer(const std::string& resource, const std::string& boot,
+                                          const std::function<void()>& release) = 0;
   /// CLOCK_BOOTTIME of this boot.
   [[nodiscard]] virtual Instant clock() const = 0;
   [[nodiscard]] virtual std::string boot_id() const = 0;

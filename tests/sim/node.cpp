@@ -52,6 +52,19 @@ void SimNode::kernel_up() {
   in_boot(rng.between(300ms, 2s), [this] { start_duetd(); });
 }
 
+std::string SimNode::peer_boot() {
+  const SimNode& peer = world_.node(1 - index_);
+  return peer.booted() ? peer.boot_id() : std::string{};
+}
+
+bool SimNode::send_to_peer(const std::string& resource, const std::string& boot, const std::function<void()>& release) {
+  SimNode& peer = world_.node(1 - index_);
+  if (!peer.booted() || peer.paused() || peer.boot_id() != boot) return false;
+  release();
+  peer.exec()->start_behind_the_back(resource);
+  return true;
+}
+
 void SimNode::power_off(const std::string& why) {
   if (!powered_) return;
   if (exec_ != nullptr) {

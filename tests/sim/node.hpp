@@ -48,6 +48,9 @@ class SimNode final : public Machine {
   void emit(TraceEvent event) override;
   void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) override;
   void reboot(const std::string& why) override;
+  [[nodiscard]] std::string peer_boot() override;
+  [[nodiscard]] bool send_to_peer(const std::string& resource, const std::string& boot,
+                                  const std::function<void()>& release) override;
   [[nodiscard]] Instant clock() const override;
   [[nodiscard]] std::string boot_id() const override { return boot_id_; }
 

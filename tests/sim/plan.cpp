@@ -124,7 +124,7 @@ void draw_further(Plan& plan) {
   o["salvage"] = 1;  // 0: nothing is saved of a damaged store
   o["clock"] = 0;    // 1: every reading of the wall clock is noise (S13)
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
-  for (const char* name : {"clones", "notify", "permanent_scores"}) o[name] = 0;  // see with_clones()
+  for (const char* name : {"clones", "notify", "permanent_scores", "migration"}) o[name] = 0;  // see with_clones()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -428,8 +428,17 @@ Plan with_clones(Plan plan) {
   plan.options["clones"] = 1;
   plan.options["notify"] = rng.range(0, 1);
   plan.options["permanent_scores"] = rng.range(0, 1);
+  plan.options["migration"] = rng.range(0, 1);
   plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
-  return plan;
+  if (plan.option("migration") == 0) return plan;
+  // Few faults would hit a migration by chance.
+  for (const Fault& fault : std::vector{plan.faults}) {
+    const Duration lead = std::chrono::floor<milliseconds>(rng.between(1ms, plan.ms("agent_ms") * 2));
+    if (fault.at - lead < safety_begin) continue;
+    const std::string words = fmt::format("move r{} n{}", rng.range(1, plan.option("resources")), rng.range(1, 2));
+    plan.faults.push_back({"command", fmt::format("n{}", rng.range(1, 2)), fault.at - lead, 0ms, 0, words});
+  }
+  return in_order(std::move(plan));
 }
 
 std::string to_text(const Plan& plan) {

@@ -59,6 +59,7 @@ struct FaultKind {
 /// several faults to meet, and most of the cost of a run is its quiet time.
 [[nodiscard]] Plan draw_storm(std::uint64_t seed);
 /// The same faults for a cluster that also has a clone, and a promotable clone with an address on its promoted node.
+/// In every second plan, the resources that are not cloned migrate live, and all reload.
 [[nodiscard]] Plan with_clones(Plan plan);
 
 [[nodiscard]] std::string to_text(const Plan& plan);

@@ -36,6 +36,7 @@ Primitive primitive(const std::string& id, const Plan& plan, Rng& rng) {
     if (rng.chance(1, 2)) made.operations[1].on_fail = rng.chance(1, 2) ? OnFail::block : OnFail::fence;
     if (rng.chance(1, 2)) made.operations[2].on_fail = rules[rng.below(5)];
   }
+  if (plan.option("migration") != 0) made.operations.insert(made.operations.begin(), operation("reload", 0s, 20s));
   return made;
 }
 
@@ -318,6 +319,9 @@ AdminRequest initial_configuration(const Plan& plan) {
       devices(plan.option("topology"), plan.option("listed") != 0, plan.option("notices") != 0);
   edits.push_back(SetAttributes{AttributeScope::resource_defaults,
                                 {{"resource-stickiness", fmt::format("{}", plan.option("stickiness"))}}});
+  if (plan.option("migration") != 0) {
+    edits.push_back(SetAttributes{AttributeScope::resource_defaults, {{"allow-migrate", "true"}}});
+  }
   if (plan.option("stonith") == 0) {
     edits.push_back(SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}});
   }

@@ -29,6 +29,7 @@ Scenario::Scenario(World& world)
   bounds_.fence = world.fence.action_time() * (plan.option("topology") >= 3 ? 2 : 1) + 200ms;
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   if (plan.option("clones") != 0) bounds_.start += agent * 4 + 2s;  // a demote, a promote, and their notifications
+  if (plan.option("migration") != 0) bounds_.start += agent * 4;    // one more operation for each move
   bounds_.own = 1s;
 }
 

@@ -5,6 +5,7 @@ duet_test(agentapi_test LABEL unit
     agent_name_test.cpp
     agent_output_test.cpp
     kept_secrets_test.cpp
+    metadata_scan_test.cpp
     metadata_test.cpp
     ocf_agent_test.cpp
     ocf_call_test.cpp

@@ -196,6 +196,8 @@ ResourceOnNode Generator::on_node() {
   out.promotion = static_cast<Promotion>(below(3));
   out.may_be_promoted = flip();
   out.departure = static_cast<Departure>(below(3));
+  out.transit = static_cast<Transit>(below(4));
+  out.reload_refused = flip();
   return out;
 }
 
@@ -711,7 +713,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(29)),
+            return EventFacts{static_cast<EventAction>(below(32)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),

@@ -38,8 +38,9 @@ TEST_CASE("replica wire: an order names its operation, resource, node and action
   CHECK(order([](auto& o) { o.clear_resource(); }).starts_with("resource: "));
   CHECK(order([](auto& o) { o.clear_node(); }).starts_with("node: "));
   CHECK(order([](auto& o) { o.clear_action(); }).starts_with("action: '0' is not a known value"));
-  CHECK(
-      order([](auto& o) { o.set_action(static_cast<v1::Action>(8)); }).starts_with("action: '8' is not a known value"));
+  CHECK(order([](auto& o) {
+          o.set_action(static_cast<v1::Action>(11));
+        }).starts_with("action: '11' is not a known value"));
 }
 
 TEST_CASE("replica wire: a result needs an outcome, but an operation id only if it answers an order", "[codec]") {

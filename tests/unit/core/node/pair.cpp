@@ -234,6 +234,12 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
     node.promoted.insert(job->resource);
   } else if (job->action == Action::demote) {
     node.promoted.erase(job->resource);
+  } else if (job->action == Action::migrate_to) {
+    PairNode& target = nodes_[job->meta.at("migrate_target") == "server1" ? n1 : n4];
+    target.running[job->resource] = std::exchange(node.running[job->resource], false);
+    target.started_with[job->resource] = job->parameters;
+  } else if (job->action == Action::reload) {
+    node.started_with[job->resource] = job->parameters;
   } else if (job->action == Action::notify) {
     node.notifications.push_back(*job);
   } else {
