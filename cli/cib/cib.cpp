@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "cli/cib/digests.hpp"
 #include "cli/cib/reading.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
@@ -199,6 +200,7 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
                     .why = "it stands for more resources, values or constraints than a configuration can hold",
                     .fix = "see the limits in /usr/share/doc/duet/limitations.md"});
   }
+  if (scope.empty() && reading.is_foreign()) add_recorded_reloads(root.child("status"), reading.cib.config);
   reading.cib.is_partial = !scope.empty();
   return std::move(reading.cib);
 }

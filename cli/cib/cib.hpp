@@ -48,6 +48,11 @@ void review_cib(Cib& cib);
 /// Before Pacemaker 1.1.8 a promotion score was named after an instance: master-ID:NUMBER.
 [[nodiscard]] Attributes with_plain_score_names(Attributes attributes);
 
+/// Whether a cluster property is one in which an agent of resource-agents keeps its state.
+[[nodiscard]] inline bool is_agents_property(std::string_view name) {
+  return name.ends_with("_REPL_INFO") || name.starts_with("hana_");
+}
+
 /// The present, or the date for which a saved scheduler input was made.
 [[nodiscard]] std::int64_t cib_unix_ms(const XmlElement& root, std::int64_t unix_ms);
 

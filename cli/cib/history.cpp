@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "cli/cib/digests.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/grammar/words.hpp"
 #include "core/model/clone.hpp"
@@ -26,6 +27,7 @@ struct RecordedOperation {
   OpOutcome outcome;
   std::int32_t expected = 0;  ///< exit code
   bool is_pending = false;
+  const XmlElement* record = nullptr;
 
   [[nodiscard]] bool is_as_expected() const {
     return outcome.status == OpStatus::done && outcome.exit_code == expected;
@@ -60,7 +62,8 @@ std::vector<RecordedOperation> recorded_operations(const XmlElement& resource) {
                                 std::chrono::milliseconds{small_number(element["interval"])},
                                 {},
                                 key.size() > 2 ? small_number(key[2]) : 0,
-                                element["op-status"] == "-1"};
+                                element["op-status"] == "-1",
+                                &element};
     operation.outcome.status = recorded_status(element["op-status"]);
     operation.outcome.exit_code = small_number(element["rc-code"]);
     operation.outcome.unix_ms = std::int64_t{small_number(element["last-rc-change"])} * 1000;
@@ -73,7 +76,7 @@ std::vector<RecordedOperation> recorded_operations(const XmlElement& resource) {
   return operations;
 }
 
-/// What it would have been in duetd, which has no migration and no reload.
+/// What it leaves behind, as an action of duetd.
 std::optional<Action> action_instead_of(const RecordedOperation& operation) {
   if (operation.name == "migrate_from" || operation.name.starts_with("reload")) return Action::start;
   if (operation.name != "monitor") return enum_from_text<Action>(operation.name);
@@ -85,7 +88,7 @@ void replay_operation(const ClusterView& view, const Node& node, const Primitive
                       const RecordedOperation& operation, ResourceState& resource) {
   ResourceOnNode& place = resource.on[node.id];
   if (operation.name == "migrate_to") {
-    place.activity = Activity::failed;
+    place.activity = operation.is_as_expected() && !operation.is_pending ? Activity::stopped : Activity::failed;
     place.needs_stop = true;
     return;
   }
@@ -151,6 +154,18 @@ void count_failures(const ClusterView& view, NodeId node, const Primitive& primi
   place.probed = false;
 }
 
+/// The last start, promote or probe has the parameters with which the resource runs.
+void note_changed_parameters(const std::vector<RecordedOperation>& operations, const Primitive& primitive,
+                             ResourceOnNode& place) {
+  const auto last = std::find_if(operations.rbegin(), operations.rend(), [](const RecordedOperation& operation) {
+    return operation.interval == Duration{0} && operation.name != "notify" && operation.name != "demote";
+  });
+  if (last == operations.rend() || place.activity != Activity::running || place.needs_stop) return;
+  const ParameterChange change = change_since(*last->record, primitive);
+  place.needs_stop = change != ParameterChange::none;
+  place.reload_refused = change == ParameterChange::needs_restart;
+}
+
 bool is_left_active(const std::vector<RecordedOperation>& operations) {
   if (operations.empty()) return false;
   const RecordedOperation& last = operations.back();
@@ -176,6 +191,7 @@ std::vector<ObjectId> replay_history(ClusterView& view, const Node& node, const 
     // Older versions record each instance number that was ever probed on the node; at most one is active.
     if (place.may_run) continue;
     for (const RecordedOperation& operation : operations) replay_operation(view, node, *primitive, operation, resource);
+    note_changed_parameters(operations, *primitive, place);
     place.probed = place.activity != Activity::unknown;
     if (place.activity == Activity::running || place.activity == Activity::failed || place.needs_stop) {
       place.may_run = MayRun{view.state.nodes[node.id].incarnation.boot, {}};
@@ -189,30 +205,41 @@ std::vector<ObjectId> replay_history(ClusterView& view, const Node& node, const 
 
 void mark_migration_targets(ClusterView& view, const XmlElement& status) {
   std::map<std::pair<ObjectId, std::string>, std::int32_t> settled_at;
-  std::vector<std::pair<ObjectId, const XmlElement*>> failed;
+  std::vector<std::tuple<ObjectId, const XmlElement*, std::int32_t>> migrations;
   for (const XmlElement& node_state : status.children) {
     for (const XmlElement& resource : node_state.child("lrm").child("lrm_resources").children) {
+      std::int32_t newest = 0;  // for a record without a time of its own
       for (const XmlElement& operation : resource.children) {
-        const bool succeeded = operation["rc-code"] == "0";
-        if (operation["operation"] == "migrate_to" && !succeeded) failed.emplace_back(resource["id"], &operation);
-        const bool found_stopped =
-            operation["operation"] == "monitor" && small_number(operation["rc-code"]) == recorded_stopped;
-        if ((succeeded || found_stopped) && operation["interval"] == "0" && operation["operation"] != "migrate_to") {
+        newest = std::max(newest, small_number(operation["last-rc-change"]));
+        if (operation["operation"] == "migrate_to") {
+          const std::int32_t own = small_number(operation["last-rc-change"]);
+          migrations.emplace_back(resource["id"], &operation, own != 0 ? own : newest);
+        } else if (operation["interval"] == "0" &&
+                   (operation["rc-code"] == "0" ||
+                    (operation["operation"] == "monitor" && small_number(operation["rc-code"]) == recorded_stopped))) {
           settled_at[{resource["id"], node_state["uname"]}] = small_number(operation["last-rc-change"]);
         }
       }
     }
   }
-  for (const auto& [id, operation] : failed) {
+  for (const auto& [id, operation, time] : migrations) {
+    const Node* source = view.effective.node((*operation)["migrate_source"]);
     const Node* target = view.effective.node((*operation)["migrate_target"]);
-    if (target == nullptr || view.effective.primitive(id) == nullptr) continue;
+    if (source == nullptr || target == nullptr || view.effective.primitive(id) == nullptr) continue;
     const auto later = settled_at.find({id, target->name});
-    if (later != settled_at.end() && later->second > small_number((*operation)["last-rc-change"])) continue;
-    ResourceOnNode& place = view.state.resources[id].on[target->id];
-    if (!place.probed || place.may_run) continue;
-    place.activity = Activity::failed;
-    place.needs_stop = true;
+    if (later != settled_at.end() && later->second > time) continue;
+    ResourceState& resource = view.state.resources[id];
+    ResourceOnNode& place = resource.on[target->id];
+    const bool succeeded = (*operation)["rc-code"] == "0";
+    if (succeeded && resource.on[source->id].needs_stop) resource.on[source->id].transit = Transit::leaving;
+    if (!place.probed || place.may_run || (succeeded && !resource.on[source->id].needs_stop)) continue;
     place.may_run = MayRun{view.state.nodes[target->id].incarnation.boot, {}};
+    if (succeeded) {
+      place.transit = Transit::arrived;
+    } else {
+      place.activity = Activity::failed;
+      place.needs_stop = true;
+    }
   }
 }
 
@@ -221,7 +248,7 @@ void forget_past_places(ClusterState& state) {
     resource.last_node.reset();
     resource.last_promoted.reset();
     for (const auto& [node, place] : resource.on) {
-      if (place.may_run) resource.last_node = node;
+      if (place.may_run && place.transit != Transit::leaving) resource.last_node = node;
       if (place.promotion != Promotion::none) resource.last_promoted = node;
     }
   }

@@ -12,7 +12,7 @@ namespace duet::cli {
 [[nodiscard]] std::vector<ObjectId> replay_history(ClusterView& view, const Node& node, const XmlElement& node_state,
                                                    const Attributes& attributes);
 
-/// A migration that has failed may have left the resource active on its target.
+/// A migration that has failed or is not complete may have left the resource active on its target.
 void mark_migration_targets(ClusterView& view, const XmlElement& status);
 
 /// Pacemaker does not draw a resource back to where it was stopped or demoted, and the history of two nodes has no

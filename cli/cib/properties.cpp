@@ -36,7 +36,7 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
     reading.note(Fate::no_effect, section, "cluster-name is left out: corosync.conf has the name");
   } else if (std::ranges::count(records, name) > 0) {
     reading.note(Fate::no_effect, section, fmt::format("{} is Pacemaker's own record, and is left out", name));
-  } else if (name.ends_with("_REPL_INFO") || name.starts_with("hana_")) {
+  } else if (is_agents_property(name)) {
     reading.note(Fate::unsupported, section,
                  fmt::format("{} was written by an agent, and such values are not part of duet's configuration; set it "
                              "with /usr/libexec/duet/tools/crm_attribute --type crm_config",

@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "cli/cib/history.hpp"
 #include "cli/commands/lookup.hpp"
 #include "core/model/node_attributes.hpp"
@@ -88,6 +90,12 @@ void take_away(ClusterView& view, const Node& node, CibPresence presence, Simula
 }
 
 }  // namespace
+
+std::size_t online_in_cib(const XmlElement& root) {
+  return static_cast<std::size_t>(std::ranges::count_if(root.child("status").children, [](const XmlElement& node) {
+    return presence_in_cib(node, transient_attributes(node)) == CibPresence::online;
+  }));
+}
 
 ClusterView cib_view(const XmlElement& root, const Cib& cib, std::int64_t unix_ms, Simulation& simulation) {
   ClusterView view;

@@ -13,4 +13,7 @@ namespace duet::cli {
 [[nodiscard]] ClusterView cib_view(const XmlElement& root, const Cib& cib, std::int64_t unix_ms,
                                    Simulation& simulation);
 
+/// How many nodes are members and have joined.
+[[nodiscard]] std::size_t online_in_cib(const XmlElement& root);
+
 }  // namespace duet::cli

@@ -133,7 +133,10 @@ constexpr std::string_view differences = R"(Differences from pcs
                run, and a promotion score draws it like a location score
   unmanaged    the members of a group that come after an unmanaged one keep running when that one has stopped
   roles        if probes find two promoted instances, both are demoted before one is promoted again
-  migration    there is no live migration and no reload: the resource is stopped and started, with what comes after it
+  migration    what must start after a resource that migrates is restarted, and does not migrate itself
+  reload       needs the operation reload or reload-agent on the resource; 'resource create' adds it as pcs does
+  parameters   an operation has no parameters of its own, so their change restarts nothing
+  no device    while fencing is enabled and a node has no fence device, nothing is started or restarted; sbd is none
   two copies   with multiple-active=stop_unexpected, not every later member of the group is restarted
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
   stop orders  an order that names a stop sequences the operations that are due. It does not restart a resource, nor
@@ -148,8 +151,7 @@ constexpr std::string_view differences = R"(Differences from pcs
                running on an unreachable node
   sets         a resource set is stored as the constraints between pairs that it stands for
   attributes   what agents write is kept beside the configuration, and is not part of its history or its export
-  prediction   'simulate --cib' does not notice changed parameters, and fences no node that has never been a member
-               or that no other node is online to fence
+  prediction   'simulate --cib' fences no node that has never been a member, or that no other node is online to fence
   Not supported: SBD, stonith plug-ins, health strategies, placement by utilization, require-all=false,
   unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
   A cluster has exactly two nodes.

@@ -4,6 +4,7 @@
 #define OPENSSL_SUPPRESS_DEPRECATED
 #include "core/base/digest.hpp"
 
+#include <openssl/md5.h>
 #include <openssl/sha.h>
 
 namespace duet {
@@ -15,6 +16,15 @@ Sha256 sha256(ByteView data) {
   SHA256_Update(&context, data.data(), data.size());
   SHA256_Final(out.data(), &context);
   return out;
+}
+
+std::string md5_hex(ByteView data) {
+  std::array<std::uint8_t, MD5_DIGEST_LENGTH> out{};
+  MD5_CTX context{};
+  MD5_Init(&context);
+  MD5_Update(&context, data.data(), data.size());
+  MD5_Final(out.data(), &context);
+  return to_hex(out);
 }
 
 std::string to_hex(ByteView data) {

@@ -17,6 +17,8 @@ namespace duet {
 using Sha256 = std::array<std::uint8_t, 32>;
 
 [[nodiscard]] Sha256 sha256(ByteView data);
+/// Only to compare with the digests that Pacemaker has recorded.
+[[nodiscard]] std::string md5_hex(ByteView data);
 
 /// Lower-case hexadecimal.
 [[nodiscard]] std::string to_hex(ByteView data);

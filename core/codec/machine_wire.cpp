@@ -16,7 +16,9 @@ static_assert(to_wire(duet::ClusterVerb::start) == CLUSTER_VERB_START &&
               to_wire(duet::ClusterVerb::kill) == CLUSTER_VERB_KILL &&
               to_wire(duet::ClusterVerb::enable) == CLUSTER_VERB_ENABLE &&
               to_wire(duet::ClusterVerb::disable) == CLUSTER_VERB_DISABLE &&
-              to_wire(duet::ClusterVerb::destroy) == CLUSTER_VERB_DESTROY);
+              to_wire(duet::ClusterVerb::destroy) == CLUSTER_VERB_DESTROY &&
+              to_wire(duet::ClusterVerb::stop_pacemaker) == CLUSTER_VERB_STOP_PACEMAKER &&
+              to_wire(duet::ClusterVerb::stop_duetd) == CLUSTER_VERB_STOP_DUETD);
 static_assert(to_wire(duet::DrillFault::panic) == DRILL_FAULT_PANIC &&
               to_wire(duet::DrillFault::power_off) == DRILL_FAULT_POWER_OFF &&
               to_wire(duet::DrillFault::network) == DRILL_FAULT_NETWORK &&

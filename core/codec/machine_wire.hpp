@@ -12,7 +12,7 @@ namespace duet::v1 {
 template <>
 struct WireOf<duet::FileKind> : WireEnum<FileKind, duet::FileKind::agent_secrets> {};
 template <>
-struct WireOf<duet::ClusterVerb> : WireEnum<ClusterVerb, duet::ClusterVerb::destroy> {};
+struct WireOf<duet::ClusterVerb> : WireEnum<ClusterVerb, duet::ClusterVerb::stop_duetd> {};
 template <>
 struct WireOf<duet::DrillFault> : WireEnum<DrillFault, duet::DrillFault::resource> {};
 

@@ -73,6 +73,12 @@ enum class ClusterVerb : std::uint8_t {
   enable,   ///< at boot
   disable,  ///< not at boot
   destroy,  ///< stop, disable, then remove configuration, keys of corosync and duetd's state; one copy is kept aside
+  // For the change between Pacemaker and Duet. corosync runs on.
+  stop_pacemaker,  ///< also puts duetd's state aside, as `destroy` does: the next duetd must begin without resources
+  start_pacemaker,
+  enable_pacemaker,
+  disable_pacemaker,
+  stop_duetd,  ///< and disable it
 };
 struct ControlCluster {
   ClusterVerb verb{};

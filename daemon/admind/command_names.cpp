@@ -35,7 +35,7 @@ std::string name_of(const SetupRequestBody& request) {
                                       set_up.dry_run ? " (dry run)" : "");
                  },
                  [](const ControlNodes& control) {
-                   return fmt::format("{} the cluster on {}", word_for(control.verb),
+                   return fmt::format("{} on {}", word_for(control.verb),
                                       control.all             ? "all nodes"
                                       : control.names.empty() ? "this node"
                                                               : join(control.names));

@@ -21,6 +21,11 @@ const Wording& wording_of(ClusterVerb verb) {
   static const Wording enable{nullptr, "Cluster Enabled", "enabled"};
   static const Wording disable{nullptr, "Cluster Disabled", "disabled"};
   static const Wording destroy{nullptr, "Successfully destroyed cluster", "cleared"};
+  static const Wording stop_pacemaker{"Stopping Pacemaker...", nullptr, "made to stop Pacemaker"};
+  static const Wording start_pacemaker{"Starting Pacemaker...", nullptr, "made to start Pacemaker"};
+  static const Wording enable_pacemaker{nullptr, "Pacemaker Enabled", "made to start Pacemaker at boot"};
+  static const Wording disable_pacemaker{nullptr, "Pacemaker Disabled", "kept from starting Pacemaker at boot"};
+  static const Wording stop_duetd{"Stopping duetd...", nullptr, "made to stop duetd"};
   switch (verb) {
     case ClusterVerb::start:
       return start;
@@ -34,6 +39,16 @@ const Wording& wording_of(ClusterVerb verb) {
       return disable;
     case ClusterVerb::destroy:
       return destroy;
+    case ClusterVerb::stop_pacemaker:
+      return stop_pacemaker;
+    case ClusterVerb::start_pacemaker:
+      return start_pacemaker;
+    case ClusterVerb::enable_pacemaker:
+      return enable_pacemaker;
+    case ClusterVerb::disable_pacemaker:
+      return disable_pacemaker;
+    case ClusterVerb::stop_duetd:
+      return stop_duetd;
   }
   return start;
 }

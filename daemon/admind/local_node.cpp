@@ -113,44 +113,53 @@ bool changes_something(const NodeRequestBody& request) {
 const char* word_for(ClusterVerb verb) {
   switch (verb) {
     case ClusterVerb::start:
-      return "start";
+      return "start the cluster";
     case ClusterVerb::stop:
-      return "stop";
+      return "stop the cluster";
     case ClusterVerb::kill:
-      return "kill";
+      return "kill the cluster";
     case ClusterVerb::enable:
-      return "enable";
+      return "enable the cluster";
     case ClusterVerb::disable:
-      return "disable";
+      return "disable the cluster";
     case ClusterVerb::destroy:
-      return "destroy";
+      return "destroy the cluster";
+    case ClusterVerb::stop_pacemaker:
+      return "stop Pacemaker";
+    case ClusterVerb::start_pacemaker:
+      return "start Pacemaker";
+    case ClusterVerb::enable_pacemaker:
+      return "enable Pacemaker";
+    case ClusterVerb::disable_pacemaker:
+      return "disable Pacemaker";
+    case ClusterVerb::stop_duetd:
+      return "stop duetd";
   }
   return "";
 }
 
 std::string name_of(const NodeRequestBody& request) {
-  return std::visit(Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " using a code"; },
-                               [](const PairByPassword& pair) {
-                                 return "pair with " + pair.self.name + " using the password of " + pair.user;
-                               },
-                               [](const DescribeNode&) { return std::string{"describe this machine"}; },
-                               [](const StageChange& change) { return "prepare change " + change.change; },
-                               [](const SwitchChange& change) { return "apply change " + change.change; },
-                               [](const DropChange& change) { return "abort change " + change.change; },
-                               [](const AskChange& change) { return "query change " + change.change; },
-                               [](const ForgetNode& forget) { return "forget the key " + forget.fingerprint; },
-                               [](const ReadFile&) { return std::string{"read a file"}; },
-                               [](const ControlCluster& control) {
-                                 return std::string{word_for(control.verb)} + " the cluster on this node";
-                               },
-                               [](const AddSecrets&) { return std::string{"store agent secrets"}; },
-                               [](const CauseFault& cause) {
-                                 return std::string{cause.only_check ? "check crash test preconditions"
-                                                                     : "crash test: inject a fault on this node"};
-                               },
-                               [](const AskDuetd&) { return std::string{"query duetd"}; },
-                               [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
-                    request);
+  return std::visit(
+      Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " using a code"; },
+                 [](const PairByPassword& pair) {
+                   return "pair with " + pair.self.name + " using the password of " + pair.user;
+                 },
+                 [](const DescribeNode&) { return std::string{"describe this machine"}; },
+                 [](const StageChange& change) { return "prepare change " + change.change; },
+                 [](const SwitchChange& change) { return "apply change " + change.change; },
+                 [](const DropChange& change) { return "abort change " + change.change; },
+                 [](const AskChange& change) { return "query change " + change.change; },
+                 [](const ForgetNode& forget) { return "forget the key " + forget.fingerprint; },
+                 [](const ReadFile&) { return std::string{"read a file"}; },
+                 [](const ControlCluster& control) { return std::string{word_for(control.verb)} + " on this node"; },
+                 [](const AddSecrets&) { return std::string{"store agent secrets"}; },
+                 [](const CauseFault& cause) {
+                   return std::string{cause.only_check ? "check crash test preconditions"
+                                                       : "crash test: inject a fault on this node"};
+                 },
+                 [](const AskDuetd&) { return std::string{"query duetd"}; },
+                 [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
+      request);
 }
 
 }  // namespace duet::admind

@@ -52,7 +52,7 @@ class LocalNode {
                                            const std::string& fingerprint);
 /// Whether a request changes something: those are written to the log with their author and result.
 [[nodiscard]] bool changes_something(const NodeRequestBody& request);
-/// "start", "stop", ...
+/// "start the cluster", "stop Pacemaker", ...
 [[nodiscard]] const char* word_for(ClusterVerb verb);
 /// What it is, for that line; without contents.
 [[nodiscard]] std::string name_of(const NodeRequestBody& request);

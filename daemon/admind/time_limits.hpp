@@ -20,13 +20,18 @@ inline constexpr Duration stop_limit = 21min + 2min;
 [[nodiscard]] constexpr Duration limit_of(ClusterVerb verb) {
   switch (verb) {
     case ClusterVerb::start:
+    case ClusterVerb::start_pacemaker:
       return 3min;  // TimeoutStartSec of corosync.service and duetd.service
     case ClusterVerb::stop:
     case ClusterVerb::destroy:
+    case ClusterVerb::stop_pacemaker:
+    case ClusterVerb::stop_duetd:
       return stop_limit;
     case ClusterVerb::kill:
     case ClusterVerb::enable:
     case ClusterVerb::disable:
+    case ClusterVerb::enable_pacemaker:
+    case ClusterVerb::disable_pacemaker:
       return 1min;
   }
   return 1min;

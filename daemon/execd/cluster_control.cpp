@@ -68,6 +68,18 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
     case ClusterVerb::destroy:
       return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable,
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
+    case ClusterVerb::stop_pacemaker:
+      return {job(JobKind::stop, duetd_unit), [this](Sequence&, Done done) { hooks_.retire_state(std::move(done)); },
+              job(JobKind::stop, pacemaker_unit)};
+    case ClusterVerb::start_pacemaker:
+      return {forgive(pacemaker_unit), start(pacemaker_unit)};
+    case ClusterVerb::enable_pacemaker:
+      return {[this](Sequence&, Done done) { units_.enable({pacemaker_unit}, std::move(done)); }};
+    case ClusterVerb::disable_pacemaker:
+      return {[this](Sequence&, Done done) { units_.disable({pacemaker_unit}, std::move(done)); }};
+    case ClusterVerb::stop_duetd:
+      return {job(JobKind::stop, duetd_unit),
+              [this](Sequence&, Done done) { units_.disable({duetd_unit}, std::move(done)); }};
   }
   return {};
 }

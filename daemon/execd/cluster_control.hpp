@@ -18,11 +18,12 @@ namespace duet::execd {
 class ClusterControl {
  public:
   using Done = std::function<void(const Result<void>&)>;
-  /// What needs a disk; both answer in the loop.
+  /// What needs a disk; all answer in the loop.
   struct Hooks {
     std::function<void(Done)> remove_files;  ///< the last step of `destroy`
     /// What a service logged about its trouble since then; empty if nothing.
     std::function<void(const std::string& service, WallTime since, std::function<void(const std::string&)>)> complaints;
+    std::function<void(Done)> retire_state = {};  ///< see NodeFiles::retire_state()
   };
   ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks);
   ClusterControl(const ClusterControl&) = delete;

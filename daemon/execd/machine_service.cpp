@@ -51,6 +51,16 @@ const char* name_of(ClusterVerb verb) {
       return "do not start the cluster at boot";
     case ClusterVerb::destroy:
       return "destroy the cluster";
+    case ClusterVerb::stop_pacemaker:
+      return "stop Pacemaker";
+    case ClusterVerb::start_pacemaker:
+      return "start Pacemaker";
+    case ClusterVerb::enable_pacemaker:
+      return "enable Pacemaker";
+    case ClusterVerb::disable_pacemaker:
+      return "disable Pacemaker";
+    case ClusterVerb::stop_duetd:
+      return "stop duetd";
   }
   return "?";
 }
@@ -101,6 +111,10 @@ MachineService::MachineService(Loop& loop, const Settings& settings, units::Unit
                       on_disk<std::string>(
                           [=](const NodeFiles&) -> Result<std::string> { return units::complaints_of(service, since); },
                           [done = std::move(done)](const Result<std::string>& words) { done(words.value_or("")); });
+                    },
+                .retire_state =
+                    [this](ClusterControl::Done done) {
+                      on_disk<void>([](const NodeFiles& files) { return files.retire_state(); }, std::move(done));
                     }}},
       drills_{loop, settings, units, watches, control_},
       passwords_{loop, settings.password_checker} {

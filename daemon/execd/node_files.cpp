@@ -194,15 +194,38 @@ Result<void> NodeFiles::add_secrets(std::string_view lines) const {
   return directory->write(place.name, all->view(), place.mode);
 }
 
+Result<void> NodeFiles::drop_kept_state(const DurableDirectory& own_files) const {
+  if (holds_files(lib_ + '/' + state_directory)) {
+    std::error_code error;
+    std::filesystem::remove_all(own_files.path() + '/' + state_kept, error);
+    if (error) return fail(Errc::storage, "cannot remove " + own_files.path() + '/' + state_kept, error.message());
+  }
+  return {};
+}
+
+Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
+  const auto state = DurableDirectory::open(lib_, state_directory);
+  if (!state && !is_missing(state.error())) return tl::unexpected{state.error()};
+  if (state) {
+    const auto kept = DurableDirectory::make(own_files.path(), state_kept, 0700);
+    if (!kept) return tl::unexpected{kept.error()};
+    if (auto moved = state->move_all(*kept); !moved) return moved;
+  }
+  return {};
+}
+
+Result<void> NodeFiles::retire_state() const {
+  const auto own_files = own();
+  if (!own_files) return tl::unexpected{own_files.error()};
+  if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
+  return keep_state(*own_files);
+}
+
 Result<void> NodeFiles::destroy() const {
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();
   if (!own_files) return tl::unexpected{own_files.error()};
-  if (holds_files(lib_ + '/' + state_directory)) {
-    std::error_code error;
-    std::filesystem::remove_all(own_files->path() + '/' + state_kept, error);
-    if (error) return fail(Errc::storage, "cannot remove " + own_files->path() + '/' + state_kept, error.message());
-  }
+  if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
   if (auto begun = own_files->write("destroying", "", 0600); !begun) return begun;
   return finish_destroy(*own_files);
 }
@@ -217,13 +240,7 @@ Result<void> NodeFiles::finish_destroy(const DurableDirectory& own_files) const 
     if (!directory->has(place.name)) continue;
     if (auto moved = directory->rename(place.name, previous_name(place)); !moved) return moved;
   }
-  const auto state = DurableDirectory::open(lib_, state_directory);
-  if (!state && !is_missing(state.error())) return tl::unexpected{state.error()};
-  if (state) {
-    const auto kept = DurableDirectory::make(own_files.path(), state_kept, 0700);
-    if (!kept) return tl::unexpected{kept.error()};
-    if (auto moved = state->move_all(*kept); !moved) return moved;
-  }
+  if (auto moved = keep_state(own_files); !moved) return moved;
   if (auto gone = own_files.remove("switched"); !gone) return gone;
   return own_files.remove("destroying");
 }

@@ -41,11 +41,16 @@ class NodeFiles {
   /// Moves corosync.conf, corosync's key, the secrets of agents and the state of duetd aside, in the place of what was
   /// there from an earlier time. Neither corosync nor duetd may run.
   [[nodiscard]] Result<void> destroy() const;
+  /// Only the part of destroy() that concerns the state of duetd.
+  [[nodiscard]] Result<void> retire_state() const;
 
  private:
   [[nodiscard]] Result<DurableDirectory> own() const;
   [[nodiscard]] Result<void> finish_switch(const DurableDirectory& own) const;
   [[nodiscard]] Result<void> finish_destroy(const DurableDirectory& own) const;
+  /// Makes room for keep_state(), unless that has nothing to keep.
+  [[nodiscard]] Result<void> drop_kept_state(const DurableDirectory& own_files) const;
+  [[nodiscard]] Result<void> keep_state(const DurableDirectory& own_files) const;
   [[nodiscard]] Result<void> remove_staged() const;
   [[nodiscard]] Result<void> keep_previous() const;
 

@@ -10,6 +10,7 @@ namespace duet::execd {
 
 inline constexpr const char* duetd_unit = "duetd.service";
 inline constexpr const char* corosync_unit = "corosync.service";
+inline constexpr const char* pacemaker_unit = "pacemaker.service";
 
 struct Settings {
   std::string run_directory = "/run/duet";  ///< root's, 0755; "ops" is made below it with 0700

@@ -56,6 +56,7 @@ itself. Only the following requests exist, and none can specify a path, a unit o
 - Start and stop the cluster, that is, corosync and *duetd*(8). *kill* terminates both immediately; resources keep
   running unmonitored, and the other node will fence this one.
 - Enable or disable starting the cluster at boot.
+- Stop, start, enable or disable _pacemaker.service_, for *duet cluster take-over* and *hand-back*.
 - Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a
   backup. One backup is kept, readable only by root, until a cluster is destroyed again.
 - Check a password for pairing with another machine. Only if the user is in the group _haclient_ does *duet-checkpw*

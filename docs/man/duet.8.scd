@@ -619,6 +619,14 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster destroy* [--all] [--yes]
 	Stop the cluster on this node and remove its configuration. A backup is kept.
 
+*duet cluster take-over* [--yes]
+	Replace the running Pacemaker on both nodes, without restarting a resource. The nodes must be paired. If a step
+	fails, Pacemaker gets the resources back. *--dry-run* only makes the checks.
+
+*duet cluster hand-back* [--yes]
+	Give the resources back to the Pacemaker that they were taken over from. It continues with the configuration that
+	it had then.
+
 *duet cluster node remove* _NODE_ [--yes]
 	Retire a node permanently. Its entry stays in the configuration for the replacement machine.
 

@@ -183,6 +183,24 @@ TEST_CASE("simulate --cib: plays the status to rest without a daemon", "[cli][ci
   CHECK(predicted(a + "<bundle id='web'/>", running)["unsupported"].size() == 1);
 }
 
+TEST_CASE("simulate --cib: a migration, and parameters that were changed since the start", "[cli][cib]") {
+  const std::string idle = node_state_xml("server1", "");
+  const auto started_with = [&](const std::string& digests) {
+    std::string history = history_xml("a", "start");
+    history.insert(history.find("operation="), digests + " ");
+    return idle + node_state_xml("server4", history);
+  };
+  const std::string of_nothing = "'f2317cad3d54cec5d7d7aa7d0bf35cf8'";  // what Pacemaker records without parameters
+  const std::string unchanged = started_with("op-digest=" + of_nothing);
+  const std::string guest = dummy_xml("a", pair_xml("meta_attributes", "allow-migrate", "true"));
+  CHECK(actions_in(predicted(guest, unchanged, "--standby server4")) == "migrate a server1, stop a server4");
+  const std::string changed = dummy_xml("a", pair_xml("instance_attributes", "fake", "1"));
+  CHECK(actions_in(predicted(changed, unchanged)) == "stop a server4, start a server4");
+  const std::string digests = "op-digest=" + of_nothing + " op-restart-digest=" + of_nothing + " op-force-restart=";
+  CHECK(actions_in(predicted(changed, started_with(digests + "' state '"))) == "reload a server4");
+  CHECK(actions_in(predicted(changed, started_with(digests + "' fake '"))) == "stop a server4, start a server4");
+}
+
 TEST_CASE("simulate --cib: the scores of the status decide the roles", "[cli][cib]") {
   const auto scored = [](const std::string& node, const std::string& operation, const std::string& score) {
     return node_state_xml(node, history_xml("db:0", operation), pair_xml("instance_attributes", "master-db:0", score));

@@ -35,6 +35,8 @@ cluster enable --all
 cluster disable server4
 cluster kill
 cluster destroy --all --yes
+cluster take-over --yes
+cluster hand-back --yes
 cluster status
 cluster verify --full
 cluster verify FILE

@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as docs/from-pacemaker.md describes them."""
+
+import json
+import time
+
+from harness.roles import wait_promoted
+from harness.runner import PAUSE, expect
+from harness.watch import Watch
+from lab import debs
+from lab.bench import Bench, PacemakerPair
+from lab.database import Database, Writer
+
+
+def _pacemaker_pair(c, database=False):
+    PacemakerPair(c.lab).up(c.journal, None, database)
+    c.sh("server1", "pcs resource defaults update resource-stickiness=100; pcs cluster enable --all")
+
+
+def _install_duet(c):
+    for node in c.nodes:
+        c.sh(node, "systemctl disable --now pcsd", timeout=200)  # it may ignore SIGTERM
+        c.install(node, debs.make(c.build_dir).files["duet"])
+    for node in c.nodes:
+        c.wait(lambda node=node: "duet-admind" in c.sh(node, "ss -Hnltp 'sport = 2224'"), 20, "duet-admind listens")
+    c.pair()
+
+
+def _units(c, unit):
+    return {c.sh(node, f"systemctl is-active {unit}; systemctl is-enabled {unit}", check=False) for node in c.nodes}
+
+
+def _expect_in_charge(c, manager, other):
+    expect(_units(c, manager) == {"active\nenabled"}, f"{manager}: {_units(c, manager)}")
+    expect(all(state.endswith("\ndisabled") and not state.startswith("active") for state in _units(c, other)),
+           f"{other}: {_units(c, other)}")
+    properties = c.sh("server1", "cibadmin -Q -o crm_config" if manager == "pacemaker" else "duet property")
+    expect("maintenance-mode" not in properties and "duet-takeover" not in properties, properties)
+
+
+def _expect_one_manager_at_a_time(c):
+    """By systemd's records on both nodes, Pacemaker and duetd never ran at the same time."""
+    steps = []
+    for node in c.nodes:
+        for line in c.sh(node, "journalctl -q -o json _PID=1 UNIT=pacemaker.service UNIT=duetd.service").splitlines():
+            entry = json.loads(line)
+            if entry.get("JOB_TYPE") == "start" or (entry.get("JOB_TYPE"), entry.get("JOB_RESULT")) == ("stop", "done"):
+                steps.append((int(entry["__REALTIME_TIMESTAMP"]), entry["UNIT"], node, entry["JOB_TYPE"]))
+    running = set()
+    for _, unit, node, job in sorted(steps):
+        (running.add if job == "start" else running.discard)((unit, node))
+        expect(len({name for name, _ in running}) <= 1, f"both managers ran: {sorted(steps)}")
+    expect(len({step[1] for step in steps}) == 2, f"the journals lack a manager: {steps}")
+
+
+def _take_over(c, check=True):
+    return c.duet("server1", "cluster take-over --yes", check=check, timeout=400)
+
+
+def _expect_way_back(c, cause):
+    failed = _take_over(c, check=False)
+    expect(failed.returncode != 0 and cause in failed.stderr and "Pacemaker is in charge again" in failed.stderr,
+           failed.stderr)
+    expect(_units(c, "pacemaker") == {"active\nenabled"}, f"pacemaker: {_units(c, 'pacemaker')}")
+
+
+def test_haproxy_group(c):
+    """Takeovers that are refused or fail, one that succeeds, and the way back: no restart and no failed request."""
+    _pacemaker_pair(c)
+    c.sh("server1", "pcs resource create marker ocf:labtest:Puppet op monitor interval=1h --wait=60", timeout=90)
+    active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
+    _install_duet(c)
+    boots, served = c.boots(), c.unit_start(active)
+    with Watch(c) as watch:
+        c.sh("server1", "pcs constraint ticket add site marker loss-policy=freeze")
+        refused = _take_over(c, check=False)
+        expect(refused.returncode == 65 and "ticket" in refused.stderr, refused.stderr)
+        c.sh("server1", "pcs constraint ticket remove site marker; crm_resource --wait")
+        expect(f"haproxy stays on {active}" in c.duet("server1", "cluster take-over --dry-run").stdout, "no preview")
+        expect(c.duet("server1", "cluster take-over", check=False).returncode == 107, "no confirmation is needed")
+        _expect_in_charge(c, "pacemaker", "duetd")
+
+        for node in c.nodes:
+            c.sh(node, "rm -f /run/puppet/marker/running")  # Pacemaker's next monitor is an hour away
+        _expect_way_back(c, "marker is not where Pacemaker had it")
+        c.sh("server1", "crm_resource --wait", timeout=120)
+        _expect_in_charge(c, "pacemaker", "duetd")
+
+        _take_over(c)
+        _expect_in_charge(c, "duetd", "pacemaker")
+        c.wait_served(active)
+        c.duet("server4", "cluster hand-back --yes", timeout=400)
+        _expect_in_charge(c, "pacemaker", "duetd")
+        _take_over(c)
+        seen = watch.stop(2)
+    failed = [request for request in seen.requests if request[2] != "ok"]
+    expect(not failed and seen.gap() < PAUSE, f"failed requests: {failed[:5]}; longest pause: {seen.gap():.3f} s")
+    expect((c.unit_start(active), c.boots(), len(seen.pictures)) == (served, boots, 1), "something was restarted")
+    _expect_one_manager_at_a_time(c)
+    c.nodes[active].crash()
+    c.wait_served(c.other(active))
+    c.wait_online(60)
+
+
+def test_duetd_cannot_start(c):
+    """Pacemaker gets the resources back when duetd fails on one node."""
+    _pacemaker_pair(c)
+    active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
+    _install_duet(c)
+    served = c.unit_start(active)
+    c.sh("server4", "echo DUETD_OPTIONS=--no-such-option >/etc/default/duetd")
+    _expect_way_back(c, "duetd.service failed to start")
+    _expect_in_charge(c, "pacemaker", "duetd")
+    expect(c.unit_start(active) == served, "haproxy was restarted")
+
+
+def test_postgresql(c):
+    """Primary and standby keep their processes and lose no write; afterwards Duet switches them over."""
+    _pacemaker_pair(c, database=True)
+    database = Database(c.lab, "pcs")
+    database.set_up(synchronous=True)
+    _install_duet(c)
+
+    def postmasters():
+        return [c.sh(node, "head -3 /var/lib/postgresql/*/main/postmaster.pid") for node in c.nodes]
+    before = postmasters()
+    with Writer(c.lab, watch_roles=True) as writer:
+        _take_over(c)
+        time.sleep(2)
+    rows = sorted(writer.acknowledged())
+    expect(postmasters() == before, "PostgreSQL was restarted")
+    expect(rows == list(range(rows[0], rows[-1] + 1)), "a write has failed")
+    expect(not writer.saw_two_primaries() and not c.failed_actions(), c.text_status("server1"))
+    _expect_one_manager_at_a_time(c)
+    c.duet("server1", "resource move db-clone --promoted --wait=60")
+    wait_promoted(c, "db-clone", "server4", 60)
+    c.wait_started("dbip", "server4")
+    stored = {int(row) for row in database.sql(c.server4, "select id from rows").split()}
+    expect(stored >= set(rows), "rows are lost")
+
+
+for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql):
+    _test.own_lab = _test.slow = True
