@@ -2,7 +2,6 @@
 """Scripts that were written for pcs, run under its name from the package duet-pcs."""
 
 import json
-import os
 
 from harness.runner import expect
 from lab import debs
@@ -26,10 +25,7 @@ stonith_admin -L
 
 
 def _install_names(c, node):
-    path = debs.make(c.build_dir).files["duet-pcs"]
-    with open(path, "rb") as package:
-        c.nodes[node].write(f"/root/{os.path.basename(path)}", package.read())
-    c.sh(node, "dpkg -i /root/duet-pcs*.deb")
+    c.install(node, debs.make(c.build_dir).files["duet-pcs"])
 
 
 def test_copy_change_push(c):

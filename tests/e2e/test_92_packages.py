@@ -24,10 +24,6 @@ def _copy(c, node, path):
     return target
 
 
-def _install(c, node, path):
-    return c.sh(node, f"DEBIAN_FRONTEND=noninteractive dpkg -i {_copy(c, node, path)} 2>&1", timeout=120)
-
-
 def _units(c, node):
     """{unit: (enabled, active)} of both daemons."""
     return {unit: (c.sh(node, f"systemctl is-enabled {unit}", check=False),
@@ -63,7 +59,7 @@ def test_upgrade_keeps_resources(c):
         for node in c.nodes:
             before = {unit: c.unit_start(node, unit) for unit in DAEMONS}
             since = c.now()
-            text = _install(c, node, newer)
+            text = c.install(node, newer)
             version = c.sh(node, "dpkg-query -W -f '${Version} ${db:Status-Status}' duet")
             expect(version == "0.1.1~test installed", f"{node}: {version}:\n{text}")
             c.wait(lambda node=node, before=before: all(c.unit_start(node, unit) != before[unit] for unit in DAEMONS),
@@ -154,7 +150,7 @@ def test_remove_moves_the_group_first(c):
     left = c.sh("server1", "pgrep -a duet; ls /usr/sbin/duet* /usr/bin/duet 2>/dev/null", check=False)
     expect(not left, f"still there: {left}")
     c.sh("server1", "test -e /etc/corosync/uidgid.d/duet && test -e /var/lib/duet/store.db")
-    _install(c, "server1", debs.make(c.build_dir).files["duet"])
+    c.install("server1", debs.make(c.build_dir).files["duet"])
     c.sh("server1", "systemctl start duetd")
     c.wait_online(30)
     expect(_units(c, "server1") == dict.fromkeys(DAEMONS, ("enabled", "active")), f"units: {_units(c, 'server1')}")
@@ -171,7 +167,7 @@ def test_purge_and_first_installation(c):
     expect(not left, f"left after the purge: {left}")
     c.sh("server1", "test -e /etc/cluster/fence_xvm.key && test -e /etc/corosync/corosync.conf")
     c.sh("server1", "systemctl restart corosync")  # now it has never heard of user duet
-    _install(c, "server1", debs.make(c.build_dir).files["duet"])
+    c.install("server1", debs.make(c.build_dir).files["duet"])
     expect(_units(c, "server1") == {"duetd": ("disabled", "inactive"), "duet-execd": ("enabled", "active")},
            f"after a first installation: {_units(c, 'server1')}")
     c.sh("server1", "systemctl enable --now duetd")
@@ -195,7 +191,7 @@ def test_upgrade_of_corosync(c):
     for node, serves in (("server4", "server1"), ("server1", "server4")):
         pid = c.sh(node, "pidof corosync")
         with Watch(c) as watch:
-            _install(c, node, package)
+            c.install(node, package)
             expect(c.sh(node, "pidof corosync") != pid, f"{node}: corosync was not restarted")
             c.wait_online(40)
             c.wait_served(serves)
@@ -219,9 +215,9 @@ def test_beside_fence_virt(c):
     expect(which() == "theirs", f"Duet removed: {which()}")
     expect(not c.sh("server4", f"dpkg-divert --list duet; ls {ORIGINAL} 2>/dev/null", check=False), "still diverted")
     c.sh("server4", "dpkg -r fence-virt 2>&1")
-    _install(c, "server4", ours)
+    c.install("server4", ours)
     expect(which() == "ours", f"Duet alone: {which()}")
-    _install(c, "server4", theirs)
+    c.install("server4", theirs)
     expect((which(), which(ORIGINAL)) == ("ours", "theirs"), f"fence-virt came later: {which()}, {which(ORIGINAL)}")
     c.sh("server4", "systemctl start duetd")
     c.wait_online(30)

@@ -31,14 +31,14 @@ def make(build_dir, version=None, tell=lambda text: None):
     with open(os.path.join(folder, "lock"), "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         digest = _stage(build_dir, source, version)
-        if _read(stamp) != digest or not _found(folder):
+        if _read(stamp) != digest or not found_in(folder):
             for old in glob.glob(os.path.join(folder, "duet*.*")) + glob.glob(stamp):
                 os.unlink(old)
             _build(build_dir, source, os.path.join(folder, "log"), tell)
             with open(stamp, "w", encoding="ascii") as out:
                 out.write(digest)
         shutil.rmtree(source)
-        return Packages(_found(folder), digest)
+        return Packages(found_in(folder), digest)
 
 
 def _read(path):
@@ -49,7 +49,7 @@ def _read(path):
         return None
 
 
-def _found(folder):
+def found_in(folder):
     """{name: path} of the packages there."""
     return {os.path.basename(path).split("_")[0]: path for path in sorted(glob.glob(os.path.join(folder, "duet*.deb")))}
 

@@ -70,12 +70,13 @@ class Lab:
         journal.lock(self.settings.id)
         return journal
 
-    def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None):
+    def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None, packages=None):
         """Makes everything and boots both nodes. `journal` comes from lock(). An older lab of this id is undone first.
 
         build_dir: a built tree of Duet, whose packages are installed; or None. cluster: write corosync.conf and key.
         enable: the cluster at boot.
         files: {path in the node: (path here, mode)} that both nodes get before they boot.
+        packages: debs.Packages that the nodes get in place of those of build_dir.
         """
         settings = self.settings
         recipe = "vm" if settings.vm else recipe
@@ -90,7 +91,7 @@ class Lab:
         layers = [root]
         if build_dir:
             with self.progress.step("Duet's packages"):
-                layers.insert(0, self._install_duet(root, recipe, build_dir))
+                layers.insert(0, self._install_duet(root, recipe, build_dir, packages))
         with self.progress.step("network, libvirtd, fence host, web back ends"):
             self._write_nodes(cluster, enable, files or {})
             network.create(settings, journal)
@@ -111,11 +112,11 @@ class Lab:
             for node in self.nodes.values():
                 node.wait_booted()
 
-    def _install_duet(self, root, recipe, build_dir):
+    def _install_duet(self, root, recipe, build_dir, packages):
         """The packages in the nodes' root, as a layer over it; duet-virtd also where this machine finds it."""
         made = debs.make(build_dir, tell=lambda text: self.progress.say("  " + text))
         target = os.path.join(self.settings.data, "duet")
-        layer.install(root, recipe, made, target)
+        layer.install(root, recipe, packages or made, target)
         procs.run(["dpkg-deb", "-x", made.files["duet-virtd"], fencehost.unpacked(self.settings)])
         return target
 

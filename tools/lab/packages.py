@@ -3,7 +3,7 @@
 
 import os
 
-from . import procs
+from . import distribution, procs
 from .settings import LabError
 
 LIST = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "packages.txt")
@@ -49,10 +49,4 @@ def check_machine():
     """Refuses what the lab was not made for, in words that say what is needed."""
     if os.geteuid() != 0:
         raise LabError("needs root: sudo")
-    release = {}
-    with open("/etc/os-release", encoding="utf-8") as lines:
-        for line in lines:
-            key, _, value = line.strip().partition("=")
-            release[key] = value.strip('"')
-    if release.get("ID") != "debian" or release.get("VERSION_ID") != "12":
-        raise LabError(f"needs Debian 12; this is {release.get('PRETTY_NAME', 'unknown')}")
+    distribution.of_machine()

@@ -6,7 +6,7 @@ import hashlib
 import os
 import shutil
 
-from . import bootable, procs
+from . import bootable, distribution, packages, procs
 from .settings import CACHE, LabError
 
 FORMAT = "4"  # raise it when CUSTOMIZE changes what a root looks like
@@ -14,7 +14,7 @@ FORMAT = "4"  # raise it when CUSTOMIZE changes what a root looks like
 BASE = """systemd systemd-sysv dbus udev kmod iproute2 iputils-ping procps psmisc python3-minimal
 corosync haproxy rsyslog fence-virt resource-agents curl nftables apache2-bin
 libqb100 libcpg4 libquorum5 libvotequorum8 libcmap4 libcfg7 libprotobuf-lite32 libsqlite3-0 libsystemd0
-libxml2 libfmt9 libssl3 libmicrohttpd12""".split()
+libxml2 ?name(^libfmt[0-9]+$) libssl3 libmicrohttpd12""".split()
 
 # "host": a node on which the fence host can run, too. "vm": a machine with a kernel.
 RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
@@ -22,6 +22,12 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
            "pacemaker": BASE + ["pacemaker", "pacemaker-cli-utils", "pcs", "python3"],
            "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
+RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
+RECIPES["debian13"] = BASE
+# Not a node: where the programs for those nodes are built, without the tools that only the presets need.
+RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",
+                             *(name for name in packages.load("build", "package")
+                               if name not in ("ninja-build", "ccache"))]
 
 # The packages enable their services, and corosync leaves a one-node configuration that nodes would form a ring with.
 DISABLED = """corosync.service haproxy.service pacemaker.service pcsd.service pcsd-ruby.service apache2.service
@@ -35,31 +41,13 @@ SKIPPED_PATHS = ("/usr/share/doc/*", "/usr/share/man/*", "/usr/share/locale/*", 
 CONTAINED = ["setpriv", "--pdeathsig=KILL", "unshare", "--pid", "--mount-proc", "--kill-child"]
 
 
-def machine_sources():
-    """The machine's own apt sources for Debian itself, as (file name, text): the tree names no mirror."""
-    blocks, lines = [], []
-    folder = "/etc/apt/sources.list.d"
-    names = [os.path.join(folder, name) for name in sorted(os.listdir(folder))] if os.path.isdir(folder) else []
-    for path in ["/etc/apt/sources.list", *names]:
-        if not os.path.isfile(path):
-            continue
-        with open(path, encoding="utf-8") as source:
-            text = source.read()
-        if path.endswith(".sources"):
-            blocks += [block for block in text.split("\n\n") if "bookworm" in block and "/debian" in block]
-        elif path.endswith(".list"):
-            lines += [line for line in text.splitlines() if line.startswith("deb ") and "/debian" in line
-                      and "bookworm" in line]
-    if lines:
-        return "lab.list", "\n".join(lines) + "\n"
-    if blocks:
-        return "lab.sources", "\n\n".join(blocks) + "\n"
-    raise LabError("found no Debian 12 package source in /etc/apt; the nodes are made from the machine's own sources")
+def _suite(recipe):
+    return distribution.DEBIAN_13 if recipe.startswith("debian13") else distribution.of_machine().suite
 
 
 def root_path(recipe):
     """Where the finished root of a recipe is, whether or not it exists yet."""
-    text = "\n".join([FORMAT, *RECIPES[recipe], *DISABLED, *MASKED, *SKIPPED_PATHS])
+    text = "\n".join([FORMAT, _suite(recipe), *RECIPES[recipe], *DISABLED, *MASKED, *SKIPPED_PATHS])
     digest = hashlib.sha256(text.encode()).hexdigest()[:16]
     return os.path.join(CACHE, f"root-{recipe}-{digest}")
 
@@ -101,15 +89,12 @@ def _apt_options():
 
 
 def _bootstrap(recipe, target):
-    name, text = machine_sources()
-    sources = os.path.join(CACHE, name)
-    with open(sources, "w", encoding="utf-8") as out:
-        out.write(text)
-    command = [*CONTAINED, "mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", "--quiet",
-               "--include=" + ",".join(RECIPES[recipe])]
+    suite = _suite(recipe)
+    command = [*CONTAINED, "mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", "--quiet"]
+    command += [f"--include={name}" for name in RECIPES[recipe]]
     command += [f"--aptopt={option}" for option in _apt_options()]
     command += [f"--dpkgopt=path-exclude={path}" for path in SKIPPED_PATHS]
-    command += ["--dpkgopt=force-unsafe-io", "bookworm", target, sources]
+    command += ["--dpkgopt=force-unsafe-io", suite, target, *distribution.sources_for(suite)]
     procs.run(command, timeout=600)
 
 

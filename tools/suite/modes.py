@@ -6,6 +6,8 @@ from functools import partial
 from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
+from lab import distribution
+
 from . import changed, parts
 from .command import ROOT, say
 from .parts import Count
@@ -22,6 +24,8 @@ FULL_SEEDS_SECONDS = 60
 SEEDS_ALONE_SECONDS = 300
 BUILD = "build"
 PRODUCT = "build of the programs"
+DEBIAN_13_BUILD = "build on Debian 13"
+FIRST_RELEASE = "packages of the first release"
 NODE_ROOT = "nodes' file system"  # corosync of the integration tests comes from there, too
 
 
@@ -67,19 +71,33 @@ def _fresh_seeds(seconds: int) -> Part:
     return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FRESH_SEEDS))
 
 
+_RELEASE_OPTIONS = ("-DBUILD_TESTING=OFF", "-DDUET_WARNINGS_AS_ERRORS=ON")
 _ALL = _build(BUILD, "gate")
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root)
 _UNIT = _ctest("unit", (BUILD,), ["-L", "unit"])
-_RULES = _ctest("tree rules and tools", (BUILD,), ["-LE", "unit|sim|integration"])
+# The verdicts of the formatter and the linters differ between their versions. Those of Debian 12 count.
+JUDGES_STYLE = distribution.debian_release() != distribution.DEBIAN_13
+_RULES = _ctest("tree rules and tools", (BUILD,),
+                ["-LE", "unit|sim|integration", *([] if JUDGES_STYLE else ["-E", r"^(arch\.format|tools\.lint)$"])])
 _SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])
 _INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])
-_LINT = Part("linters", (BUILD,), parts.linters)
+_LINT = [Part("linters", (BUILD,), parts.linters)] if JUDGES_STYLE else []
+
+
+_DEBIAN_13 = [
+    Part(DEBIAN_13_BUILD, (), partial(
+        parts.in_debian13, DEBIAN_13_BUILD, "cmake -B build -U BUILD_TESTING; cmake --build build; "
+        "tools/package --build build; cmake --install build; duet --version; systemd-analyze verify duetd.service")),
+    Part("unit on Debian 13", (DEBIAN_13_BUILD,), partial(
+        parts.in_debian13, "unit on Debian 13", "cmake -B build -D BUILD_TESTING=ON; "
+        "cmake --build build --target duet_unit_tests; ctest --test-dir build -j 2 -L unit --output-on-failure")),
+]
 
 
 def _gate() -> list[Stage]:
     return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"])], [_NODE_ROOT]),
             Stage([_end_to_end("end to end", (PRODUCT,), "gate", "gate", 2)], [_ALL, _RULES, _SIMULATOR]),
-            Stage([_UNIT, _INTEGRATION], [_LINT])]
+            Stage([_UNIT, _INTEGRATION], _LINT)]
 
 
 def _full() -> list[Stage]:
@@ -94,6 +112,7 @@ def _full() -> list[Stage]:
              partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
         _build(threads, "tsan", parts.THREADED),
         Part(mutants, (), parts.mutants_build),
+        *_DEBIAN_13,
     ]
     last = [
         _UNIT,
@@ -104,16 +123,23 @@ def _full() -> list[Stage]:
                "asan"),
         Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads),
     ]
-    return [Stage([_ALL, _build(release, "release", options=["-DBUILD_TESTING=OFF"])], [_NODE_ROOT]),
+    return [Stage([_ALL, _build(release, "release", options=_RELEASE_OPTIONS)],
+                  [_NODE_ROOT, Part(FIRST_RELEASE, (), parts.first_release)]),
             Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 3)], computing),
-            Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1)]),
+            Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1),
+                   _end_to_end("end to end on Debian 13", (release, DEBIAN_13_BUILD), "release", "debian13", 1)]),
             Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS),
                          Part("fresh clone seeds", (BUILD,), partial(parts.fresh_clone_seeds, FULL_SEEDS_SECONDS)),
-                         _LINT])]
+                         *_LINT])]
+
+
+def _debian13() -> list[Stage]:
+    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"]), _NODE_ROOT, *_DEBIAN_13,
+                   _end_to_end("end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13", 1)])]
 
 
 def _quick() -> list[Stage]:
-    return [Stage([_ALL, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)], [_NODE_ROOT]), Stage([_UNIT, _INTEGRATION], [_LINT])]
+    return [Stage([_ALL, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)], [_NODE_ROOT]), Stage([_UNIT, _INTEGRATION], _LINT)]
 
 
 def _changed() -> list[Stage]:
@@ -134,10 +160,11 @@ _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),
     "full": Mode(_full, (*_EVERYTHING, "monitoring"), True),
+    "debian13": Mode(_debian13, _EVERYTHING, True),
     "quick": Mode(_quick, _EVERYTHING, True),
     "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
     "changed": Mode(_changed, _COMPILE, False),
-    "lint": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet_proto"]), _LINT])], (*_COMPILE, "lint"), False),
+    "lint": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), False),
     "seeds": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
                   _COMPILE, False),
 }

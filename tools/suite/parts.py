@@ -9,7 +9,7 @@ import xml.etree.ElementTree
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lab import rootfs
+from lab import debian13, released, rootfs
 from lab.settings import LabError
 
 from . import command, lint
@@ -126,6 +126,27 @@ def node_root():
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
     return Count(passed=1)
+
+
+def first_release() -> Count:
+    """The packages of the first release in the lab's cache. One test: they are there."""
+    try:
+        released.packages()
+    except LabError as failed:
+        say(f"  {failed}")
+        return Count(0, 1, [str(failed)])
+    return Count(passed=1)
+
+
+def in_debian13(name: str, script: str) -> Count:
+    """A script in the root of Debian 13. One test, or each test program that its ctest runs."""
+    try:
+        ended = command.run(name, debian13.command(script), 3600)
+    except LabError as failed:
+        return Count(0, 1, [str(failed)])
+    if not ended.ok:
+        return Count(0, 1, [_show_failure(name, ended, r"^.*(?: error: |CMake Error|FAILED:)")])
+    return Count(passed=max(1, len(re.findall(r"^ *\d+/\d+ Test .* Passed ", ended.output, re.MULTILINE))))
 
 
 def linters():

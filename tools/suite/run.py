@@ -14,7 +14,7 @@ from lab.settings import LabError
 
 from . import command
 from .command import say
-from .modes import MODES
+from .modes import JUDGES_STYLE, MODES
 from .parts import Count
 
 CAUSES_SHOWN = 10  # of each part
@@ -45,6 +45,10 @@ def _run_stages(stages, results, times):
 
 
 def _prepare(mode):
+    if "lint" in mode.packages and not JUDGES_STYLE:
+        if not mode.needs_root:
+            raise LabError("the linters need Debian 12: other versions of them have other findings")
+        say("the formatter and the linters are left out: they need the versions of Debian 12")
     if mode.needs_root or os.geteuid() == 0:
         packages.check_machine()
         packages.install(*mode.packages, tell=lambda text: say("  " + text))

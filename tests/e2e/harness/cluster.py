@@ -45,13 +45,14 @@ class Cluster:
         self.__init__(self.build_dir, name + "vm" if vm else name.removesuffix("vm"), not self.lab.progress.quiet, vm)
         return True
 
-    def fresh(self, recipe="base"):
-        """A new lab with both nodes online and no configuration; `recipe` of the nodes' root file system."""
+    def fresh(self, recipe="base", packages=None):
+        """A new lab with both nodes online and no configuration; `recipe` of the nodes' root file system, `packages`
+        in place of those of this build."""
         files = dict(example.files())
         for agent in ("Puppet", "Life"):
             files[f"/usr/lib/ocf/resource.d/labtest/{agent}"] = (os.path.join(HERE, "agents", agent), 0o755)
         files.update(checkers.node_files(self.lab.settings))
-        self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files)
+        self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files, packages=packages)
         checkers.observe(self)
         self.lab.wait_corosync(40 * self.patience)
         self.wait_online(timeout=40)
@@ -85,6 +86,13 @@ class Cluster:
         if check and done.returncode != 0:
             raise Failure(f"{node}# {shlex.join(argv)[:300]}: exit {done.returncode}\n{done.stdout}{done.stderr}")
         return done
+
+    def install(self, node, path):
+        """`dpkg -i` of a package of this machine in a node; what dpkg prints."""
+        target = f"/root/{os.path.basename(path)}"
+        with open(path, "rb") as package:
+            self.nodes[node].write(target, package.read())
+        return self.sh(node, f"DEBIAN_FRONTEND=noninteractive dpkg -i {target} 2>&1", timeout=120)
 
     def status(self, node="server1"):
         """`duet status` as JSON; raises Failure when it cannot be had."""

@@ -7,6 +7,7 @@ too. `machines` instead asks for two machines that have the programs and are in 
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
 kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
 as if its file were in ALONE. `slow = True` on all tests of a file lets tools/test begin with it.
+`own_lab = True`: the test brings its lab up itself.
 """
 
 import argparse
@@ -74,6 +75,13 @@ def of_the_gate():
     return [known[name] for name in names]
 
 
+def part_of(file, function):
+    """In which step of `tools/test full` a test runs."""
+    if file == "test_96_debian13":
+        return "debian13"
+    return "alone" if getattr(function, "alone", file in ALONE) else "beside"
+
+
 def keep_logs(cluster, name):
     """Copies what explains a failure to build/e2e-logs/<test>/."""
     target = os.path.join(ROOT, "build", "e2e-logs", name)
@@ -108,8 +116,9 @@ def main():
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
     parser.add_argument("--long", action="store_true", help="also the tests that take half an hour")
-    parser.add_argument("--part", choices=["gate", "alone", "beside"],
-                        help="only those of gate.txt; those that need the machine for themselves; those that do not")
+    parser.add_argument("--part", choices=["gate", "alone", "debian13", "beside"],
+                        help="only those of gate.txt; those that need the machine for themselves; those that need "
+                             "the build for Debian 13; all others")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
@@ -118,8 +127,7 @@ def main():
     if args.part == "gate":
         tests = [test for test in of_the_gate() if args.k in f"{test[0]}.{test[1]}"]
     elif args.part:
-        tests = [(file, name, function) for file, name, function in tests
-                 if getattr(function, "alone", file in ALONE) == (args.part == "alone")]
+        tests = [(file, name, function) for file, name, function in tests if part_of(file, function) == args.part]
         tests.sort(key=lambda test: not getattr(test[2], "slow", False))
     if args.list or not tests:
         for file, name, function in tests:
@@ -145,6 +153,8 @@ def run_all(cluster, tests, stop_at_failure):
             broken = cluster.turn_into(getattr(function, "vm", False)) or broken
             if getattr(function, "machines", False):
                 cluster.machines()
+            elif getattr(function, "own_lab", False):
+                pass
             elif broken or file != last_file or getattr(function, "fresh", False):
                 cluster.fresh(getattr(function, "recipe", "base"))
             broken, last_file = False, file

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Builds Duet in a root of Debian 13, with CMake's defaults: no preset, no Ninja, no compiler cache."""
+
+import hashlib
+import os
+import shlex
+from pathlib import Path
+
+from . import debs, rootfs
+from .build import ROOT
+from .settings import LabError
+
+BUILD = Path(ROOT, "build/debian13")  # is `build` of the checkout in that root
+
+
+def command(script: str) -> list[str]:
+    """The command line that runs a shell script in that root, in the checkout. Only BUILD can be changed for good.
+    The script has a network, processes and mounts of its own, which end with it."""
+    root = rootfs.ensure("debian13-build")[0]
+    BUILD.mkdir(parents=True, exist_ok=True)
+    top = "/mnt/root"
+    steps = ["set -e", "mount -t tmpfs tmpfs /mnt", f"mkdir /mnt/upper /mnt/work {top}",
+             f"mount -t overlay -o {shlex.quote(f'lowerdir={root},upperdir=/mnt/upper,workdir=/mnt/work')} none {top}",
+             f"mkdir {top}/duet", f"mount --no-canonicalize --bind -o ro . {top}/duet",
+             f"mount --no-canonicalize --bind {BUILD.relative_to(ROOT)} {top}/duet/build",
+             f"mount -t tmpfs tmpfs {top}/tmp", f"mount -t proc proc {top}/proc", f"mount --rbind /dev {top}/dev",
+             "ip link set lo up", shlex.join(["exec", "chroot", top, "sh", "-ec", f"cd /duet; {script}"])]
+    return ["env", "-i", "-C", ROOT, "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", "HOME=/root",
+            f"CMAKE_BUILD_PARALLEL_LEVEL={os.cpu_count() or 2}",
+            *rootfs.CONTAINED, "--net", "sh", "-c", "\n".join(steps)]
+
+
+def packages() -> debs.Packages:
+    """Those that `tools/package --build build` has made in that root."""
+    files = debs.found_in(str(BUILD / "packages"))
+    if not files:
+        raise LabError("the packages for Debian 13 are not built; `sudo tools/test debian13` builds them")
+    return debs.Packages(files, hashlib.sha256(Path(files["duet"]).read_bytes()).hexdigest())
