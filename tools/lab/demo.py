@@ -30,7 +30,7 @@ def up(lab, build_dir):
     """`up`: from nothing to a page fetched through the floating address."""
     progress = lab.progress
     with progress.step("packages"):
-        sections = ["build", "package", "lab", *(["vm"] if lab.settings.vm else [])]
+        sections = ["build", "presets", "package", "lab", *(["vm"] if lab.settings.vm else [])]
         added = packages.install(*sections, tell=lambda text: progress.say("  " + text))
         progress.say(f"installed {len(added)} packages" if added else "all there")
     with ThreadPoolExecutor(1) as beside:

@@ -26,8 +26,7 @@ RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qem
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.
 RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",
-                             *(name for name in packages.load("build", "package")
-                               if name not in ("ninja-build", "ccache"))]
+                             *packages.load("build", "package")]
 
 # The packages enable their services, and corosync leaves a one-node configuration that nodes would form a ring with.
 DISABLED = """corosync.service haproxy.service pacemaker.service pcsd.service pcsd-ruby.service apache2.service

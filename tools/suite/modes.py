@@ -154,7 +154,7 @@ def _changed() -> list[Stage]:
     return [Stage(chosen[:1]), Stage(chosen[1:], [_seeds(CHANGED_SEEDS)] if selection.simulator else [])]
 
 
-_COMPILE = ("build", "test")
+_COMPILE = ("build", "presets", "test")
 # The integration tests speak with the original fence agent and its daemon, so `quick` needs those of the lab, too.
 _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
