@@ -76,7 +76,10 @@ function(duet_test name)
   if(DUET_SANITIZE)
     set(selection "~[not-sanitized]")
   endif()
-  add_test(NAME ${name} COMMAND ${name} --warn NoTests --min-duration 1 ${selection})
+  if(Catch2_VERSION VERSION_LESS 3)  # from then on, a program that runs no test fails by default
+    list(APPEND selection --warn NoTests)
+  endif()
+  add_test(NAME ${name} COMMAND ${name} --min-duration 1 ${selection})
   # The limit only ends a hang: what a test judges, it measures itself.
   set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 1500)
   if(NOT TARGET duet_${ARG_LABEL}_tests)  # builds all tests of one label: duet_unit_tests, ...
