@@ -84,14 +84,16 @@ _INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])
 _LINT = [Part("linters", (BUILD,), parts.linters)] if JUDGES_STYLE else []
 
 
-_DEBIAN_13 = [
-    Part(DEBIAN_13_BUILD, (), partial(
-        parts.in_debian13, DEBIAN_13_BUILD, "cmake -B build -U BUILD_TESTING; cmake --build build; "
-        "tools/package --build build; cmake --install build; duet --version; systemd-analyze verify duetd.service")),
-    Part("unit on Debian 13", (DEBIAN_13_BUILD,), partial(
-        parts.in_debian13, "unit on Debian 13", "cmake -B build -D BUILD_TESTING=ON; "
-        "cmake --build build --target duet_unit_tests; ctest --test-dir build -j 2 -L unit --output-on-failure")),
-]
+def _in_debian13(name: str, needs: Sequence[str], *commands: str) -> Part:
+    return Part(name, needs, partial(parts.in_debian13, name, "; ".join(commands)))
+
+
+_DEBIAN_13_BUILD = _in_debian13(
+    DEBIAN_13_BUILD, (), "cmake -B build -U BUILD_TESTING", "cmake --build build", "tools/package --build build",
+    "cmake --install build", "duet --version", "systemd-analyze verify duetd.service",
+    "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
+_DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,),
+                               "ctest --test-dir build -j 2 -L unit --output-on-failure")
 
 
 def _gate() -> list[Stage]:
@@ -112,10 +114,11 @@ def _full() -> list[Stage]:
              partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
         _build(threads, "tsan", parts.THREADED),
         Part(mutants, (), parts.mutants_build),
-        *_DEBIAN_13,
+        _DEBIAN_13_BUILD,
     ]
     last = [
         _UNIT,
+        _DEBIAN_13_UNIT,
         _INTEGRATION,
         # The corpus of the fuzz targets is replayed by tests of the label `unit`.
         _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
@@ -134,7 +137,8 @@ def _full() -> list[Stage]:
 
 
 def _debian13() -> list[Stage]:
-    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"]), _NODE_ROOT, *_DEBIAN_13,
+    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"]), _NODE_ROOT, _DEBIAN_13_BUILD,
+                   _DEBIAN_13_UNIT,
                    _end_to_end("end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13", 1)])]
 
 
