@@ -34,11 +34,13 @@ Outcome<XmlElement> parsed_output(const Outcome<std::string>& text) {
 }  // namespace
 
 Outcome<std::vector<Managers>> find_managers(Shell& shell) {
+  // Later it would refuse the orders to the nodes, with Pacemaker already in maintenance.
+  if (shell.confirm_within) return usage_failure("--confirm-within does not apply to a change of the cluster manager");
   const auto result = order(shell, DescribeNodes{{}, ExamineMachine{{"pacemaker.service", "duetd.service"}, {}}});
   if (!result) {
     Failure failed = result.error();
-    failed.fix =
-        "on both nodes: systemctl disable --now pcsd, then: systemctl restart duet-admind; on one: duet host auth";
+    failed.detail.emplace_back(
+        "Both nodes must be paired, and pcsd must be stopped there: duet-admind needs its port.");
     return failure(std::move(failed));
   }
   std::vector<Managers> found;

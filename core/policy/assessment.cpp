@@ -10,17 +10,19 @@ namespace duet::policy {
 
 namespace {
 
+bool is_stopping(const ResourceOnNode& state) {
+  return state.pending && local_effect(state.pending->action) == Action::stop;
+}
+
 Presence presence_of(const ResourceOnNode& state) {
   if (state.activity == Activity::failed) return Presence::failed;
   if (state.activity != Activity::running) return state.needs_stop ? Presence::leftover : Presence::stopped;
-  const bool stopping = state.pending && local_effect(state.pending->action) == Action::stop;
-  return state.needs_stop || state.stop_failed || stopping ? Presence::degraded : Presence::running;
+  return state.needs_stop || state.stop_failed || is_stopping(state) ? Presence::degraded : Presence::running;
 }
 
 bool may_reload(const Resource& resource, const ResourceOnNode& state) {
-  const bool stopping = state.pending && local_effect(state.pending->action) == Action::stop;
   return resource.options.reloads && state.activity == Activity::running && state.needs_stop && !state.reload_refused &&
-         !state.stop_failed && !stopping;
+         !state.stop_failed && !is_stopping(state);
 }
 
 void observe(const Resource& resource, const NodeInfo& node, const ResourceOnNode& state, Copy& copy) {

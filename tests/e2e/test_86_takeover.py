@@ -78,6 +78,8 @@ def test_haproxy_group(c):
         c.sh("server1", "pcs constraint ticket remove site marker; crm_resource --wait")
         expect(f"haproxy stays on {active}" in c.duet("server1", "cluster take-over --dry-run").stdout, "no preview")
         expect(c.duet("server1", "cluster take-over", check=False).returncode == 107, "no confirmation is needed")
+        on_trial = c.duet("server1", "cluster take-over --yes --confirm-within=1min", check=False)
+        expect(on_trial.returncode == 64, on_trial.stderr)
         _expect_in_charge(c, "pacemaker", "duetd")
 
         for node in c.nodes:
