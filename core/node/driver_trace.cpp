@@ -103,7 +103,8 @@ std::string devices_text(const ClusterConfig& config) {
   return text;
 }
 
-/// The cloned primitives, and "first>then;" for what must start after a promotion. Empty without clones.
+/// The cloned primitives, and "first>then;" for what must start after a promotion or after a clone. Empty without
+/// clones.
 TraceText clones_text(const ClusterConfig& config) {
   TraceText text;
   for (const Clone& clone : config.clones) {
@@ -114,12 +115,14 @@ TraceText clones_text(const ClusterConfig& config) {
     }
   }
   for (const OrderConstraint& order : config.orders) {
-    const bool binds = order.kind == OrderKind::mandatory && order.symmetrical &&
-                       order.first_action == OrderAction::promote && order.then_action == OrderAction::start;
-    if (!binds || config.clone_around(order.then) != nullptr) continue;
+    const bool binds =
+        order.kind == OrderKind::mandatory && order.symmetrical && order.then_action == OrderAction::start;
+    const bool of_role = order.first_action == OrderAction::promote && config.clone_around(order.then) == nullptr;
+    const bool of_clone = order.first_action == OrderAction::start && config.clone_around(order.first) != nullptr;
+    if (!binds || (!of_role && !of_clone)) continue;
     for (const ObjectId& first : primitives_of(config, order.first)) {
       for (const ObjectId& then : primitives_of(config, order.then)) {
-        text["after_promotion"] += fmt::format("{}>{};", first, then);
+        text[of_role ? "after_promotion" : "after_clone"] += fmt::format("{}>{};", first, then);
       }
     }
   }

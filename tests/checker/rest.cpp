@@ -35,6 +35,7 @@ struct Rules {
   Pairs orders;           ///< (first, then)
   Pairs in_group;         ///< the same, neighbours of a group
   Pairs after_promotion;  ///< the same, with the promoted role of the first
+  Pairs after_clone;
   std::set<Place> banned;
   std::set<std::string> hands_off;  ///< unmanaged
   std::set<std::string> tolerant;   ///< with an on-fail under which a failed one stays where it is
@@ -72,6 +73,7 @@ Rules parse(const TraceEvent& event) {
   rules.apart = pairs(event.get("apart"), '>');
   rules.orders = pairs(event.get("orders"), '>');
   rules.after_promotion = pairs(event.get("after_promotion"), '>');
+  rules.after_clone = pairs(event.get("after_clone"), '>');
   for (const auto& [resource, node] : pairs(event.get("banned"), '@')) {
     rules.banned.insert({resource, static_cast<NodeNumber>(node.front() - '0')});
   }
@@ -318,7 +320,7 @@ class AtRest final : public Checker {
     };
     for (bool more = true; more;) {
       more = false;
-      for (const Pairs* pairs : {&rules.orders, &rules.in_group, &rules.after_promotion}) {
+      for (const Pairs* pairs : {&rules.orders, &rules.in_group, &rules.after_promotion, &rules.after_clone}) {
         for (const auto& [first, then] : *pairs) {
           if (!holds(then) && !behind.contains(then)) continue;
           more = behind.insert(first).second || more;
