@@ -25,7 +25,9 @@ def command(script: str) -> list[str]:
              f"mount --no-canonicalize --bind {BUILD.relative_to(ROOT)} {top}/duet/build",
              f"mount -t tmpfs tmpfs {top}/tmp", f"mount -t proc proc {top}/proc", f"mount --rbind /dev {top}/dev",
              "ip link set lo up", f"tr -d - </proc/sys/kernel/random/uuid >{top}/etc/machine-id",
-             shlex.join(["exec", "setsid", "--fork", "--wait", "chroot", top, "sh", "-ec", f"cd /duet; {script}"])]
+             shlex.join(["setsid", "--fork", "--wait", "chroot", top, "sh", "-ec", f"cd /duet; {script}"]),
+             # The shell must stay process 1 and reap orphans: setsid in its place would end with the first of them.
+             "exit"]
     return ["env", "-i", "-C", ROOT, "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", "HOME=/root",
             f"CMAKE_BUILD_PARALLEL_LEVEL={os.cpu_count() or 2}",
             *rootfs.CONTAINED, "--net", "sh", "-c", "\n".join(steps)]
