@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Units (groups, single resources) are placed one after the other: what others depend on first, then by priority, then
-// what runs already. Two kinds of results are known only at the end, and lead to another attempt.
+// what runs already. Three kinds of results are known only at the end, and lead to another attempt.
 #include "core/policy/placement.hpp"
 
 #include <algorithm>
@@ -8,17 +8,26 @@
 
 #include "core/policy/dependence.hpp"
 #include "core/policy/group_placer.hpp"
+#include "core/policy/score_feedback.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {
 
 namespace {
 
+struct Ban {
+  std::size_t resource = 0;
+  std::size_t node = 0;
+  Why why;
+};
+
 /// What earlier attempts have found.
 struct Lessons {
   std::vector<bool> stays_in_crash_loop;  ///< per resource: it can run nowhere else
   /// Nobody keeps away from these. They still draw their leaders, which might otherwise move to and fro.
-  std::vector<std::size_t> down;
+  std::vector<std::size_t> down = {};
+  std::vector<Ban> bans = {};                ///< against the feedback of promotion scores
+  std::optional<std::size_t> unscored = {};  ///< the role whose agent's scores are left out, for a comparison
 };
 
 struct Attempt {
@@ -38,9 +47,11 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
   for (std::size_t i = 0; i < count; ++i) {
     board.placed[i].verdicts.reserve(board.nodes());
     for (std::size_t n = 0; n < board.nodes(); ++n) {
-      board.placed[i].verdicts.push_back(own_verdict(facts, i, n, lessons.stays_in_crash_loop[i]));
+      board.placed[i].verdicts.push_back(
+          own_verdict(facts, i, n, lessons.stays_in_crash_loop[i], lessons.unscored == i));
     }
   }
+  for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
   board.stays_down = board.cannot_run = cannot_run(facts, board.placed);
   for (const std::size_t i : lessons.down) board.stays_down[i] = true;
   // A follower that is not critical does not draw its leader.
@@ -115,11 +126,8 @@ Placement place_around_lost(const Assessment& facts, Lessons lessons) {
   return std::move(first.placed);
 }
 
-}  // namespace
-
 /// A crash loop bans a resource from a node only if it then runs elsewhere: restarts with a delay are better than none.
-Placement place_all(const Assessment& facts) {
-  Lessons lessons{std::vector<bool>(facts.resources.size()), {}};
+Placement place_around_crash_loops(const Assessment& facts, Lessons lessons) {
   for (;;) {
     Placement placed = place_around_lost(facts, lessons);
     bool again = false;
@@ -131,6 +139,47 @@ Placement place_all(const Assessment& facts) {
     }
     if (!again) return placed;
   }
+}
+
+/// A displacement that would not happen without the scores of the role's agent.
+std::optional<Displacement> find_score_feedback(const Assessment& facts, const Placement& placed,
+                                                const Lessons& lessons) {
+  for (const Unit& unit : facts.picture.units) {
+    if (unit.members.empty() || !facts.picture.resources[unit.members.front()].is_role) continue;
+    const std::vector<Displacement> found = displacements(facts, placed, unit.members.front());
+    if (found.empty()) continue;
+    Lessons without_scores = lessons;
+    without_scores.unscored = unit.members.front();
+    const Placement other = place_around_crash_loops(facts, std::move(without_scores));
+    for (const Displacement& one : found) {
+      if (remains_on(facts.picture, other, one.resource, one.runs_on)) return one;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+/// A resource that a promotion score would displace is kept from the other node. If it then cannot stay either, the
+/// role gives way. Each round adds a ban that did not exist, so the rounds end.
+Placement place_all(const Assessment& facts) {
+  const Picture& picture = facts.picture;
+  Lessons lessons{std::vector<bool>(facts.resources.size())};
+  Placement placed = place_around_crash_loops(facts, lessons);
+  while (const auto found = find_score_feedback(facts, placed, lessons)) {
+    Lessons staying = lessons;
+    for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+      if (n != found->runs_on) staying.bans.push_back({found->resource, n, stays_why(picture, *found)});
+    }
+    placed = place_around_crash_loops(facts, staying);
+    if (remains_on(picture, placed, found->resource, found->runs_on)) {
+      lessons = std::move(staying);
+      continue;
+    }
+    lessons.bans.push_back({found->role, found->promoted_on, unpromoted_why(picture, *found)});
+    placed = place_around_crash_loops(facts, lessons);
+  }
+  return placed;
 }
 
 }  // namespace duet::policy

@@ -28,7 +28,8 @@ std::optional<Score> agent_score(const Picture& picture, const Unit& unit, const
 
 }  // namespace
 
-void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t node, NodeVerdict& verdict) {
+void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t node, bool unscored,
+                         NodeVerdict& verdict) {
   const Picture& picture = facts.picture;
   const Resource& resource = picture.resources[role];
   const Node& configured = picture.input.config.nodes[node];
@@ -50,7 +51,7 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   }
   const Unit& unit = picture.units[resource.unit];
   if (unit.members.front() != role || !verdict.allowed) return;
-  const auto score = agent_score(picture, unit, configured);
+  const auto score = unscored ? std::nullopt : agent_score(picture, unit, configured);
   verdict.score = verdict.score + score.value_or(Score{-1});
   if (mutant::active("RM4")) verdict.score = std::max(verdict.score, Score{});
   if (verdict.score >= Score{0}) return;

@@ -132,7 +132,8 @@ bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t
          !facts.at(i, node).is_unmanaged();
 }
 
-NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, bool stays_in_crash_loop) {
+NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, bool stays_in_crash_loop,
+                        bool unscored) {
   const Picture& picture = facts.picture;
   const Resource& resource = picture.resources[i];
   const NodeStatus& status = facts.nodes[node];
@@ -155,7 +156,7 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
   lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);
-  if (resource.is_role) add_promotion_score(facts, i, node, verdict);
+  if (resource.is_role) add_promotion_score(facts, i, node, unscored, verdict);
   return verdict;
 }
 

@@ -7,8 +7,9 @@
 namespace duet::policy {
 
 /// `stays_in_crash_loop`: the resource can run nowhere else, so a crash loop does not ban it.
+/// `unscored`: the resource is a promoted role, and is judged without its agent's score.
 [[nodiscard]] NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node,
-                                      bool stays_in_crash_loop = false);
+                                      bool stays_in_crash_loop = false, bool unscored = false);
 
 /// Adds an obstacle: not allowed any more, score -INFINITY.
 void forbid(NodeVerdict& verdict, Why why, std::string fix = {});

@@ -105,6 +105,45 @@ TEST_CASE("roles: what a clone is colocated with goes where an instance can run"
   CHECK(pair.runs_on("db") == n1);
 }
 
+TEST_CASE("roles: a score does not move what the instances start after", "[node]") {
+  Database pair;
+  pair.change({CreateResource{primitive("key"), std::nullopt}, AddLocation{{"likes", "key", n1, Score{50}}},
+               AddOrder{{.id = "needs", .first = "key", .then = "db-clone"}}});
+  REQUIRE(pair.runs_on("key") == n1);
+  NodeId best = n4;
+  NodeId promoted = n4;
+  SECTION("it would rather be with the address") {
+    pair.change({AddColocation{{"c", "key", "ip", Score{500}}}});
+  }
+  SECTION("the role must be with it") {
+    pair.change({AddColocation{{"c", "db-clone", "key", Score::infinity(), ResourceRole::promoted}}});
+    promoted = n1;
+  }
+  SECTION("it must not be with the address") {
+    pair.change({AddColocation{{"c", "key", "ip", Score::minus_infinity()}}});
+    best = n1;
+  }
+  pair.forget_operations();
+  pair.score(best, "1000");
+  pair.score(best == n1 ? n4 : n1, "10");
+  pair.advance(1s);
+  CHECK(pair.runs_on("key") == n1);
+  CHECK(pair.promoted_on() == promoted);
+  CHECK(pair.changes_on(promoted) == Words{"promote db", "start ip"});
+  CHECK(pair.changes_on(promoted == n1 ? n4 : n1).empty());
+}
+
+TEST_CASE("roles: an administrator can move what the instances start after, and the role follows", "[node]") {
+  Database pair;
+  pair.change({CreateResource{primitive("key"), std::nullopt}, AddLocation{{"likes", "key", n1, Score{50}}},
+               AddOrder{{.id = "needs", .first = "key", .then = "db-clone"}},
+               AddColocation{{"c", "db-clone", "key", Score::infinity(), ResourceRole::promoted}}});
+  pair.serve();
+  pair.change({AddLocation{{"ban", "key", n1, Score::minus_infinity()}}});
+  CHECK(pair.runs_on("key") == n4);
+  CHECK(pair.promoted_on() == n4);
+}
+
 TEST_CASE("roles: a failed promoted instance is demoted, stopped, started and promoted", "[node]") {
   Database pair;
   pair.serve();
