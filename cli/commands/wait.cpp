@@ -101,8 +101,12 @@ bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
   }
   const bool joining = std::any_of(view.state.nodes.begin(), view.state.nodes.end(),
                                    [](const auto& node) { return node.second.membership == Membership::present; });
-  // A step of ours waits for a step of another resource, for a node that joins, or for a fencing that goes on.
-  return any_ready || others_pending || joining || !view.fencing.empty() || !plan.fences.empty();
+  const bool unfencing = std::ranges::any_of(plan.operations, [&](const PlannedOp& op) {
+    const auto node = view.state.nodes.find(op.node);
+    return op.action == Action::migrate_from && node != view.state.nodes.end() && node->second.awaits_unfencing;
+  });
+  // A step of ours waits for a step of another resource, for a node that joins or unfences itself, or for a fencing.
+  return any_ready || others_pending || joining || unfencing || !view.fencing.empty() || !plan.fences.empty();
 }
 
 /// The agent of a clone may set a score or another attribute in any operation, so the plan is not final yet.

@@ -102,6 +102,7 @@ void put(Tick& wire, const duet::Tick& value) {
   wire.set_digest(value.digest);
   wire.set_digest_form(value.digest_form);
   put_texts(*wire.mutable_alert_problems(), value.alert_problems, limits::alert_problem_length);
+  wire.set_awaits_unfencing(value.awaits_unfencing);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {
@@ -113,6 +114,7 @@ void take(Check& check, const Tick& wire, duet::Tick& value) {
   value.digest_form = wire.digest_form();
   take_texts(check, "alert_problems", wire.alert_problems(), limits::alert_problems, limits::alert_problem_length,
              value.alert_problems);
+  value.awaits_unfencing = wire.awaits_unfencing();
 }
 
 void put(ReportedOp& wire, const duet::ReportedOp& value) {

@@ -123,6 +123,7 @@ void put(NodeState& wire, const duet::NodeState& value) {
   wire.set_why(display_text(value.why, limits::text_length));
   wire.set_in_ledger(value.in_ledger);
   for (const NodeId node : value.join_acks) wire.add_join_acks(node.get());
+  wire.set_awaits_unfencing(value.awaits_unfencing);
 }
 
 void take(Check& check, const NodeState& wire, duet::NodeState& value) {
@@ -137,6 +138,7 @@ void take(Check& check, const NodeState& wire, duet::NodeState& value) {
   check.text("why", wire.why(), limits::text_length, value.why);
   value.in_ledger = wire.in_ledger();
   take_nodes(check, "join_acks", wire.join_acks(), limits::nodes, value.join_acks);
+  value.awaits_unfencing = wire.awaits_unfencing();
 }
 
 void put(PreparedEntry& wire, const duet::PreparedEntry& value) {

@@ -64,6 +64,7 @@ struct Tick {
   std::uint64_t digest = 0;         ///< of the shared state there (S16)
   std::uint32_t digest_form = 0;    ///< ClusterState::digest_form of the sender: others cannot be compared (S17)
   std::vector<std::string> alert_problems = {};  ///< of the sender, for display; not part of the shared state
+  bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
 };
 
 /// What the executor of a node says it did with an operation.

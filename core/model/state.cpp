@@ -264,6 +264,7 @@ std::uint64_t ClusterState::digest() const {
   for (const auto& [id, node] : nodes) {
     result.add(id.get());
     add(result, node);
+    if (!first_release_rules) result.add(std::uint64_t{node.awaits_unfencing});
   }
   result.add(resources.size());
   for (const auto& [id, resource] : resources) {

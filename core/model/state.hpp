@@ -226,6 +226,7 @@ struct NodeState {
   std::vector<NodeId> join_acks;     ///< nodes on which this incarnation's join is durable
   std::optional<Evidence> evidence;  ///< against `incarnation.boot`
   std::string why;                   ///< one sentence for people
+  bool awaits_unfencing = false;     ///< from its join report until one of its ticks denies it
   friend bool operator==(const NodeState&, const NodeState&) = default;
 };
 

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
@@ -31,6 +32,7 @@ void Heartbeat::send_tick() {
   Tick tick;
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
+  tick.awaits_unfencing = awaits_unfencing_;
   if (!ticks_.empty()) {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;
@@ -73,6 +75,9 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
     for (AppliedTick& named : ticks_) {
       if (named.sender == tick.digest_sender && named.number == tick.digest_number) named.peer_has_it = true;
     }
+  }
+  if (std::exchange(state_.nodes[sender].awaits_unfencing, tick.awaits_unfencing) != tick.awaits_unfencing) {
+    plan_status_.invalidate();
   }
   const NodeId favoured = planner_.favoured();
   ticks_.push_back({sender, tick.number, state_.digest(), favoured});

@@ -49,7 +49,8 @@ class Heartbeat : public Component {
   [[nodiscard]] bool is_accepted_by(NodeId other) const;
   void forget_ticks() { ticks_.clear(); }
 
-  /// They travel with the ticks.
+  /// These travel with the ticks.
+  void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
 
@@ -83,6 +84,7 @@ class Heartbeat : public Component {
   std::uint64_t proving_tick_ = 0;  ///< its delivery makes this node fresh; 0: none has been sent yet
   std::vector<AppliedTick> ticks_;  ///< the newest of both nodes, in stream order
   AlertProblems alert_problems_;
+  bool awaits_unfencing_ = true;
 };
 
 }  // namespace duet::node

@@ -250,6 +250,7 @@ void NodeCore::Impl::poll_fencing() {
   fencing.agents.poll();
   // A node that finds itself cut off reboots, and must not fence back (S5).
   fencing.unfencing.poll(*peer);
+  base.heartbeat.report_unfencing(fencing.unfencing.is_pending());
   if (services.step.is_stopped()) return;
   // These two may yield a cause.
   fencing.power.poll();

@@ -72,6 +72,7 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
   Forecast result;
   result.end = input.state;
   finish_pending(input.config, result.end);
+  for (auto& [id, node] : result.end.nodes) node.awaits_unfencing = false;  // that succeeds too
   for (std::size_t round = 0; round < max_rounds; ++round) {
     const Plan plan = make_plan({input.config, result.end, input.quorate, input.unsafe, false});
     std::vector<PlannedOp> ready;

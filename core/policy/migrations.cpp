@@ -52,6 +52,12 @@ class MigrationPlanner {
     Vertex* const start = vertex(Action::start, target);
     if (start == nullptr || copy(target).state->may_run || copy(target).start_blockers.any()) return;
     std::vector<Edge> awaited;
+    // The target refuses a start until it is unfenced, but it cannot refuse what the source sends.
+    if (picture_.nodes[target].state->awaits_unfencing) {
+      if (picture_.nodes[other(target)].state->leaving) return;  // a shutdown must not depend on a fence device
+      awaited.push_back(
+          {EdgeKind::migration, {}, {Reason::migration, fmt::format("{} is not unfenced yet", name(target))}});
+    }
     for (const Edge& edge : start->edges) {
       if (!binds_migration(edge)) continue;
       std::vector<Step> path{stop->step, start->step};

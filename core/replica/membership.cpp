@@ -251,6 +251,7 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
 void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report) {
   NodeState& node = state.nodes[id];
   node.reported = !report.more;
+  node.awaits_unfencing = true;
   for (const ReportedOp& op : report.operations) {
     const auto found = state.resources.find(op.resource);
     if (found == state.resources.end()) continue;

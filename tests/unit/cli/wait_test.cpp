@@ -2,6 +2,7 @@
 // --wait: what counts as done, as impossible, as under way.
 #include "cli/commands/wait.hpp"
 
+#include "core/policy/forecast.hpp"
 #include "status/status_model.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -35,6 +36,20 @@ TEST_CASE("wait: what may run nowhere is unreachable, with the reason", "[cli][w
 
 TEST_CASE("wait: a pending fencing is under way, it may still succeed", "[cli][wait]") {
   CHECK(judge(states().at("down-unfenced")(), {.ids = {"VIP"}, .named = "VIP"}).progress == Progress::working);
+}
+
+TEST_CASE("wait: a migration whose target is still unfencing itself is under way, and is forecast", "[cli][wait]") {
+  ClusterView view = tutorial_view();
+  Primitive& guest = view.effective.primitives.emplace_back(Primitive{*view.effective.primitive("VIP")});
+  guest.id = "guest";
+  guest.meta["allow-migrate"] = "true";
+  view.state.resources["guest"] = view.state.resources["VIP"];
+  view.state.resources["guest"].preferred = server4;
+  view.state.nodes[server4].awaits_unfencing = true;
+  REQUIRE(std::ranges::none_of(plan_of(view).operations, &PlannedOp::ready));
+  CHECK(judge(view, {.ids = {"guest"}, .named = "guest", .target = server4}).progress == Progress::working);
+  const Forecast ahead = forecast({view.effective, view.state, true, {}});
+  CHECK(ahead.end.find("guest", server4)->activity == Activity::running);
 }
 
 TEST_CASE("wait: disabled resources have arrived when they are stopped", "[cli][wait]") {

@@ -245,6 +245,7 @@ NodeState Generator::node_state() {
   out.in_corosync = flip();
   out.leaving = flip();
   out.reported = flip();
+  out.awaits_unfencing = flip();
   out.in_ledger = flip();
   out.join_acks = list<NodeId>(2, [this] { return node(); });
   out.joined_at = u64();
@@ -480,7 +481,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = chunk();
       break;
     case 2:
-      out.body = Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); })};
+      out.body = Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); }), flip()};
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};

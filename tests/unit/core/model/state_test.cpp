@@ -87,6 +87,7 @@ TEST_CASE("digest: every field that decides changes it", "[model][S16]") {
       {"unclean", [](ClusterState& s) { s.nodes[one].unclean = true; }},
       {"leaving", [](ClusterState& s) { s.nodes[one].leaving = true; }},
       {"reported", [](ClusterState& s) { s.nodes[one].reported = true; }},
+      {"unfencing", [](ClusterState& s) { s.nodes[one].awaits_unfencing = true; }},
       {"joined at", [](ClusterState& s) { ++s.nodes[one].joined_at; }},
       {"in ledger", [](ClusterState& s) { s.nodes[one].in_ledger = true; }},
       {"acks", [](ClusterState& s) { s.nodes[one].join_acks.push_back(one); }},

@@ -64,6 +64,37 @@ TEST_CASE("unfencing: nothing starts on a node until it has opened its own port"
   CHECK(pair.state(active).devices.at("vmfence").seen.at(other).healthy);
 }
 
+TEST_CASE("unfencing: a migration waits until its target has opened its port", "[node][S18]") {
+  Fabric pair;
+  const NodeId active = pair.serve();
+  const NodeId other = active == n1 ? n4 : n1;
+  pair.lose(other);
+  pair.advance(1s);
+  Primitive vm = primitive("vm");
+  vm.meta = {{"allow-migrate", "true"}};
+  REQUIRE_FALSE(
+      pair.edit(active, {CreateResource{vm, std::nullopt}, AddLocation{{"home", "vm", other, Score{500}}}}).error);
+  pair.advance(1s);
+  pair.node(active).operations.clear();
+  pair.stuck = {other};
+  pair.boot(other, "next");
+  pair.meet();
+  pair.advance(10s);
+  const auto count = [&](const char* operation) { return std::ranges::count(pair.node(active).operations, operation); };
+  CHECK(count("migrate_to vm") == 0);
+  CHECK(pair.runs_on("vm") == active);
+  const bool shuts_down = GENERATE(false, true);
+  if (shuts_down) {
+    pair.step(active, StopWanted{});
+    pair.advance(2s);
+    CHECK(count("stop vm") == 1);
+  }
+  pair.stuck.clear();
+  pair.advance(20s);
+  CHECK(count("migrate_to vm") == (shuts_down ? 0 : 1));
+  CHECK(pair.runs_on("vm") == other);
+}
+
 TEST_CASE("unfencing: the port of a fenced boot stays closed, also when that boot returns", "[node][S1]") {
   Fabric pair;
   const NodeId active = pair.serve();
