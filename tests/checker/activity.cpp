@@ -102,9 +102,15 @@ class JustifiedStart final : public Checker {
   void follow_migration(Duration now, const TraceEvent& event) {
     const std::string_view action = event.get("action");
     const std::pair here{std::string{event.get("resource")}, event.node};
-    if (event.kind == TraceKind::msg_recv && event.get("body") == "op_result" &&
-        number(event, "sender") != event.node && number(event, "interval_ms") == 0 && event.get("status") != "voided") {
-      handed_over_[here] = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
+    const bool is_outcome = number(event, "interval_ms") == 0 && event.get("status") != "voided";
+    const bool hands_over = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
+    if (event.kind == TraceKind::op_end && is_outcome) has_sent_[here] = hands_over;
+    if (event.kind == TraceKind::msg_recv && number(event, "sender") != event.node) {
+      if (event.get("body") == "op_result" && is_outcome) handed_over_[here] = hands_over;
+      // As with a start: a source that gives the order knows first-hand, also when its result could not be read here.
+      if (event.get("body") == "order" && action == "migrate_from" && number(event, "target") == event.node) {
+        handed_over_[here] = has_sent_[{here.first, 3 - event.node}];
+      }
     }
     if (action == "migrate_to" && (event.kind == TraceKind::op_begin || event.kind == TraceKind::op_end)) {
       if (event.kind == TraceKind::op_begin) check(now, event);
@@ -227,6 +233,7 @@ class JustifiedStart final : public Checker {
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
   std::map<Place, bool> handed_over_;                       ///< by the node that has heard of it
+  std::map<Place, bool> has_sent_;                          ///< by the source: its last operation handed it over
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };
 

@@ -74,6 +74,19 @@ TEST_CASE("activity: migrate_from needs a migrate_to that has succeeded", "[chec
   CHECK(duet::checker::violates("S1b", runs_on_n1 + sent + "1" + taken_up));
 }
 
+TEST_CASE("activity: a source that orders migrate_from knows how its migrate_to ended", "[checker][S1]") {
+  const std::string ended = "8 n1/a op_end resource=r action=migrate_to op=2.2.1 status=done rc=";  // unread on n2
+  const std::string restarted = "\n8.5 n1/a op_end resource=r action=start op=2.3.1 status=done rc=0";
+  const std::string ordered = R"(
+  9 n2/b msg_recv body=order sender=1 sender_boot=a target=2 resource=r action=migrate_from op=2.9.1
+  9 n2/b op_begin resource=r action=migrate_from op=2.9.1 run=9 mode=normal
+)";
+  CHECK_FALSE(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "1" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + restarted + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ordered));
+}
+
 TEST_CASE("activity: after a migrate_to, the source needs new evidence to start", "[checker][S1]") {
   CHECK(duet::checker::violates("S1b", runs_on_n1 + R"(
   7 n1/a op_end resource=r action=migrate_to op=2.2.1 status=done rc=1
