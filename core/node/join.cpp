@@ -96,6 +96,11 @@ void JoinProtocol::apply(const StreamMessage& message, const Hello& hello) {
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id.
 NodeId JoinProtocol::choose_donor() const {
+  for (const auto& [id, one] : hellos_) {
+    for (const auto& [other_id, other] : hellos_) {
+      if (overtakes_empty_epoch(one.hello, other.hello) && !has_first_release()) return id;
+    }
+  }
   const auto rank = [](const auto& item) {
     const Hello& hello = item.second.hello;
     const std::uint64_t seniority = hello.has_state ? ~hello.joined_at : 0;

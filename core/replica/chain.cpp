@@ -150,4 +150,10 @@ DonorRank donor_rank(const Hello& hello) {
   return {epoch, index, hello.committed.position.index};
 }
 
+bool overtakes_empty_epoch(const Hello& one, const Hello& other) {
+  const ConfigPosition& own = one.committed.position;
+  const ConfigPosition& others = other.committed.position;
+  return other.solo_base.epoch > donor_rank(one).epoch && others.epoch <= own.epoch && others.index < own.index;
+}
+
 }  // namespace duet

@@ -78,4 +78,8 @@ struct DonorRank {
 };
 [[nodiscard]] DonorRank donor_rank(const Hello& hello);
 
+/// `other` ranks higher only by a solo epoch without a commit. As the donor it would take the commits that it lacks for
+/// a fork; only `one` can tell whether the chains differ.
+[[nodiscard]] bool overtakes_empty_epoch(const Hello& one, const Hello& other);
+
 }  // namespace duet
