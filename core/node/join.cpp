@@ -94,11 +94,14 @@ void JoinProtocol::apply(const StreamMessage& message, const Hello& hello) {
   donor == self() ? become_donor() : become_joiner(donor);
 }
 
-/// The higher chain, then the incarnation that joined earlier, then the lower node id.
+/// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
+/// make a chain higher than one with further commits, except beside the first release: both must choose alike.
 NodeId JoinProtocol::choose_donor() const {
-  for (const auto& [id, one] : hellos_) {
-    for (const auto& [other_id, other] : hellos_) {
-      if (overtakes_empty_epoch(one.hello, other.hello) && !has_first_release()) return id;
+  if (!has_first_release()) {
+    for (const auto& [id, one] : hellos_) {
+      for (const auto& [other_id, other] : hellos_) {
+        if (overtakes_empty_epoch(one.hello, other.hello)) return id;
+      }
     }
   }
   const auto rank = [](const auto& item) {
