@@ -28,6 +28,7 @@ add_subdirectory(core/fencing)
 add_subdirectory(core/executor)
 add_subdirectory(core/replica)
 add_subdirectory(core/admin)
+add_subdirectory(core/state)
 add_subdirectory(core/node)
 
 set(CMAKE_UNITY_BUILD ON)  # from here on in every preset; see cmake/DuetOptions.cmake

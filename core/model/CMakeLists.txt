@@ -4,5 +4,5 @@ duet_library(model LAYER 1
   SOURCES config.cpp fence_cover.cpp maintenance.cpp option_tables.cpp options.cpp outcome_text.cpp properties.cpp
           score.cpp similar.cpp state.cpp text.cpp validate.cpp validate_graph.cpp validate_objects.cpp
           validate_values.cpp option_review.cpp alerts.cpp reason.cpp clone.cpp node_attributes.cpp rule.cpp
-          validate_clones.cpp without_effect.cpp migration.cpp
+          validate_clones.cpp without_effect.cpp migration.cpp state_check.cpp
   DEPENDS base)

@@ -228,6 +228,12 @@ void ClusterState::set_first_release_rules(bool wanted) {
   }
 }
 
+const NodeState& ClusterState::node(NodeId id) const {
+  static const NodeState unknown;
+  const auto found = nodes.find(id);
+  return found == nodes.end() ? unknown : found->second;
+}
+
 const ResourceOnNode* ClusterState::find(std::string_view resource, NodeId node) const {
   const auto entry = resources.find(ObjectId{resource});
   if (entry == resources.end()) return nullptr;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The shared state: what both nodes agree is known. Changed only by applying messages of the stream, in stream order;
-// never reads a clock. Local things (timers, running operations, clients) are not here.
+// The shared state: what both nodes agree is known. In a node only StateWriter changes it, and it never reads a clock.
+// Local things (timers, running operations, clients) are not here.
 #pragma once
 
 #include <cstdint>
@@ -306,6 +306,8 @@ struct ClusterState {
   AttributeTable attributes;  ///< what agents have written
 
   void set_first_release_rules(bool wanted);
+  /// An unknown node is absent and has never been seen.
+  [[nodiscard]] const NodeState& node(NodeId id) const;
   [[nodiscard]] const ResourceOnNode* find(std::string_view resource, NodeId node) const;
   [[nodiscard]] std::vector<NodeId> joined() const;
   /// The oldest joined member; nullopt while nobody is joined.
@@ -314,6 +316,10 @@ struct ClusterState {
   [[nodiscard]] std::uint64_t digest() const;
   /// Raised by whoever changes what the digest is made of: nodes of two versions compare no others (S17).
   [[nodiscard]] std::uint32_t digest_form() const { return first_release_rules ? 2 : 3; }
+  /// The first of its invariants that is broken; empty if all hold.
+  [[nodiscard]] std::string contradiction() const;
+  /// Aborts if there is one.
+  void check() const;
   friend bool operator==(const ClusterState&, const ClusterState&) = default;
 };
 

@@ -22,9 +22,7 @@ void AttributeStore::load(const StoreImage& stored) {
 }
 
 BootId AttributeStore::boot_of(NodeId node) const {
-  if (node == self()) return step_.incarnation().boot;
-  const auto found = state_.nodes.find(node);
-  return found == state_.nodes.end() ? BootId{} : found->second.incarnation.boot;
+  return node == self() ? step_.incarnation().boot : state_.node(node).incarnation.boot;
 }
 
 std::optional<Error> AttributeStore::refusal(const WriteAttribute& request) const {
@@ -87,8 +85,8 @@ void AttributeStore::adopt(const AttributeWrite& write) {
   in_step_ = false;
 }
 
-void AttributeStore::apply(const AttributeWrite& write) {
-  if (merge_attribute(state_, write)) adopt(write);
+void AttributeStore::apply(StateWriter& writer, const AttributeWrite& write) {
+  if (writer.merge_attribute(write)) adopt(write);
 }
 
 void AttributeStore::apply(NodeId sender, const AttributeStored& stored) {
@@ -97,7 +95,7 @@ void AttributeStore::apply(NodeId sender, const AttributeStored& stored) {
 }
 
 bool AttributeStore::is_member() const {
-  const NodeState& own = state_.nodes.at(self());
+  const NodeState& own = state_.node(self());
   if (mutant::active("RM3") && own.membership != Membership::joined) return false;
   return own.membership != Membership::absent && own.incarnation == step_.incarnation();
 }
@@ -164,7 +162,7 @@ void AttributeStore::stored(const std::vector<StoreRecord>& records, bool ok, co
 
 void AttributeStore::answer_callers() {
   const auto peer = config_.peer();
-  const bool has_peer = peer && state_.nodes[*peer].membership == Membership::joined;
+  const bool has_peer = peer && state_.node(*peer).membership == Membership::joined;
   std::erase_if(callers_, [&](const Caller& caller) {
     const Register& known = registers_.at(caller.key);
     if (known.stored < caller.stamp && !mutant::active("RM5")) return false;

@@ -19,7 +19,7 @@ class AttributeStore : public Component {
 
   void load(const StoreImage& stored);
   void ask(ClientId client, const WriteAttribute& request);
-  void apply(const AttributeWrite& write);
+  void apply(StateWriter& writer, const AttributeWrite& write);
   void apply(NodeId sender, const AttributeStored& stored);
   /// Before the join report and before any result, so that both nodes have a write before what follows from it.
   void poll();

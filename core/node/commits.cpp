@@ -11,7 +11,6 @@
 #include "core/model/clone.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet::node {
 
@@ -26,12 +25,12 @@ std::vector<ObjectId> running_without(const ClusterConfig& now, const ClusterSta
   return running;
 }
 
-void ConfigReplicator::load(const StoreImage& stored) {
+void ConfigReplicator::load(StateWriter& writer, const StoreImage& stored) {
   if (!config_.is_usable() && !config_.gave_up_branch()) return;
   auto entry = prepared_tail(stored, config_.chain());
   if (!entry) return;
   tail_.found(entry->hash);
-  state_.prepared = PreparedEntry{std::move(*entry), self(), 0, {}};
+  writer.prepare({std::move(*entry), self(), 0, {}});
 }
 
 std::optional<Error> ConfigReplicator::running_obstacle(const ClusterConfig& after) const {
@@ -74,7 +73,7 @@ Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) c
   return edited;
 }
 
-void ConfigReplicator::apply(NodeId origin, const Propose& proposal) {
+void ConfigReplicator::apply(StateWriter& writer, NodeId origin, const Propose& proposal) {
   const bool own = origin == self();
   if (state_.prepared) {
     if (own) requests_.defer(proposal.request);
@@ -92,7 +91,7 @@ void ConfigReplicator::apply(NodeId origin, const Propose& proposal) {
                                           {"hash", prepared.entry.hash},
                                           {"request", std::to_string(proposal.request)}});
   tail_.proposed(prepared.entry.hash);
-  state_.prepared = std::move(prepared);
+  writer.prepare(std::move(prepared));
   if (own) requests_.accept(proposal.request);
   if (own) overrides_.accept(proposal.request);
 }
@@ -126,27 +125,25 @@ void ConfigReplicator::write_prepared() {
   writes_.write_once({StoreEntry{entry}}, done);
 }
 
-void ConfigReplicator::apply(NodeId sender, const Prepared& prepared) {
+void ConfigReplicator::apply(StateWriter& writer, NodeId sender, const Prepared& prepared) {
   if (prepared.removed) return requests_.entry_removed(sender, prepared.hash);
   if (!state_.prepared || state_.prepared->entry.hash != prepared.hash) return;
   if (!prepared.error.empty()) {
-    return withdraw_prepared(fmt::format("{} could not store it: {}", name_of(sender), prepared.error));
+    return withdraw_prepared(writer, fmt::format("{} could not store it: {}", name_of(sender), prepared.error));
   }
-  auto& acked = state_.prepared->acked;
-  if (std::ranges::count(acked, sender) == 0) acked.push_back(sender);
+  writer.acknowledge_prepared(sender);
 }
 
-void ConfigReplicator::try_commit() {
+void ConfigReplicator::try_commit(StateWriter& writer) {
   if (!state_.prepared || state_.prepared->acked.empty() || config_.commit_obstacle()) return;
   const auto required = required_nodes();
   const auto has_it = [this](NodeId node) { return std::ranges::count(state_.prepared->acked, node) > 0; };
-  if (!required.empty() && std::ranges::all_of(required, has_it)) commit_prepared();
+  if (!required.empty() && std::ranges::all_of(required, has_it)) commit_prepared(writer);
 }
 
-void ConfigReplicator::commit_prepared() {
+void ConfigReplicator::commit_prepared(StateWriter& writer) {
   const std::vector<NodeId> required = required_nodes();
-  const PreparedEntry prepared = *std::exchange(state_.prepared, std::nullopt);
-  plan_status_.invalidate();
+  const PreparedEntry prepared = writer.take_prepared();
   if (!config_.chain().follows(prepared.entry)) {
     return step_.log(Level::error, "a prepared configuration does not follow the committed one; it is dropped");
   }
@@ -163,10 +160,10 @@ void ConfigReplicator::commit_prepared() {
   if (!tail_.is_stored(prepared.entry.hash)) records.emplace_back(StoreEntry{prepared.entry});  // not required here
   records.emplace_back(StoreCommitted{prepared.entry.position});
   writes_.enqueue_committed(std::move(records), waits ? acknowledge : nullptr);
-  config_.refresh();
-  sync_with_config(state_, config_.effective());
-  look_after_maintenance(state_, before, config_.committed());
-  note_changed_resources(before);
+  follow_chain(writer);
+  writer.look_after_maintenance(before, config_.committed());
+  writer.note_changed_resources(before, config_.committed());
+  report_failures_again(before);
   for (const Primitive& was : before.primitives) {  // a misconfigured one may be deleted with its failed stop
     if (!state_.resources.contains(was.id)) failed_stops_.set(was.id, false);
   }
@@ -204,33 +201,24 @@ std::function<void()> ConfigReplicator::acknowledgement(const PreparedEntry& pre
   };
 }
 
-/// A resource runs with the parameters of its start, and duet-execd stops it with them too, so a change restarts it.
-/// A node that is away reports by the probes of its join what it still runs with.
-void ConfigReplicator::note_changed_resources(const ClusterConfig& before) {
+void ConfigReplicator::follow_chain(StateWriter& writer) {
+  config_.refresh();
+  writer.sync_with_config(config_.effective());
+  writer.forget_deleted_devices(config_.committed());
+}
+
+/// A failure is reported only once, and one that was ignored may require a recovery from now on.
+void ConfigReplicator::report_failures_again(const ClusterConfig& before) {
   const bool defaults_changed = before.operation_defaults != config_.committed().operation_defaults;
   for (const Primitive& primitive : config_.committed().primitives) {
     const Primitive* was = before.primitive(primitive.id);
-    const auto resource = state_.resources.find(primitive.id);
-    if (resource == state_.resources.end()) continue;
-    const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
-    if (changed && !state_.first_release_rules) resource->second.unproven = true;
     if (was == nullptr) continue;
-    if (changed) forget_changed(resource->second);
-    // Another service has the old name, and nobody has looked whether it runs (S10).
-    if (was->agent != primitive.agent) {
-      for (auto& [node, place] : resource->second.on) place.probed = false;
-    }
-    // It may have been promoted all along.
-    if (is_promotable(config_.committed(), primitive.id) && !is_promotable(before, primitive.id)) {
-      for (auto& [node, place] : resource->second.on) place.probed = false;
-    }
-    // A failure is reported only once, and one that was ignored may require a recovery from now on.
     if (was->operations != primitive.operations || defaults_changed) executor_.tell_again(primitive.id);
   }
 }
 
-void ConfigReplicator::withdraw_prepared(const std::string& why) {
-  const PreparedEntry prepared = *std::exchange(state_.prepared, std::nullopt);
+void ConfigReplicator::withdraw_prepared(StateWriter& writer, const std::string& why) {
+  const PreparedEntry prepared = writer.take_prepared();
   tail_.withdrawn(prepared.entry.hash);
   reported_.clear();
   // Tried once: a late attempt would remove what was prepared after it. The next entry of this position replaces it.
@@ -264,10 +252,9 @@ std::vector<StoreRecord> ConfigReplicator::adopt(const Snapshot& snapshot) {
   return records;
 }
 
-void ConfigReplicator::state_replaced() {
+void ConfigReplicator::state_replaced(StateWriter& writer) {
   tail_.begin_anew();
-  config_.refresh();
-  sync_with_config(state_, config_.effective());
+  follow_chain(writer);
   observers_.notify(&Observer::on_config_changed);
   executor_.void_unbegun(false, "requested before this node joined");
 }

@@ -30,24 +30,24 @@ class ConfigReplicator : public Component {
 
   /// A prepared entry on the disk may have been acknowledged. It is committed when that is possible again, or given up
   /// if the peer has continued without it.
-  void load(const StoreImage& stored);
+  void load(StateWriter& writer, const StoreImage& stored);
   /// Why the change to `after` must wait until something has been stopped.
   [[nodiscard]] std::optional<Error> running_obstacle(const ClusterConfig& after) const;
 
   /// For a proposal of edits.
-  void apply(NodeId origin, const Propose& proposal);
-  void apply(NodeId sender, const Prepared& prepared);
+  void apply(StateWriter& writer, NodeId origin, const Propose& proposal);
+  void apply(StateWriter& writer, NodeId sender, const Prepared& prepared);
   /// Writes the prepared entry, and then reports that to the stream.
   void poll();
   /// Call it after every applied message, so that both nodes commit at the same place of the stream.
-  void try_commit();
+  void try_commit(StateWriter& writer);
   /// Without waiting for any node.
-  void commit_prepared();
+  void commit_prepared(StateWriter& writer);
 
   /// Replaces the chain with that of a snapshot. Returns what must be stored.
   [[nodiscard]] std::vector<StoreRecord> adopt(const Snapshot& snapshot);
   /// The shared state was replaced or begun, so everything that is derived from it is rebuilt.
-  void state_replaced();
+  void state_replaced(StateWriter& writer);
   /// For the status.
   [[nodiscard]] std::optional<std::string> warning() const;
 
@@ -57,11 +57,12 @@ class ConfigReplicator : public Component {
   [[nodiscard]] std::vector<NodeId> required_nodes() const;
   [[nodiscard]] Result<ClusterConfig> edited_by(const AdminRequest& request) const;
   void write_prepared();
-  void withdraw_prepared(const std::string& why);
+  void withdraw_prepared(StateWriter& writer, const std::string& why);
   void finish(std::uint64_t request, const AdminReply& reply);
   [[nodiscard]] std::function<void()> acknowledgement(const PreparedEntry& prepared,
                                                       const std::vector<NodeId>& required);
-  void note_changed_resources(const ClusterConfig& before);
+  void follow_chain(StateWriter& writer);
+  void report_failures_again(const ClusterConfig& before);
 
   Executor& executor_;
   RequestTable& requests_;

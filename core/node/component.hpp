@@ -22,20 +22,22 @@ using ClientId = std::uint64_t;
 
 /// Each member uses only those before it.
 struct Services {
-  Services(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> earlier_events)
-      : step{std::move(identity)}, events{observers, step, std::move(earlier_events)}, config{observers,   step,
-                                                                                              plan_status, state,
-                                                                                              writes,      stored} {}
+  Services(const ClusterState& shared, NodeIdentity identity, const StoreImage& stored,
+           std::vector<ClusterEvent> earlier_events)
+      : step{std::move(identity)},
+        state{shared},
+        events{observers, step, std::move(earlier_events)},
+        config(observers, step, plan_status, state, writes, stored) {}
 
   Observers observers;
   StepContext step;
   PlanStatus plan_status;
-  ClusterState state;
+  const ClusterState& state;
   WriteQueue writes{observers, step, state};
   EventLog events;
   LocalConfig config;
   CorosyncView view;
-  GroupChannel channel{observers, step, plan_status, state, view};
+  GroupChannel channel{observers, step, state, view};
   PeerTracker peer{observers, step};
   // A component that needs one of these keeps a reference of its own.
   Executor executor;
@@ -74,7 +76,7 @@ class Component : public Observer {
   const Observers& observers_;
   StepContext& step_;
   PlanStatus& plan_status_;
-  ClusterState& state_;
+  const ClusterState& state_;  ///< changed only through a StateWriter
   WriteQueue& writes_;
   EventLog& events_;
   LocalConfig& config_;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/model/node_attributes.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -34,10 +33,6 @@ void Dampening::poll() {
     if (timer.sent || now() < timer.due || channel_.is_merging() || acting_coordinator(state_) != self()) continue;
     timer.sent = !state_.first_release_rules && channel_.send(AttributeSettled{name});
   }
-}
-
-void Dampening::apply(const AttributeSettled& settled) {
-  settle_attribute(state_, settled.name);
 }
 
 void Dampening::on_new_epoch() {

@@ -15,7 +15,6 @@ class Dampening : public Component {
   explicit Dampening(Services& services) : Component{services} {}
 
   void poll();
-  void apply(const AttributeSettled& settled);
 
   void on_new_epoch() override;
 

@@ -30,17 +30,15 @@ std::int64_t age_ms(Instant now, Instant then) {
 
 }  // namespace
 
-void DeviceMonitor::load(const StoreImage& stored) {
+void DeviceMonitor::load(StateWriter& writer, const StoreImage& stored) {
   for (const ObjectId& device : stored.verified_devices) {
     stored_verified_.insert(device);
-    if (config_.committed().device(device) != nullptr) state_.devices[device].verified = true;
+    if (config_.committed().device(device) != nullptr) writer.verify_device(device);
   }
 }
 
 /// A device that was added or changed is checked at once, and its last result is void. The others keep their times.
 void DeviceMonitor::on_config_changed() {
-  // The shared state follows the committed configuration, which is the same on both nodes.
-  std::erase_if(state_.devices, [this](const auto& item) { return config_.committed().device(item.first) == nullptr; });
   std::erase_if(checked_on_, [this](const auto& item) { return !state_.devices.contains(item.first.first); });
   const ClusterConfig& effective = config_.effective();
   std::erase_if(devices_, [&](const auto& item) {
@@ -185,13 +183,11 @@ void DeviceMonitor::send_reports() {
   }
 }
 
-void DeviceMonitor::apply(NodeId sender, const DeviceReport& report) {
+void DeviceMonitor::apply(StateWriter& writer, NodeId sender, const DeviceReport& report) {
   if (config_.committed().device(report.device) == nullptr) return;
-  DeviceState& device = state_.devices[report.device];
-  device.seen[sender] = report.seen;
+  writer.note_device_seen(report.device, sender, report.seen);
   checked_on_[{report.device, sender}] = now() - report.age_ms * 1ms;
-  if (!report.seen.healthy || device.verified) return;
-  device.verified = true;
+  if (!report.seen.healthy || !writer.verify_device(report.device)) return;
   step_.log(Level::notice, fmt::format("fence device {} has answered {}", report.device, name_of(sender)));
 }
 

@@ -23,9 +23,9 @@ class DeviceMonitor : public Component {
         runs_{services.fence_runs},
         agents_{agents} {}
 
-  void load(const StoreImage& stored);
+  void load(StateWriter& writer, const StoreImage& stored);
   void poll();
-  void apply(NodeId sender, const DeviceReport& report);
+  void apply(StateWriter& writer, NodeId sender, const DeviceReport& report);
   void check_now(const ObjectId& id);
   /// S18 requires an answer to the device's own check before anything starts.
   void check_unverified_now();

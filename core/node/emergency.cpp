@@ -83,7 +83,7 @@ void EmergencyCommands::cancel_fencing(ClientId client, AdminRequest request, No
                  fmt::format("{} is still reachable: its fencing cannot be cancelled while the cause persists", name),
                  cause ? cause->why : "", way_out(progress->cause, name)});
   }
-  request.body = ClusterAction{StopFencing{target, state_.nodes[target].incarnation.boot}};
+  request.body = ClusterAction{StopFencing{target, state_.node(target).incarnation.boot}};
   writes_.write_once({StoreOverride{request}}, [this, client, request, target](bool ok, const std::string& error) {
     if (!ok) return answer_error(client, not_stored(error));
     config_.add_override(request);

@@ -7,71 +7,37 @@
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet::node {
 
 namespace {
 
-constexpr const char* not_seen_since_start = "not seen since this node started";
-
 std::string kind_text(EvidenceKind kind) {
   return kind == EvidenceKind::fencing_disabled ? "off" : fmt::format("E{}", static_cast<int>(kind));
-}
-
-/// The ledger proved to an earlier boot of this node that the peer was down. Since then the peer may have returned and
-/// continued alone, and its duetd may be away just now: corosync sees its machine, so there is quorum, and nobody
-/// speaks (S3e). Returns what was doubted.
-std::optional<Evidence> doubt_old_evidence(ClusterState& state, NodeId self, const BootId& boot) {
-  std::optional<Evidence> doubted;
-  for (auto& [id, node] : state.nodes) {
-    if (id == self || !node.evidence || node.evidence->author == RecordAuthor::of(self, boot)) continue;
-    doubted = std::exchange(node.evidence, std::nullopt);
-    mark_lost(state, id, true, not_seen_since_start);
-  }
-  return doubted;
-}
-
-/// This node was set up alone, and no boot of the peer has ever joined here. One may have got the configuration all the
-/// same and continued alone: E7 is about a boot that was heard.
-void doubt_unknown_boot(ClusterState& state, NodeId id) {
-  NodeState& node = state.nodes[id];
-  if (node.in_ledger || node.evidence) return;
-  node.in_ledger = true;
-  mark_lost(state, id, true, not_seen_since_start);
 }
 
 }  // namespace
 
 void EvidenceLog::load(const StoreImage& stored) {
-  for (const StoreJoin& join : stored.joins) {
-    const auto node = state_.nodes.find(join.node);
-    if (node == state_.nodes.end()) continue;
-    node->second.incarnation = join.incarnation;
-    node->second.in_ledger = true;
-  }
-  for (const Evidence& evidence : stored.evidence) apply_evidence(state_, evidence);
+  writer_.load_members(stored, self());
   loaded_solo_ = stored.solo;
-  for (auto& [id, node] : state_.nodes) {
-    if (node.in_ledger && !node.evidence) mark_lost(state_, id, id != self(), not_seen_since_start);
-  }
 }
 
 /// A solo epoch continues only in the boot that opened it. During a reboot the peer may have come up and had that boot
 /// declared down.
 void EvidenceLog::on_boot_known() {
   const BootId& boot = step_.incarnation().boot;
-  doubted_ = doubt_old_evidence(state_, self(), boot);
+  doubted_ = writer_.doubt_old_evidence(self(), boot);
   const auto other = config_.peer();
   if (!config_.is_usable() || !other) return;
-  if (!config_.chain().is_genesis()) doubt_unknown_boot(state_, *other);
-  const auto& evidence = state_.nodes[*other].evidence;
+  if (!config_.chain().is_genesis()) writer_.doubt_unknown_boot(*other);
+  const auto& evidence = state_.node(*other).evidence;
   if (!evidence) return;
   trace(*evidence);
   may_be_on_disk_ = true;
   turns_.claim_first_slot();
   if (loaded_solo_.boot != boot || evidence->id != loaded_solo_.evidence) return;
-  state_.solo = true;
+  writer_.set_solo(true);
   peer_.note_common_join();
   step_.log(Level::info, fmt::format("this node now accepts changes on its own: {} is down ({})", name_of(*other),
                                      evidence->detail));
@@ -131,7 +97,7 @@ void EvidenceLog::stored(const StoreSolo& solo, bool ok, const std::string& erro
   const bool back = evidence.kind == EvidenceKind::fencing_disabled && view_.sees(evidence.node);
   const bool counts = !pending.stale && !back && (ok || evidence.kind == EvidenceKind::fenced);
   const bool applied = pending.applied || (counts && apply(evidence));
-  const bool opens = applied && !pending.stale && state_.nodes[evidence.node].evidence == evidence;
+  const bool opens = applied && !pending.stale && state_.node(evidence.node).evidence == evidence;
   // The record of a clean leave that the disk took just before may have asked for the same epoch.
   if (ok && opens && (raise_epoch(solo) || solo.epoch == config_.chain().epoch())) commit_alone();
   if (ok && !opens && solo.epoch != 0) withdraw_solo_record();
@@ -150,7 +116,7 @@ void EvidenceLog::stored(const StoreSolo& solo, bool ok, const std::string& erro
 /// The evidence is durable but came too late, so the next duetd must not rely on what it changed.
 void EvidenceLog::undo_on_disk(const Evidence& evidence) {
   if (fork_.is_set()) fork_.store();
-  const NodeState& node = state_.nodes[evidence.node];
+  const NodeState& node = state_.node(evidence.node);
   if (evidence.kind != EvidenceKind::administrator || node.incarnation.boot != evidence.boot || !node.in_ledger) return;
   // A join record removes the evidence against its boot.
   std::vector<StoreRecord> records{StoreJoin{evidence.node, node.incarnation}};
@@ -171,10 +137,9 @@ bool EvidenceLog::raise_epoch(const StoreSolo& solo) {
 }
 
 void EvidenceLog::commit_alone() {
-  state_.solo = true;
-  plan_status_.invalidate();
+  writer_.set_solo(true);
   step_.status_changed();
-  commits_.try_commit();
+  commits_.try_commit(writer_);
 }
 
 void EvidenceLog::record_ended_boot(NodeId node, const BootId& boot) {
@@ -188,15 +153,15 @@ void EvidenceLog::record_ended_boot(NodeId node, const BootId& boot) {
 void EvidenceLog::apply_clean_leave(const Evidence& evidence) {
   trace(evidence);
   events_.left(evidence.node);
-  apply_evidence(state_, evidence);
+  writer_.apply_evidence(evidence);
   // Not earlier: up to here a change is prepared on both nodes, in the same epoch.
   raise_epoch(config_.chain().solo_record(step_.incarnation().boot, evidence.id));
-  channel_.next_epoch();
+  channel_.next_epoch(writer_);
   commit_alone();
 }
 
 bool EvidenceLog::apply(const Evidence& evidence) {
-  if (state_.nodes[evidence.node].incarnation.boot != evidence.boot) return false;
+  if (state_.node(evidence.node).incarnation.boot != evidence.boot) return false;
   trace(evidence);
   turns_.claim_first_slot();
   step_.log(Level::notice,
@@ -205,16 +170,15 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   // While corosync still has the dead node, or forms its ring anew, this node does not wait for it.
   const bool was_solo = channel_.is_solo();
   if (view_.sees(evidence.node) || !channel_.can_send()) channel_.begin_solo();
-  if (evidence.kind != EvidenceKind::clean_leave) causes_.mark(evidence.node);
-  apply_evidence(state_, evidence);
-  state_.solo = false;  // a joiner has this from its donor; from here on it takes a record on the own disk
+  if (evidence.kind != EvidenceKind::clean_leave) causes_.mark(writer_, evidence.node);
+  writer_.apply_evidence(evidence);
+  writer_.set_solo(false);  // a joiner has this from its donor; from here on it takes a record on the own disk
   if (evidence.kind == EvidenceKind::administrator) {  // the choice of this branch (S3d)
-    state_.fork.reset();
+    writer_.set_fork(std::nullopt);
     config_.keep_branch();
   }
-  NodeState& own = state_.nodes[self()];
-  if (own.joined_at == 0) own.joined_at = ++state_.join_counter;
-  channel_.next_epoch();
+  writer_.assign_join_number(self());
+  channel_.next_epoch(writer_);
   if (!was_solo && channel_.is_solo()) executor_.void_unbegun(false, "rescheduled because the other node is down");
   observers_.notify(&Observer::on_peer_down, evidence);
   step_.status_changed();
@@ -239,7 +203,7 @@ void EvidenceLog::poll_slow_disk() {
 void EvidenceLog::poll_refused() {
   const auto other = config_.peer();
   if (pending_ || !retry_at_ || !other || state_.solo || channel_.awaits_hellos() || fencer_.begun()) return;
-  const auto& evidence = state_.nodes[*other].evidence;
+  const auto& evidence = state_.node(*other).evidence;
   if (!evidence || evidence->kind != EvidenceKind::fenced) return;
   if (now() < *retry_at_) return step_.wake_at(*retry_at_);
   store({*evidence, now(), std::nullopt, true});
@@ -248,7 +212,7 @@ void EvidenceLog::poll_refused() {
 /// The ledger knows only the last boot that has joined. The history is written after it, and a duetd may have ended
 /// between the two.
 std::optional<Evidence> EvidenceLog::last_fencing_of(NodeId node) {
-  const auto& current = state_.nodes[node].evidence;
+  const auto& current = state_.node(node).evidence;
   const std::optional<Evidence>& ledger = current ? current : doubted_;
   std::optional<Evidence> newest;
   bool history_lags = ledger && ledger->kind == EvidenceKind::fenced;

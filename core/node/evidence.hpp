@@ -17,9 +17,10 @@ namespace duet::node {
 
 class EvidenceLog : public Component {
  public:
-  EvidenceLog(Services& services, ForkRecord& fork, FenceTurns& turns, ConfigReplicator& commits, FencingCauses& causes,
-              FenceHistory& history)
+  EvidenceLog(Services& services, StateWriter& writer, ForkRecord& fork, FenceTurns& turns, ConfigReplicator& commits,
+              FencingCauses& causes, FenceHistory& history)
       : Component{services},
+        writer_{writer},
         executor_{services.executor},
         fencer_{services.fencer},
         fork_{fork},
@@ -28,7 +29,6 @@ class EvidenceLog : public Component {
         causes_{causes},
         history_{history} {}
 
-  /// A boot that has joined and has no evidence against it may run everything.
   void load(const StoreImage& stored);
 
   /// Never used twice, not by another incarnation either, because records cite it.
@@ -79,6 +79,7 @@ class EvidenceLog : public Component {
   void commit_alone();
   void trace(const Evidence& evidence);
 
+  StateWriter& writer_;
   Executor& executor_;
   const Fencer& fencer_;
   ForkRecord& fork_;

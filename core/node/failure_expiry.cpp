@@ -47,17 +47,8 @@ void FailureExpiry::advance(const ObjectId& resource, NodeId node, const Resourc
   step_.wake_at(timer.since + timeout);
 }
 
-void FailureExpiry::apply(const FailureExpired& expired) {
-  const auto found = state_.resources.find(expired.resource);
-  if (found == state_.resources.end()) return;
-  ResourceOnNode& on = found->second.on[expired.node];
-  if (expired.cause == FailureExpired::Cause::stable) {
-    on.quick_failures = 0;
-    return;
-  }
-  if (on.stop_failed) return;  // S2
-  found->second.forget_failures(expired.node);
-  if (on.unavailable) on.probed = false;
+void FailureExpiry::apply(StateWriter& writer, const FailureExpired& expired) {
+  if (!writer.expire_failures(expired)) return;
   if (expired.node == self()) executor_.tell_again(expired.resource);  // it may still be failing
   const bool network = expired.cause == FailureExpired::Cause::network_back;
   events_.record_trigger({.kind = EventKind::resource, .node = expired.node, .subject = expired.resource},

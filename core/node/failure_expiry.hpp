@@ -15,7 +15,7 @@ class FailureExpiry : public Component {
   explicit FailureExpiry(Services& services) : Component{services}, executor_{services.executor} {}
 
   void poll();
-  void apply(const FailureExpired& expired);
+  void apply(StateWriter& writer, const FailureExpired& expired);
 
   void add_use(ResourceUse& use) const override { use.expiries += timers_.size(); }
 

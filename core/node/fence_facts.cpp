@@ -70,7 +70,7 @@ void FenceFacts::wake_for_causes(NodeId target) {
   if (const auto heard = peer_.last_heard(target); heard && view_.in_group(target)) {
     step_.wake_at(*heard + limits::peer_silence);
   }
-  if (view_.is_quorate() && state_.nodes[target].unclean && !peer_.saw_machine_loss()) {
+  if (view_.is_quorate() && state_.node(target).unclean && !peer_.saw_machine_loss()) {
     step_.wake_at(*view_.quorate_since() + config_.options().startup_fence_wait);
   }
 }

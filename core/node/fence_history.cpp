@@ -2,8 +2,6 @@
 // See fence_history.hpp.
 #include "core/node/fence_history.hpp"
 
-#include "core/base/limits.hpp"
-
 namespace duet::node {
 
 void FenceHistory::publish(const FenceEvent& event) {
@@ -12,10 +10,7 @@ void FenceHistory::publish(const FenceEvent& event) {
 }
 
 void FenceHistory::apply(const FenceEvent& event) {
-  auto& history = state_.fencing;
-  std::erase_if(history, [&](const FenceEvent& earlier) { return earlier.id == event.id; });
-  history.push_back(event);
-  if (history.size() > limits::fencing_history) history.erase(history.begin());
+  writer_.record_fencing(event);
   // An administrator's order ends with its first outcome. A lost node is still fenced, for its own cause.
   if (event.outcome == FenceOutcome::failed || event.outcome == FenceOutcome::succeeded) manual_.ended(event.target);
   requests_.fencing_ended(event);

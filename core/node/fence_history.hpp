@@ -9,14 +9,15 @@ namespace duet::node {
 
 class FenceHistory : public Component {
  public:
-  FenceHistory(Services& services, RequestTable& requests, ManualFencing& manual)
-      : Component{services}, requests_{requests}, manual_{manual} {}
+  FenceHistory(Services& services, StateWriter& writer, RequestTable& requests, ManualFencing& manual)
+      : Component{services}, writer_{writer}, requests_{requests}, manual_{manual} {}
 
   /// For a fencing by this node.
   void publish(const FenceEvent& event);
   void apply(const FenceEvent& event);
 
  private:
+  StateWriter& writer_;
   RequestTable& requests_;
   ManualFencing& manual_;
 };

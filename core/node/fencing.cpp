@@ -36,7 +36,7 @@ void FenceController::record_evidence(NodeId target) {
   if (const auto retry = evidence_.retry_at(); retry && now() < *retry) return step_.wake_at(*retry);
   if (config_.options().stonith_enabled || evidence_.is_pending()) return;
   // An explicit, committed choice: a lost peer counts as down (S18). No solo epoch follows from it.
-  const NodeState& node = state_.nodes[target];
+  const NodeState& node = state_.node(target);
   if (node.unclean && peer_.saw_machine_loss() && view_.may_decide() && !view_.sees(target)) {
     evidence_.record(
         evidence_.create(EvidenceKind::fencing_disabled, target, node.incarnation.boot, "stonith-enabled=false"));

@@ -9,20 +9,17 @@
 
 namespace duet::node {
 
-void FencingCauses::load(const StoreImage& stored) {
+void FencingCauses::load(StateWriter& writer, const StoreImage& stored) {
   for (const StoreCausedFencing& record : stored.caused_fencing) {
     stored_.insert({record.resource, record.node});
-    const auto resource = state_.resources.find(record.resource);
-    if (resource != state_.resources.end() && state_.nodes.contains(record.node)) {
-      resource->second.on[record.node].caused_fencing = true;
-    }
+    writer.mark_caused_fencing(record.resource, record.node);
   }
 }
 
-void FencingCauses::mark(NodeId node) {
+void FencingCauses::mark(StateWriter& writer, NodeId node) {
   if (mutant::active("PM13")) return;
   for (const ObjectId& id : causes_of_fencing(planner_.input(), node)) {
-    state_.resources[id].on[node].caused_fencing = true;
+    writer.mark_caused_fencing(id, node);
     step_.log(Level::warning,
               fmt::format("{} had {} fenced and stays banned from it until a cleanup", id, name_of(node)));
   }
@@ -39,7 +36,7 @@ void FencingCauses::poll() {
     }
   }
   // Before this node's join report the shared state may lack what only this ledger knows.
-  const bool reported = state_.nodes[self()].reported;
+  const bool reported = state_.node(self()).reported;
   std::erase_if(stored_, [&](const auto& item) {
     const ResourceOnNode* on = state_.find(item.first, item.second);
     if (!reported || (on != nullptr && on->caused_fencing)) return false;

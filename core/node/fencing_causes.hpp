@@ -15,9 +15,9 @@ class FencingCauses : public Component {
  public:
   FencingCauses(Services& services, const Planner& planner) : Component{services}, planner_{planner} {}
 
-  void load(const StoreImage& stored);
+  void load(StateWriter& writer, const StoreImage& stored);
   /// Call it before the peer's boot is forgotten with its failures. The peer learns of the marks when it joins.
-  void mark(NodeId node);
+  void mark(StateWriter& writer, NodeId node);
   /// Keeps the ledger equal to the shared state.
   void poll();
   /// For the join report.

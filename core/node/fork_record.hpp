@@ -14,7 +14,10 @@ class ForkRecord : public Component {
  public:
   explicit ForkRecord(Services& services) : Component{services} {}
 
-  void load(const StoreImage& stored) { state_.fork = stored_ = stored.fork; }
+  void load(StateWriter& writer, const StoreImage& stored) {
+    stored_ = stored.fork;
+    writer.set_fork(stored.fork);
+  }
   void poll() {
     if (stored_ == state_.fork) return;
     stored_ = state_.fork;

@@ -26,12 +26,12 @@ bool GroupChannel::send(StreamBody body) {
 
 /// A message that is lost with a ring is usually lost with its epoch too. But the ring of a node that is alone in the
 /// group changes without a new epoch when the other corosync comes or goes, and then only the gap shows the loss (A8).
-void GroupChannel::detect_gap(const StreamMessage& message) {
+void GroupChannel::detect_gap(StateWriter& writer, const StreamMessage& message) {
   if (message.incarnation != step_.incarnation() || message.sequence <= settled_) return;
   const bool gap = message.sequence > std::exchange(settled_, message.sequence) + 1;
   if (!gap || view_.group().size() != 1 || is_solo()) return;
   step_.log(Level::warning, "corosync lost a message from this node: pending operations are rescheduled");
-  next_epoch();
+  next_epoch(writer);
 }
 
 void GroupChannel::enter(StreamPhase phase) {
@@ -44,14 +44,13 @@ void GroupChannel::begin_solo() {
   observers_.notify(&Observer::on_solo);
 }
 
-void GroupChannel::next_epoch() {
-  ++state_.stream_epoch;
+void GroupChannel::next_epoch(StateWriter& writer) {
+  writer.next_epoch();
   epoch_changed();
 }
 
 void GroupChannel::epoch_changed() {
   settled_ = sequence_;
-  plan_.invalidate();
   observers_.notify(&Observer::on_new_epoch);
 }
 

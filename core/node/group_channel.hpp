@@ -9,6 +9,7 @@
 #include "core/node/corosync_view.hpp"
 #include "core/node/observer.hpp"
 #include "core/node/step_context.hpp"
+#include "core/state/writer.hpp"
 
 namespace duet::node {
 
@@ -21,8 +22,8 @@ enum class StreamPhase : std::uint8_t {
 
 class GroupChannel : public Observer {
  public:
-  GroupChannel(Observers& observers, StepContext& step, PlanStatus& plan, ClusterState& state, const CorosyncView& view)
-      : Observer{observers}, observers_{observers}, step_{step}, plan_{plan}, state_{state}, view_{view} {}
+  GroupChannel(Observers& observers, StepContext& step, const ClusterState& state, const CorosyncView& view)
+      : Observer{observers}, observers_{observers}, step_{step}, state_{state}, view_{view} {}
 
   [[nodiscard]] bool can_send() const;
   /// False if it cannot be sent now. Also a message that was sent is lost if its epoch ends first.
@@ -30,7 +31,7 @@ class GroupChannel : public Observer {
   /// The messages that were sent in solo, for delivery.
   [[nodiscard]] std::vector<StreamMessage> take_local() { return std::exchange(local_, {}); }
   /// Begins a new epoch if this message shows that an earlier one of this process was lost.
-  void detect_gap(const StreamMessage& message);
+  void detect_gap(StateWriter& writer, const StreamMessage& message);
 
   [[nodiscard]] StreamPhase phase() const { return phase_; }
   [[nodiscard]] bool is_solo() const { return phase_ == StreamPhase::solo; }
@@ -42,7 +43,7 @@ class GroupChannel : public Observer {
   void enter(StreamPhase phase);
   void begin_solo();
 
-  void next_epoch();
+  void next_epoch(StateWriter& writer);
   /// For a caller that has changed the epoch in the shared state itself.
   void epoch_changed();
 
@@ -52,8 +53,7 @@ class GroupChannel : public Observer {
  private:
   const Observers& observers_;
   StepContext& step_;
-  PlanStatus& plan_;
-  ClusterState& state_;
+  const ClusterState& state_;
   const CorosyncView& view_;
   StreamPhase phase_ = StreamPhase::agreed;
   std::vector<StreamMessage> local_;  ///< empty between two steps, unless the process has stopped

@@ -76,11 +76,6 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
       if (named.sender == tick.digest_sender && named.number == tick.digest_number) named.peer_has_it = true;
     }
   }
-  // Before the hellos only the sender accepts its tick, so it must not change the shared state (S16).
-  if (!channel_.awaits_hellos() &&
-      std::exchange(state_.nodes[sender].awaits_unfencing, tick.awaits_unfencing) != tick.awaits_unfencing) {
-    plan_status_.invalidate();
-  }
   const NodeId favoured = planner_.favoured();
   ticks_.push_back({sender, tick.number, state_.digest(), favoured});
   if (ticks_.size() > ticks_kept) ticks_.erase(ticks_.begin());

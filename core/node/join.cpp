@@ -8,7 +8,6 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet::node {
 
@@ -18,24 +17,24 @@ void JoinProtocol::abort() {
   early_.clear();
 }
 
-void JoinProtocol::begin() {
+void JoinProtocol::begin(StateWriter& writer) {
   if (view_.group().size() == 1 && view_.in_group(self())) {
-    if (enter_own_incarnation()) commits_.state_replaced();
+    if (enter_own_incarnation(writer)) commits_.state_replaced(writer);
   } else if (channel_.awaits_hellos()) {
     channel_.send(own_hello());
   }
 }
 
-bool JoinProtocol::enter_own_incarnation() {
-  NodeState& own = state_.nodes[self()];
+bool JoinProtocol::enter_own_incarnation(StateWriter& writer) {
+  const NodeState& own = state_.node(self());
   const bool is_new = own.membership == Membership::absent || own.incarnation != step_.incarnation();
-  if (is_new) static_cast<void>(begin_incarnation(state_, self(), step_.incarnation()));
-  if (own.joined_at == 0) own.joined_at = ++state_.join_counter;
+  if (is_new) writer.begin_incarnation(self(), step_.incarnation());
+  writer.assign_join_number(self());
   return is_new;
 }
 
 Hello JoinProtocol::own_hello() {
-  const NodeState& own = state_.nodes[self()];
+  const NodeState& own = state_.node(self());
   const ConfigChain& chain = config_.chain();
   Hello hello;
   hello.node_name = step_.identity().name;
@@ -67,13 +66,13 @@ bool JoinProtocol::has_hello_of_other_boot(NodeId node, const BootId& boot) cons
   return channel_.awaits_hellos() && found != hellos_.end() && found->second.incarnation.boot != boot;
 }
 
-void JoinProtocol::apply(const StreamMessage& message, const Hello& hello) {
+void JoinProtocol::apply(StateWriter& writer, const StreamMessage& message, const Hello& hello) {
   if (!channel_.awaits_hellos()) return;
   const NodeId sender = message.sender;
   peer_.set_stream_minor(sender, hello.minor);
   if (sender != self()) {
     trace_join(step_, sender, message.incarnation.boot, "hello");
-    if (state_.nodes[sender].incarnation.boot != message.incarnation.boot) {
+    if (state_.node(sender).incarnation.boot != message.incarnation.boot) {
       fencer_.newer_boot_appeared();
       manual_.peer_rebooted();
     }
@@ -91,7 +90,7 @@ void JoinProtocol::apply(const StreamMessage& message, const Hello& hello) {
   heartbeat_.forget_ticks();
   shutdown_.peer_returned();  // in a new ring of the same two nodes, no view has reported a return
   const NodeId donor = choose_donor();
-  donor == self() ? become_donor() : become_joiner(donor);
+  donor == self() ? become_donor(writer) : become_joiner(writer, donor);
 }
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
@@ -116,64 +115,57 @@ bool JoinProtocol::has_first_release() const {
   return std::ranges::any_of(hellos_, [](const auto& item) { return item.second.hello.minor < 2; });
 }
 
-void JoinProtocol::become_joiner(NodeId donor) {
+void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   reporter_.keep_own_failures();
   turns_.forget_favoured();
   step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
   snapshots_.expect(donor, has_first_release());
   // The donor's boot may have run things while this node was away, so E7 does not hold for it.
   const Incarnation& incarnation = hellos_.at(donor).incarnation;
-  NodeState& node = state_.nodes[donor];
+  const NodeState& node = state_.node(donor);
   const bool settled = node.evidence && node.evidence->left_running.empty();
   const BootId before = settled ? BootId{} : node.incarnation.boot;
   // First the join: after a restart, the end of its last boot alone would mean that nothing runs there.
   writes_.enqueue({StoreJoin{donor, incarnation}});
   if (!before.get().empty() && before != incarnation.boot) evidence_.record_ended_boot(donor, before);
-  node.incarnation = incarnation;
-  node.membership = Membership::present;
-  node.in_ledger = true;
-  node.in_corosync = true;
-  node.evidence.reset();
+  writer.await_donor(donor, incarnation);
 }
 
-void JoinProtocol::become_donor() {
+void JoinProtocol::become_donor(StateWriter& writer) {
   config_.keep_branch();
-  state_.set_first_release_rules(has_first_release());
-  enter_own_incarnation();
+  writer.begin_common_state(has_first_release());
+  enter_own_incarnation(writer);
   // After a cut this node completes its join alone and relies on E7 against the peer, which must not do the same.
-  if (!mutant::active("PM7")) state_.nodes[self()].in_ledger = true;
+  if (!mutant::active("PM7")) writer.enter_in_ledger(self());
   // What a boot may run from earlier orders belongs to the epochs so far, and a probe of the next one settles it.
+  for (const auto& [id, greeting] : hellos_) writer.raise_epoch_to(greeting.hello.stream_epoch);
   for (const auto& [id, greeting] : hellos_) {
-    state_.stream_epoch = std::max(state_.stream_epoch, greeting.hello.stream_epoch);
+    if (id != self()) welcome(writer, id, greeting);
   }
+  writer.set_fork(std::nullopt);  // it is found again below, unless one node has given up its branch
+  channel_.next_epoch(writer);
   for (const auto& [id, greeting] : hellos_) {
-    if (id != self()) welcome(id, greeting);
+    if (id != self()) snapshots_.send(writer, id, greeting.hello);
   }
-  state_.fork.reset();  // it is found again below, unless one node has given up its branch
-  if (state_.prepared) state_.prepared->acked.clear();
-  channel_.next_epoch();
-  for (const auto& [id, greeting] : hellos_) {
-    if (id != self()) snapshots_.send(id, greeting.hello);
-  }
-  commits_.state_replaced();
+  commits_.state_replaced(writer);
 }
 
-void JoinProtocol::welcome(NodeId node, const Greeting& greeting) {
+void JoinProtocol::welcome(StateWriter& writer, NodeId node, const Greeting& greeting) {
   const Incarnation& incarnation = greeting.incarnation;
   // It has joined without this node, or can. What it runs is known only from its report, so E7 does not hold for it.
   const bool joined_before = greeting.hello.joined_at != 0;
-  if (joined_before) writes_.enqueue({StoreJoin{node, incarnation}});  // first, as in become_joiner()
-  const auto& evidence = state_.nodes[node].evidence;
+  if (joined_before) writes_.enqueue({StoreJoin{node, incarnation}});  // first, as in become_joiner(writer)
+  const auto& evidence = state_.node(node).evidence;
   if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == incarnation.boot) {
     step_.log(Level::error,
               fmt::format("{} is alive although {} records it as fenced: the fence device reported a false success",
                           name_of(node), evidence->id));
-    withdraw_evidence(state_, node);
+    writer.withdraw_evidence(node);
   }
-  if (state_.nodes[node].incarnation.boot != incarnation.boot) causes_.mark(node);
-  if (const auto ended = begin_incarnation(state_, node, incarnation)) evidence_.record_ended_boot(node, *ended);
+  if (state_.node(node).incarnation.boot != incarnation.boot) causes_.mark(writer, node);
+  if (const auto ended = writer.begin_incarnation(node, incarnation)) evidence_.record_ended_boot(node, *ended);
   peer_.end_absence();
-  if (joined_before) state_.nodes[node].in_ledger = true;
+  if (joined_before) writer.enter_in_ledger(node);
 }
 
 void JoinProtocol::check() const {

@@ -36,8 +36,8 @@ class JoinProtocol : public Component {
   void abort();
   void abort_snapshot() { snapshots_.abort(); }
   /// In a view with the peer it says hello; a node that is alone is its own donor.
-  void begin();
-  void apply(const StreamMessage& message, const Hello& hello);
+  void begin(StateWriter& writer);
+  void apply(StateWriter& writer, const StreamMessage& message, const Hello& hello);
   [[nodiscard]] bool has_hello_of(NodeId node) const { return hellos_.contains(node); }
   [[nodiscard]] bool has_hello_of_other_boot(NodeId node, const BootId& boot) const;
 
@@ -55,12 +55,12 @@ class JoinProtocol : public Component {
   };
   [[nodiscard]] Hello own_hello();
   /// True: the own incarnation is new in the shared state.
-  bool enter_own_incarnation();
+  bool enter_own_incarnation(StateWriter& writer);
   [[nodiscard]] NodeId choose_donor() const;
   [[nodiscard]] bool has_first_release() const;
-  void become_joiner(NodeId donor);
-  void become_donor();
-  void welcome(NodeId node, const Greeting& greeting);
+  void become_joiner(StateWriter& writer, NodeId donor);
+  void become_donor(StateWriter& writer);
+  void welcome(StateWriter& writer, NodeId node, const Greeting& greeting);
 
   Fencer& fencer_;
   Heartbeat& heartbeat_;

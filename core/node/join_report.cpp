@@ -41,7 +41,7 @@ void trace_join(StepContext& step, NodeId member, const BootId& boot, const char
 }
 
 void JoinReporter::keep_own_failures() {
-  if (state_.nodes[self()].incarnation != step_.incarnation()) return;
+  if (state_.node(self()).incarnation != step_.incarnation()) return;
   for (const auto& [id, resource] : state_.resources) {
     const ResourceOnNode* on = state_.find(id, self());
     if (on == nullptr || (on->failures.empty() && !on->hard_ban)) continue;
@@ -82,7 +82,7 @@ void JoinReporter::poll(bool agent_may_still_strike) {
   // Whoever relies on this node relies on its disk. That may still hold evidence against the peer, with which the next
   // duetd would start the same resources alone.
   if (channel_.is_merging() || state_.fork || !channel_.can_send() || writes_.is_behind()) return;
-  const NodeState& own = state_.nodes[self()];
+  const NodeState& own = state_.node(self());
   const bool member = own.membership != Membership::absent && own.incarnation == step_.incarnation();
   if (member && !own.reported && !report_sent_ && executor_.is_connected()) send_report();
   if (agent_may_still_strike) return;
@@ -93,7 +93,7 @@ void JoinReporter::poll(bool agent_may_still_strike) {
 
 /// Durable on every member before it counts (S20): a boot that is not in the ledger never ran anything (E7).
 void JoinReporter::record_join(NodeId member) {
-  const Incarnation incarnation = state_.nodes[member].incarnation;
+  const Incarnation incarnation = state_.node(member).incarnation;
   if (recorded_.contains(incarnation) || !recording_.insert(incarnation).second) return;
   writes_.enqueue({StoreJoin{member, incarnation}}, [this, member, incarnation] {
     recording_.erase(incarnation);
@@ -102,9 +102,9 @@ void JoinReporter::record_join(NodeId member) {
   });
 }
 
-void JoinReporter::apply(NodeId sender, const JoinReport& report) {
-  if (state_.nodes[sender].reported) return;
-  apply_join_report(state_, sender, report);
+void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinReport& report) {
+  if (state_.node(sender).reported) return;
+  writer.apply_join_report(sender, report);
   if (sender != self()) return;
   for (const ObjectId& resource : report.stop_failed) failed_stops_.set(resource, true);
   if (report.more) return;
@@ -113,13 +113,8 @@ void JoinReporter::apply(NodeId sender, const JoinReport& report) {
   executor_.report_delivered();
 }
 
-void JoinReporter::apply(NodeId sender, const JoinRecorded& recorded) {
-  NodeState& node = state_.nodes[recorded.member];
-  if (node.incarnation != recorded.incarnation || node.membership != Membership::present) return;
-  const auto has_it = [&](NodeId member) { return std::ranges::count(node.join_acks, member) > 0; };
-  if (!has_it(sender)) node.join_acks.push_back(sender);
-  if (!std::ranges::all_of(present_nodes(state_), has_it)) return;
-  complete_join(state_, recorded.member);
+void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinRecorded& recorded) {
+  if (!writer.acknowledge_join(sender, recorded)) return;
   if (state_.joined().size() > 1) peer_.note_common_join();
   channel_.epoch_changed();
   trace_join(step_, recorded.member, recorded.incarnation.boot, "joined");

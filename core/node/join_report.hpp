@@ -20,8 +20,8 @@ class JoinReporter : public Component {
   void keep_own_failures();
   /// A fence agent that may still strike must not find its target serving (S8), so no join completes meanwhile.
   void poll(bool agent_may_still_strike);
-  void apply(NodeId sender, const JoinReport& report);
-  void apply(NodeId sender, const JoinRecorded& recorded);
+  void apply(StateWriter& writer, NodeId sender, const JoinReport& report);
+  void apply(StateWriter& writer, NodeId sender, const JoinRecorded& recorded);
 
   void on_new_epoch() override;
   void add_use(ResourceUse& use) const override { use.writes += recording_.size(); }

@@ -44,14 +44,14 @@ void ShutdownProtocol::begin() {
 
 void ShutdownProtocol::poll() {
   if (!step_.is_shutting_down() || step_.is_stopped() || !keeps_trying()) return;
-  if (state_.nodes[self()].leaving) return send_clean_leave();
+  if (state_.node(self()).leaving) return send_clean_leave();
   if (!wish_sent_) wish_sent_ = channel_.send(LeaveWanted{});
 }
 
 bool ShutdownProtocol::keeps_trying() {
   // No stop is ordered in these states, so a longer wait only holds up the shutdown of the machine.
   const bool undecided = state_.fork || !config_.is_usable() || channel_.is_merging();
-  if (!channel_.can_send() || state_.nodes[self()].membership == Membership::absent) {
+  if (!channel_.can_send() || state_.node(self()).membership == Membership::absent) {
     step_.end_process("no connection to the cluster: resources on this node are left running");
   } else if (now() >= deadline_) {
     step_.end_process("the resources could not be stopped in time");
@@ -81,11 +81,8 @@ void ShutdownProtocol::send_clean_leave() {
   if (present_nodes(state_).size() == 1) step_.end_process("");
 }
 
-void ShutdownProtocol::apply(NodeId sender, const LeaveWanted& /*wanted*/) {
-  NodeState& node = state_.nodes[sender];
-  if (!node.leaving) look_before_leaving(state_, config_.committed(), sender);
-  node.leaving = true;
-  node.why = "is shutting down";
+void ShutdownProtocol::apply(StateWriter& writer, NodeId sender, const LeaveWanted& /*wanted*/) {
+  writer.mark_leaving(config_.committed(), sender);
   events_.leaving(sender);
   // Stops are ordered from here on. One that fails, with nobody to fence this node, must not hold it up for ever.
   if (sender == self() && step_.is_shutting_down()) {
@@ -121,7 +118,7 @@ void ShutdownProtocol::record_leave(NodeId node, const CleanLeave& leave) {
     if (recording_ != evidence.id) return evidence_.withdraw_solo_record();  // it is back, and may run things again
     recording_.clear();
     // The disk took so long that the node was fenced. That evidence is newer, and must be the last on the disk too.
-    if (const auto& newer = state_.nodes[evidence.node].evidence) return writes_.enqueue({StoreEvidence{*newer}});
+    if (const auto& newer = state_.node(evidence.node).evidence) return writes_.enqueue({StoreEvidence{*newer}});
     // Announced before it is applied, while the leaving node is still a member that hears it.
     channel_.send(LeaveRecorded{evidence.node, incarnation});
     recorded_ = evidence;

@@ -18,7 +18,7 @@ class ShutdownProtocol : public Component {
 
   void begin();
   void poll();
-  void apply(NodeId sender, const LeaveWanted& wanted);
+  void apply(StateWriter& writer, NodeId sender, const LeaveWanted& wanted);
   void apply(NodeId sender, const CleanLeave& leave);
   void apply(const LeaveRecorded& recorded);
   /// If the peer's clean leave is durable here, only the message that says so was lost with the ring.

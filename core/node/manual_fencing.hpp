@@ -18,7 +18,7 @@ class ManualFencing : public Component {
     if (request.target == self()) {
       targeted_until_ = until;
     } else {
-      order_ = Ordered{request, state_.nodes[request.target].incarnation.boot, until};
+      order_ = Ordered{request, state_.node(request.target).incarnation.boot, until};
     }
   }
   /// The fencing of that node has succeeded or failed.

@@ -8,7 +8,6 @@
 
 #include "core/base/mutant.hpp"
 #include "core/model/clone.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet::node {
 
@@ -20,13 +19,13 @@ bool lists_node(const std::vector<NodeId>& nodes, NodeId node) {
 
 }  // namespace
 
-void MembershipChanges::change_group(const ViewChanged& view) {
+void MembershipChanges::change_group(StateWriter& writer, const ViewChanged& view) {
   const bool was_solo = channel_.is_solo();
   view_.enter_ring(view.ring);
   plan_status_.invalidate();
   step_.status_changed();
   turns_.remember_favoured();
-  handle_departures(view);
+  handle_departures(writer, view);
   // A duetd hears nobody before it has joined the group, and a corosync that stands still may delay that.
   if (!view_.in_group(self())) {
     peer_.restart_absence();
@@ -48,7 +47,7 @@ void MembershipChanges::change_group(const ViewChanged& view) {
   channel_.enter(alone ? StreamPhase::agreed : phase_in(view));
   // Also in a new ring of the same two nodes: until the hellos, each would apply only its own messages of the old one.
   const bool meets_anew = channel_.awaits_hellos() && !mutant::active("PM12");
-  if (grew || !view.left.empty() || was_solo != channel_.is_solo() || meets_anew) channel_.next_epoch();
+  if (grew || !view.left.empty() || was_solo != channel_.is_solo() || meets_anew) channel_.next_epoch(writer);
   join_.abort();
   // What a node that is gone has ordered must not begin. For a node that stays alone, the end of solo affects only a
   // start or promote that is still waiting, for a monitor perhaps: its order has not gone through the stream (S12).
@@ -56,7 +55,7 @@ void MembershipChanges::change_group(const ViewChanged& view) {
   // Rings of this node alone may follow each other quickly, and a fencing that waits must not begin anew with each.
   if (!was_solo && !(alone && same_members)) heartbeat_.require_proof();
   heartbeat_.send_now();
-  if (step_.knows_boot()) join_.begin();
+  if (step_.knows_boot()) join_.begin(writer);
 }
 
 /// Solo ends when the dead incarnation has left the group, or its node is back with a new one.
@@ -66,23 +65,23 @@ StreamPhase MembershipChanges::phase_in(const ViewChanged& view) const {
   return stays_solo ? StreamPhase::solo : StreamPhase::awaiting_hellos;
 }
 
-void MembershipChanges::handle_departures(const ViewChanged& view) {
+void MembershipChanges::handle_departures(StateWriter& writer, const ViewChanged& view) {
   if (!view.left.empty()) requests_.give_up_sent();
-  for (const auto& left : view.left) node_left(left.node, left.reason);
+  for (const auto& left : view.left) node_left(writer, left.node, left.reason);
   for (const NodeId node : view_.group()) {
     const bool named = std::ranges::count(view.left, node, &ViewChanged::Left::node) > 0;
-    if (!named && !lists_node(view.members, node)) node_left(node, LeaveReason::process_down);
+    if (!named && !lists_node(view.members, node)) node_left(writer, node, LeaveReason::process_down);
   }
 }
 
-void MembershipChanges::node_left(NodeId node, LeaveReason reason) {
+void MembershipChanges::node_left(StateWriter& writer, NodeId node, LeaveReason reason) {
   if (node == self() || !view_.in_group(node)) return;
   shutdown_.peer_left_group(node);
   const bool machine = reason == LeaveReason::node_down || mutant::active("M05");
   const std::string why = machine                        ? "peer is no longer part of the cluster"
                           : reason == LeaveReason::leave ? "its duetd left without a clean shutdown"
                                                          : "its duetd is gone; the machine is still there";
-  mark_lost(state_, node, machine, why);
+  writer.mark_lost(node, machine, why);
   filter_.sender_left(node);
   if (machine) {
     turns_.machine_lost(true);
@@ -90,7 +89,7 @@ void MembershipChanges::node_left(NodeId node, LeaveReason reason) {
     view_.machine_left_group(node);
   }
   peer_.daemon_left();
-  if (state_.nodes[node].evidence) return;
+  if (state_.node(node).evidence) return;
   step_.log(Level::warning, fmt::format("{}: {}", name_of(node), why));
   if (!view_.is_open()) return;
   machine ? events_.machine_lost(node, heartbeat_.silence_of(node)) : events_.daemon_lost(node, why);
@@ -118,7 +117,7 @@ void MembershipChanges::change_quorum(const QuorumChanged& quorum) {
   step_.status_changed();
 }
 
-void MembershipChanges::stream_closed() {
+void MembershipChanges::stream_closed(StateWriter& writer) {
   if (!view_.is_open()) return;
   view_.closed();
   const EventFacts facts{EventAction::corosync, EventResult::lost};
@@ -127,58 +126,60 @@ void MembershipChanges::stream_closed() {
   turns_.remember_favoured();
   if (channel_.is_solo()) return;  // it continues alone, because the peer is down by evidence
   requests_.give_up_sent();
-  for (const NodeId node : view_.group()) node_left(node, LeaveReason::process_down);
+  for (const NodeId node : view_.group()) node_left(writer, node, LeaveReason::process_down);
   view_.leave_group();
   filter_.unblock_all();
   channel_.enter(StreamPhase::agreed);
   join_.abort_snapshot();
-  state_.nodes[self()].membership = Membership::absent;
-  channel_.next_epoch();
+  writer.mark_disconnected(self());
+  channel_.next_epoch(writer);
   executor_.void_unbegun(false, "the connection to corosync was lost before it could begin");
   heartbeat_.require_proof();
 }
 
 /// The peer is told while it is still a member, because it may understand this node.
-void MembershipChanges::block(NodeId sender, const std::string& why) {
+void MembershipChanges::block(StateWriter& writer, NodeId sender, const std::string& why) {
   if (view_.in_group(sender) && !channel_.is_solo()) channel_.send(JoinRefused{sender, why, true});
-  part_from(sender,
+  part_from(writer, sender,
             {self(),
              fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
                          "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
                          name_of(sender), why)});
 }
 
-bool MembershipChanges::refuses_version(NodeId sender, const Hello& hello) {
+bool MembershipChanges::refuses_version(StateWriter& writer, NodeId sender, const Hello& hello) {
   if (sender == self() || hello.minor >= 2 || !channel_.awaits_hellos()) return false;
   std::string_view feature = feature_beyond_first_release(config_.committed());
   if (feature.empty() && state_.prepared) feature = feature_beyond_first_release(state_.prepared->entry.config);
   if (feature.empty()) return false;
   channel_.send(JoinRefused{sender, fmt::format("its version, which has no {}", feature), true});
-  part_from(sender, {self(), fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of "
-                                         "duet; upgrade it",
-                                         name_of(sender), feature)});
+  part_from(writer, sender,
+            {self(), fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of "
+                                 "duet; upgrade it",
+                                 name_of(sender), feature)});
   return true;
 }
 
-void MembershipChanges::blocked_by(NodeId sender, const std::string& why) {
+void MembershipChanges::blocked_by(StateWriter& writer, NodeId sender, const std::string& why) {
   // It was sent before the sender saw this view, which is a new chance, so it was meant for an earlier duetd.
   if (channel_.awaits_hellos() && !join_.has_hello_of(sender)) return;
-  part_from(sender, {sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
-                                         "last one because of {}; install the same version of duet on both nodes, then "
-                                         "on {}: systemctl restart duetd",
-                                         name_of(sender), why, step_.identity().name)});
+  part_from(writer, sender,
+            {sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
+                                 "last one because of {}; install the same version of duet on both nodes, then "
+                                 "on {}: systemctl restart duetd",
+                                 name_of(sender), why, step_.identity().name)});
 }
 
 /// As if its process had left the group: it may still run what it ran, nothing is decided with it, and it is not
 /// fenced. A message that only one side could read has made the states differ, so one node must join again.
-void MembershipChanges::part_from(NodeId other, MessageFilter::Block block) {
+void MembershipChanges::part_from(StateWriter& writer, NodeId other, MessageFilter::Block block) {
   filter_.block(other, std::move(block));
   if (!view_.in_group(other)) return;
   step_.trace(TraceKind::join, {{"member", std::to_string(other.get())}, {"step", "parted"}});
   ViewChanged without{view_.ring(), {view_.group().begin(), view_.group().end()}, {}, {}};
   std::erase(without.members, other);
   without.left.push_back({other, LeaveReason::process_down});
-  change_group(without);
+  change_group(writer, without);
 }
 
 void MembershipChanges::poll() {
@@ -191,10 +192,10 @@ void MembershipChanges::poll() {
   }
 }
 
-void MembershipChanges::apply(const NodeLost& lost) {
-  const NodeState& node = state_.nodes[lost.node];
+void MembershipChanges::apply(StateWriter& writer, const NodeLost& lost) {
+  const NodeState& node = state_.node(lost.node);
   if (node.incarnation != lost.incarnation || node.membership != Membership::absent) return;
-  mark_node_down(state_, lost.node);
+  writer.mark_node_down(lost.node);
   if (!node.evidence) events_.machine_lost(lost.node, heartbeat_.silence_of(lost.node));
   if (peer_.absent_since()) peer_.set_machine_lost(true);
   turns_.machine_lost(false);

@@ -24,28 +24,28 @@ class MembershipChanges : public Component {
         join_{join} {}
 
   /// `view` has no blocked members.
-  void change_group(const ViewChanged& view);
+  void change_group(StateWriter& writer, const ViewChanged& view);
   void change_quorum(const QuorumChanged& quorum);
-  void stream_closed();
+  void stream_closed(StateWriter& writer);
 
   /// This node cannot read the peer's messages.
-  void block(NodeId sender, const std::string& why);
+  void block(StateWriter& writer, NodeId sender, const std::string& why);
   /// Parts from a peer that would take a clone for an ordinary resource, or ignore a rule.
-  [[nodiscard]] bool refuses_version(NodeId sender, const Hello& hello);
+  [[nodiscard]] bool refuses_version(StateWriter& writer, NodeId sender, const Hello& hello);
   /// The peer cannot read this node's messages.
-  void blocked_by(NodeId sender, const std::string& why);
+  void blocked_by(StateWriter& writer, NodeId sender, const std::string& why);
 
   /// A node whose duetd left before its machine did is lost when corosync no longer sees the machine.
   void poll();
-  void apply(const NodeLost& lost);
+  void apply(StateWriter& writer, const NodeLost& lost);
 
   void on_new_epoch() override { announced_.clear(); }
 
  private:
-  void handle_departures(const ViewChanged& view);
-  void node_left(NodeId node, LeaveReason reason);
+  void handle_departures(StateWriter& writer, const ViewChanged& view);
+  void node_left(StateWriter& writer, NodeId node, LeaveReason reason);
   [[nodiscard]] StreamPhase phase_in(const ViewChanged& view) const;
-  void part_from(NodeId other, MessageFilter::Block block);
+  void part_from(StateWriter& writer, NodeId other, MessageFilter::Block block);
 
   Executor& executor_;
   MessageFilter& filter_;

@@ -13,13 +13,13 @@ void MonitorScheduler::poll() {
   const std::vector<MonitorDue> monitors = wanted_monitors(config_.effective(), state_, self());
   update_watches(monitors);
   // Outside the cluster the monitors continue as they are, and their results wait for the stream.
-  if (state_.nodes[self()].membership == Membership::absent || channel_.receives_snapshot()) return;
+  if (state_.node(self()).membership == Membership::absent || channel_.receives_snapshot()) return;
   std::vector<WantedMonitor> wanted;
   for (const MonitorDue& monitor : monitors) {
     const Primitive& primitive = *config_.effective().primitive(monitor.resource);
     RunAgent job = job_for(config_.effective(), primitive, step_.identity(), Action::monitor, monitor.interval);
     const auto role = monitor.extra.find("role");
-    if (role != monitor.extra.end() && state_.resources[primitive.id].cloned) job.meta["role"] = role->second;
+    if (role != monitor.extra.end() && state_.resources.at(primitive.id).cloned) job.meta["role"] = role->second;
     job.check_level = monitor.check_level;
     wanted.push_back({std::move(job), monitor.start_delay});
   }

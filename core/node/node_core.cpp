@@ -3,14 +3,11 @@
 // be with what is, until none has anything to do.
 #include "core/node/node_core.hpp"
 
-#include <algorithm>
-
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/node/cluster_view.hpp"
 #include "core/node/parts.hpp"
-#include "core/replica/membership.hpp"
 
 namespace duet {
 
@@ -52,17 +49,17 @@ class NodeCore::Impl : public node::Parts {
 };
 
 NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events)
-    : Parts{{std::move(identity), stored, std::move(events)}, [this](const auto& message) { apply(message); }} {
-  services.state.fencing = stored.fencing;
-  base.fork.load(stored);
-  sync_with_config(services.state, services.config.effective());
-  fencing.devices.load(stored);
+    : Parts{std::move(identity), stored, std::move(events), [this](const auto& message) { apply(message); }} {
+  writer.load_fencing_history(stored.fencing);
+  base.fork.load(writer, stored);
+  writer.sync_with_config(services.config.effective());
+  fencing.devices.load(writer, stored);
   if (!mutant::active("M33")) {
     fencing.evidence.load(stored);
-    fencing.causes.load(stored);
+    fencing.causes.load(writer, stored);
     config.failed_stops.load(stored);
   }
-  config.commits.load(stored);
+  config.commits.load(writer, stored);
   config.attributes.load(stored);
 }
 
@@ -79,33 +76,34 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
 }
 
 void NodeCore::Impl::handle(const Event& event) {
-  std::visit(Cases{[&](const ViewChanged& view) { members.changes.change_group(base.filter.without_blocked(view)); },
-                   [&](const QuorumChanged& quorum) { members.changes.change_quorum(quorum); },
-                   [&](const StreamClosed&) { members.changes.stream_closed(); },
-                   [&](const StreamOpened& opened) {
-                     services.view.opened(opened.transport);
-                     base.heartbeat.stream_opened();
-                   },
-                   [&](const DetectionChanged& changed) { services.view.set_detection_time(changed.gives_up_after); },
-                   [&](const Delivered& delivered) { receiver.receive(delivered.message); },
-                   [&](const MessageRefused& refused) { receiver.receive_unreadable(refused); },
-                   [&](const Persisted& persisted) { services.writes.completed(persisted); },
-                   [&](const ExecConnected& connected) { executor_connected(connected.welcome); },
-                   [&](const ExecLost&) {
-                     services.observers.notify(&Observer::on_executor_lost);
-                     services.step.log(Level::warning, "duet-execd is gone; waiting for it to return");
-                     services.step.status_changed();
-                   },
-                   [&](const ExecReplied& replied) { executor_replied(replied.reply); },
-                   [&](const HostNoticed& host) {
-                     if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
-                     fencing.power.noticed(host.notice);
-                   },
-                   [&](const AdminAsked& asked) { ask(asked); },
-                   [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
-                   [&](const StopWanted&) { members.shutdown.begin(); },  //
-                   [&](const TimePassed&) {}},
-             event);
+  std::visit(
+      Cases{[&](const ViewChanged& view) { members.changes.change_group(writer, base.filter.without_blocked(view)); },
+            [&](const QuorumChanged& quorum) { members.changes.change_quorum(quorum); },
+            [&](const StreamClosed&) { members.changes.stream_closed(writer); },
+            [&](const StreamOpened& opened) {
+              services.view.opened(opened.transport);
+              base.heartbeat.stream_opened();
+            },
+            [&](const DetectionChanged& changed) { services.view.set_detection_time(changed.gives_up_after); },
+            [&](const Delivered& delivered) { receiver.receive(writer, delivered.message); },
+            [&](const MessageRefused& refused) { receiver.receive_unreadable(writer, refused); },
+            [&](const Persisted& persisted) { services.writes.completed(persisted); },
+            [&](const ExecConnected& connected) { executor_connected(connected.welcome); },
+            [&](const ExecLost&) {
+              services.observers.notify(&Observer::on_executor_lost);
+              services.step.log(Level::warning, "duet-execd is gone; waiting for it to return");
+              services.step.status_changed();
+            },
+            [&](const ExecReplied& replied) { executor_replied(replied.reply); },
+            [&](const HostNoticed& host) {
+              if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
+              fencing.power.noticed(host.notice);
+            },
+            [&](const AdminAsked& asked) { ask(asked); },
+            [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
+            [&](const StopWanted&) { members.shutdown.begin(); },  //
+            [&](const TimePassed&) {}},
+      event);
 }
 
 void NodeCore::Impl::ask(const AdminAsked& asked) {
@@ -119,42 +117,46 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
   const NodeId sender = message.sender;
   std::visit(Cases{[&](const Tick& tick) {
                      if (sender != services.step.identity().id) base.turns.peer_ticked();
+                     // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
+                     if (!services.channel.awaits_hellos()) writer.set_awaits_unfencing(sender, tick.awaits_unfencing);
                      base.heartbeat.apply(sender, tick);
                    },
                    [&](const Hello& hello) {
-                     if (!members.changes.refuses_version(sender, hello)) members.join.apply(message, hello);
+                     if (!members.changes.refuses_version(writer, sender, hello))
+                       members.join.apply(writer, message, hello);
                    },
                    [&](const SnapshotChunk& chunk) {
-                     for (const StreamMessage& held : members.snapshots.apply(chunk)) receiver.deliver(held);
+                     for (const StreamMessage& held : members.snapshots.apply(writer, chunk))
+                       receiver.deliver(writer, held);
                    },
                    [&](const JoinRefused& refused) {
                      if (refused.member != services.step.identity().id) return;
-                     if (refused.blocked) return members.changes.blocked_by(sender, refused.reason);
-                     members.snapshots.refused(refused.reason);
+                     if (refused.blocked) return members.changes.blocked_by(writer, sender, refused.reason);
+                     members.snapshots.refused(writer, refused.reason);
                    },
-                   [&](const JoinReport& report) { members.reporter.apply(sender, report); },
-                   [&](const JoinRecorded& recorded) { members.reporter.apply(sender, recorded); },
-                   [&](const NodeLost& lost) { members.changes.apply(lost); },
-                   [&](const LeaveWanted& wanted) { members.shutdown.apply(sender, wanted); },
+                   [&](const JoinReport& report) { members.reporter.apply(writer, sender, report); },
+                   [&](const JoinRecorded& recorded) { members.reporter.apply(writer, sender, recorded); },
+                   [&](const NodeLost& lost) { members.changes.apply(writer, lost); },
+                   [&](const LeaveWanted& wanted) { members.shutdown.apply(writer, sender, wanted); },
                    [&](const CleanLeave& leave) { members.shutdown.apply(sender, leave); },
                    [&](const LeaveRecorded& recorded) { members.shutdown.apply(recorded); },
                    [&](const Order& order) {
-                     if (resources.orders.apply(message, order)) resources.operations.run(order);
+                     if (resources.orders.apply(writer, message, order)) resources.operations.run(order);
                    },
-                   [&](const OpResult& result) { resources.operations.apply(sender, result); },
-                   [&](const RoleChangeEnd& end) { resources.orders.apply(sender, end); },
-                   [&](const AttributeWrite& write) { config.attributes.apply(write); },
+                   [&](const OpResult& result) { resources.operations.apply(writer, sender, result); },
+                   [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
+                   [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
                    [&](const AttributeStored& stored) { config.attributes.apply(sender, stored); },
-                   [&](const AttributeSettled& settled) { config.dampening.apply(settled); },
-                   [&](const FailureExpired& expired) { resources.expiry.apply(expired); },
+                   [&](const AttributeSettled& settled) { writer.settle_attribute(settled.name); },
+                   [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
                    [&](const Propose& proposal) {
                      const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
-                     if (action != nullptr) return handler.apply(sender, proposal, *action);
-                     config.commits.apply(sender, proposal);
+                     if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
+                     config.commits.apply(writer, sender, proposal);
                    },
-                   [&](const Prepared& prepared) { config.commits.apply(sender, prepared); },
+                   [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
                    [&](const FenceReport& report) { fencing.history.apply(report.event); },
-                   [&](const DeviceReport& report) { fencing.devices.apply(sender, report); },
+                   [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },
                    [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
                    [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
              message.body);
@@ -166,8 +168,8 @@ void NodeCore::Impl::executor_connected(const ExecWelcome& welcome) {
   services.observers.notify(&Observer::on_executor_connected, welcome);
   if (!first) return;
   // The group may have been reported before the boot was known.
-  if (services.view.is_open()) members.join.begin();
-  for (const StreamMessage& hello : members.join.take_early_hellos()) receiver.deliver(hello);
+  if (services.view.is_open()) members.join.begin(writer);
+  for (const StreamMessage& hello : members.join.take_early_hellos()) receiver.deliver(writer, hello);
   services.step.status_changed();
 }
 
@@ -175,9 +177,8 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
   services.step.set_incarnation({welcome.boot, welcome.duetd_start});
   services.fence_runs.begin_process(welcome.duetd_start);
   // Operation ids grow with the epoch, so it begins above everything that an earlier duetd of this boot ordered.
-  std::uint32_t& epoch = services.state.stream_epoch;
-  epoch = std::max(epoch, (welcome.duetd_start - 1) * epochs_per_start);
-  for (const KeptRun& kept : welcome.runs) epoch = std::max(epoch, kept.op.epoch + 1);
+  writer.raise_epoch_to((welcome.duetd_start - 1) * epochs_per_start);
+  for (const KeptRun& kept : welcome.runs) writer.raise_epoch_to(kept.op.epoch + 1);
   services.step.log(Level::info, "duet-execd is connected; boot " + welcome.boot.get().substr(0, 12));
   services.observers.notify(&Observer::on_boot_known);
 }
@@ -199,7 +200,7 @@ void NodeCore::Impl::settle() {
     if (services.step.is_stopped()) return;
     const std::vector<StreamMessage> local = services.channel.take_local();
     if (local.empty()) return;
-    for (const StreamMessage& message : local) receiver.deliver(message);
+    for (const StreamMessage& message : local) receiver.deliver(writer, message);
   }
   invariant_failed("settle() comes to rest", __FILE__, __LINE__);
 }
@@ -293,6 +294,7 @@ const ConfigEntry& NodeCore::committed() const {
   return impl_->services.config.entry();
 }
 void NodeCore::check() const {
+  state().check();
   impl_->services.observers.notify(&Observer::check);
 }
 

@@ -48,7 +48,8 @@ class NodeCore {
   [[nodiscard]] TraceText resource_use() const;
   [[nodiscard]] const ClusterState& state() const;
   [[nodiscard]] const ConfigEntry& committed() const;
-  /// Aborts if a component's invariant is broken. The simulator and the unit tests call it after every step.
+  /// Aborts if an invariant of the shared state or of a component is broken. The simulator and the unit tests call it
+  /// after every step.
   void check() const;
 
  private:

@@ -54,13 +54,13 @@ void PowerStateCheck::noticed(const xvm::Notice& notice) {
   auto steps = noticed_steps(*config, notice);
   if (steps.empty()) return;  // another machine of that host
   const std::string text = fmt::format("{}, reported by its host", xvm::to_string(notice.how));
-  next_ = Suspicion{*target, state_.nodes[*target].incarnation.boot, text, now(), std::move(steps)};
+  next_ = Suspicion{*target, state_.node(*target).incarnation.boot, text, now(), std::move(steps)};
 }
 
 /// That boot is down by evidence, as after a clean leave, or another boot is there. Or it has just been fenced, which
 /// its host reports as well.
 bool PowerStateCheck::is_settled(const Suspicion& suspicion) const {
-  const NodeState& node = state_.nodes.at(suspicion.target);
+  const NodeState& node = state_.node(suspicion.target);
   return suspicion.boot.get().empty() || node.incarnation.boot != suspicion.boot || node.evidence ||
          evidence_.is_pending();
 }

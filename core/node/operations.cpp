@@ -10,7 +10,6 @@
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/outcome_text.hpp"
-#include "core/node/operation_result.hpp"
 
 namespace duet::node {
 
@@ -59,9 +58,9 @@ bool OperationRunner::is_overridden(const Primitive& primitive, Action action) c
           node_options(*config.node(self())).standby);
 }
 
-void OperationRunner::apply(NodeId sender, const OpResult& result) {
+void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& result) {
   const bool own = sender == self();
-  if (const auto effects = apply_result(state_, config_.committed(), sender, result)) {
+  if (const auto effects = writer.apply_result(config_.committed(), sender, result)) {
     events_.outcome(sender, result, effects->meaning);
     if (own && acquires(result.action)) retries_.start_ended(result.resource);
     if (effects->restarts) retries_.restart_is_due(result.resource, sender);
@@ -97,7 +96,7 @@ void OperationRunner::poll() {
   for (ExecRequest& request : executor_.advance(now())) step_.execute(std::move(request));
   for (const ExecutorNote& note : executor_.take_notes()) trace(note);
   // Not before the join report: until then nobody waits for a result, and a failed stop would be lost (S2).
-  const NodeState& own = state_.nodes[self()];
+  const NodeState& own = state_.node(self());
   if (channel_.can_send() && !channel_.is_merging() && own.membership != Membership::absent && own.reported) {
     for (OpResult& result : executor_.to_propose()) {
       result.soon_after_start = result.action == Action::monitor && retries_.is_soon_after_start(result.resource);
@@ -118,7 +117,7 @@ void OperationRunner::trace(const ExecutorNote& note) {
     return step_.trace(TraceKind::op_end, std::move(text));
   }
   const auto other = config_.peer();
-  const bool in_place = (!other || state_.nodes[*other].membership == Membership::absent) && !state_.solo;
+  const bool in_place = (!other || state_.node(*other).membership == Membership::absent) && !state_.solo;
   text["mode"] = channel_.is_solo() ? "solo" : in_place ? "inplace" : "normal";
   if (acquires(note.job.action)) text["evidence"] = evidence_ids();
   step_.trace(TraceKind::op_begin, std::move(text));

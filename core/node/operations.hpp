@@ -25,7 +25,7 @@ class OperationRunner : public Component {
 
   /// For an order that has become pending, on whichever node.
   void run(const Order& order);
-  void apply(NodeId sender, const OpResult& result);
+  void apply(StateWriter& writer, NodeId sender, const OpResult& result);
   void hinted(const ResourceHint& hint);
   void poll();
 

@@ -6,7 +6,6 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
-#include "core/model/migration.hpp"
 #include "core/policy/starting.hpp"
 #include "core/replica/membership.hpp"
 
@@ -30,7 +29,7 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
                            (mutant::active("M18") && start && !op.ready && op.waits_for.front().reason == Reason::stop);
   if (!op.ready && !out_of_turn) return false;
   if (start && (!heartbeat_.allows_starts() || retries_.delays(op))) return false;
-  const NodeState& target = state_.nodes[op.node];
+  const NodeState& target = state_.node(op.node);
   return target.reported && (start ? target.membership == Membership::joined : target.membership != Membership::absent);
 }
 
@@ -49,46 +48,36 @@ const char* OrderDispatcher::obstacle_to_start(const Order& order) {
   NodeId target = order.node;
   for (const auto& [id, on] : state_.resources.at(order.resource).on) {
     if (order.action != Action::migrate_to || id == order.node) continue;
-    if (on.pending || state_.nodes[id].membership != Membership::joined) return "its target is not ready";
+    if (on.pending || state_.node(id).membership != Membership::joined) return "its target is not ready";
     target = id;
   }
   // Its sender did not know yet that the node is leaving, and nothing may begin there after the clean leave.
-  if (state_.nodes[target].leaving) return "the node is leaving";
+  if (state_.node(target).leaving) return "the node is leaving";
   const bool deleted = policy::is_being_deleted(state_, *config_.committed().primitive(order.resource));
   return deleted ? "the resource is being deleted" : nullptr;
 }
 
-bool OrderDispatcher::apply(const StreamMessage& message, const Order& order) {
+bool OrderDispatcher::apply(StateWriter& writer, const StreamMessage& message, const Order& order) {
   if (message.sender == self()) undelivered_.erase({order.resource, order.node});
-  const auto found = state_.resources.find(order.resource);
+  const ResourceOnNode* on = state_.find(order.resource, order.node);
   const bool superseded = order.config != config_.entry().position || acting_coordinator(state_) != message.sender;
-  if (found == state_.resources.end() || config_.committed().primitive(order.resource) == nullptr || superseded) {
+  if (on == nullptr || config_.committed().primitive(order.resource) == nullptr || superseded) {
     filter_.reject(message, "an order that was given before a change of the configuration or of the coordinator");
     return false;
   }
-  ResourceOnNode& on = found->second.on[order.node];
-  if (on.pending) return false;  // one operation at a time (S9)
+  if (on->pending) return false;  // one operation at a time (S9)
   if (const char* obstacle = activates(order.action) ? obstacle_to_start(order) : nullptr) {
     filter_.reject(message, obstacle);
     return false;
   }
-  if (order.step) found->second.note_step(order.node, *order.step);
-  if (order.action == Action::promote) on.may_be_promoted = true;
-  note_transit_order(state_, found->second, order.node, order.action);
-  if (order.action == Action::reload) on.needs_stop = false;
-  if (local_effect(order.action) == Action::start) {
-    on.needs_stop = false;  // from here on it refers to what this start makes
-    on.may_run = MayRun{state_.nodes[order.node].incarnation.boot, order.id};
-  }
-  on.pending = PendingOp{order.id, order.action, order.why};
+  writer.apply_order(order);
   if (order.action != Action::notify) events_.ordered(order);
   return true;
 }
 
-void OrderDispatcher::apply(NodeId sender, const RoleChangeEnd& end) {
+void OrderDispatcher::apply(StateWriter& writer, NodeId sender, const RoleChangeEnd& end) {
   if (sender == self()) undelivered_.erase({end.resource, NodeId{}});
-  const auto found = state_.resources.find(end.resource);
-  if (found != state_.resources.end() && acting_coordinator(state_) == sender) found->second.end_change(end);
+  if (acting_coordinator(state_) == sender) writer.end_role_change(end);
 }
 
 void OrderDispatcher::on_new_epoch() {

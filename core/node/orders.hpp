@@ -23,8 +23,8 @@ class OrderDispatcher : public Component {
   /// made beside an order that is on its way.
   void poll();
   /// True: the operation is pending now.
-  [[nodiscard]] bool apply(const StreamMessage& message, const Order& order);
-  void apply(NodeId sender, const RoleChangeEnd& end);
+  [[nodiscard]] bool apply(StateWriter& writer, const StreamMessage& message, const Order& order);
+  void apply(StateWriter& writer, NodeId sender, const RoleChangeEnd& end);
 
   void on_new_epoch() override;
   void add_use(ResourceUse& use) const override { use.orders += undelivered_.size(); }

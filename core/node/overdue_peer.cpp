@@ -30,7 +30,7 @@ std::vector<DeviceStep> OverduePeerCheck::power_state_steps(const Node& target) 
 }
 
 void OverduePeerCheck::poll(NodeId target) {
-  const NodeState& node = state_.nodes[target];
+  const NodeState& node = state_.node(target);
   const auto heard = peer_.last_heard(target);
   const bool expected = node.membership == Membership::joined && view_.in_group(target) && heard;
   if (!expected || !heartbeat_.is_fresh() || channel_.is_solo() || !power_.is_idle() || fencer_.begun()) return;

@@ -99,7 +99,7 @@ void OverrideCommitter::apply_stored(const AdminRequest& request) {
   events_.request(self(), request);
   const ClusterConfig before = config_.effective();
   config_.refresh();
-  if (present_nodes(state_).size() <= 1) look_after_maintenance(state_, before, config_.effective());
+  if (present_nodes(state_).size() <= 1) writer_.look_after_maintenance(before, config_.effective());
   observers_.notify(&Observer::on_config_changed);
 }
 

@@ -13,7 +13,8 @@ namespace duet::node {
 /// The functions that take a request number ignore any but that of the current proposal.
 class OverrideCommitter : public Component {
  public:
-  OverrideCommitter(Services& services, RequestTable& requests) : Component{services}, requests_{requests} {}
+  OverrideCommitter(Services& services, StateWriter& writer, RequestTable& requests)
+      : Component{services}, writer_{writer}, requests_{requests} {}
 
   /// Whether this change, which leads to `edited`, is allowed on this node alone.
   [[nodiscard]] bool allows(const AdminRequest& request, const ClusterConfig& edited) const;
@@ -42,6 +43,7 @@ class OverrideCommitter : public Component {
   };
   void apply_stored(const AdminRequest& request);
 
+  StateWriter& writer_;
   RequestTable& requests_;
   std::optional<Proposal> proposal_;
 };

@@ -33,10 +33,11 @@ struct BaseParts {
 /// The configuration and its changes, and the attributes that agents write.
 struct ConfigParts {
   Services& services;
+  StateWriter& writer;
   LocalResources resources{services};
   FailedStopLedger failed_stops{services};
   RequestTable requests{services};
-  OverrideCommitter overrides{services, requests};
+  OverrideCommitter overrides{services, writer, requests};
   ConfigReplicator commits{services, requests, overrides, failed_stops};
   ConstraintLifetimes lifetimes{services, requests};
   TrialRollback rollback{services, requests};
@@ -47,12 +48,13 @@ struct ConfigParts {
 /// Evidence and fence devices.
 struct FencingParts {
   Services& services;
+  StateWriter& writer;
   BaseParts& base;
   ConfigParts& config;
   FencingCauses causes{services, base.planner};
   ManualFencing manual{services};
-  FenceHistory history{services, config.requests, manual};
-  EvidenceLog evidence{services, base.fork, base.turns, config.commits, causes, history};
+  FenceHistory history{services, writer, config.requests, manual};
+  EvidenceLog evidence{services, writer, base.fork, base.turns, config.commits, causes, history};
   AgentCatalog agents{services};
   DeviceMonitor devices{services, agents};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
@@ -95,12 +97,28 @@ struct MemberParts {
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};
 };
 
+/// The shared state changes on these occasions only.
+///
+/// NodeCore passes the writer along with
+///   - a delivered message, which includes the snapshot of a join;
+///   - a change of view, which includes a lost connection to corosync and a blocked peer;
+///   - the start of the process: the store is loaded, and the own boot becomes known.
+///
+/// Three components keep the writer, for what a node learns while it has no peer to agree with:
+///   - EvidenceLog: evidence has become durable, or the disk has taken too long;
+///   - OverrideCommitter: an emergency override has ended a maintenance;
+///   - FenceHistory: a fencing has ended while there is no stream.
 struct Parts {
+  Parts(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events, StreamReceiver::Route apply)
+      : services{state, std::move(identity), stored, std::move(events)}, route{std::move(apply)} {}
+
+  ClusterState state;
   Services services;
+  StateWriter writer{state, [this] { services.plan_status.invalidate(); }};
   StreamReceiver::Route route;
   BaseParts base{services};
-  ConfigParts config{services};
-  FencingParts fencing{services, base, config};
+  ConfigParts config{services, writer};
+  FencingParts fencing{services, writer, base, config};
   ResourceParts resources{services, base, config, fencing};
   MemberParts members{services, base, config, fencing};
   StreamReceiver receiver{services,      base.filter,       base.heartbeat, base.solo,       config.commits,

@@ -41,7 +41,7 @@ bool Planner::is_targeted() const {
 
 NodeId Planner::favoured() {
   const auto other = config_.peer();
-  const auto joined = [this](NodeId id) { return state_.nodes[id].membership == Membership::joined; };
+  const auto joined = [this](NodeId id) { return state_.node(id).membership == Membership::joined; };
   if (!other || !joined(self()) || !joined(*other)) return {};
   if (plan_status_.is_outdated() || !favoured_) {
     favoured_ = duet::favoured(config_.effective(), state_, self(), *other).node;

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
-#include "core/base/mutant.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
@@ -60,24 +59,6 @@ std::optional<Error> too_new_for_first_release(const ClusterConfig& config, cons
                  "its version of duet accepts no backslash or colon there", "upgrade the other node first"};
   }
   return std::nullopt;
-}
-
-/// Failures are forgotten and a new probe decides. A failed stop stays, because only that probe can show that nothing
-/// runs (S2).
-void clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
-  on.caused_fencing = false;
-  on.quick_failures = 0;
-  const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
-  if (!failed && !refresh) return;
-  on.failures.clear();
-  on.hard_ban = false;
-  if (mutant::active("M35") && on.stop_failed) {
-    on = ResourceOnNode{};
-    on.activity = Activity::stopped;
-    on.probed = true;
-  } else if (!on.pending && !node_is_absent) {
-    on.probed = false;
-  }
 }
 
 }  // namespace
@@ -165,17 +146,16 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
   return channel_.can_send() ? std::nullopt : std::optional{no_corosync()};
 }
 
-void RequestHandler::apply(NodeId origin, const Propose& proposal, const ClusterAction& action) {
+void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& proposal, const ClusterAction& action) {
   events_.request(origin, proposal.body);
   if (const auto* fence = std::get_if<FenceNode>(&action)) return order_fencing(origin, proposal.request, *fence);
   AdminReply reply = new_reply();
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {
-    reply.error = move(*wanted);
+    reply.error = move(writer, *wanted);
   } else if (const auto* cleanup = std::get_if<CleanupResource>(&action)) {
-    reply.error = clean_up(*cleanup);
+    reply.error = clean_up(writer, *cleanup);
   } else if (const auto* clear = std::get_if<ClearFenceHistory>(&action)) {
-    std::erase_if(state_.fencing,
-                  [&](const FenceEvent& event) { return !clear->target || event.target == *clear->target; });
+    writer.clear_fencing_history(clear->target);
   }
   if (origin == self()) requests_.finish(proposal.request, std::move(reply));
 }
@@ -190,43 +170,18 @@ void RequestHandler::order_fencing(NodeId origin, std::uint64_t number, const Fe
   fencer_.retry_now(now());
 }
 
-std::optional<Error> RequestHandler::move(const MoveResource& request) {
+std::optional<Error> RequestHandler::move(StateWriter& writer, const MoveResource& request) {
   const ClusterConfig& config = config_.committed();
-  const auto members = primitives_of(config, request.id);
-  if (members.empty()) return does_not_exist(request.id);
-  const auto is_disabled = [&](const ObjectId& id) {
-    const Primitive* member = config.primitive(id);
-    return member != nullptr && resource_options(config, *member).stopped;
-  };
-  for (const ObjectId& id : members) {
-    // A preference for the node where it already runs would move it back after a failover.
-    const ResourceOnNode* on = state_.find(id, request.target);
-    const bool there = on != nullptr && on->activity == Activity::running &&
-                       (on->promotion == Promotion::promoted || !is_promotable(config, id));
-    // One for a member that alone is disabled would move its group again when it is enabled.
-    const bool idle = is_disabled(id) && !std::ranges::all_of(members, is_disabled);
-    state_.resources[id].preferred = there || idle ? std::nullopt : std::optional{request.target};
-  }
+  if (primitives_of(config, request.id).empty()) return does_not_exist(request.id);
+  writer.prefer_node(config, request);
   return std::nullopt;
 }
 
-std::optional<Error> RequestHandler::clean_up(const CleanupResource& request) {
-  std::vector<ObjectId> chosen;
-  if (request.id) {
-    const ClusterConfig& config = config_.committed();
-    if (primitives_of(config, *request.id).empty()) return does_not_exist(*request.id);
-    chosen = request.strict ? primitives_of(config, *request.id) : with_its_group(config, *request.id);
-  } else if (request.refresh && request.node.value_or(self()) == self()) {
-    resources_.forget_orphans();
-  }
-  for (auto& [id, resource] : state_.resources) {
-    if (request.id && std::ranges::count(chosen, id) == 0) continue;
-    resource.fatal = false;
-    for (auto& [node, on] : resource.on) {
-      if (request.node && *request.node != node) continue;
-      clean_up_place(on, request.refresh, state_.nodes[node].membership == Membership::absent);
-    }
-  }
+std::optional<Error> RequestHandler::clean_up(StateWriter& writer, const CleanupResource& request) {
+  const ClusterConfig& config = config_.committed();
+  if (request.id && primitives_of(config, *request.id).empty()) return does_not_exist(*request.id);
+  if (!request.id && request.refresh && request.node.value_or(self()) == self()) resources_.forget_orphans();
+  writer.clean_up(config, request);
   return std::nullopt;
 }
 

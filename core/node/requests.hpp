@@ -27,7 +27,7 @@ class RequestHandler : public Component {
         emergency_{emergency} {}
 
   void ask(ClientId client, const AdminRequest& request);
-  void apply(NodeId origin, const Propose& proposal, const ClusterAction& action);
+  void apply(StateWriter& writer, NodeId origin, const Propose& proposal, const ClusterAction& action);
 
  private:
   void ask_edit(ClientId client, const AdminRequest& request, const std::vector<ConfigEdit>& edits);
@@ -37,8 +37,8 @@ class RequestHandler : public Component {
   void ask_action(ClientId client, const AdminRequest& request, const ClusterAction& action);
   [[nodiscard]] std::optional<Error> action_refusal(const ClusterAction& action) const;
   void order_fencing(NodeId origin, std::uint64_t number, const FenceNode& fence);
-  [[nodiscard]] std::optional<Error> move(const MoveResource& request);
-  [[nodiscard]] std::optional<Error> clean_up(const CleanupResource& request);
+  [[nodiscard]] std::optional<Error> move(StateWriter& writer, const MoveResource& request);
+  [[nodiscard]] std::optional<Error> clean_up(StateWriter& writer, const CleanupResource& request);
 
   Fencer& fencer_;
   RequestTable& requests_;

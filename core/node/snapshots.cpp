@@ -19,16 +19,16 @@ constexpr std::size_t held_back_max = 4096;  ///< half an hour of ticks
 
 }  // namespace
 
-void SnapshotTransfer::send(NodeId joiner, const Hello& hello) {
+void SnapshotTransfer::send(StateWriter& writer, NodeId joiner, const Hello& hello) {
   // The joiner has committed what is only prepared here, and may have acknowledged it, so it belongs to this chain.
-  if (state_.prepared && state_.prepared->entry.hash == hello.committed.hash) commits_.commit_prepared();
+  if (state_.prepared && state_.prepared->entry.hash == hello.committed.hash) commits_.commit_prepared(writer);
   const ConfigChain& chain = config_.chain();
   if (hello.committed.position.index > 0 && chain.relation_to(hello.committed) == ChainRelation::fork) {
     const std::string text =
         fmt::format("the configurations of {} (commit {}.{}) and {} (commit {}.{}) have forked", step_.identity().name,
                     chain.link().position.epoch, chain.link().position.index, name_of(joiner),
                     hello.committed.position.epoch, hello.committed.position.index);
-    note_fork(text);
+    note_fork(writer, text);
     channel_.send(JoinRefused{joiner, text});
     return;
   }
@@ -61,7 +61,7 @@ void SnapshotTransfer::hold_back(const StreamMessage& message) {
   held_back_.push_back(message);
 }
 
-std::vector<StreamMessage> SnapshotTransfer::apply(const SnapshotChunk& chunk) {
+std::vector<StreamMessage> SnapshotTransfer::apply(StateWriter& writer, const SnapshotChunk& chunk) {
   if (!channel_.receives_snapshot()) return {};
   if (chunk.offset == 0) received_.clear();
   if (chunk.offset != received_.size() || chunk.total > limits::snapshot_total) return {};
@@ -73,10 +73,10 @@ std::vector<StreamMessage> SnapshotTransfer::apply(const SnapshotChunk& chunk) {
     step_.end_process("corrupt snapshot");
     return {};
   }
-  return install(bytes) ? std::exchange(held_back_, {}) : std::vector<StreamMessage>{};
+  return install(writer, bytes) ? std::exchange(held_back_, {}) : std::vector<StreamMessage>{};
 }
 
-bool SnapshotTransfer::install(const Bytes& bytes) {
+bool SnapshotTransfer::install(StateWriter& writer, const Bytes& bytes) {
   auto snapshot = decode_snapshot(bytes);
   if (!snapshot || snapshot->entries.empty()) {
     step_.log(Level::error,
@@ -90,25 +90,24 @@ bool SnapshotTransfer::install(const Bytes& bytes) {
   for (const ObjectId& resource : failed_stops_on(snapshot->state, self())) {
     if (!config_.is_usable() || !state_.resources.contains(resource)) failed_stops_.set(resource, true);
   }
-  state_ = std::move(snapshot->state);
-  state_.set_first_release_rules(first_release_rules_);
+  writer.install_snapshot(std::move(snapshot->state), first_release_rules_);
   config_.adopted(records);
   writes_.enqueue_committed(std::move(records));
   channel_.enter(StreamPhase::agreed);
   trace_join(step_, self(), step_.incarnation().boot, "snapshot");
   channel_.epoch_changed();
   peer_.set_machine_lost(false);
-  commits_.state_replaced();
+  commits_.state_replaced(writer);
   return true;
 }
 
-void SnapshotTransfer::refused(const std::string& reason) {
-  note_fork(reason);
+void SnapshotTransfer::refused(StateWriter& writer, const std::string& reason) {
+  note_fork(writer, reason);
   if (channel_.receives_snapshot()) channel_.enter(StreamPhase::agreed);
 }
 
-void SnapshotTransfer::note_fork(const std::string& text) {
-  state_.fork = text;
+void SnapshotTransfer::note_fork(StateWriter& writer, const std::string& text) {
+  writer.set_fork(text);
   step_.log(Level::error, text);
   trace_join(step_, self(), step_.incarnation().boot, "forked");
 }

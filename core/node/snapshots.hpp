@@ -17,24 +17,24 @@ class SnapshotTransfer : public Component {
       : Component{services}, failed_stops_{stops}, commits_{commits}, resources_{resources} {}
 
   /// Refuses the joiner instead if its configuration has forked from this one.
-  void send(NodeId joiner, const Hello& hello);
+  void send(StateWriter& writer, NodeId joiner, const Hello& hello);
   /// `first_release_rules`: see ClusterState; a donor of that release does not say so.
   void expect(NodeId donor, bool first_release_rules);
   [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
   /// The messages that follow the snapshot's place in the stream wait for it. None may be dropped.
   void hold_back(const StreamMessage& message);
   /// After the last chunk it returns the messages that were held back, for delivery.
-  [[nodiscard]] std::vector<StreamMessage> apply(const SnapshotChunk& chunk);
+  [[nodiscard]] std::vector<StreamMessage> apply(StateWriter& writer, const SnapshotChunk& chunk);
   /// The donor has found a fork.
-  void refused(const std::string& reason);
+  void refused(StateWriter& writer, const std::string& reason);
   void abort();
 
   void add_use(ResourceUse& use) const override { use.messages += held_back_.size(); }
 
  private:
   /// False: the process has ended.
-  [[nodiscard]] bool install(const Bytes& bytes);
-  void note_fork(const std::string& text);
+  [[nodiscard]] bool install(StateWriter& writer, const Bytes& bytes);
+  void note_fork(StateWriter& writer, const std::string& text);
 
   FailedStopLedger& failed_stops_;
   ConfigReplicator& commits_;

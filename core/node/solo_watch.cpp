@@ -15,7 +15,7 @@ constexpr Duration ring_forming = 10s;  ///< on a lossy network, in addition to 
 }  // namespace
 
 bool SoloWatch::disproves_evidence(const StreamMessage& message) {
-  const auto& evidence = state_.nodes[message.sender].evidence;
+  const auto& evidence = state_.node(message.sender).evidence;
   if (!channel_.is_solo() || !evidence || evidence->boot != message.incarnation.boot) return false;
   if (!first_message_) first_message_ = now();
   // What it sent before its end may arrive late, but then all at once.
@@ -26,7 +26,7 @@ std::optional<NodeId> SoloWatch::fenced_member() {
   if (!channel_.is_solo() || !view_.is_open()) return std::nullopt;
   const auto other = config_.peer();
   if (!other || !view_.in_group(*other)) return std::nullopt;
-  const auto& evidence = state_.nodes[*other].evidence;
+  const auto& evidence = state_.node(*other).evidence;
   return evidence && evidence->kind == EvidenceKind::fenced ? other : std::nullopt;
 }
 

@@ -65,7 +65,8 @@ class StepContext {
   bool stopped_ = false;           ///< no component is polled any more; never reset
 };
 
-/// Whether the policy's input has changed since the plan was made. Any component may change that input.
+/// Whether the policy's input has changed since the plan was made. StateWriter reports the changes of
+/// the shared state, and each component those of its own.
 class PlanStatus {
  public:
   void invalidate() { outdated_ = true; }

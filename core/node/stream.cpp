@@ -4,8 +4,6 @@
 
 #include <fmt/core.h>
 
-#include "core/replica/membership.hpp"
-
 namespace duet::node {
 
 namespace {
@@ -15,31 +13,21 @@ bool carries(const StreamMessage& message) {
   return std::holds_alternative<Body>(message.body);
 }
 
-/// Most messages are ticks, and reports of devices that have not changed.
-bool changes_plan(const ClusterState& state, const StreamMessage& message) {
-  const auto* report = std::get_if<DeviceReport>(&message.body);
-  if (report == nullptr) return !carries<Tick>(message);
-  const auto device = state.devices.find(report->device);
-  if (device == state.devices.end()) return true;
-  const auto before = device->second.seen.find(message.sender);
-  return before == device->second.seen.end() || before->second != report->seen;
-}
-
 }  // namespace
 
-void StreamReceiver::receive(const StreamMessage& message) {
+void StreamReceiver::receive(StateWriter& writer, const StreamMessage& message) {
   if (!filter_.admit(message)) return;
   heartbeat_.note_delivery();
-  channel_.detect_gap(message);
-  deliver(message);
+  channel_.detect_gap(writer, message);
+  deliver(writer, message);
 }
 
-void StreamReceiver::receive_unreadable(const MessageRefused& refused) {
+void StreamReceiver::receive_unreadable(StateWriter& writer, const MessageRefused& refused) {
   peer_.heard(refused.sender);
-  if (filter_.count_unreadable(refused.sender)) members_.block(refused.sender, refused.why);
+  if (filter_.count_unreadable(refused.sender)) members_.block(writer, refused.sender, refused.why);
 }
 
-void StreamReceiver::deliver(const StreamMessage& message) {
+void StreamReceiver::deliver(StateWriter& writer, const StreamMessage& message) {
   if (!step_.knows_boot()) {
     if (carries<Hello>(message)) join_.keep_for_later(message);
     return;
@@ -47,13 +35,13 @@ void StreamReceiver::deliver(const StreamMessage& message) {
   peer_.heard(message.sender);
   if (message.incarnation == step_.incarnation()) note_own(message);
   if (message.sender != self()) {
-    note_from_peer(message);
+    note_from_peer(writer, message);
     if (std::string reason = reason_to_rejoin(message); !reason.empty()) return step_.end_process(std::move(reason));
   }
   if (!channel_.receives_snapshot() || carries<Hello>(message)) {
-    if (filter_.is_current(message)) apply(message);
+    if (filter_.is_current(message)) apply(writer, message);
   } else if (carries<SnapshotChunk>(message) || carries<JoinRefused>(message)) {
-    if (snapshots_.is_from_donor(message)) apply(message);
+    if (snapshots_.is_from_donor(message)) apply(writer, message);
   } else {
     snapshots_.hold_back(message);
   }
@@ -64,16 +52,16 @@ void StreamReceiver::note_own(const StreamMessage& message) {
   if (const auto* tick = std::get_if<Tick>(&message.body)) power_.own_tick_delivered(tick->number);
 }
 
-void StreamReceiver::note_from_peer(const StreamMessage& message) {
+void StreamReceiver::note_from_peer(StateWriter& writer, const StreamMessage& message) {
   const NodeId sender = message.sender;
-  const NodeState& node = state_.nodes[sender];
+  const NodeState& node = state_.node(sender);
   if (node.incarnation.boot == message.incarnation.boot) fencer_.heard_from_target();
   // The first view of a new connection to corosync does not say who in it is new, so a node in solo takes the other
   // member for the dead boot. The hello of another boot shows that it is not.
   const bool new_boot = carries<Hello>(message) && node.evidence && node.evidence->boot != message.incarnation.boot;
   const bool of_this_view = message.ring == view_.ring() && view_.in_group(sender);
   if (new_boot && of_this_view && channel_.is_solo() && !filter_.blocked().contains(sender)) {
-    members_.change_group({view_.ring(), {view_.group().begin(), view_.group().end()}, {}, {sender}});
+    members_.change_group(writer, {view_.ring(), {view_.group().begin(), view_.group().end()}, {}, {sender}});
   }
 }
 
@@ -87,19 +75,16 @@ std::string StreamReceiver::reason_to_rejoin(const StreamMessage& message) {
   // The sender is readable and ahead, so what this node awaits was unreadable (R16). Each message of a join is sent
   // once for a view, and a new duetd makes a new view.
   if (!carries<Tick>(message) || !filter_.had_unreadable_in_this_view(message.sender)) return {};
-  const auto& evidence = state_.nodes[message.sender].evidence;
+  const auto& evidence = state_.node(message.sender).evidence;
   const bool unannounced = channel_.is_solo() && evidence && evidence->boot != message.incarnation.boot;
   const bool behind = channel_.is_merging() || unannounced || message.epoch > state_.stream_epoch;
   return behind ? "a join message was corrupt: joining again" : "";
 }
 
-void StreamReceiver::apply(const StreamMessage& message) {
-  if (changes_plan(state_, message)) plan_status_.invalidate();
+void StreamReceiver::apply(StateWriter& writer, const StreamMessage& message) {
   route_(message);
-  for (auto& [id, node] : state_.nodes) {
-    if (ready_to_join(state_, id)) node.in_ledger = true;
-  }
-  commits_.try_commit();
+  writer.enter_probed_in_ledger();
+  commits_.try_commit(writer);
   if (!carries<Tick>(message)) step_.status_changed();
 }
 

@@ -31,17 +31,17 @@ class StreamReceiver : public Component {
         route_{std::move(route)} {}
 
   /// From corosync.
-  void receive(const StreamMessage& message);
-  void receive_unreadable(const MessageRefused& refused);
+  void receive(StateWriter& writer, const StreamMessage& message);
+  void receive_unreadable(StateWriter& writer, const MessageRefused& refused);
   /// For a message that was sent in solo, or that was received earlier and had to wait.
-  void deliver(const StreamMessage& message);
+  void deliver(StateWriter& writer, const StreamMessage& message);
 
  private:
   void note_own(const StreamMessage& message);
-  void note_from_peer(const StreamMessage& message);
+  void note_from_peer(StateWriter& writer, const StreamMessage& message);
   /// Why this process must end and join again; empty if it need not.
   [[nodiscard]] std::string reason_to_rejoin(const StreamMessage& message);
-  void apply(const StreamMessage& message);
+  void apply(StateWriter& writer, const StreamMessage& message);
 
   Fencer& fencer_;
   MessageFilter& filter_;

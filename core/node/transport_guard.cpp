@@ -18,7 +18,7 @@ void TransportGuard::poll() {
   }
   // Without wait_for_all a node that boots with its links cut is quorate at once, and would fence the active node.
   const auto other = config_.peer();
-  const bool alone = other && !peer_.had_common_join() && !state_.nodes[*other].evidence;
+  const bool alone = other && !peer_.had_common_join() && !state_.node(*other).evidence;
   if (!view_.transport().waits_for_all && alone) {
     const std::string name = name_of(*other);
     found.push_back(

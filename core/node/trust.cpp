@@ -50,7 +50,7 @@ bool MessageFilter::is_current(const StreamMessage& message) {
 }
 
 const char* MessageFilter::reason_to_reject(const StreamMessage& message) {
-  const NodeState& sender = state_.nodes[message.sender];
+  const NodeState& sender = state_.node(message.sender);
   const bool from_peer = message.sender != self();
   if (blocked_.contains(message.sender)) return "the sender is blocked";
   if (channel_.is_solo() && from_peer) return "the sender is down by evidence";

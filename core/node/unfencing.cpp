@@ -29,8 +29,8 @@ void UnfenceController::follow_own_ports() {
 Unfencer::Mode UnfenceController::mode(NodeId other) {
   using Mode = Unfencer::Mode;
   if (fencer_.begun() && !fencer_.backs_off()) return Mode::rest;  // many devices have one session only
-  const NodeState& own = state_.nodes[self()];
-  const NodeState& peer = state_.nodes[other];
+  const NodeState& own = state_.node(self());
+  const NodeState& peer = state_.node(other);
   const bool peer_is_down = peer.evidence || !has_had_a_boot(peer);
   if (!peer_is_down && (peer.unclean || planner_.is_targeted() || manual_.targets_this_node())) return Mode::watch;
   const bool joined = own.membership == Membership::joined && own.incarnation == step_.incarnation();

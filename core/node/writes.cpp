@@ -63,7 +63,7 @@ void WriteQueue::first_is_durable() {
   for (const StoreRecord& record : done.records) {
     const auto* join = std::get_if<StoreJoin>(&record);
     if (join == nullptr) continue;
-    const auto& evidence = state_.nodes[join->node].evidence;
+    const auto& evidence = state_.node(join->node).evidence;
     if (evidence && evidence->boot == join->incarnation.boot) enqueue({StoreEvidence{*evidence}});
   }
   write_first();

@@ -22,7 +22,7 @@ class WriteQueue : public Observer {
  public:
   using Completion = std::function<void(bool ok, const std::string& error)>;
 
-  WriteQueue(Observers& observers, StepContext& step, ClusterState& state)
+  WriteQueue(Observers& observers, StepContext& step, const ClusterState& state)
       : Observer{observers}, step_{step}, state_{state} {}
 
   /// Is not queued, so it may overtake the queue.
@@ -54,7 +54,7 @@ class WriteQueue : public Observer {
   void first_is_durable();
 
   StepContext& step_;
-  ClusterState& state_;
+  const ClusterState& state_;
   std::uint64_t last_token_ = 0;
   std::map<std::uint64_t, Completion> completions_;  ///< of the writes that the driver has not answered, by token
   std::deque<Queued> queue_;                         ///< an entry leaves it only when it is durable

@@ -6,5 +6,5 @@ duet_test(model_test LABEL unit
           validate_test.cpp validate_graph_test.cpp validate_objects_test.cpp validate_values_test.cpp
           option_review_test.cpp
           alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
-          node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp
+          node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp state_check_test.cpp
   DEPENDS model)

@@ -11,9 +11,9 @@ duet_test(node_test LABEL unit
           alert_problems_test.cpp
           agent_catalog_test.cpp corosync_view_test.cpp failed_stops_test.cpp failure_expiry_test.cpp
           fence_facts_test.cpp fence_history_test.cpp group_channel_test.cpp heartbeat_test.cpp join_report_test.cpp
-          local_config_test.cpp local_resources_test.cpp monitor_scheduler_test.cpp operation_result_test.cpp
+          local_config_test.cpp local_resources_test.cpp monitor_scheduler_test.cpp
           orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
           solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
           attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
-          live_changes_test.cpp
+          live_changes_test.cpp component_test.cpp
   DEPENDS node)

@@ -19,7 +19,7 @@ TEST_CASE("failure expiry: a new failure prolongs the timeout of all", "[node]")
   ++rig.on(n4).failures[0].count;
   CHECK(expiries_after(30s).empty());
   CHECK(expiries_after(59s).empty());
-  rig.resources.expiry.apply(expiries_after(1s).at(0));
+  rig.resources.expiry.apply(rig.writer, expiries_after(1s).at(0));
   CHECK(rig.on(n4).failures.empty());
 }
 

@@ -8,7 +8,7 @@ namespace duet::test {
 
 TEST_CASE("fence facts: a lost machine is a cause once the node is fresh and both connections agree", "[node]") {
   Rig rig;
-  rig.members.changes.change_group({1, {n1}, {{n4, LeaveReason::node_down}}, {}});
+  rig.members.changes.change_group(rig.writer, {1, {n1}, {{n4, LeaveReason::node_down}}, {}});
   CHECK_FALSE(rig.members.fence_facts.cause());
   rig.prove_fresh();
   CHECK_FALSE(rig.members.fence_facts.cause());

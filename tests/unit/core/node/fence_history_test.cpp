@@ -17,7 +17,7 @@ TEST_CASE("fence history: an outcome replaces the earlier one, and ends the orde
     event.outcome = outcome;
     rig.fencing.history.publish(event);
   }
-  CHECK(rig.services.state.fencing == std::vector{event});
+  CHECK(rig.state.fencing == std::vector{event});
   CHECK_FALSE(rig.fencing.manual.action_against(n4, BootId{"b4"}));
 }
 

@@ -11,7 +11,7 @@ TEST_CASE("join report: a long report is sent in parts, and nothing is missing",
   StoreImage stored;
   for (std::size_t i = 0; i <= report_part; ++i) stored.stop_failed.push_back({"R" + std::to_string(i), {}, true});
   rig.config.failed_stops.load(stored);
-  rig.services.state.nodes[n1].reported = false;
+  rig.state.nodes[n1].reported = false;
   rig.members.reporter.poll(false);
   const auto parts = rig.sent<JoinReport>();
   REQUIRE(parts.size() == 2);

@@ -16,9 +16,9 @@ TEST_CASE("local config: an override changes the effective configuration only", 
   CHECK(node_options(*config.effective().node(n1)).standby);
   CHECK_FALSE(node_options(*config.committed().node(n1)).standby);
   CHECK_FALSE(config.commit_obstacle());
-  rig.services.state.nodes[n4].membership = Membership::absent;
+  rig.state.nodes[n4].membership = Membership::absent;
   CHECK(config.commit_obstacle().value().code == Errc::no_quorum);
-  rig.services.state.solo = true;
+  rig.state.solo = true;
   CHECK_FALSE(config.commit_obstacle());
 }
 

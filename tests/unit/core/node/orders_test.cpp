@@ -18,8 +18,8 @@ TEST_CASE("orders: a start is ordered by a fresh node, once, and not into a leav
   const auto& order = std::get<Order>(message.body);
   CHECK(orders().empty());
   const bool leaving = GENERATE(false, true);
-  rig.services.state.nodes[order.node].leaving = leaving;
-  CHECK(rig.resources.orders.apply(message, order) == !leaving);
+  rig.state.nodes[order.node].leaving = leaving;
+  CHECK(rig.resources.orders.apply(rig.writer, message, order) == !leaving);
   CHECK(rig.on(order.node).may_run.has_value() == !leaving);
 }
 

@@ -10,7 +10,7 @@ TEST_CASE("request table: a request is proposed again in a new epoch, unless it 
   Rig rig;
   node::RequestTable& requests = rig.config.requests;
   const auto proposals_in_new_epoch = [&] {
-    rig.services.channel.next_epoch();
+    rig.services.channel.next_epoch(rig.writer);
     requests.poll();
     requests.poll();
     return rig.sent<Propose>();

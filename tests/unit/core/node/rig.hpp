@@ -13,7 +13,7 @@ namespace duet::test {
 
 /// Node n1 with the resource R and the fence device F committed. Both nodes have joined, and R is stopped.
 struct Rig : node::Parts {
-  Rig() : Parts{{{n1, "n1", "c", {{n1, "n1", {}}, {n4, "n4", {}}}, "v"}, {}, {}}, [](const StreamMessage&) {}} {
+  Rig() : Parts{{n1, "n1", "c", {{n1, "n1", {}}, {n4, "n4", {}}}, "v"}, {}, {}, [](const StreamMessage&) {}} {
     services.step.begin(Instant{1000s}, {});
     services.step.set_incarnation({BootId{"b1"}, 1});
     services.view.opened({});
@@ -24,8 +24,8 @@ struct Rig : node::Parts {
       edited.primitives.push_back(primitive("R"));
       edited.devices.push_back({"F", "fence_x", {{"pcmk_host_list", "n1 n4"}}, {}, {}});
     });
-    services.state.devices["F"].verified = true;
-    for (auto& [id, node] : services.state.nodes) {
+    state.devices["F"].verified = true;
+    for (auto& [id, node] : state.nodes) {
       node.membership = Membership::joined;
       node.incarnation = {BootId{id == n1 ? "b1" : "b4"}, 1};
       node.reported = node.in_ledger = on(id).probed = true;
@@ -40,11 +40,11 @@ struct Rig : node::Parts {
     ClusterConfig edited = services.config.committed();
     edit(edited);
     services.config.chain().commit(services.config.chain().next(edited, another_change()));
-    config.commits.state_replaced();
+    config.commits.state_replaced(writer);
   }
   [[nodiscard]] Instant now() const { return services.step.now(); }
   void pass(Duration time) { services.step.begin(now() + time, {}); }
-  ResourceOnNode& on(NodeId node) { return services.state.resources["R"].on[node]; }
+  ResourceOnNode& on(NodeId node) { return state.resources["R"].on[node]; }
 
   /// These take all commands so far, and return those of one kind.
   template <class Kind>

@@ -8,7 +8,7 @@ namespace duet::test {
 
 TEST_CASE("solo watch: late messages of a fenced boot are tolerated, a stream of them is not", "[node]") {
   Rig rig;
-  rig.services.state.nodes[n4].evidence = Evidence{EvidenceKind::fenced, n4, BootId{"b4"}, "E3-1", "", {}};
+  rig.state.nodes[n4].evidence = Evidence{EvidenceKind::fenced, n4, BootId{"b4"}, "E3-1", "", {}};
   rig.services.channel.begin_solo();
   const StreamMessage tick{n4, {BootId{"b4"}, 1}, 1, 0, 0, Tick{}};
   CHECK_FALSE(rig.base.solo.disproves_evidence(tick));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See operation_result.hpp. classify() says what an exit code means; this adds what depends on the operation's history.
-#include "core/node/operation_result.hpp"
+#include "core/state/operation_result.hpp"
 
 #include <algorithm>
 
@@ -13,7 +13,7 @@
 #include "core/policy/monitors.hpp"
 #include "core/replica/membership.hpp"
 
-namespace duet::node {
+namespace duet {
 
 namespace {
 
@@ -234,4 +234,4 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   return at.effects;
 }
 
-}  // namespace duet::node
+}  // namespace duet

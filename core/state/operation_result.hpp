@@ -7,7 +7,7 @@
 #include "core/message/stream.hpp"
 #include "core/policy/failure.hpp"
 
-namespace duet::node {
+namespace duet {
 
 /// What the caller must do besides.
 struct ResultEffects {
@@ -20,4 +20,4 @@ struct ResultEffects {
 [[nodiscard]] std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConfig& config, NodeId node,
                                                         const OpResult& result);
 
-}  // namespace duet::node
+}  // namespace duet

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a result changes in the shared state, as tables.
-#include "core/node/operation_result.hpp"
+#include "core/state/operation_result.hpp"
 
-#include "tests/unit/core/node/rig.hpp"
+#include "tests/unit/core/state/joined.hpp"
 
 namespace duet::test {
 
 namespace {
 
 /// R runs on n1, and an operation of it has been ordered there unless it is a monitor.
-OpResult result_on(Rig& rig, Action action, OpStatus status, std::int32_t exit_code) {
-  ResourceOnNode& on = rig.on(n1);
+OpResult result_on(Joined& pair, Action action, OpStatus status, std::int32_t exit_code) {
+  ResourceOnNode& on = pair.on(n1);
   OpResult result;
   result.resource = "R";
   result.action = action;
@@ -29,7 +29,7 @@ OpResult result_on(Rig& rig, Action action, OpStatus status, std::int32_t exit_c
 
 }  // namespace
 
-TEST_CASE("operation result: only a stop or a probe that was ordered proves a stop", "[node][S1][S2]") {
+TEST_CASE("operation result: only a stop or a probe that was ordered proves a stop", "[state][S1][S2]") {
   struct Row {
     Action action;
     OpStatus status;
@@ -53,23 +53,23 @@ TEST_CASE("operation result: only a stop or a probe that was ordered proves a st
       {Action::monitor, OpStatus::done, 1, Activity::failed, true, true, {}},
   }));
   CAPTURE(to_string(row.action), to_string(row.status), row.exit_code);
-  Rig rig;
-  const OpResult result = result_on(rig, row.action, row.status, row.exit_code);
-  const auto effects = node::apply_result(rig.services.state, rig.services.config.committed(), n1, result);
+  Joined pair;
+  const OpResult result = result_on(pair, row.action, row.status, row.exit_code);
+  const auto effects = apply_result(pair.state, pair.config, n1, result);
   CHECK((effects ? effects->stop_failed : std::nullopt) == row.stop_failed);
-  CHECK(rig.on(n1).activity == row.activity);
-  CHECK(rig.on(n1).may_run.has_value() == row.may_run);
-  CHECK(rig.on(n1).probed == row.probed);
-  CHECK_FALSE(rig.on(n1).pending);
+  CHECK(pair.on(n1).activity == row.activity);
+  CHECK(pair.on(n1).may_run.has_value() == row.may_run);
+  CHECK(pair.on(n1).probed == row.probed);
+  CHECK_FALSE(pair.on(n1).pending);
 }
 
-TEST_CASE("operation result: an outdated one changes nothing", "[node][S9][PM2]") {
-  Rig rig;
-  const OpResult result = result_on(rig, GENERATE(Action::stop, Action::monitor), OpStatus::done, 1);
-  rig.on(n1).pending = PendingOp{{1, 3, n1}, Action::start, ""};
-  const ClusterState before = rig.services.state;
-  CHECK_FALSE(node::apply_result(rig.services.state, rig.services.config.committed(), n1, result));
-  CHECK(rig.services.state == before);
+TEST_CASE("operation result: an outdated one changes nothing", "[state][S9][PM2]") {
+  Joined pair;
+  const OpResult result = result_on(pair, GENERATE(Action::stop, Action::monitor), OpStatus::done, 1);
+  pair.on(n1).pending = PendingOp{{1, 3, n1}, Action::start, ""};
+  const ClusterState before = pair.state;
+  CHECK_FALSE(apply_result(pair.state, pair.config, n1, result));
+  CHECK(pair.state == before);
 }
 
 }  // namespace duet::test

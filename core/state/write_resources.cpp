@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+// The changes of resources. See writer.hpp.
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/migration.hpp"
+#include "core/replica/membership.hpp"
+#include "core/state/writer.hpp"
+
+namespace duet {
+
+namespace {
+
+/// Failures are forgotten and a new probe decides. A failed stop stays, because only that probe can show that nothing
+/// runs (S2).
+void clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
+  on.caused_fencing = false;
+  on.quick_failures = 0;
+  const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
+  if (!failed && !refresh) return;
+  on.failures.clear();
+  on.hard_ban = false;
+  if (mutant::active("M35") && on.stop_failed) {
+    on = ResourceOnNode{};
+    on.activity = Activity::stopped;
+    on.probed = true;
+  } else if (!on.pending && !node_is_absent) {
+    on.probed = false;
+  }
+}
+
+}  // namespace
+
+void StateWriter::sync_with_config(const ClusterConfig& config) {
+  duet::sync_with_config(edit(), config);
+}
+
+void StateWriter::look_after_maintenance(const ClusterConfig& before, const ClusterConfig& now) {
+  duet::look_after_maintenance(edit(), before, now);
+}
+
+/// A resource runs with the parameters of its start, and duet-execd stops it with them too, so a change restarts it.
+/// A node that is away reports by the probes of its join what it still runs with.
+void StateWriter::note_changed_resources(const ClusterConfig& before, const ClusterConfig& now) {
+  ClusterState& state = edit();
+  for (const Primitive& primitive : now.primitives) {
+    const Primitive* was = before.primitive(primitive.id);
+    const auto resource = state.resources.find(primitive.id);
+    if (resource == state.resources.end()) continue;
+    const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
+    if (changed && !state.first_release_rules) resource->second.unproven = true;
+    if (was == nullptr) continue;
+    if (changed) forget_changed(resource->second);
+    // Another service has the old name, and nobody has looked whether it runs (S10). Or it may have been promoted all
+    // along.
+    if (was->agent != primitive.agent || (is_promotable(now, primitive.id) && !is_promotable(before, primitive.id))) {
+      for (auto& [node, place] : resource->second.on) place.probed = false;
+    }
+  }
+}
+
+void StateWriter::apply_order(const Order& order) {
+  ClusterState& state = edit();
+  ResourceState& resource = state.resources.at(order.resource);
+  ResourceOnNode& on = resource.on[order.node];
+  DUET_INVARIANT(!on.pending);
+  if (order.step) resource.note_step(order.node, *order.step);
+  if (order.action == Action::promote) on.may_be_promoted = true;
+  note_transit_order(state, resource, order.node, order.action);
+  if (order.action == Action::reload) on.needs_stop = false;
+  if (local_effect(order.action) == Action::start) {
+    on.needs_stop = false;  // from here on it refers to what this start makes
+    on.may_run = MayRun{state.node(order.node).incarnation.boot, order.id};
+  }
+  on.pending = PendingOp{order.id, order.action, order.why};
+}
+
+std::optional<ResultEffects> StateWriter::apply_result(const ClusterConfig& config, NodeId node,
+                                                       const OpResult& result) {
+  return duet::apply_result(edit(), config, node, result);
+}
+
+void StateWriter::end_role_change(const RoleChangeEnd& end) {
+  if (read().resources.contains(end.resource)) edit().resources.at(end.resource).end_change(end);
+}
+
+bool StateWriter::expire_failures(const FailureExpired& expired) {
+  if (read().find(expired.resource, expired.node) == nullptr) return false;
+  ResourceState& resource = edit().resources.at(expired.resource);
+  ResourceOnNode& on = resource.on.at(expired.node);
+  if (expired.cause == FailureExpired::Cause::stable) {
+    on.quick_failures = 0;
+    return false;
+  }
+  if (on.stop_failed) return false;  // S2
+  resource.forget_failures(expired.node);
+  if (on.unavailable) on.probed = false;
+  return true;
+}
+
+void StateWriter::mark_caused_fencing(const ObjectId& resource, NodeId node) {
+  if (read().find(resource, node) != nullptr) edit().resources.at(resource).on.at(node).caused_fencing = true;
+}
+
+void StateWriter::prefer_node(const ClusterConfig& config, const MoveResource& request) {
+  const auto members = primitives_of(config, request.id);
+  const auto is_disabled = [&](const ObjectId& id) {
+    const Primitive* member = config.primitive(id);
+    return member != nullptr && resource_options(config, *member).stopped;
+  };
+  for (const ObjectId& id : members) {
+    // A preference for the node where it already runs would move it back after a failover.
+    const ResourceOnNode* on = read().find(id, request.target);
+    const bool there = on != nullptr && on->activity == Activity::running &&
+                       (on->promotion == Promotion::promoted || !is_promotable(config, id));
+    // One for a member that alone is disabled would move its group again when it is enabled.
+    const bool idle = is_disabled(id) && !std::ranges::all_of(members, is_disabled);
+    edit().resources[id].preferred = there || idle ? std::nullopt : std::optional{request.target};
+  }
+}
+
+void StateWriter::clean_up(const ClusterConfig& config, const CleanupResource& request) {
+  std::vector<ObjectId> chosen;
+  if (request.id) chosen = request.strict ? primitives_of(config, *request.id) : with_its_group(config, *request.id);
+  for (auto& [id, resource] : edit().resources) {
+    if (request.id && std::ranges::count(chosen, id) == 0) continue;
+    resource.fatal = false;
+    for (auto& [node, on] : resource.on) {
+      if (request.node && *request.node != node) continue;
+      clean_up_place(on, request.refresh, read().node(node).membership == Membership::absent);
+    }
+  }
+}
+
+}  // namespace duet

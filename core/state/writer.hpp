@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// StateWriter: every change of the shared state, by name. The components of a node read that state through a const
+// reference, and can change it only where they are given the writer (core/node/parts.hpp lists the occasions).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/message/ledger.hpp"
+#include "core/message/stream.hpp"
+#include "core/state/operation_result.hpp"
+
+namespace duet {
+
+/// A function without a comment is described at its namesake in core/replica/membership.hpp or core/model.
+class StateWriter {
+ public:
+  /// `changed` is called for each write, so that nothing that was derived from the state outlives it.
+  StateWriter(ClusterState& state, std::function<void()> changed) : state_{state}, changed_{std::move(changed)} {}
+  StateWriter(const StateWriter&) = delete;
+  StateWriter& operator=(const StateWriter&) = delete;
+
+  // ---- nodes, evidence and epochs (write_members.cpp)
+
+  /// A boot that has joined and has no evidence against it may run everything.
+  void load_members(const StoreImage& stored, NodeId self);
+  /// Drops the evidence that an earlier boot of `self` has recorded (S3e), and returns it.
+  [[nodiscard]] std::optional<Evidence> doubt_old_evidence(NodeId self, const BootId& boot);
+  /// A node of which no boot has ever joined here counts as lost.
+  void doubt_unknown_boot(NodeId id);
+
+  void next_epoch();
+  void raise_epoch_to(std::uint32_t epoch);
+  /// Whether this node may commit alone.
+  void set_solo(bool solo);
+
+  std::optional<BootId> begin_incarnation(NodeId node, const Incarnation& incarnation);
+  /// Unless the node has one already.
+  void assign_join_number(NodeId id);
+  /// From now on E7 does not hold for the node's boot.
+  void enter_in_ledger(NodeId node);
+  /// The same for each node that is ready to join.
+  void enter_probed_in_ledger();
+  /// The donor's state becomes the common one, under the rules that both nodes know.
+  void begin_common_state(bool first_release_rules);
+  /// What a joiner knows of its donor until the snapshot arrives.
+  void await_donor(NodeId donor, const Incarnation& incarnation);
+  void install_snapshot(ClusterState snapshot, bool first_release_rules);
+  void apply_join_report(NodeId node, const JoinReport& report);
+  /// True: every member has recorded the join, which is now complete.
+  [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
+  void set_awaits_unfencing(NodeId node, bool awaits);
+
+  void mark_leaving(const ClusterConfig& config, NodeId id);
+  /// This node has lost its connection to corosync.
+  void mark_disconnected(NodeId self);
+  void mark_lost(NodeId node, bool node_down, std::string why);
+  void mark_node_down(NodeId node);
+  void apply_evidence(const Evidence& evidence);
+  void withdraw_evidence(NodeId node);
+
+  // ---- resources (write_resources.cpp)
+
+  void sync_with_config(const ClusterConfig& config);
+  void look_after_maintenance(const ClusterConfig& before, const ClusterConfig& now);
+  /// Forgets what was known of resources whose agent, parameters or roles a commit has changed.
+  void note_changed_resources(const ClusterConfig& before, const ClusterConfig& now);
+  /// For a known resource without a pending operation on that node.
+  void apply_order(const Order& order);
+  [[nodiscard]] std::optional<ResultEffects> apply_result(const ClusterConfig& config, NodeId node,
+                                                          const OpResult& result);
+  void end_role_change(const RoleChangeEnd& end);
+  /// True: the failures were forgotten.
+  [[nodiscard]] bool expire_failures(const FailureExpired& expired);
+  /// No effect if the resource or the node is unknown.
+  void mark_caused_fencing(const ObjectId& resource, NodeId node);
+  /// The one-time preference of `resource move`.
+  void prefer_node(const ClusterConfig& config, const MoveResource& request);
+  void clean_up(const ClusterConfig& config, const CleanupResource& request);
+
+  // ---- the prepared entry, a fork, fencing history, fence devices and attributes (write_records.cpp)
+
+  void prepare(PreparedEntry prepared);
+  /// These two need a prepared entry.
+  void acknowledge_prepared(NodeId sender);
+  [[nodiscard]] PreparedEntry take_prepared();
+  void set_fork(std::optional<std::string> text);
+
+  void load_fencing_history(std::vector<FenceEvent> events);
+  /// Replaces an earlier outcome of the same fencing.
+  void record_fencing(const FenceEvent& event);
+  void clear_fencing_history(std::optional<NodeId> target);
+
+  /// True: it had not been verified before (S18).
+  bool verify_device(const ObjectId& device);
+  void note_device_seen(const ObjectId& device, NodeId node, const DeviceSeen& seen);
+  void forget_deleted_devices(const ClusterConfig& committed);
+
+  [[nodiscard]] bool merge_attribute(const AttributeWrite& write);
+  void settle_attribute(const std::string& name);
+
+ private:
+  [[nodiscard]] ClusterState& edit() {
+    changed_();
+    return state_;
+  }
+  /// Ticks and device reports mostly repeat what is known. They are compared first, so that they cost no new plan.
+  [[nodiscard]] const ClusterState& read() const { return state_; }
+
+  ClusterState& state_;
+  std::function<void()> changed_;
+};
+
+}  // namespace duet
