@@ -3,7 +3,8 @@
 cmake_minimum_required(VERSION 3.25)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(DuetDefaults)
-project(duet VERSION 0.1.0 LANGUAGES CXX)
+include(DuetVersion)
+project(duet VERSION ${duet_version} LANGUAGES CXX)
 
 include(CTest)
 include(DuetOptions)

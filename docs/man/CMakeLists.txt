@@ -18,8 +18,8 @@ foreach(page duet.8 duet-admind.8 duetd.8 duet-execd.8 duet-virtd.8 fence_virt.c
   endif()
   set(made "${CMAKE_CURRENT_BINARY_DIR}/${page}")
   add_custom_command(OUTPUT "${made}"
-    COMMAND sh "${CMAKE_CURRENT_SOURCE_DIR}/make_page.sh" "${SCDOC}" "${source}" "${made}"
-    DEPENDS "${source}" make_page.sh VERBATIM)
+    COMMAND sh "${CMAKE_CURRENT_SOURCE_DIR}/make_page.sh" "${SCDOC}" "${source}" "${made}" "${PROJECT_VERSION}"
+    DEPENDS "${source}" make_page.sh "${PROJECT_SOURCE_DIR}/debian/changelog" VERBATIM)
   install(FILES "${made}" DESTINATION "share/man/man${section}")
   list(APPEND pages "${made}")
 endforeach()

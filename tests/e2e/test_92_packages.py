@@ -35,6 +35,8 @@ def test_lintian_is_silent(c):
     made = debs.make(c.build_dir)
     version = c.sh("server1", "duet --version").split()[-1]
     expect(f"_{version}_" in made.files["duet"], f"duet says {version}, debian/changelog: {made.files['duet']}")
+    with open(os.path.join(c.build_dir, "docs/man/duet.8"), encoding="utf-8") as page:
+        expect(f'"Duet {version}"' in page.read(), f"the manual page does not name version {version}")
     done = procs.run(["lintian", "--allow-root", "--fail-on", "error,warning", *made.files.values()], check=False,
                      timeout=120)
     expect(done.returncode == 0, f"lintian: exit {done.returncode}:\n{done.stdout}{done.stderr}")
@@ -53,7 +55,8 @@ def test_lintian_is_silent(c):
 def test_upgrade_keeps_resources(c):
     """A newer package on one node after the other: new daemons, 0 restarts of resources, 0 fencings, nobody leaves."""
     c.ready("server1")
-    newer = debs.make(c.build_dir, version="0.1.1~test").files["duet"]
+    later = debs.current_version() + "+test"
+    newer = debs.make(c.build_dir, version=later).files["duet"]
     boots, fencings, served = c.boots(), c.fencings(), c.unit_start("server1")
     with Watch(c) as watch:
         for node in c.nodes:
@@ -61,7 +64,7 @@ def test_upgrade_keeps_resources(c):
             since = c.now()
             text = c.install(node, newer)
             version = c.sh(node, "dpkg-query -W -f '${Version} ${db:Status-Status}' duet")
-            expect(version == "0.1.1~test installed", f"{node}: {version}:\n{text}")
+            expect(version == f"{later} installed", f"{node}: {version}:\n{text}")
             c.wait(lambda node=node, before=before: all(c.unit_start(node, unit) != before[unit] for unit in DAEMONS),
                    10, f"{node} runs new daemons")
             c.wait(lambda node=node: c.where("haproxy", node) == "server1" and c.is_online(node, node), 12,

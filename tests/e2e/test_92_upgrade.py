@@ -11,8 +11,6 @@ from harness.runner import PAUSE, expect
 from harness.watch import Watch
 from lab import debs, released
 
-NEWER = "0.1.1~test"
-
 
 @contextlib.contextmanager
 def _committing(c):
@@ -67,7 +65,7 @@ def _changes(c):
 
 def _upgrade(c, node, acknowledged):
     before = {unit: c.unit_start(node, unit) for unit in ("duetd", "duet-execd")}
-    c.install(node, debs.make(c.build_dir, version=NEWER).files["duet"])
+    c.install(node, debs.make(c.build_dir).files["duet"])
     c.wait(lambda: all(c.unit_start(node, unit) != was for unit, was in before.items()), 10, f"new daemons on {node}")
     c.wait_online(20)
     count = len(acknowledged)
@@ -79,7 +77,7 @@ def test_rolling_upgrade(c):
     c.fresh(packages=released.packages())
     expect(c.duet("server1", "help alerts", check=False).returncode != 0, "this is not the first release")
     _furnish(c)
-    debs.make(c.build_dir, version=NEWER)
+    debs.make(c.build_dir)
     config, failures = _config(c, "server1")[0], c.failed_actions()
     history = _history(c, "server1")
     boots, fencings, served, changes = c.boots(), c.fencings(), c.unit_start("server1"), _changes(c)

@@ -21,6 +21,11 @@ class Packages:
     digest: str
 
 
+def current_version() -> str:
+    """The version of this checkout."""
+    return procs.run(["dpkg-parsechangelog", "--show-field", "Version"], cwd=ROOT).stdout.strip()
+
+
 def make(build_dir, version=None, tell=lambda text: None):
     """The packages of what is compiled in build_dir, in build_dir/packages. `version` instead of that in
     debian/changelog; tell() hears how far it is. debian/rules does the work, in a copy: the checkout stays clean."""
