@@ -108,7 +108,7 @@ std::string dc_text(const StatusModel& model, bool with_id) {
   for (const auto& node : model.nodes) {
     if (with_id && node.name == *model.dc) id = fmt::format(" ({})", node.id.get());
   }
-  return fmt::format("{}{} (version {}) - partition {} quorum", *model.dc, id, model.version,
+  return fmt::format("{}{} (version {}) - partition {} quorum", *model.dc, id, model.dc_version,
                      model.quorate ? "with" : "WITHOUT");
 }
 

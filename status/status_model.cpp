@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/base/concat.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -57,6 +58,22 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
   }
 }
 
+/// A mixed pair is a normal step of an upgrade, so it leaves the health alone.
+void add_versions(const ClusterView& view, StatusModel& model) {
+  model.version = model.dc_version = view.version;
+  model.mixed_versions = view.peer_minor != 0 && view.peer_minor != view.own_minor;
+  if (!model.mixed_versions) return;
+  const std::string_view release = release_of_minor(view.peer_minor);
+  for (const Node& peer : view.effective.nodes) {
+    if (peer.id == view.self) continue;
+    if (model.dc == peer.name) model.dc_version = release.empty() ? "unknown" : release;
+    const bool is_older = view.peer_minor < view.own_minor;
+    model.warnings.push_back(concat(is_older ? peer.name : view.node_name, " runs an older version of duet (",
+                                    is_older ? release : view.version, ") than ", is_older ? view.node_name : peer.name,
+                                    ": newer features are unavailable until it is upgraded"));
+  }
+}
+
 void add_warnings(const ClusterView& view, StatusModel& model) {
   const ClusterOptions options = cluster_options(view.effective);
   if (options.stonith_enabled && view.effective.devices.empty()) {
@@ -89,7 +106,6 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
   StatusModel model;
   model.cluster = view.effective.name;
   model.from = view.node_name;
-  model.version = view.version;
   model.quorate = view.quorate;
   model.waiting_for_all = view.waiting_for_all;
   model.solo = view.state.solo;
@@ -117,6 +133,7 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
   model.links_down = view.links_down;
   if (view.committed.unconfirmed) model.unconfirmed = view.committed.unconfirmed->since.index;
   add_fencing(view, model);
+  add_versions(view, model);
   add_warnings(view, model);
   judge_health(view, plan, model);
   return model;

@@ -102,6 +102,8 @@ struct StatusModel {
   std::string cluster;
   std::string from;  ///< node that answered
   std::string version;
+  std::string dc_version;
+  bool mixed_versions = false;
   Health health = Health::ok;
   std::vector<HealthReason> reasons;  ///< worst first
   std::optional<std::string> dc;

@@ -7,6 +7,7 @@
 #include "cli/render/constraint_json.hpp"
 #include "cli/render/field_json.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/features.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -17,9 +18,7 @@ using Json = nlohmann::ordered_json;
 
 Json whole(const ClusterConfig& config, Secrets secrets) {
   const FieldWriter writer{config, secrets};
-  // The first release ignores keys that it does not know, and would import a clone as an ordinary resource.
-  const char* schema = feature_beyond_first_release(config).empty() ? "duet.config/1" : "duet.config/2";
-  Json json{{"schema", schema}, {"name", config.name}};
+  Json json{{"schema", export_schema(config)}, {"name", config.name}};
   json["nodes"] = writer.list(config.nodes);
   json["properties"] = writer.pairs(config.properties);
   json["resource_defaults"] = writer.pairs(config.resource_defaults);
@@ -43,7 +42,7 @@ std::string config_json(const ClusterConfig& config, Secrets secrets) {
 std::string config_part_json(std::string_view schema, const ClusterConfig& config,
                              std::initializer_list<std::string_view> parts) {
   const Json all = whole(config, Secrets::hidden);
-  Json json{{"schema", schema}};
+  Json json{{"schema", export_schema(config)}};
   for (const auto part : parts) {
     if (all.contains(part)) json[std::string{part}] = all.at(std::string{part});
   }

@@ -41,11 +41,11 @@ void add_summary(const ClusterView& view, const StatusModel& model, XmlWriter& o
   out.leaf("stack", {{"type", "corosync"}, {"pacemakerd-state", "running"}});
   if (model.dc) {
     out.leaf("current_dc", {{"present", "true"},
-                            {"version", model.version},
+                            {"version", model.dc_version},
                             {"name", *model.dc},
                             {"id", id_of(model, *model.dc)},
                             {"with_quorum", yes(model.quorate)},
-                            {"mixed_version", "false"}});
+                            {"mixed_version", yes(model.mixed_versions)}});
   } else {
     out.leaf("current_dc", {{"present", "false"}});
   }

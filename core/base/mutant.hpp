@@ -13,7 +13,13 @@ namespace duet::mutant {
 [[nodiscard]] bool active(std::string_view name);
 /// Switches on exactly this mistake; empty = none. Before the first step of any core; not while threads run.
 void select(std::string_view name);
+[[nodiscard]] inline bool any_active() {
+  return !active("");
+}
 #else
+[[nodiscard]] constexpr bool any_active() {
+  return false;
+}
 [[nodiscard]] constexpr bool active(std::string_view) {
   return false;
 }

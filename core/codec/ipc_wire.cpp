@@ -166,6 +166,8 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   wire.set_self(value.self.get());
   wire.set_node_name(value.node_name);
   wire.set_version(value.version);
+  wire.set_own_minor(value.own_minor);
+  wire.set_peer_minor(value.peer_minor);
   wire.set_corosync_connected(value.corosync_connected);
   wire.set_executor_connected(value.executor_connected);
   wire.set_quorate(value.quorate);
@@ -187,6 +189,8 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   value.self = NodeId{wire.self()};
   if (!wire.node_name().empty()) check.node_name("node_name", wire.node_name(), value.node_name);
   check.name_or_empty("version", wire.version(), value.version);
+  check.number("own_minor", wire.own_minor(), 0, 65535, value.own_minor);
+  check.number("peer_minor", wire.peer_minor(), 0, 65535, value.peer_minor);
   value.corosync_connected = wire.corosync_connected();
   value.executor_connected = wire.executor_connected();
   value.quorate = wire.quorate();

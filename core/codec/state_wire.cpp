@@ -354,7 +354,8 @@ void put(ClusterState& wire, const duet::ClusterState& value) {
   wire.set_stream_epoch(value.stream_epoch);
   wire.set_join_counter(value.join_counter);
   wire.set_solo(value.solo);
-  wire.set_first_release_rules(value.first_release_rules);
+  wire.set_first_release_rules(value.level < 2);
+  if (value.level != 1 && value.level != 2) wire.set_level(value.level);
   for (const auto& [node, state] : value.nodes) {
     NodeState& element = *wire.add_nodes();
     element.set_node(node.get());
@@ -380,7 +381,8 @@ void take(Check& check, const ClusterState& wire, duet::ClusterState& value) {
   value.stream_epoch = wire.stream_epoch();
   value.join_counter = wire.join_counter();
   value.solo = wire.solo();
-  value.first_release_rules = wire.first_release_rules();
+  value.level = wire.first_release_rules() ? 1 : 2;
+  if (wire.has_level()) check.number("level", wire.level(), 0, 65535, value.level);
   take_nodes_of_state(check, wire, value);
   take_resources_of_state(check, wire, value);
   take_list(check, "fencing", wire.fencing(), limits::fencing_history, value.fencing);

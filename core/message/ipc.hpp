@@ -88,6 +88,8 @@ struct ClusterView {
   std::vector<Finding> unsafe;
   std::vector<LinkFault> links_down;
   std::vector<std::string> warnings;  ///< damaged store, lying device, disk full, ...
+  std::uint16_t own_minor = 0;        ///< of the stream; 0 from a duetd before 0.3.0
+  std::uint16_t peer_minor = 0;       ///< likewise, and 0 while the peer is not a member
 };
 
 struct HistoryItem {

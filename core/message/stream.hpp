@@ -15,9 +15,6 @@
 namespace duet {
 
 inline constexpr std::uint16_t stream_major = 1;
-/// 1: TrialWanted and TrialReport, which are sent only to members whose Hello says that they know them.
-/// 2: the rules for results that ClusterState::first_release_rules switches off; clones and attributes.
-inline constexpr std::uint16_t stream_minor = 2;
 
 struct ChainLink {
   ConfigPosition position;

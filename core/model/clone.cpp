@@ -9,7 +9,6 @@
 
 #include "core/base/ascii.hpp"
 #include "core/model/outcome_text.hpp"
-#include "core/model/without_effect.hpp"
 
 namespace duet {
 
@@ -135,16 +134,6 @@ Attributes agent_meta(const ClusterConfig& config, const Primitive& primitive, N
   }
   if (step != nullptr) add_notification(config, primitive, *step, options.promotable, meta);
   return meta;
-}
-
-std::string_view feature_beyond_first_release(const ClusterConfig& config) {
-  // Validation allows roles only in constraints on clones.
-  if (!config.clones.empty()) return "clones";
-  const auto demotes = [](const Primitive& primitive) {
-    return std::ranges::count(primitive.operations, OnFail::demote, &Operation::on_fail) > 0;
-  };
-  if (std::ranges::any_of(config.primitives, demotes)) return "on-fail=demote";
-  return config.rules.empty() ? setting_without_effect(config) : "location rules";
 }
 
 }  // namespace duet

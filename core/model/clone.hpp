@@ -38,7 +38,4 @@ struct CloneOptions {
 [[nodiscard]] Attributes agent_meta(const ClusterConfig& config, const Primitive& primitive, NodeId node,
                                     const RoleStep* step);
 
-/// What the first release cannot read, in a few words; empty if the configuration has nothing of the kind.
-[[nodiscard]] std::string_view feature_beyond_first_release(const ClusterConfig& config);
-
 }  // namespace duet

@@ -100,7 +100,7 @@ void add(QuickDigest& digest, const AttributeState& attribute) {
   digest.add(attribute.in_force.value_or(""));
 }
 
-/// What the first release does not have.
+/// Feature::wider_digest.
 void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
   for (const auto& [node, place] : resource.on) {
     digest.add(std::uint64_t{place.unavailable.has_value()});
@@ -162,6 +162,23 @@ void add(QuickDigest& digest, const DeviceState& device) {
   }
 }
 
+void forget_refined_results(ResourceState& resource) {
+  resource.unproven = false;
+  for (auto& [node, place] : resource.on) {
+    place.unavailable.reset();
+    place.quick_failures = 0;
+  }
+}
+
+void forget_live_changes(ResourceState& resource) {
+  for (auto& [node, place] : resource.on) {
+    place.reload_refused = false;
+    if (place.transit != Transit::none) place.probed = false;
+    place.transit = Transit::none;
+    std::erase_if(place.failures, [](const FailureRecord& failure) { return failure.action > Action::monitor; });
+  }
+}
+
 }  // namespace
 
 std::int32_t ResourceOnNode::fail_count() const {
@@ -212,19 +229,11 @@ void ResourceState::end_change(const RoleChangeEnd& end) {
   }
 }
 
-void ClusterState::set_first_release_rules(bool wanted) {
-  first_release_rules = wanted;
-  if (!wanted) return;
+void ClusterState::set_level(std::uint16_t wanted) {
+  level = wanted;
   for (auto& [id, resource] : resources) {
-    resource.unproven = false;
-    for (auto& [node, place] : resource.on) {
-      place.unavailable.reset();
-      place.quick_failures = 0;
-      place.reload_refused = false;
-      if (place.transit != Transit::none) place.probed = false;
-      place.transit = Transit::none;
-      std::erase_if(place.failures, [](const FailureRecord& failure) { return failure.action > Action::monitor; });
-    }
+    if (!allows(Feature::refined_results)) forget_refined_results(resource);
+    if (!allows(Feature::live_changes)) forget_live_changes(resource);
   }
 }
 
@@ -262,6 +271,7 @@ std::optional<NodeId> ClusterState::coordinator() const {
 }
 
 std::uint64_t ClusterState::digest() const {
+  const bool wider = allows(Feature::wider_digest);
   QuickDigest result;
   result.add(stream_epoch);
   result.add(join_counter);
@@ -270,13 +280,13 @@ std::uint64_t ClusterState::digest() const {
   for (const auto& [id, node] : nodes) {
     result.add(id.get());
     add(result, node);
-    if (!first_release_rules) result.add(std::uint64_t{node.awaits_unfencing});
+    if (wider) result.add(std::uint64_t{node.awaits_unfencing});
   }
   result.add(resources.size());
   for (const auto& [id, resource] : resources) {
     result.add(id);
     add(result, resource);
-    if (!first_release_rules) add_later_fields(result, resource);
+    if (wider) add_later_fields(result, resource);
   }
   result.add(fencing.size());
   for (const FenceEvent& event : fencing) add(result, event);
@@ -290,7 +300,7 @@ std::uint64_t ClusterState::digest() const {
   result.add(std::uint64_t{fork.has_value()});
   if (fork) result.add(*fork);
   for (const auto& [key, attribute] : attributes) {
-    if (!first_release_rules) add(result, attribute);
+    if (wider) add(result, attribute);
   }
   return result.value();
 }

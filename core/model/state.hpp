@@ -14,6 +14,7 @@
 #include "core/base/digest.hpp"
 #include "core/model/attribute.hpp"
 #include "core/model/config.hpp"
+#include "core/model/features.hpp"
 #include "core/model/ids.hpp"
 #include "core/model/options.hpp"
 #include "core/model/role_change.hpp"
@@ -300,12 +301,13 @@ struct ClusterState {
   std::map<ObjectId, DeviceState> devices;      ///< of committed devices that some node has reported
   std::optional<PreparedEntry> prepared;
   std::optional<std::string> fork;  ///< S3d: text that names both branches
-  /// The other node ran the first release at the last join. Both must draw the same conclusions from a result (S16), so
-  /// this node follows that release's rules, which lack `unavailable`, `unproven` and `quick_failures`.
-  bool first_release_rules = false;
+  /// The lower stream minor of the two hellos of the last join; before any join, that of this node.
+  std::uint16_t level = stream_minor;
   AttributeTable attributes;  ///< what agents have written
 
-  void set_first_release_rules(bool wanted);
+  [[nodiscard]] bool allows(Feature feature) const { return minor_knows(level, feature); }
+  /// Also forgets what a node of that level would not know, so that both have the same state (S16).
+  void set_level(std::uint16_t wanted);
   /// An unknown node is absent and has never been seen.
   [[nodiscard]] const NodeState& node(NodeId id) const;
   [[nodiscard]] const ResourceOnNode* find(std::string_view resource, NodeId node) const;
@@ -315,7 +317,7 @@ struct ClusterState {
   /// Over everything that decides; equal on both nodes at the same place of the stream (S16).
   [[nodiscard]] std::uint64_t digest() const;
   /// Raised by whoever changes what the digest is made of: nodes of two versions compare no others (S17).
-  [[nodiscard]] std::uint32_t digest_form() const { return first_release_rules ? 2 : 3; }
+  [[nodiscard]] std::uint32_t digest_form() const { return allows(Feature::wider_digest) ? 3 : 2; }
   /// The first of its invariants that is broken; empty if all hold.
   [[nodiscard]] std::string contradiction() const;
   /// Aborts if there is one.

@@ -76,7 +76,7 @@ const Group* group_around(const ClusterConfig& config, std::string_view id) {
   return group != nullptr ? group : config.group_of(id);
 }
 
-/// The first release takes only a later member with an earlier one.
+/// Version 0.1.0 takes only a later member with an earlier one.
 bool follows_earlier_member(const Group& group, const ColocationConstraint& colocation) {
   const auto follower = std::ranges::find(group.members, colocation.resource);
   return follower != group.members.end() && std::ranges::find(group.members, colocation.with) < follower;
@@ -110,18 +110,23 @@ bool repeats_group(const ClusterConfig& config, const OrderConstraint& order) {
          (before != nullptr && !before->members.empty() && before->members.back() == order.then);
 }
 
-std::string_view setting_without_effect(const ClusterConfig& config) {
+bool has_tuning_properties(const ClusterConfig& config) {
   const auto is_tuning = [](const auto& property) { return tuning_property(property.first) != nullptr; };
-  if (std::ranges::any_of(config.properties, is_tuning)) return "tuning properties of Pacemaker";
+  return std::ranges::any_of(config.properties, is_tuning);
+}
+
+bool has_device_locations(const ClusterConfig& config) {
   const auto of_device = [&](const LocationConstraint& item) { return config.device(item.resource) != nullptr; };
-  if (std::ranges::any_of(config.locations, of_device)) return "location constraints on fence devices";
+  return std::ranges::any_of(config.locations, of_device);
+}
+
+bool has_group_repeats(const ClusterConfig& config) {
   const auto colocation_repeats = [&](const ColocationConstraint& item) {
     return repeats_group(config, item) && !follows_earlier_member(*group_around(config, item.with), item);
   };
   const auto order_repeats = [&](const OrderConstraint& item) { return repeats_group(config, item); };
-  const bool repeats =
-      std::ranges::any_of(config.colocations, colocation_repeats) || std::ranges::any_of(config.orders, order_repeats);
-  return repeats ? "constraints that repeat a group" : "";
+  return std::ranges::any_of(config.colocations, colocation_repeats) ||
+         std::ranges::any_of(config.orders, order_repeats);
 }
 
 }  // namespace duet

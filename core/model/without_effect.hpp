@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What scripts for Pacemaker configure, and Duet stores although it changes nothing. The first release refuses all of
-// it.
+// What scripts for Pacemaker configure, and Duet stores although it changes nothing. Version 0.1.0 refuses all of it.
 #pragma once
 
 #include <string_view>
@@ -25,7 +24,8 @@ struct TuningProperty {
 /// It orders a group after its own first member, or before its own last one.
 [[nodiscard]] bool repeats_group(const ClusterConfig& config, const OrderConstraint& order);
 
-/// The first kind of those settings that the configuration has, in a few words; empty if it has none.
-[[nodiscard]] std::string_view setting_without_effect(const ClusterConfig& config);
+[[nodiscard]] bool has_tuning_properties(const ClusterConfig& config);
+[[nodiscard]] bool has_device_locations(const ClusterConfig& config);
+[[nodiscard]] bool has_group_repeats(const ClusterConfig& config);
 
 }  // namespace duet

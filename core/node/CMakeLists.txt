@@ -5,7 +5,7 @@ duet_library(node LAYER 6
           devices.cpp driver_trace.cpp emergency.cpp evidence.cpp failed_stops.cpp failure_expiry.cpp fence_facts.cpp
           fence_history.cpp fencing.cpp fencing_causes.cpp group_channel.cpp heartbeat.cpp join.cpp join_report.cpp
           leave.cpp lifetimes.cpp local_config.cpp local_resources.cpp members.cpp monitor_scheduler.cpp node_core.cpp
-          notices.cpp operations.cpp orders.cpp overdue_peer.cpp overrides.cpp planner.cpp
+          notices.cpp older_peer.cpp operations.cpp orders.cpp overdue_peer.cpp overrides.cpp planner.cpp
           request_table.cpp requests.cpp retries.cpp self_fence.cpp snapshots.cpp solo_watch.cpp step_context.cpp
           story.cpp stream.cpp timeline.cpp transport_guard.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
           unfencing.cpp writes.cpp attributes.cpp dampening.cpp

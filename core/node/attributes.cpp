@@ -11,6 +11,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/node/older_peer.hpp"
 
 namespace duet::node {
 
@@ -28,10 +29,7 @@ BootId AttributeStore::boot_of(NodeId node) const {
 std::optional<Error> AttributeStore::refusal(const WriteAttribute& request) const {
   const AttributeKey& key = request.key;
   const std::string name = escape_line(key.name, 80);
-  if (state_.first_release_rules) {
-    return Error{Errc::refused, fmt::format("the other node cannot handle the attribute {}", name),
-                 "it runs an older version of duet", "upgrade the other node first"};
-  }
+  if (!state_.allows(Feature::agent_attributes)) return older_peer_error("the attribute " + name);
   if (key.kind != AttributeKind::cluster && config_.effective().node(key.node) == nullptr) {
     return Error{Errc::not_found, fmt::format("no such node: {}", key.node.get()), {}, "duet status nodes"};
   }
@@ -110,7 +108,7 @@ void AttributeStore::compare_with_state() {
   });
   for (const auto& [key, attribute] : state_.attributes) adopt(attribute.newest);
   if (registers_.empty()) in_step_ = true;
-  if (in_step_ || !channel_.can_send() || state_.first_release_rules || !is_member()) return;
+  if (in_step_ || !channel_.can_send() || !state_.allows(Feature::agent_attributes) || !is_member()) return;
   for (auto& [key, known] : registers_) {
     const auto shared = state_.attributes.find(key);
     const bool is_shared = shared != state_.attributes.end() && shared->second.newest.stamp == known.write.stamp;

@@ -46,6 +46,10 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.self = services.step.identity().id;
   view.node_name = services.step.identity().name;
   view.version = services.step.identity().version;
+  view.own_minor = services.step.identity().minor;
+  if (const auto other = services.config.peer(); other && services.view.in_group(*other)) {
+    view.peer_minor = services.peer.stream_minor_of(*other);
+  }
   view.corosync_connected = services.view.is_open();
   view.executor_connected = services.executor.is_connected();
   view.quorate = services.view.is_quorate();

@@ -37,6 +37,7 @@ Hello JoinProtocol::own_hello() {
   const NodeState& own = state_.node(self());
   const ConfigChain& chain = config_.chain();
   Hello hello;
+  hello.minor = step_.identity().minor;
   hello.node_name = step_.identity().name;
   hello.has_state = own.membership == Membership::joined && own.joined_at != 0 && config_.is_usable();
   // An earlier duetd of this boot may have joined, and what it started still runs. A corrupt ledger cannot deny that.
@@ -94,9 +95,9 @@ void JoinProtocol::apply(StateWriter& writer, const StreamMessage& message, cons
 }
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
-/// make a chain higher than one with further commits, except beside the first release: both must choose alike.
+/// make a chain higher than one with further commits, except beside version 0.1.0: both must choose alike.
 NodeId JoinProtocol::choose_donor() const {
-  if (!has_first_release()) {
+  if (minor_knows(common_level(), Feature::empty_epoch_yields)) {
     for (const auto& [id, one] : hellos_) {
       for (const auto& [other_id, other] : hellos_) {
         if (overtakes_empty_epoch(one.hello, other.hello)) return id;
@@ -111,15 +112,18 @@ NodeId JoinProtocol::choose_donor() const {
   return std::ranges::max_element(hellos_, std::less{}, rank)->first;
 }
 
-bool JoinProtocol::has_first_release() const {
-  return std::ranges::any_of(hellos_, [](const auto& item) { return item.second.hello.minor < 2; });
+std::uint16_t JoinProtocol::common_level() const {
+  std::uint16_t level = step_.identity().minor;
+  if (mutant::active("VM2")) return level;
+  for (const auto& [id, greeting] : hellos_) level = std::min(level, greeting.hello.minor);
+  return level;
 }
 
 void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   reporter_.keep_own_failures();
   turns_.forget_favoured();
   step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
-  snapshots_.expect(donor, has_first_release());
+  snapshots_.expect(donor, common_level());
   // The donor's boot may have run things while this node was away, so E7 does not hold for it.
   const Incarnation& incarnation = hellos_.at(donor).incarnation;
   const NodeState& node = state_.node(donor);
@@ -133,7 +137,7 @@ void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
 
 void JoinProtocol::become_donor(StateWriter& writer) {
   config_.keep_branch();
-  writer.begin_common_state(has_first_release());
+  writer.begin_common_state(common_level());
   enter_own_incarnation(writer);
   // After a cut this node completes its join alone and relies on E7 against the peer, which must not do the same.
   if (!mutant::active("PM7")) writer.enter_in_ledger(self());

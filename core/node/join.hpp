@@ -57,7 +57,7 @@ class JoinProtocol : public Component {
   /// True: the own incarnation is new in the shared state.
   bool enter_own_incarnation(StateWriter& writer);
   [[nodiscard]] NodeId choose_donor() const;
-  [[nodiscard]] bool has_first_release() const;
+  [[nodiscard]] std::uint16_t common_level() const;
   void become_joiner(StateWriter& writer, NodeId donor);
   void become_donor(StateWriter& writer);
   void welcome(StateWriter& writer, NodeId node, const Greeting& greeting);

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "core/base/mutant.hpp"
-#include "core/model/clone.hpp"
+#include "core/node/older_peer.hpp"
 
 namespace duet::node {
 
@@ -148,15 +148,14 @@ void MembershipChanges::block(StateWriter& writer, NodeId sender, const std::str
 }
 
 bool MembershipChanges::refuses_version(StateWriter& writer, NodeId sender, const Hello& hello) {
-  if (sender == self() || hello.minor >= 2 || !channel_.awaits_hellos()) return false;
-  std::string_view feature = feature_beyond_first_release(config_.committed());
-  if (feature.empty() && state_.prepared) feature = feature_beyond_first_release(state_.prepared->entry.config);
-  if (feature.empty()) return false;
-  channel_.send(JoinRefused{sender, fmt::format("its version, which has no {}", feature), true});
+  if (sender == self() || !channel_.awaits_hellos()) return false;
+  const FeatureInfo* feature = too_new_to_join(state_, config_.entry(), hello.minor);
+  if (feature == nullptr) return false;
+  channel_.send(JoinRefused{sender, fmt::format("its version, which has no {}", feature->name), true});
   part_from(writer, sender,
             {self(), fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of "
                                  "duet; upgrade it",
-                                 name_of(sender), feature)});
+                                 name_of(sender), feature->name)});
   return true;
 }
 

@@ -50,6 +50,7 @@ class NodeCore::Impl : public node::Parts {
 
 NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events)
     : Parts{std::move(identity), stored, std::move(events), [this](const auto& message) { apply(message); }} {
+  writer.begin_common_state(services.step.identity().minor);
   writer.load_fencing_history(stored.fencing);
   base.fork.load(writer, stored);
   writer.sync_with_config(services.config.effective());
@@ -294,7 +295,7 @@ const ConfigEntry& NodeCore::committed() const {
   return impl_->services.config.entry();
 }
 void NodeCore::check() const {
-  state().check();
+  if (!mutant::any_active()) state().check();  // a mutant must be found by the checkers, from outside
   impl_->services.observers.notify(&Observer::check);
 }
 

@@ -20,6 +20,7 @@ struct NodeIdentity {
   std::string cluster_name;
   std::vector<Node> nodes;  ///< corosync's node list: becomes the first configuration of a new cluster
   std::string version;
+  std::uint16_t minor = stream_minor;  ///< the simulator lowers it, for a node that behaves like an earlier release
 };
 
 /// Reads no clock, random source, file, socket or environment; owns no thread. Equal events give equal commands (S16).

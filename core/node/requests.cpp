@@ -8,10 +8,9 @@
 
 #include "core/admin/admin.hpp"
 #include "core/codec/stream_codec.hpp"
-#include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
-#include "core/model/without_effect.hpp"
+#include "core/node/older_peer.hpp"
 
 namespace duet::node {
 
@@ -23,42 +22,6 @@ Error no_corosync() {
 
 Error does_not_exist(const ObjectId& id) {
   return {Errc::not_found, fmt::format("'{}' does not exist", id), {}, {}};
-}
-
-/// What the first release takes for a mistake: it would refuse the commit that this node prepares.
-std::optional<Error> too_new_for_first_release(const ClusterConfig& config, const std::vector<ConfigEdit>& edits) {
-  const auto of_alert = [](const ConfigEdit& edit) {
-    return std::holds_alternative<SetAlert>(edit) || std::holds_alternative<DeleteAlerts>(edit);
-  };
-  if (std::ranges::any_of(edits, of_alert)) {
-    return Error{Errc::refused, "the other node cannot handle alerts", "it runs an older version of duet",
-                 "upgrade the other node first"};
-  }
-  const auto of_roles = [](const ConfigEdit& edit) {
-    return std::holds_alternative<CreateClone>(edit) || std::holds_alternative<AddLocationRule>(edit);
-  };
-  if (std::ranges::any_of(edits, of_roles)) {
-    return Error{Errc::refused, "the other node cannot handle clones or location rules",
-                 "it runs an older version of duet", "upgrade the other node first"};
-  }
-  if (const std::string_view setting = setting_without_effect(config); !setting.empty()) {
-    return Error{Errc::refused, fmt::format("the other node cannot handle {}", setting),
-                 "it runs an older version of duet", "upgrade the other node first"};
-  }
-  if (config.properties.contains("power-state-check")) {
-    return Error{Errc::refused, "the other node does not know the property power-state-check",
-                 "it runs an older version of duet", "upgrade the other node first"};
-  }
-  for (const Primitive& primitive : config.primitives) {
-    if (std::ranges::count(primitive.operations, OnFail::demote, &Operation::on_fail) > 0) {
-      return Error{Errc::refused, "the other node does not know on-fail=demote", "it runs an older version of duet",
-                   "upgrade the other node first"};
-    }
-    if (primitive.agent.type.find_first_of("\\:") == std::string::npos) continue;
-    return Error{Errc::refused, fmt::format("the other node cannot handle the unit name of {}", primitive.id),
-                 "its version of duet accepts no backslash or colon there", "upgrade the other node first"};
-  }
-  return std::nullopt;
 }
 
 }  // namespace
@@ -97,10 +60,7 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
 /// Why the change cannot be sent to the peer.
 std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& request,
                                                        const Result<ClusterConfig>& edited) const {
-  if (state_.first_release_rules) {
-    const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
-    if (auto error = too_new_for_first_release(edited.value_or(ClusterConfig{}), edits)) return error;
-  }
+  if (auto error = too_new_to_commit(state_, std::get<std::vector<ConfigEdit>>(request.body), edited)) return error;
   if (encode(StreamMessage{self(), step_.incarnation(), 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return Error{Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"};
   }

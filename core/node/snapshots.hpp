@@ -18,8 +18,8 @@ class SnapshotTransfer : public Component {
 
   /// Refuses the joiner instead if its configuration has forked from this one.
   void send(StateWriter& writer, NodeId joiner, const Hello& hello);
-  /// `first_release_rules`: see ClusterState; a donor of that release does not say so.
-  void expect(NodeId donor, bool first_release_rules);
+  /// `level`: see ClusterState; an older donor does not send it.
+  void expect(NodeId donor, std::uint16_t level);
   [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
   /// The messages that follow the snapshot's place in the stream wait for it. None may be dropped.
   void hold_back(const StreamMessage& message);
@@ -42,7 +42,7 @@ class SnapshotTransfer : public Component {
   std::uint64_t sent_ = 0;  ///< the number of this process's last snapshot
   // Of the snapshot that is expected.
   NodeId donor_;
-  bool first_release_rules_ = false;
+  std::uint16_t level_ = 0;
   Bytes received_;  ///< its chunks so far, without a gap
   std::vector<StreamMessage> held_back_;
 };

@@ -10,13 +10,6 @@
 
 namespace duet::node {
 
-namespace {
-
-/// The minor version of the stream since which a member knows TrialWanted.
-constexpr std::uint16_t knows_trials = 1;
-
-}  // namespace
-
 std::set<NodeId> DeviceTester::alive_nodes() const {
   std::set<NodeId> alive{self()};
   for (const NodeId node : state_.joined()) {
@@ -27,7 +20,7 @@ std::set<NodeId> DeviceTester::alive_nodes() const {
 
 std::string DeviceTester::obstacle_of(NodeId node) const {
   if (!alive_nodes().contains(node) || !channel_.can_send() || channel_.is_merging()) return "it is not in the cluster";
-  return peer_.stream_minor_of(node) < knows_trials ? "its version of duet cannot test fence devices" : "";
+  return state_.allows(Feature::device_tests) ? "" : "its version of duet cannot test fence devices";
 }
 
 void DeviceTester::ask(ClientId client, const TryDevice& request) {

@@ -87,7 +87,7 @@ FailureEffect of_probe(std::int32_t code, const Circumstances& circumstances) {
   // was taken away under a running service proves nothing (S1).
   if (code == ocf_not_running || (is_missing(code) && !circumstances.ran)) {
     FailureEffect effect = success(Activity::stopped);
-    effect.unavailable = is_missing(code) && !circumstances.first_release_rules;
+    effect.unavailable = is_missing(code) && circumstances.refined_results;
     return effect;
   }
   FailureEffect effect = failed(code, 0);
@@ -188,9 +188,9 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   if (probe) {
     effect = of_probe(code, circumstances);
   } else if (recurring) {
-    if (code == ocf_unimplemented && circumstances.first_release_rules) return nothing();
+    if (code == ocf_unimplemented && !circumstances.refined_results) return nothing();
     const bool may_be_stopped = circumstances.unmanaged || is_unmanaged(config, primitive) ||
-                                (circumstances.idle && !circumstances.first_release_rules);
+                                (circumstances.idle && circumstances.refined_results);
     effect = of_monitor(code, may_be_stopped, circumstances.ran);
   } else if (action == Action::start) {
     effect = of_start(code, outcome.status, cluster_options(config).start_failure_is_fatal);
@@ -201,7 +201,7 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   } else if (action == Action::reload) {
     effect = of_reload(code);
   } else {
-    effect = of_stop(code, outcome.status != OpStatus::not_installed || circumstances.first_release_rules);
+    effect = of_stop(code, outcome.status != OpStatus::not_installed || !circumstances.refined_results);
   }
   effect.degraded = effect.applies && !effect.failure && is_degraded(code);
   add_resource_rules(config, primitive, action, effect);
@@ -211,10 +211,10 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   // "ignore" means: go on as if it had succeeded. Not for an agent that is missing, not for a stop (S2), and not for a
   // probe, whose failure says that nobody knows what runs there.
   const bool missing =
-      circumstances.first_release_rules ? code == ocf_not_installed : outcome.status == OpStatus::not_installed;
+      circumstances.refined_results ? outcome.status == OpStatus::not_installed : code == ocf_not_installed;
   const bool ignorable = (recurring || acquires(action)) && !missing && may_ignore;
   if (effect.on_fail == OnFail::ignore && ignorable) {
-    const bool stays_stopped = recurring && circumstances.idle && !circumstances.first_release_rules;
+    const bool stays_stopped = recurring && circumstances.idle && circumstances.refined_results;
     effect = success(stays_stopped ? Activity::stopped : Activity::running);
     effect.failure = true;
     effect.on_fail = OnFail::ignore;

@@ -96,7 +96,7 @@ void Picture::add_resources() {
     const auto group = group_of.find(primitive.id);
     resource.group = group == group_of.end() ? nullptr : group->second;
     resource.options = resource_options(input.config, options, primitive, resource.group);
-    if (input.state.first_release_rules) resource.options.migrates = resource.options.reloads = false;
+    if (!input.state.allows(Feature::live_changes)) resource.options.migrates = resource.options.reloads = false;
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;
     const auto state = input.state.resources.find(primitive.id);
     resource.state = resource.actual = state == input.state.resources.end() ? &no_resource() : &state->second;

@@ -257,7 +257,8 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     if (found == state.resources.end()) continue;
     ResourceOnNode& on = found->second.on[id];
     on.highest_op = std::max(on.highest_op, op.id);
-    if (op.action == Action::migrate_to && !state.first_release_rules) expect_migration(state, found->second, id);
+    if (op.action == Action::migrate_to && state.allows(Feature::live_changes))
+      expect_migration(state, found->second, id);
     // A probe may have looked before the node was away: the one of the join follows it.
     if (op.begun && !op.outcome && op.id.valid() && op.action != Action::probe) {
       on.pending = PendingOp{op.id, op.action, "begun before duetd was restarted"};

@@ -47,7 +47,7 @@ Circumstances circumstances_of(const ClusterState& state, const ClusterConfig& c
   return {.unmanaged = configured != nullptr && node_options(*configured).maintenance,
           .ran = on.may_run && (seen_up || on.stop_failed),
           .idle = is_idle(on),
-          .first_release_rules = state.first_release_rules};
+          .refined_results = state.allows(Feature::refined_results)};
 }
 
 /// After a start that was never begun, or whose result was lost, only a probe can tell what runs.
@@ -95,7 +95,7 @@ bool is_premature(ResourceOnNode& on, const OpResult& result) {
 
 void count_quick_failure(Applied& at) {
   const std::int32_t counts = at.effects.meaning.counts;
-  at.effects.restarts = counts > 0 && counts < Score::infinite && !at.state.first_release_rules;
+  at.effects.restarts = counts > 0 && counts < Score::infinite && at.state.allows(Feature::refined_results);
   if (!at.effects.restarts) return;
   const bool quick = acquires(at.result.action) || at.result.soon_after_start;
   at.on.quick_failures = quick ? std::min<std::uint32_t>(at.on.quick_failures + 1, Score::infinite) : 0;

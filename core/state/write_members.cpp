@@ -80,9 +80,9 @@ void StateWriter::enter_probed_in_ledger() {
   }
 }
 
-void StateWriter::begin_common_state(bool first_release_rules) {
+void StateWriter::begin_common_state(std::uint16_t level) {
   ClusterState& state = edit();
-  state.set_first_release_rules(first_release_rules);
+  state.set_level(level);
   if (state.prepared) state.prepared->acked.clear();
 }
 
@@ -95,8 +95,8 @@ void StateWriter::await_donor(NodeId donor, const Incarnation& incarnation) {
   node.evidence.reset();
 }
 
-void StateWriter::install_snapshot(ClusterState snapshot, bool first_release_rules) {
-  snapshot.set_first_release_rules(first_release_rules);
+void StateWriter::install_snapshot(ClusterState snapshot, std::uint16_t level) {
+  snapshot.set_level(level);
   edit() = std::move(snapshot);
 }
 

@@ -51,7 +51,7 @@ void StateWriter::note_changed_resources(const ClusterConfig& before, const Clus
     const auto resource = state.resources.find(primitive.id);
     if (resource == state.resources.end()) continue;
     const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
-    if (changed && !state.first_release_rules) resource->second.unproven = true;
+    if (changed && state.allows(Feature::refined_results)) resource->second.unproven = true;
     if (was == nullptr) continue;
     if (changed) forget_changed(resource->second);
     // Another service has the old name, and nobody has looked whether it runs (S10). Or it may have been promoted all

@@ -46,10 +46,10 @@ class StateWriter {
   /// The same for each node that is ready to join.
   void enter_probed_in_ledger();
   /// The donor's state becomes the common one, under the rules that both nodes know.
-  void begin_common_state(bool first_release_rules);
+  void begin_common_state(std::uint16_t level);
   /// What a joiner knows of its donor until the snapshot arrives.
   void await_donor(NodeId donor, const Incarnation& incarnation);
-  void install_snapshot(ClusterState snapshot, bool first_release_rules);
+  void install_snapshot(ClusterState snapshot, std::uint16_t level);
   void apply_join_report(NodeId node, const JoinReport& report);
   /// True: every member has recorded the join, which is now complete.
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);

@@ -17,6 +17,7 @@ What each rule protects:
   words      no leftovers (to-do marks) in what is shipped
   banned     functions that are unsafe, start a shell, or wait for a name server
   protos     schemas: no maps, enumerations start with UNSPECIFIED, no number twice
+  wire       the fields of the stream that a release has spoken stay, and none is added under its minor version
   format     every file is as clang-format 14 writes it
   links      documents point to files that exist
   citations  every cited page, section, decision and id can be looked up in docs/
@@ -30,7 +31,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from rules import banned, citations, documents, fields, formatting, includes, mirror  # noqa: E402
-from rules import protos, purity, sizes, state  # noqa: E402
+from rules import protos, purity, sizes, state, wire  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -45,6 +46,7 @@ RULES = {
     "words": banned.Words(),
     "banned": banned.Functions(),
     "protos": protos.Protos(),
+    "wire": wire.Wire(),
     "format": formatting.Format(),
     "links": documents.Links(),
     "citations": citations.Citations(),

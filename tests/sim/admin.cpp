@@ -48,6 +48,13 @@ void SimAdmin::random_word(int node, std::uint64_t salt) {
   if (request) send(node, std::move(request->request), request->what, request->target);
 }
 
+void SimAdmin::use_newer_feature(int node, std::uint64_t salt) {
+  if (world_.node(node).paused()) return;
+  const ConfigEdit alert = SetAlert{{"alert", fmt::format("/alerts/{}", salt)}};
+  const ConfigEdit tuning = SetAttributes{AttributeScope::properties, {{"batch-limit", fmt::format("{}", salt)}}};
+  send(node, edit_request({salt % 2 == 0 ? alert : tuning}, "newer feature"), "edit", "");
+}
+
 void SimAdmin::adopt(int node, Rng& rng) {
   send(node, action_request(GiveUpBranch{}, "config adopt"), "adopt", "");
   if (!rng.chance(1, 3)) return;

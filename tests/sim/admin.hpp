@@ -26,6 +26,8 @@ class SimAdmin {
   void random_change(int node, std::uint64_t salt);
   /// What is said to one node in trouble, and changes on trial: see word_request().
   void random_word(int node, std::uint64_t salt);
+  /// A change that version 0.1.0 does not know.
+  void use_newer_feature(int node, std::uint64_t salt);
   /// Ends a fork: this node takes the other one's configuration. One time in three somebody says the same there.
   void adopt(int node, Rng& rng);
   /// A request in words (command_request()), to the duetd of this node.

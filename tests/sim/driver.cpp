@@ -12,6 +12,7 @@
 #include "core/codec/ledger_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "tests/sim/unreadable.hpp"
+#include "tests/sim/versions.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -43,8 +44,9 @@ ExecReply through_codec(const ExecReply& reply) {
   return accepted(decode_exec_reply(encode(reply)));
 }
 
-NodeIdentity identity_of(NodeId id) {
-  return NodeIdentity{id, fmt::format("n{}", id.get()), "sim", {{NodeId{1}, "n1", {}}, {NodeId{2}, "n2", {}}}, "sim"};
+NodeIdentity identity_of(NodeId id, std::uint16_t minor) {
+  return NodeIdentity{id,   fmt::format("n{}", id.get()), "sim", {{NodeId{1}, "n1", {}}, {NodeId{2}, "n2", {}}}, "sim",
+                      minor};
 }
 
 }  // namespace
@@ -71,7 +73,7 @@ void Driver::start() {
   emit(std::move(begins));
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
-  core_ = std::make_unique<NodeCore>(identity_of(node_.id()), image);
+  core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor), image);
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_corosync(); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_exec(); });
   arm_timer();
@@ -190,6 +192,7 @@ void Driver::feed(const Event& event) {
   const WallTime wall = node_.world().wall(node_.index());
   std::vector<Command> commands = core_->step(node_.clock(), wall, event);
   core_->check();
+  check_known_to(node_.minor, event, *core_);
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
   }

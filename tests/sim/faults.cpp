@@ -59,6 +59,7 @@ void World::apply(const Fault& fault) {
   if (fault.kind == "word") return admin.random_word(node_of(fault.target), fault.salt);
   if (fault.kind == "command") return admin.command(node_of(fault.target), fault.words);
   if (fault.kind == "rotate-key") return keys.replace(node_of(fault.target), fault.salt);
+  if (fault.kind == "newer-feature") return admin.use_newer_feature(node_of(fault.target), fault.salt);
   if (fault.kind == "by-hand") return work_by_hand(fault);
   TraceEvent event{TraceKind::fault, 0, {}, 0, {}};
   event.text = {{"fault", fault.kind}, {"target", fault.target}};

@@ -82,7 +82,8 @@ class SimNode final : public Machine {
   Duration busy_until{0};         ///< others want the processor, too
   std::vector<AgentFault> agent_faults;
   Rng rng;
-  Rng lateness;  ///< by how much a timer of this node fires late
+  Rng lateness;         ///< by how much a timer of this node fires late
+  std::uint16_t minor;  ///< of the stream, in the installed version
 
  private:
   void kernel_up();

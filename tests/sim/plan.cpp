@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "core/base/invariant.hpp"
+#include "core/model/features.hpp"
 #include "tests/sim/rng.hpp"
 
 namespace duet::sim {
@@ -177,6 +178,21 @@ void draw_key_changes(Plan& plan) {
   if (rng.chance(1, 4)) draw_steps(plan, rng, "rotate-key", rng.range(3, 12));
 }
 
+/// In a quarter of the runs the nodes begin with any stream minor, and most of the older ones are upgraded.
+void draw_versions(Plan& plan) {
+  Rng rng{plan.seed, "versions"};
+  const bool mixed = rng.chance(1, 4);
+  const std::int64_t oldest = plan.option("power_check") == 0 ? 2 : 1;  // minor 1 refuses that property
+  for (const std::string node : {"n1", "n2"}) {
+    const std::int64_t minor = mixed ? rng.range(oldest, stream_minor) : stream_minor;
+    plan.options["minor_" + node] = minor;
+    if (minor == stream_minor || rng.chance(1, 4)) continue;
+    draw_steps(plan, rng, "upgrade", 1);
+    plan.faults.back().target = node;
+  }
+  if (mixed) draw_steps(plan, rng, "newer-feature", rng.range(1, 4));
+}
+
 const FaultKind& any_accident(Rng& rng) {
   for (;;) {
     const FaultKind& kind = fault_kinds()[rng.below(fault_kinds().size())];
@@ -230,6 +246,7 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_shortcuts(plan);
   draw_key_changes(plan);
   draw_handiwork(plan);
+  draw_versions(plan);
   return in_order(std::move(plan));
 }
 
@@ -238,6 +255,7 @@ void switch_further_off(Plan& plan) {
     plan.options[name] = 0;
   }
   plan.options["hints"] = 1;
+  plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["consensus_ms"] = plan.option("token_ms") * 6 / 5;  // corosync's default
 }
 
@@ -384,6 +402,8 @@ const std::vector<FaultKind>& fault_kinds() {
       {"agent-broken", "F24", "both", 60s, 600s, 0, 0, 6},
       {"false-notice", "F39", "node", 0ms, 0ms, 0},
       {"rotate-key", "F55", "node", 0ms, 0ms, 0},
+      {"upgrade", "F54", "node", 0ms, 0ms, 0},
+      {"newer-feature", "F54", "node", 0ms, 0ms, 0},
       {"by-hand", "F52", "node", 2s, 30s, 0},
       {"admin", "F52", "node", 0ms, 0ms, 0},
       {"change", "F52", "node", 0ms, 0ms, 0},
@@ -426,6 +446,7 @@ Plan draw_storm(std::uint64_t seed) {
 Plan with_clones(Plan plan) {
   Rng rng{plan.seed, "clones"};
   plan.options["clones"] = 1;
+  for (const char* name : {"minor_n1", "minor_n2"}) plan.options[name] = std::max<std::int64_t>(plan.option(name), 2);
   plan.options["notify"] = rng.range(0, 1);
   plan.options["permanent_scores"] = rng.range(0, 1);
   plan.options["migration"] = rng.range(0, 1);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Faults of a machine that has not enough of something (F46, F48, F49, F50), of a clock that jumps all the time (F43),
 // and of a duetd that does not stay up (F16) or is of another version (F54).
+#include "tests/sim/versions.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -25,6 +26,8 @@ bool World::apply_shortage(const Fault& fault, SimNode& one, Rng& rng) {
   } else if (kind == "next-version") {
     set_next_version(index, true);
     until_end_of(fault, [this, index] { set_next_version(index, false); });
+  } else if (kind == "upgrade") {
+    upgrade(one);
   } else if (kind == "memory-short") {
     end_for_memory(end, index, rng);
   } else if (kind == "no-processes") {

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "tests/sim/versions.hpp"
+
 namespace duet::sim {
 
 World::World(const Plan& the_plan, Recorder& the_recorder)
@@ -61,6 +63,7 @@ void World::heal() {
       one.start_duetd();
     }
     set_next_version(i, false);
+    if (one.minor == 1) upgrade(one);  // it may be barred, and the experiments expect the newer rules for results
   }
   end_blocking();
 }

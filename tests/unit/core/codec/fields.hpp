@@ -164,7 +164,7 @@ DUET_FIELDS(FencingProgress, 6);
 DUET_FIELDS(DeviceHealth, 6);
 DUET_FIELDS(Finding, 4);
 DUET_FIELDS(LinkFault, 4);
-DUET_FIELDS(ClusterView, 18);
+DUET_FIELDS(ClusterView, 20);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 1);
 DUET_FIELDS(GetEvents, 1);
@@ -234,7 +234,7 @@ DUET_FIELDS(SetupReply, 2);
 template <class T>
 auto fields(const T& value) {
   constexpr std::size_t n = field_count<T>;
-  static_assert(n >= 1 && n <= 18, "not in the list above");
+  static_assert((n >= 1 && n <= 17) || n == 20, "not in the list above");
   if constexpr (n == 1) {
     const auto& [a] = value;
     return std::tie(a);
@@ -287,8 +287,8 @@ auto fields(const T& value) {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r);
   } else {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s);
+    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u] = value;
+    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u);
   }
 }
 

@@ -286,7 +286,7 @@ ClusterState Generator::state() {
   out.stream_epoch = u32();
   out.join_counter = u64();
   out.solo = flip();
-  out.first_release_rules = flip();
+  out.level = static_cast<std::uint16_t>(below(5));
   for (std::uint64_t n = below(3); n > 0; --n) out.nodes[node()] = node_state();
   for (std::uint64_t n = below(4); n > 0; --n) {
     ResourceState& resource = out.resources[id()];
@@ -670,6 +670,8 @@ ClusterView Generator::view() {
   out.self = node();
   out.node_name = flip() ? "server1" : "";
   out.version = "0.1.0";
+  out.own_minor = static_cast<std::uint16_t>(below(5));
+  out.peer_minor = static_cast<std::uint16_t>(below(5));
   out.corosync_connected = flip();
   out.executor_connected = flip();
   out.quorate = flip();

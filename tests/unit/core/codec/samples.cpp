@@ -116,6 +116,7 @@ ConfigEntry sample_entry() {
 
 ClusterState sample_state() {
   ClusterState out;
+  out.level = 2;  // so that the vectors keep the bytes of the earlier releases
   out.stream_epoch = 5;
   out.join_counter = 2;
   out.solo = true;

@@ -80,9 +80,11 @@ TEST_CASE("stream codec: the bytes are those of the vectors", "[codec]") {
     check_vector("stream.hex", name, round_trip(message, decode_stream));
 }
 
-TEST_CASE("stream codec: the messages of the first release are understood, and have the same bodies", "[codec][S17]") {
+TEST_CASE("stream codec: the messages of each release are understood, and have the same bodies", "[codec][S17]") {
   constexpr std::size_t header_digits = 160;
-  std::ifstream file{std::string{DUET_VECTORS} + "/stream-first-release.hex"};
+  const auto release =
+      GENERATE(table<std::string, std::size_t>({{"/stream-first-release.hex", 19}, {"/stream-minor-2.hex", 23}}));
+  std::ifstream file{DUET_VECTORS + std::get<0>(release)};
   std::size_t messages = 0;
   for (std::string line; std::getline(file, line);) {
     if (line.starts_with('#')) continue;
@@ -96,7 +98,15 @@ TEST_CASE("stream codec: the messages of the first release are understood, and h
     CHECK(to_hex(encode(*message)).substr(header_digits) == hex.substr(header_digits));
     ++messages;
   }
-  CHECK(messages == 19);
+  CHECK(messages == std::get<1>(release));
+}
+
+TEST_CASE("stream codec: the digests that the releases compare are unchanged", "[codec][S17]") {
+  ClusterState state = sample_state();
+  state.set_level(2);
+  CHECK(state.digest() == 222U);
+  state.set_level(1);
+  CHECK(state.digest() == 111U);
 }
 
 TEST_CASE("stream codec: an unknown major version is refused with its number, an unknown minor one accepted",

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of core/model.
 duet_test(model_test LABEL unit
-  SOURCES config_test.cpp fence_cover_test.cpp maintenance_test.cpp option_tables_test.cpp options_test.cpp
+  SOURCES features_test.cpp state_check_test.cpp
+          config_test.cpp fence_cover_test.cpp maintenance_test.cpp option_tables_test.cpp options_test.cpp
           outcome_text_test.cpp properties_test.cpp score_test.cpp similar_test.cpp state_test.cpp text_test.cpp
           validate_test.cpp validate_graph_test.cpp validate_objects_test.cpp validate_values_test.cpp
           option_review_test.cpp
           alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
-          node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp state_check_test.cpp
+          node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp
   DEPENDS model)

@@ -19,13 +19,6 @@ TEST_CASE("clone: options have old names, and apply to what the clone contains",
   CHECK_FALSE(parse_role("primary"));
 }
 
-TEST_CASE("clone: on-fail=demote is beyond the first release even without a clone", "[model]") {
-  ClusterConfig config = valid_config();
-  CHECK(feature_beyond_first_release(config).empty());
-  config.primitives.front().operations.emplace_back().on_fail = OnFail::demote;
-  CHECK(feature_beyond_first_release(config) == "on-fail=demote");
-}
-
 TEST_CASE("clone: an agent gets its instance number, and one space for an empty list", "[model]") {
   ClusterConfig config = valid_config();
   config.clones = {{"A-clone", "A", {{"promotable", "true"}, {"notify", "true"}}}};

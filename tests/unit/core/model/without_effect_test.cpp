@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/model/clone.hpp"
+#include "core/model/features.hpp"
 #include "core/model/option_review.hpp"
 #include "tests/catch.hpp"
 
@@ -44,11 +45,11 @@ TEST_CASE("without effect: each kind is valid, has a warning, and needs both nod
         c.orders.push_back({"o", "a", "g"});
       });
   ClusterConfig config = group_and_device();
-  REQUIRE(feature_beyond_first_release(config).empty());
+  REQUIRE(feature_barring_join(config, 1) == nullptr);
   change(config);
   CHECK(is_committable(config));
   CHECK(review_options(config).size() == 1);
-  CHECK_FALSE(feature_beyond_first_release(config).empty());
+  CHECK_FALSE(feature_barring_join(config, 1) == nullptr);
 }
 
 TEST_CASE("without effect: what the first release accepted in a group does not shut it out", "[model]") {
@@ -56,7 +57,7 @@ TEST_CASE("without effect: what the first release accepted in a group does not s
   config.colocations.push_back({"c", "b", "a", Score::infinity()});
   config.orders.push_back({"o", "a", "b"});
   config.orders.push_back({.id = "p", .first = "a", .then = "g", .kind = OrderKind::serialize});
-  CHECK(setting_without_effect(config).empty());
+  CHECK(feature_barring_join(config, 1) == nullptr);
 }
 
 TEST_CASE("without effect: what contradicts a group or asks for a missing feature stays refused", "[model]") {

@@ -6,7 +6,7 @@ duet_test(node_test LABEL unit
           node_core_test.cpp notices_test.cpp operations_test.cpp overrides_test.cpp requests_test.cpp
           resource_use_test.cpp story_test.cpp stream_test.cpp
           timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
-          unfencing_test.cpp
+          unfencing_test.cpp component_test.cpp older_peer_test.cpp
           fencing_causes_test.cpp retries_test.cpp results_test.cpp common_host_test.cpp overdue_peer_test.cpp
           alert_problems_test.cpp
           agent_catalog_test.cpp corosync_view_test.cpp failed_stops_test.cpp failure_expiry_test.cpp
@@ -15,5 +15,5 @@ duet_test(node_test LABEL unit
           orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
           solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
           attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
-          live_changes_test.cpp component_test.cpp
+          live_changes_test.cpp
   DEPENDS node)

@@ -80,6 +80,6 @@ TEST_CASE("results: beside a node of the first release, its rules and its digest
   pair.lose(active == n1 ? n4 : n1, LeaveReason::process_down);
   pair.restart(active == n1 ? n4 : n1);
   pair.meet();
-  for (const NodeId id : {n1, n4}) CHECK_FALSE(pair.state(id).first_release_rules);
+  for (const NodeId id : {n1, n4}) CHECK(pair.state(id).level == stream_minor);
   CHECK_FALSE(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
 }

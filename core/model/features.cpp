@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// See features.hpp.
+#include "core/model/features.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "core/model/without_effect.hpp"
+
+namespace duet {
+
+namespace {
+
+bool has_demote_on_failure(const ClusterConfig& config) {
+  return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
+    return std::ranges::count(primitive.operations, OnFail::demote, &Operation::on_fail) > 0;
+  });
+}
+
+bool has_escaped_unit_names(const ClusterConfig& config) {
+  return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
+    return primitive.agent.type.find_first_of("\\:") != std::string::npos;
+  });
+}
+
+/// Version 0.1.0 appends ".service" to these, and so would probe and stop another unit.
+bool has_further_unit_types(const ClusterConfig& config) {
+  return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
+    const AgentRef& agent = primitive.agent;
+    return (agent.standard == "systemd" || agent.standard == "service") &&
+           (agent.type.ends_with(".target") || agent.type.ends_with(".swap") || agent.type.ends_with(".automount"));
+  });
+}
+
+constexpr auto all_features = std::to_array<FeatureInfo>({
+    {Feature::device_tests, "tests of fence devices", 1},
+    {Feature::refined_results, "the newer rules for results of agents", 2},
+    {Feature::live_changes, "live migration and reload", 2},
+    {Feature::agent_attributes, "attributes that agents write", 2},
+    {Feature::wider_digest, "the wider digest of the shared state", 2},
+    {Feature::empty_epoch_yields, "the newer choice of the donor", 2},
+    {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
+     OlderNode::keeps},
+    // Validation allows roles only in constraints on clones.
+    {Feature::clones, "clones", 2, [](const ClusterConfig& config) { return !config.clones.empty(); }},
+    {Feature::demote_on_failure, "on-fail=demote", 2, has_demote_on_failure},
+    {Feature::location_rules, "location rules", 2, [](const ClusterConfig& config) { return !config.rules.empty(); }},
+    {Feature::tuning_properties, "tuning properties of Pacemaker", 2, has_tuning_properties},
+    {Feature::device_locations, "location constraints on fence devices", 2, has_device_locations},
+    {Feature::group_repeats, "constraints that repeat a group", 2, has_group_repeats},
+    {Feature::escaped_unit_names, "unit names with a backslash or colon", 2, has_escaped_unit_names},
+    {Feature::further_unit_types, "target, swap or automount units", 2, has_further_unit_types},
+    {Feature::power_state_check, "the property power-state-check", 2,
+     [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); },
+     OlderNode::refuses_changes},
+});
+
+const FeatureInfo* first_unknown_feature(const ClusterConfig& config, std::uint16_t minor, OlderNode at_least) {
+  const auto* const found = std::ranges::find_if(all_features, [&](const FeatureInfo& info) {
+    return info.first_minor > minor && info.older >= at_least && info.used_by != nullptr && info.used_by(config);
+  });
+  return found == all_features.end() ? nullptr : found;
+}
+
+}  // namespace
+
+std::span<const FeatureInfo> feature_table() {
+  return all_features;
+}
+
+const FeatureInfo& feature_info(Feature feature) {
+  return all_features.at(static_cast<std::size_t>(feature));
+}
+
+bool minor_knows(std::uint16_t minor, Feature feature) {
+  return minor >= feature_info(feature).first_minor;
+}
+
+const FeatureInfo* feature_barring_commit(const ClusterConfig& config, std::uint16_t minor) {
+  return first_unknown_feature(config, minor, OlderNode::refuses_changes);
+}
+
+const FeatureInfo* feature_barring_join(const ClusterConfig& config, std::uint16_t minor) {
+  return first_unknown_feature(config, minor, OlderNode::cannot_join);
+}
+
+std::string_view export_schema(const ClusterConfig& config) {
+  return feature_barring_join(config, 1) == nullptr ? "duet.config/1" : "duet.config/2";
+}
+
+std::string_view release_of_minor(std::uint16_t minor) {
+  constexpr std::array<std::string_view, stream_minor> releases{"", "0.1.0", "0.2.0"};
+  return minor < releases.size() ? releases.at(minor) : "";
+}
+
+}  // namespace duet

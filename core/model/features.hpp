@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// What each minor version of the stream has added. A pair uses only the features that both of its nodes know.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+/// What this version speaks. Once a release has spoken it, it is frozen (proto/frozen.txt).
+inline constexpr std::uint16_t stream_minor = 3;
+
+enum class Feature : std::uint8_t {
+  // Messages, and rules that both nodes must apply alike (S16).
+  device_tests,
+  refined_results,  ///< `unavailable`, `unproven`, `quick_failures`, and monitors of stopped resources
+  live_changes,     ///< migration and reload
+  agent_attributes,
+  wider_digest,
+  empty_epoch_yields,  ///< in the choice of the donor
+  // Parts of a configuration.
+  alerts,
+  clones,
+  demote_on_failure,
+  location_rules,
+  tuning_properties,
+  device_locations,
+  group_repeats,
+  escaped_unit_names,
+  further_unit_types,
+  power_state_check,
+};
+
+/// What a node that does not know a feature does with a configuration that uses it, from best to worst.
+enum class OlderNode : std::uint8_t {
+  keeps,            ///< it carries the feature through its own changes
+  refuses_changes,  ///< it manages the resources correctly, but finds the configuration invalid
+  cannot_join,
+};
+
+struct FeatureInfo {
+  Feature feature;
+  std::string_view name;  ///< fits "cannot handle ..." and "the configuration has ..."
+  std::uint16_t first_minor;
+  bool (*used_by)(const ClusterConfig&) = nullptr;  ///< null: it is no part of a configuration
+  OlderNode older = OlderNode::cannot_join;
+};
+
+/// In the order of Feature.
+[[nodiscard]] std::span<const FeatureInfo> feature_table();
+[[nodiscard]] const FeatureInfo& feature_info(Feature feature);
+[[nodiscard]] bool minor_knows(std::uint16_t minor, Feature feature);
+
+/// The first feature for which a node of that minor would refuse to commit `config`; null if there is none.
+[[nodiscard]] const FeatureInfo* feature_barring_commit(const ClusterConfig& config, std::uint16_t minor);
+/// The first feature for which such a node must not be given `config` at all.
+[[nodiscard]] const FeatureInfo* feature_barring_join(const ClusterConfig& config, std::uint16_t minor);
+/// The oldest schema of an export whose readers can be given `config`. They ignore keys that they do not know.
+[[nodiscard]] std::string_view export_schema(const ClusterConfig& config);
+
+/// The earlier release that speaks that minor; empty if there is none.
+[[nodiscard]] std::string_view release_of_minor(std::uint16_t minor);
+
+}  // namespace duet

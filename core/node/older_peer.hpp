@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a node refuses because of a peer that runs an older version (core/model/features.hpp).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/message/admin.hpp"
+#include "core/model/state.hpp"
+
+namespace duet::node {
+
+[[nodiscard]] Error older_peer_error(std::string_view what);
+
+/// The commit gate. Both nodes read the edits and validate the result, so both must know all that they use.
+[[nodiscard]] std::optional<Error> too_new_to_commit(const ClusterState& state, const std::vector<ConfigEdit>& edits,
+                                                     const Result<ClusterConfig>& edited);
+
+/// The join gate. It also covers what comes into force without a further request: the prepared entry, and the
+/// configuration to which a change on trial falls back.
+[[nodiscard]] const FeatureInfo* too_new_to_join(const ClusterState& state, const ConfigEntry& committed,
+                                                 std::uint16_t minor);
+
+}  // namespace duet::node

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// The commit gate and the join gate.
+#include "core/node/older_peer.hpp"
+
+#include "tests/unit/core/node/pair.hpp"
+
+namespace duet::test {
+
+namespace {
+
+CreateResource target_unit() {
+  Primitive unit = primitive("app");
+  unit.agent = {"systemd", "", "app.target"};
+  return {unit, std::nullopt};
+}
+
+}  // namespace
+
+TEST_CASE("older peer: a change is refused if the peer's minor lacks what it uses", "[node][S17]") {
+  Pair pair;
+  pair.stream_minor = GENERATE(as<std::uint16_t>{}, 1, 2);
+  pair.meet();
+  pair.tutorial();
+  CHECK(pair.state(n1).level == pair.stream_minor);
+  CHECK(pair.node(n1).core->view({}, {}).peer_minor == pair.stream_minor);
+  CHECK(pair.edit(n1, {target_unit()}).error.value_or(Error{}).what ==
+        (pair.stream_minor == 1 ? "the other node cannot handle target, swap or automount units" : ""));
+}
+
+TEST_CASE("older peer: it joins only if it knows what the configuration uses", "[node][S17]") {
+  Pair pair;
+  pair.meet();
+  pair.tutorial();
+  REQUIRE_FALSE(pair.edit(n1, {target_unit()}).error);
+  pair.stream_minor = GENERATE(as<std::uint16_t>{}, 1, 2);
+  pair.lose(n4, LeaveReason::process_down);
+  pair.restart(n4);
+  pair.meet();
+  CHECK((pair.state(n1).node(n4).membership == Membership::joined) == (pair.stream_minor == 2));
+}
+
+TEST_CASE("older peer: the join gate sees a prepared entry, and what a trial falls back to", "[node][S17]") {
+  ClusterState state;
+  ConfigEntry committed;
+  CHECK(node::too_new_to_join(state, committed, 1) == nullptr);
+  (GENERATE(false, true) ? state.prepared.emplace().entry.config : committed.unconfirmed.emplace().before)
+      .clones.emplace_back();
+  CHECK(node::too_new_to_join(state, committed, 1) == &feature_info(Feature::clones));
+}
+
+}  // namespace duet::test
