@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // ConfigReplicator: a change is proposed, prepared on the disk of every required node, committed, and then acknowledged
-// (protocol.md 5).
+// (replication.md 5).
 #pragma once
 
 #include <cstdint>

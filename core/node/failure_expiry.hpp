@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FailureExpiry: failure-timeout. The coordinator's clock decides, and the stream tells both nodes (protocol.md 2).
+// FailureExpiry: failure-timeout. The coordinator's clock decides, and the stream tells both nodes (replication.md 2).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// GroupChannel: sends this node's messages, and knows in which phase the stream is (protocol.md 2, 3).
+// GroupChannel: sends this node's messages, and knows in which phase the stream is (replication.md 2, 3).
 #pragma once
 
 #include <cstdint>

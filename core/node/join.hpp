@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// JoinProtocol: the first half of a join (protocol.md 6). Each node says hello in a new view, and both choose the same
-// donor from the hellos. The donor's state becomes the common one.
+// JoinProtocol: the first half of a join (replication.md 6). Each node says hello in a new view, and both choose the
+// same donor from the hellos. The donor's state becomes the common one.
 #pragma once
 
 #include <map>

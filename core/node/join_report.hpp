@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// JoinReporter: the second half of a join (protocol.md 6). A node reports what only it knows, and once its probes have
-// ended, every member records the join durably.
+// JoinReporter: the second half of a join (replication.md 6). A node reports what only it knows, and once its probes
+// have ended, every member records the join durably.
 #pragma once
 
 #include <map>

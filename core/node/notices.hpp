@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// PowerStateCheck: asks the fence device whether the peer is off, before corosync has lost it (S4(g), protocol.md 7).
+// PowerStateCheck: asks the fence device whether the peer is off, before corosync has lost it (S4(g),
+// replication.md 7).
 // A host's notice is only a reason to ask. "Off" from every supply is a cause, and only the verified fencing that
 // follows is evidence. Forged notices get one question a second.
 #pragma once

@@ -19,8 +19,9 @@ duet-admind - daemon that pairs nodes and sets up, starts and stops clusters
 setup*, *cluster start*, *stop*, *enable*, *destroy*, and changes to _corosync.conf_ and to keys. It runs on every node
 from boot, even before a cluster exists. A command runs to completion even if its terminal is closed.
 
-It runs as user _duet_ without capabilities. For work that needs root it uses *duet-execd*(8), which only installs three
-files and controls two units on its behalf.
+It runs as user _duet_ without capabilities. For work that needs root it uses *duet-execd*(8), which checks passwords,
+installs _corosync.conf_, the keys and the secrets, and controls _corosync.service_ and _duetd.service_ on its behalf.
+For *cluster take-over* and *hand-back* it also controls _pacemaker.service_.
 
 # PAIRING
 

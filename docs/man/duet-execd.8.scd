@@ -15,7 +15,10 @@ duet-execd - daemon that runs agents, units and other privileged operations for 
 
 # DESCRIPTION
 
-*duet-execd* is the only part of Duet that runs as root on a node. It receives typed requests from *duetd*(8) over a
+*duet-execd* is the only daemon of Duet that runs as root on a node. (*duet-alert-config*, which fetches the alerts and
+their secrets for *duet-alertd*(8), also runs as root, briefly and without capabilities.)
+
+*duet-execd* receives typed requests from *duetd*(8) over a
 local socket and makes no decisions. It runs resource agents, init scripts and fence agents, starts and stops units
 through systemd, and reports immediately when something that should be running has exited or disappeared. It opens no
 network socket and looks for agents only in the directories listed under *FILES*.
