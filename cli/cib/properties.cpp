@@ -42,7 +42,8 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
                              "with /usr/libexec/duet/tools/crm_attribute --type crm_config",
                              cited(name)));
   } else {
-    reading.note(Fate::no_effect, section, fmt::format("{} is no property, and is left out", cited(name)));
+    reading.note(Fate::no_effect, section,
+                 fmt::format("{} is left out: duet knows no cluster property of that name", cited(name)));
   }
 }
 

@@ -132,7 +132,9 @@ void check_requires(const ClusterConfig& config, Findings& out) {
     const auto wanted = enum_from_text<Requires>(found->second);
     const std::string fix = fmt::format("omit requires to use the default, {}", to_string(usual));
     if (ascii_lower(found->second) == "unfencing") {
-      error(out, subject, fmt::format("{}: requires=unfencing: every resource waits for it", subject), fix);
+      error(out, subject,
+            fmt::format("{}: requires=unfencing is not supported: unfencing always comes before any start", subject),
+            fix);
     } else if (wanted && *wanted < usual) {
       error(out, subject,
             fmt::format("{}: requires={} would start it {}", subject, to_string(*wanted),
