@@ -39,10 +39,9 @@ add_subdirectory(cli)
 add_subdirectory(systemd)
 add_subdirectory(docs/man)
 
-install(FILES docs/alerts.md docs/from-pacemaker.md DESTINATION share/doc/duet)
 install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair
         DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
-install(FILES docs/limitations.md docs/monitoring.md docs/operating.md DESTINATION share/doc/duet)
+install(SCRIPT cmake/InstallManual.cmake)  # after the examples, whose pages it rewrites
 
 if(BUILD_TESTING)
   add_subdirectory(tests)

@@ -108,7 +108,7 @@ systemctl restart duet-webd
 _/usr/share/duet/monitoring_
 	Alert rules for Prometheus and a dashboard for Grafana.
 
-_/usr/share/doc/duet/monitoring.md.gz_
+_/usr/share/doc/duet/monitoring.md_
 	The list of metrics, and how to configure Prometheus.
 
 # SEE ALSO

@@ -510,7 +510,8 @@ An _AGENT_ is one of these:
 	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
 
 *duet config restore* _FILE_
-	Restore a saved configuration. Same as *duet apply --prune*.
+	Restore a saved configuration. Same as *duet apply --prune*. _/usr/share/doc/duet/backup.md_ explains how to
+	rebuild both nodes.
 
 *duet confirm*
 	Confirm changes made with *--confirm-within* so that they are not rolled back. See *OPTIONS*.
