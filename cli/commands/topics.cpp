@@ -127,20 +127,23 @@ constexpr std::string_view differences = R"(Differences from pcs
                migration-threshold
   exit codes   outside a promotable clone, 8 (promoted) from a probe or monitor means running, and 9 is an ordinary
                failure. 190 (degraded) is a successful start and a failed stop
-  colocation   a resource that must make room for another (-INFINITY) runs on until that one is ready to start, and
-               that one does not start while the stop has failed. A finite negative score never moves the other
-               resource. A mandatory colocation moves the other resource, despite its stickiness, to where both can
-               run, and a promotion score draws it like a location score
+  colocation   'web with db -INFINITY': if db moves to web's node, web runs on until db is ready to start there. If
+               the stop of web fails, db does not start.
+               'web with db -100': a finite negative score can move web, but never db.
+               'web with db INFINITY': if web cannot run on db's node, both move, despite the stickiness of db. If
+               web is a promoted role, its promotion score attracts db as a location score would
   unmanaged    the members of a group that come after an unmanaged one keep running when that one has stopped
   roles        if probes find two promoted instances, both are demoted before one is promoted again
   migration    what must start after a resource that migrates is restarted, and does not migrate itself
   reload       needs the operation reload or reload-agent on the resource; 'resource create' adds it as pcs does
   parameters   an operation has no parameters of its own, so their change restarts nothing
   no device    while fencing is enabled and a node has no fence device, nothing is started or restarted; sbd is none
-  two copies   with multiple-active=stop_unexpected, not every later member of the group is restarted
+  two copies   in the group 'VIP db web', VIP has multiple-active=stop_unexpected and runs twice. The later members
+               stop only until the extra copy is gone, so web is restarted, but db may keep running
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
-  stop orders  an order that names a stop sequences the operations that are due. It does not restart a resource, nor
-               keep one running because the resource that should start first cannot
+  stop orders  an order that names a stop only sequences operations that are due anyway.
+               'stop web then stop db': when web stops or moves, db is neither stopped nor restarted.
+               'start web then stop db': db stops when it is disabled, even if web cannot start
   agents       an agent must be a binary or begin with #!, and only root may be able to change it. A masked unit
                counts as not installed
   devices      a reboot is off, status and on. method=cycle is refused unless it is the agent's default. No

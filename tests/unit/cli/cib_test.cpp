@@ -43,6 +43,13 @@ std::string repeated(const std::string& text, std::size_t count) {
 
 }  // namespace
 
+TEST_CASE("cib: the note on an unknown property says why it is left out", "[cli][cib]") {
+  const Cib cib = imported("<crm_config>" + pair_xml("cluster_property_set", "colour", "red") + "</crm_config>");
+  std::string notes;
+  for (const CibNote& note : cib.notes) notes += note.text;
+  CHECK(notes.find("'colour' is left out: duet knows no cluster property of that name") != std::string::npos);
+}
+
 TEST_CASE("cib: the spellings of Pacemaker 1.1", "[cli][cib]") {
   const Cib cib =
       imported("<crm_config>" + pair_xml("cluster_property_set", "default-resource-stickiness", "7") +
