@@ -498,9 +498,9 @@ An _AGENT_ is one of these:
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values. A running resource is stopped before it is deleted.
 
-	The file needs _"schema": "duet.config/1"_; empty sections, the cluster's name and its nodes may be omitted. A value may
-	be a bare number or boolean. No default operations are added. A key that is given twice or looks misspelt is an error,
-	and any other unknown key is ignored with a warning.
+	The file needs _"schema": "duet.config/1"_ or _"duet.config/2"_; empty sections, the cluster's name and its nodes may
+	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
+	looks misspelt is an error, and any other unknown key is ignored with a warning.
 
 	New and changed resources and fence devices are checked, and the devices tested, as by *create* and *update*;
 	*--skip-check*, *--no-proof* and *--force* apply. The same holds for *config restore* and *rollback*.
@@ -510,7 +510,8 @@ An _AGENT_ is one of these:
 	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
 
 *duet config restore* _FILE_
-	Restore a saved configuration. Same as *duet apply --prune*.
+	Restore a saved configuration. Same as *duet apply --prune*. _/usr/share/doc/duet/backup.md_ explains how to
+	rebuild both nodes.
 
 *duet confirm*
 	Confirm changes made with *--confirm-within* so that they are not rolled back. See *OPTIONS*.
