@@ -21,16 +21,25 @@ UNQUOTED = "#!/bin/sh\nrm $1\n"
 class Linters(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.printed = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
 
     def write(self, files):
         for name, text in files.items():
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             (self.root / name).write_text(text)
 
-    def verdicts(self, files):
+    def verdicts(self, files, check=lint.check):
         self.write(files)
-        found = lint.check(self.root, ["-std=c++20", f"-I{self.root}"], self.root / ".cache")
+        found = check(self.root, ["-std=c++20", f"-I{self.root}"], self.root / ".cache")
         return {(verdict.linter, verdict.path): verdict.findings for verdict in found}
+
+    def count(self, mode, name):
+        """What that part of a mode of tools/test makes of the tree."""
+        named = {part.name: part for stage in modes.MODES[mode].stages() for part in (*stage.parts, *stage.beside)}
+        self.write({"build/gate/compile_commands.json": "[]"})
+        with mock.patch.object(parts, "ROOT", str(self.root)), \
+                mock.patch.dict("os.environ", XDG_CACHE_HOME=str(self.root / ".cache")):
+            return named[name].run()
 
     def test_each_linter_finds_its_fault(self):
         found = self.verdicts({"core/new.cpp": BAD_CPP, "core/new.hpp": BAD_HPP,
@@ -55,12 +64,36 @@ class Linters(unittest.TestCase):
         self.assertEqual(found, {("clang-tidy", "core/new.hpp"): ""})
 
     def test_files_that_are_read_together_keep_their_own_verdicts(self):
-        analyzed = "int half(int a) {\n  int zero = 0;\n  return a / zero;\n}\n"
-        found = self.verdicts({"core/a.cpp": GOOD_CPP, "core/b.cpp": analyzed,
-                               "cli/a.cpp": "static " + GOOD_CPP, "cli/b.cpp": "static " + BAD_CPP})
-        self.assertEqual((found["clang-tidy", "core/a.cpp"], found["clang-tidy", "cli/a.cpp"]), ("", ""))
-        self.assertIn("clang-analyzer-core.DivideZero", found["clang-tidy", "core/b.cpp"])
-        self.assertIn("modernize-use-nullptr", found["clang-tidy", "cli/b.cpp"])
+        found = self.verdicts({"core/a/a.cpp": GOOD_CPP, "core/b/b.hpp": BAD_HPP})
+        self.assertEqual(found["clang-tidy", "core/a/a.cpp"], "")
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "core/b/b.hpp"])
+
+    def test_files_with_the_same_names_in_them_are_read_apart(self):
+        found = self.verdicts({"cli/a/a.cpp": "static " + GOOD_CPP, "cli/b/a.cpp": "static " + GOOD_CPP,
+                               "cli/b/b.cpp": "static " + BAD_CPP})
+        self.assertEqual([path for (_, path), findings in found.items() if findings], ["cli/b/b.cpp"])
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "cli/b/b.cpp"])
+        self.assertIn("redefinition of 'nothing'", self.printed.getvalue())
+
+    def test_a_failure_outside_the_new_files_is_no_pass(self):
+        found = self.verdicts({"core/new.cpp": '#include "core/base/error.hpp"\n', "core/base/error.hpp": "Unknown a;"})
+        self.assertIn("unknown type name", found["clang-tidy", "core/new.cpp"])
+
+    def test_reserved_identifiers_are_found(self):
+        found = self.verdicts({"core/name.cpp": "int _Count;\n", "core/macro.cpp": "#define __COUNT 1\n"})
+        self.assertIn("reserved-identifier", found["clang-tidy", "core/name.cpp"])
+        self.assertIn("reserved-macro-identifier", found["clang-tidy", "core/macro.cpp"])
+
+    def test_the_path_analysis_of_full_finds_what_has_passed_the_gate(self):
+        files = {"core/new.cpp": "int half(int a) {\n  int zero = 0;\n  return a / zero;\n}\n"}
+        self.assertEqual(self.verdicts(files), {("clang-tidy", "core/new.cpp"): ""})
+        self.assertIn("core.DivideZero", self.verdicts(files, lint.analyze)["clang-tidy", "core/new.cpp"])
+        self.assertIn("core.DivideZero", self.count("full", "path analysis").causes[0])
+
+    def test_progress_is_printed_while_a_linter_runs(self):
+        with mock.patch.object(lint, "_REPORT_EVERY", 0.001):
+            self.verdicts({"core/new.cpp": GOOD_CPP})
+        self.assertRegex(self.printed.getvalue(), r"linters: \d/4")
 
     def test_files_of_the_first_release_are_not_checked(self):
         self.assertEqual(self.verdicts({"cli/main.cpp": BAD_CPP, "tools/lab/lab.py": UNTYPED, ".ci/run": UNQUOTED}), {})
@@ -74,12 +107,8 @@ class Linters(unittest.TestCase):
         self.assertNotEqual(self.verdicts({"core/base/error.hpp": "using Number = int*;\n"})[key], "")
 
     def test_a_finding_fails_the_gate(self):
-        gate = [part for stage in modes.MODES["gate"].stages() for part in (*stage.parts, *stage.beside)]
-        linters = next(part for part in gate if part.name == "linters")
-        self.write({"build/gate/compile_commands.json": "[]", "core/good.cpp": GOOD_CPP, "tools/script": UNQUOTED})
-        with mock.patch.object(parts, "ROOT", str(self.root)), contextlib.redirect_stdout(io.StringIO()), \
-                mock.patch.dict("os.environ", XDG_CACHE_HOME=str(self.root / ".cache")):
-            count = linters.run()
+        self.write({"core/good.cpp": GOOD_CPP, "tools/script": UNQUOTED})
+        count = self.count("gate", "linters")
         self.assertEqual((count.passed, count.failed), (1, 1))
 
     def test_the_list_has_only_files_of_the_first_release(self):

@@ -5,12 +5,13 @@ import contextlib
 import io
 import subprocess
 import tempfile
+import threading
 import unittest
 from pathlib import Path
 from unittest import mock
 
 from harness import runner
-from suite import changed, command, modes, parts
+from suite import changed, command, modes, parts, run
 
 ROOT = Path(command.ROOT)
 
@@ -27,14 +28,30 @@ class Modes(unittest.TestCase):
     def test_full_has_all_of_the_gate(self):
         self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT})
 
-    def test_a_part_needs_only_what_has_ended_before_it(self):
+    def test_a_part_needs_only_what_has_ended_before_it_or_what_it_can_wait_for(self):
         for name in modes.MODES.keys() - {"changed"}:
             ended = set()
             for stage in modes.MODES[name].stages():
-                for row in stage:
-                    for place, part in enumerate(row):
-                        self.assertLessEqual(set(part.needs), ended | {before.name for before in row[:place]}, name)
-                ended |= {part.name for row in stage for part in row}
+                for part in (*stage.beside, *stage.parts):
+                    self.assertLessEqual(set(part.needs), ended, name)
+                    ended.add(part.name)
+
+    def run_stage(self, build):
+        """The results of a test that needs `build` of the other row. That row goes on until the test has run."""
+        results, reached, tested = {}, threading.Event(), threading.Event()
+        own = [modes.Part("first", (), lambda: reached.set() or parts.Count(1)),
+               modes.Part("test", ("build",), lambda: parts.Count(1)),
+               modes.Part("last", (), lambda: tested.set() or parts.Count(1))]
+        beside = [modes.Part("build", (), lambda: reached.wait(60) and build()),
+                  modes.Part("more", (), lambda: parts.Count(int(tested.wait(60))))]
+        with contextlib.redirect_stdout(io.StringIO()), mock.patch.object(command, "end_all"):
+            run._run_stages([modes.Stage(own, beside)], results, {})
+        return {name for name, count in results.items() if count.failed}
+
+    def test_a_part_waits_for_what_it_needs_of_the_other_row_and_no_longer(self):
+        self.assertEqual(self.run_stage(lambda: parts.Count(1)), set())
+        self.assertEqual(self.run_stage(lambda: parts.Count(0, 1)), {"build", "test"})
+        self.assertRaises(ZeroDivisionError, self.run_stage, lambda: 1 / 0)
 
     def test_the_end_to_end_tests_of_the_gate_exist_and_can_share_the_machine(self):
         files = {file for file, _, _ in runner.of_the_gate()}

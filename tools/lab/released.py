@@ -1,38 +1,57 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The packages of the first release, built from the history by that release's own tools/package."""
+"""The earlier releases, and their packages: built from the history with each release's own preset and tools/package."""
 
 import fcntl
+import os
 import shutil
 from pathlib import Path
+from typing import NamedTuple
 
 from . import debs, procs
 from .build import ROOT
 from .settings import CACHE, LabError
 
-COMMIT = "350c4cc"
 _BUILD_SECONDS = 5400  # only ends a hang
 
 
-def packages() -> debs.Packages:
+class Release(NamedTuple):
+    """`version` is its name in CHANGELOG.md."""
+    version: str
+    commit: str
+
+    def at_least(self, version: str) -> bool:
+        """Whether this is that version or a later one."""
+        return [int(part) for part in self.version.split(".")] >= [int(part) for part in version.split(".")]
+
+
+# Each has fixtures in tests/releases, and `tools/test full` upgrades from each.
+RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"))
+
+
+def packages(release: Release) -> debs.Packages:
     """Builds them the first time, which takes minutes; afterwards they come from the lab's cache."""
-    final = Path(CACHE, f"release-{COMMIT}")
+    final = Path(CACHE, f"release-{release.commit}")
     final.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
-    with open(Path(CACHE, "lock-release"), "w", encoding="ascii") as lock:
+    with open(Path(CACHE, f"lock-{final.name}"), "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not final.is_dir():
-            _build(final.with_suffix(".partial")).rename(final)
+            _build(release, final.with_suffix(".partial")).rename(final)
             shutil.rmtree(final.with_suffix(".partial"))
-    return debs.Packages(debs.found_in(str(final)), COMMIT)
+    return debs.Packages(debs.found_in(str(final)), release.commit)
 
 
-def _build(source: Path) -> Path:
+def _build(release: Release, source: Path) -> Path:
     """Returns the folder with the packages."""
-    if procs.run(["git", "-C", ROOT, "cat-file", "-e", f"{COMMIT}^{{commit}}"], check=False).returncode != 0:
-        raise LabError(f"this checkout lacks commit {COMMIT}, the first release; fetch it: git fetch --unshallow")
+    version, commit = release
+    if procs.run(["git", "-C", ROOT, "cat-file", "-e", f"{commit}^{{commit}}"], check=False).returncode != 0:
+        raise LabError(f"this checkout lacks commit {commit}, release {version}; fetch it: git fetch --unshallow")
     shutil.rmtree(source, ignore_errors=True)
     source.mkdir()
-    archive = str(source / "source.tar")
-    procs.run(["git", "-C", ROOT, "archive", "--output", archive, COMMIT])
-    procs.run(["tar", "-x", "-f", archive, "-C", str(source)])
-    procs.run([str(source / "tools/package")], timeout=_BUILD_SECONDS)
+    # tools/package could compile, too, but its time limit is too short for a build that yields to other work.
+    for step in (["git", "-C", ROOT, "archive", "--output", str(source / "source.tar"), commit],
+                 ["tar", "-x", "-f", "source.tar"],
+                 ["cmake", "--preset", "release", "-DBUILD_TESTING=OFF"],
+                 ["cmake", "--build", "build/release", "-j", str(os.cpu_count() or 2)],
+                 ["tools/package", "--build", "build/release"]):
+        procs.run(step, timeout=_BUILD_SECONDS, cwd=source)
     return source / "build/release/packages"

@@ -70,22 +70,40 @@ def yield_from_now_on():
     os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))  # of this thread; its threads and processes inherit it
 
 
+def _start(argv: list[str], cwd: str) -> subprocess.Popen[str]:
+    """The caller takes it out of _running."""
+    child = subprocess.Popen(argv, cwd=cwd, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                             text=True, errors="replace", start_new_session=True)
+    _running.add(child)
+    if _ending.is_set():
+        _kill_group(child)
+    if os.sched_getscheduler(0) == os.SCHED_IDLE:
+        _yield_to_others(child)
+    return child
+
+
+def capture(argv: list[str], cwd: str, timeout: float) -> tuple[int, str]:
+    """As run(), but without a log: (exit status, output). Raises subprocess.TimeoutExpired."""
+    with _start(argv, cwd) as child:
+        try:
+            output = child.communicate(timeout=timeout)[0]
+        except subprocess.TimeoutExpired:
+            _kill_group(child)
+            raise
+        finally:
+            _running.discard(child)
+    return child.returncode, output
+
+
 def run(name, argv, timeout):
     """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds."""
-    yields = os.sched_getscheduler(0) == os.SCHED_IDLE
-    if yields:
+    if os.sched_getscheduler(0) == os.SCHED_IDLE:
         timeout *= _YIELDING_FACTOR
     os.makedirs(LOGS, exist_ok=True)
     log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
     with open(log_path, "w", encoding="utf-8", buffering=1) as log:  # by lines: people follow it
         log.write(f"$ {' '.join(argv)}\n")
-        child = subprocess.Popen(argv, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                 stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True)
-        _running.add(child)
-        if _ending.is_set():
-            _kill_group(child)
-        if yields:
-            _yield_to_others(child)
+        child = _start(argv, ROOT)
         killed = threading.Event()
 
         def limit():

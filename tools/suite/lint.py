@@ -8,15 +8,22 @@ import re
 import shlex
 import subprocess
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import Callable, NamedTuple, Sequence
+
+from . import command
 
 HERE = Path(__file__).resolve().parent
 CONFIGURATION = HERE.parent.parent
 _SHEBANGS = {"python": re.compile(rb"#!.*\bpython"), "shell": re.compile(rb"#!.*\b(ba|da)?sh\b")}
 _SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell"}
-_SECONDS = 900  # only ends a hang
+_SECONDS = 3600  # only ends a hang
+_REPORT_EVERY = 15.0  # seconds
+# The two parts of .clang-tidy. Each only takes checks away, so no check can be missing from both.
+_WITHOUT_ANALYZER = "-clang-analyzer-*"
+_ANALYZER = "-bugprone-*,-cert-*,-misc-*,-modernize-*,-performance-*"
 
 
 class Verdict(NamedTuple):
@@ -72,50 +79,73 @@ def compiler_options(build: Path) -> list[str]:
 
 def _findings(root: Path, argv: list[str]) -> str:
     try:
-        done = subprocess.run(argv, cwd=root, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                              errors="replace", timeout=_SECONDS, check=False)
+        status, output = command.capture(argv, str(root), _SECONDS)
     except (OSError, subprocess.TimeoutExpired) as failed:
         return f"{argv[0]} did not run: {failed}"
-    return "" if done.returncode == 0 else (done.stdout + done.stderr).strip() or f"exit status {done.returncode}"
+    return "" if status == 0 else output.strip() or f"exit status {status}"
 
 
-def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path) -> dict[str, str]:
-    """{path: findings}. Most of the time goes to the libraries' headers, so the files are read as one translation unit.
-    A pass is remembered by a digest of all that clang-tidy would read."""
+def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, checks: str) -> list[Verdict]:
+    """Most of the time goes to the libraries' headers, so the files are read as one translation unit. A pass is
+    remembered by a digest of all that clang-tidy would read."""
     rules = CONFIGURATION / ".clang-tidy"
     with tempfile.TemporaryDirectory() as folder:
         # The static analyzer examines included sources only in a file of this name.
         unit = Path(folder, "UnifiedSource.cpp")
         unit.write_text("".join(f'#include "{root / path}"  // NOLINT\n' for path in paths), encoding="utf-8")
-        text = subprocess.run(["clang++-14", "-E", "-P", "-frewrite-includes", *options, str(unit)], cwd=root,
-                              capture_output=True, timeout=_SECONDS, check=False)
-        read = text.stdout + shlex.join(options).encode() + rules.read_bytes()
+        status, text = command.capture(["clang++-14", "-E", "-P", "-frewrite-includes", *options, str(unit)],
+                                       str(root), _SECONDS)
+        read = (text + shlex.join([checks, *options])).encode() + rules.read_bytes()
         passed = cache / hashlib.sha256(read.replace(bytes(root), b"")).hexdigest()
-        if text.returncode == 0 and passed.exists():
-            return dict.fromkeys(paths, "")
+        if status == 0 and passed.exists():
+            return [Verdict("clang-tidy", path, "") for path in paths]
         names = "|".join(re.escape(path) for path in paths)
-        output = _findings(root, ["clang-tidy-14", "--quiet", f"--config-file={rules}", f"--header-filter=/({names})$",
-                                  str(unit), "--", *options])
-    found = dict.fromkeys(paths, "")
-    for finding in re.split(r"^(?=\S+: error: )", output, flags=re.MULTILINE):
-        if match := re.match(rf"\S*/({names}):\d+:\d+: error: ", finding):
-            found[match.group(1)] += finding
-    if output and ("clang-diagnostic-error" in output or not any(found.values())):
+        output = _findings(root, ["clang-tidy-14", "--quiet", f"--config-file={rules}", f"--checks={checks}",
+                                  f"--header-filter=/({names})$", str(unit), "--", *options])
+    if paths[1:] and (error := re.search(r"^.*\[clang-diagnostic-error\]", output, re.MULTILINE)):
         # Files that are fine on their own may define the same names.
-        found = {path: _clang_tidy(root, [path], options, cache)[path] if paths[1:] else output for path in paths}
-    if not any(found.values()):
+        command.say(f"  clang-tidy reads {len(paths)} files again in smaller units, which is slow: {error.group(0)}")
+        folders = _translation_units(root, paths, os.path.dirname)
+        verdicts = [verdict for part in (folders if folders[1:] else [[path] for path in paths])
+                    for verdict in _clang_tidy(root, part, options, cache, checks)]
+    else:
+        found = dict.fromkeys(paths, "")
+        for finding in re.split(r"^(?=\S+: error: )", output, flags=re.MULTILINE):
+            if match := re.match(rf"\S*/({names}):\d+:\d+: error: ", finding):
+                found[match.group(1)] += finding
+        if not any(found.values()):  # a failure that names none of the files is that of all
+            found = dict.fromkeys(paths, output)
+        verdicts = [Verdict("clang-tidy", *item) for item in found.items()]
+    if not any(verdict.findings for verdict in verdicts):
         cache.mkdir(parents=True, exist_ok=True)
         passed.touch()
-    return found
+    return verdicts
 
 
-def _translation_units(root: Path, paths: list[str]) -> list[list[str]]:
+def _top_folder(path: str) -> str:
+    """Such as core, or its mirror tests/unit/core."""
+    return "/".join(Path(path).parent.parts[:3 if path.startswith("tests/unit/") else 1])
+
+
+def _translation_units(root: Path, paths: list[str], folder_of: Callable[[str], str]) -> list[list[str]]:
     """The files of each folder together, but each main() alone; the largest first."""
     units: dict[str, list[str]] = {}
     for path in paths:
         is_program = b"\nint main(" in (root / path).read_bytes()
-        units.setdefault(path if is_program else os.path.dirname(path), []).append(path)
+        units.setdefault(path if is_program else folder_of(path), []).append(path)
     return sorted(units.values(), key=len, reverse=True)
+
+
+def _run_all(name: str, jobs: Sequence[Callable[[], list[Verdict]]]) -> list[Verdict]:
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        futures = [pool.submit(job) for job in jobs]
+        try:
+            while left := wait(futures, _REPORT_EVERY).not_done:
+                command.say(f"  {name}: {len(jobs) - len(left)}/{len(jobs)}")
+        except KeyboardInterrupt:
+            command.end_all()  # the pool waits for its threads
+            raise
+    return [verdict for future in futures for verdict in future.result()]
 
 
 def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
@@ -123,20 +153,25 @@ def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
     settings = str(CONFIGURATION / "setup.cfg")
     # Debian's programs by their paths: another version on the PATH would have other findings.
     commands = {"flake8": ["/usr/bin/flake8", "--config", settings],
-                "mypy": ["/usr/bin/mypy", "--config-file", settings, f"--cache-dir={os.devnull}"],
+                "mypy": ["/usr/bin/mypy", "--config-file", settings],
                 "shellcheck": ["/usr/bin/shellcheck", "--format=gcc", "--external-sources"]}
-    linters: dict[str, list[str]] = {"c++": [], "python": ["flake8", "mypy"], "shell": ["shellcheck"]}
 
-    def judge(work: tuple[str, list[str]]) -> list[Verdict]:
-        linter, paths = work
-        if linter == "clang-tidy":
-            return [Verdict(linter, *item) for item in _clang_tidy(root, paths, options, cache).items()]
-        return [Verdict(linter, paths[0], _findings(root, [*commands[linter], *paths]))]
+    def judge(linter: str, paths: list[str], *more: str) -> list[Verdict]:
+        return [Verdict(linter, path, _findings(root, [*commands[linter], *more, path])) for path in paths]
 
     sources = new_sources(root)
-    units = _translation_units(root, [path for path, kind in sources.items() if kind == "c++"])
-    work = [("clang-tidy", unit) for unit in units]
-    work += [(linter, [path]) for path, kind in sources.items() for linter in linters[kind]
-             if not (linter == "mypy" and path.startswith("tests/"))]
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        return [verdict for verdicts in pool.map(judge, work) for verdict in verdicts]
+    cpp, python, shell = ([path for path in sources if sources[path] == kind] for kind in ("c++", "python", "shell"))
+    typed = [path for path in python if not path.startswith("tests/")]
+    jobs = [partial(_clang_tidy, root, unit, options, cache, _WITHOUT_ANALYZER)
+            for unit in _translation_units(root, cpp, _top_folder)]
+    with tempfile.TemporaryDirectory() as types:  # so that mypy reads the standard library once
+        return _run_all("linters", [*jobs, partial(judge, "mypy", typed, f"--cache-dir={types}"),
+                                    partial(judge, "flake8", python), partial(judge, "shellcheck", shell)])
+
+
+def analyze(root: Path, options: list[str], cache: Path) -> list[Verdict]:
+    """clang-tidy's path analysis, which check() leaves out. Its units are smaller, because it does not examine a
+    function on its own once it has followed a call to it."""
+    cpp = [path for path, kind in new_sources(root).items() if kind == "c++"]
+    return _run_all("path analysis", [partial(_clang_tidy, root, unit, options, cache, _ANALYZER)
+                                      for unit in _translation_units(root, cpp, os.path.dirname)])

@@ -6,9 +6,9 @@ from functools import partial
 from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
-from lab import distribution
+from lab import distribution, released
 
-from . import changed, parts
+from . import changed, lint, parts
 from .command import ROOT, say
 from .parts import Count
 
@@ -25,7 +25,6 @@ SEEDS_ALONE_SECONDS = 300
 BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"
-FIRST_RELEASE = "packages of the first release"
 NODE_ROOT = "nodes' file system"  # corosync of the integration tests comes from there, too
 
 
@@ -38,7 +37,8 @@ class Part(NamedTuple):
 
 class Stage(NamedTuple):
     """Two rows of parts that run at the same time. Tests of real nodes mostly wait, so what only computes runs
-    `beside` them, on the processor time that they leave."""
+    `beside` them, on the processor time that they leave. One of `parts` can need one of `beside`, and then waits for
+    it. Cores idle at the end of a stage, so there are few stages."""
     parts: Sequence[Part]
     beside: Sequence[Part] = ()
 
@@ -81,7 +81,10 @@ _RULES = _ctest("tree rules and tools", (BUILD,),
                 ["-LE", "unit|sim|integration", *([] if JUDGES_STYLE else ["-E", r"^(arch\.format|tools\.lint)$"])])
 _SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])
 _INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])
-_LINT = [Part("linters", (BUILD,), parts.linters)] if JUDGES_STYLE else []
+_LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check))] if JUDGES_STYLE else []
+_ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze))] if JUDGES_STYLE else []
+_RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_packages, release))
+             for release in released.RELEASES]
 
 
 def _in_debian13(name: str, needs: Sequence[str], *commands: str) -> Part:
@@ -98,42 +101,44 @@ _DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,),
 
 def _gate() -> list[Stage]:
     return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"])], [_NODE_ROOT]),
-            Stage([_end_to_end("end to end", (PRODUCT,), "gate", "gate", 2)], [_ALL, _RULES, _SIMULATOR]),
-            Stage([_UNIT, _INTEGRATION], _LINT)]
+            Stage([_end_to_end("end to end", (PRODUCT,), "gate", "gate", 2), _INTEGRATION, _UNIT],
+                  [_ALL, *_LINT, _RULES, _SIMULATOR])]
 
 
 def _full() -> list[Stage]:
     release, sanitized, threads, mutants = "release build", "sanitizer build", "thread sanitizer build", "mutants build"
-    computing = [
+    computing = [  # first the builds that the other row needs
+        _build(sanitized, "asan"),  # everything, for this is the second compiler, too
+        _build(threads, "tsan", parts.THREADED),
+        _DEBIAN_13_BUILD,
+        *_LINT,
         _RULES,
         _SIMULATOR,
         Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
         Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
-        _build(sanitized, "asan"),  # everything, for this is the second compiler, too
         Part("simulator with sanitizers", (BUILD, sanitized),
              partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
-        _build(threads, "tsan", parts.THREADED),
         Part(mutants, (), parts.mutants_build),
-        _DEBIAN_13_BUILD,
+        Part("mutants", (mutants,), parts.mutants),
+        *_ANALYSIS,
+        _fresh_seeds(FULL_SEEDS_SECONDS),
+        Part("fresh clone seeds", (BUILD,), partial(parts.fresh_clone_seeds, FULL_SEEDS_SECONDS)),
     ]
-    last = [
+    waiting = [
+        _end_to_end("end to end", (BUILD, release), "release", "beside", 3),
         _UNIT,
-        _DEBIAN_13_UNIT,
         _INTEGRATION,
         # The corpus of the fuzz targets is replayed by tests of the label `unit`.
         _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
         _ctest("integration with sanitizers", (sanitized, NODE_ROOT), ["-L", "integration", "-E", NOT_SANITIZED],
                "asan"),
         Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads),
+        _DEBIAN_13_UNIT,
     ]
-    return [Stage([_ALL, _build(release, "release", options=_RELEASE_OPTIONS)],
-                  [_NODE_ROOT, Part(FIRST_RELEASE, (), parts.first_release)]),
-            Stage([_end_to_end("end to end", (BUILD, release), "release", "beside", 3)], computing),
+    return [Stage([_ALL, _build(release, "release", options=_RELEASE_OPTIONS)], [_NODE_ROOT, *_RELEASES]),
+            Stage(waiting, computing),
             Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1),
-                   _end_to_end("end to end on Debian 13", (release, DEBIAN_13_BUILD), "release", "debian13", 1)]),
-            Stage(last, [Part("mutants", (mutants,), parts.mutants), _fresh_seeds(FULL_SEEDS_SECONDS),
-                         Part("fresh clone seeds", (BUILD,), partial(parts.fresh_clone_seeds, FULL_SEEDS_SECONDS)),
-                         *_LINT])]
+                   _end_to_end("end to end on Debian 13", (release, DEBIAN_13_BUILD), "release", "debian13", 1)])]
 
 
 def _debian13() -> list[Stage]:
@@ -143,7 +148,8 @@ def _debian13() -> list[Stage]:
 
 
 def _quick() -> list[Stage]:
-    return [Stage([_ALL, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)], [_NODE_ROOT]), Stage([_UNIT, _INTEGRATION], _LINT)]
+    return [Stage([_ALL], [_NODE_ROOT]),
+            Stage([_INTEGRATION, _UNIT], [*_LINT, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)])]
 
 
 def _changed() -> list[Stage]:

@@ -128,10 +128,10 @@ def node_root():
     return Count(passed=1)
 
 
-def first_release() -> Count:
-    """The packages of the first release in the lab's cache. One test: they are there."""
+def release_packages(release: released.Release) -> Count:
+    """The packages of an earlier release in the lab's cache. One test: they are there."""
     try:
-        released.packages()
+        released.packages(release)
     except LabError as failed:
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
@@ -149,10 +149,10 @@ def in_debian13(name: str, script: str) -> Count:
     return Count(passed=max(1, len(re.findall(r"^ *\d+/\d+ Test .* Passed ", ended.output, re.MULTILINE))))
 
 
-def linters():
-    """Each linter on each new file is a test."""
+def linters(check):
+    """Each linter on each new file is a test. `check` is lint.check or lint.analyze."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "duet-lint")
-    verdicts = lint.check(Path(ROOT), lint.compiler_options(Path(ROOT, "build", "gate")), cache)
+    verdicts = check(Path(ROOT), lint.compiler_options(Path(ROOT, "build", "gate")), cache)
     failed = [verdict for verdict in verdicts if verdict.findings]
     for verdict in failed:
         say(f"  failed: {verdict.linter} {verdict.path}")

@@ -7,7 +7,7 @@ import signal
 import subprocess
 import sys
 import time
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 
 from lab import packages
 from lab.settings import LabError
@@ -20,9 +20,14 @@ from .parts import Count
 CAUSES_SHOWN = 10  # of each part
 
 
-def _run_parts(chosen, results, times):
-    """One after the other; their counts and seconds are entered by name."""
+def _run_parts(chosen, results, times, others=None):
+    """One after the other; their counts and seconds are entered by name. `others` is the future of the row beside
+    this one: a part waits for what it needs of that."""
     for name, needs, function in chosen:
+        while others and not all(need in results for need in needs):
+            if wait([others], 0.2).done:
+                others.result()
+                break
         began = time.monotonic()
         broken = [need for need in needs if results[need].failed]
         say(f"{name}: not run, because of {', '.join(broken)}" if broken else f"{name} ...")
@@ -38,7 +43,7 @@ def _run_stages(stages, results, times):
         try:
             for own, beside in stages:
                 others = second.submit(_run_parts, beside, results, times)
-                _run_parts(own, results, times)
+                _run_parts(own, results, times, others)
                 others.result()
         finally:
             command.end_all()
