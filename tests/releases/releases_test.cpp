@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+// The files of each earlier release open, and nothing in them is lost. What is expected comes from that release: its
+// bytes, and what it printed about them.
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+
+#include "cli/render/config_text.hpp"
+#include "cli/render/history_json.hpp"
+#include "core/codec/event_codec.hpp"
+#include "daemon/alertd/saved_state.hpp"
+#include "daemon/duetd/stored_view.hpp"
+#include "platform/store/event_file.hpp"
+#include "platform/store/store_image.hpp"
+#include "status/event_json.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/platform/store/store_samples.hpp"
+
+namespace duet::released {
+namespace {
+
+namespace fs = std::filesystem;
+using Commands = std::vector<std::vector<std::string>>;
+using nlohmann::json;
+using test::TemporaryDirectory;
+
+std::set<fs::path> releases() {
+  std::set<fs::path> folders;
+  for (const auto& entry : fs::directory_iterator{DUET_RELEASES}) {
+    if (entry.is_directory()) folders.insert(entry.path());
+  }
+  REQUIRE_FALSE(folders.empty());
+  return folders;
+}
+
+/// 0.1.0 has no event file, no alerts and no attributes.
+std::set<fs::path> releases_after_the_first() {
+  auto folders = releases();
+  folders.erase(fs::path{DUET_RELEASES} / "0.1.0");
+  REQUIRE_FALSE(folders.empty());
+  return folders;
+}
+
+std::string content(const fs::path& path) {
+  const std::ifstream file{path};
+  CAPTURE(path);
+  REQUIRE(file.is_open());
+  std::ostringstream text;
+  text << file.rdbuf();
+  return text.str();
+}
+
+/// Today's text has every value of the release's. It may have more keys.
+void check_keeps(const json& then, const json& now) {
+  for (const json& change : json::diff(then, now)) {
+    INFO(change.dump());
+    CHECK((change.at("op") == "add" && !change.at("path").get<std::string>().ends_with("/-")));
+  }
+}
+
+void check_keeps_file(const fs::path& then, const std::string& now) {
+  CAPTURE(then);
+  check_keeps(json::parse(content(then)), json::parse(now));
+}
+
+/// The nodes printed their times in UTC.
+void use_utc() {
+  ::setenv("TZ", "UTC", 1);
+  ::tzset();
+}
+
+void install(const fs::path& file, const fs::path& folder) {
+  fs::copy(file, folder);
+  fs::permissions(folder / file.filename(), fs::perms::owner_read | fs::perms::owner_write);
+}
+
+/// A state directory with a copy of the release's store.
+struct StoreCopy : TemporaryDirectory {
+  explicit StoreCopy(const fs::path& release) {
+    for (const auto& entry : fs::directory_iterator{DUET_RELEASED_STORES / release.filename()}) install(entry, path());
+  }
+
+  [[nodiscard]] StoreFile open() const {
+    auto store = StoreFile::open(StateDirectory::open(path()).value());
+    if (!store) FAIL(store.error().what << ": " << store.error().why);
+    return std::move(*store);
+  }
+
+  /// The body of each row, not decoded.
+  [[nodiscard]] std::multiset<std::string> rows() const {
+    auto rows = Rows::open(file("store.db")).value();
+    std::multiset<std::string> bodies;
+    std::string damage;
+    for (const Table table : all_tables) {
+      const auto found = rows.read(table, Rows::Order::by_key, damage);
+      for (const Row& row : found.value()) bodies.insert(to_hex(row.body));
+    }
+    CHECK(damage.empty());
+    return bodies;
+  }
+};
+
+std::multiset<std::string> rows_of(const StoreImage& image) {
+  std::multiset<std::string> bodies;
+  for (const StoreRecord& record : records_of(image)) bodies.insert(to_hex(encode(record)));
+  return bodies;
+}
+
+ClusterConfig stored_config(const fs::path& release) {
+  return stored_view(StoreCopy{release}.open().take_image(), "server4").effective;
+}
+
+/// The configuration that these commands give an empty cluster. They are forced: the fake agents lack parameters.
+std::string rebuilt_by(const Commands& commands, const fs::path& release) {
+  cli::test::FakeDaemon daemon;
+  daemon.view = cli::test::empty_view();
+  daemon.view.effective.name = stored_config(release).name;
+  for (std::vector<std::string> words : commands) {
+    words.emplace_back("--force");
+    const auto done = cli::test::duet(daemon, words, {.input = {"the-secret-of-the-webhook"}});
+    CAPTURE(words, done.err);
+    REQUIRE(done.code == 0);
+  }
+  return cli::config_json(daemon.view.effective);
+}
+
+}  // namespace
+
+TEST_CASE("releases: every row of a store is read with all its fields", "[releases]") {
+  for (const fs::path& release : releases()) {
+    CAPTURE(release);
+    const StoreImage image = StoreCopy{release}.open().take_image();
+    CAPTURE(image.damaged);
+    REQUIRE(image.damaged.empty());
+    CHECK(rows_of(image) == StoreCopy{release}.rows());
+    CHECK(image.joins.size() == 2);
+    CHECK(image.solo.epoch > 0);
+    CHECK(image.evidence.at(0).node == cli::test::server1);
+    CHECK(image.fencing.at(0).device == "vmfence");
+    CHECK(image.stop_failed.at(0).resource == "stuck");
+    CHECK(image.overrides.at(0).command == "resource disable app");
+    CHECK(image.verified_devices == std::vector<ObjectId>{"vmfence"});
+  }
+}
+
+TEST_CASE("releases: a store has the configuration and history that its release printed", "[releases]") {
+  use_utc();
+  for (const fs::path& release : releases()) {
+    CAPTURE(release);
+    check_keeps_file(release / "export.json", cli::config_json(stored_config(release)));
+    HistoryReply history;
+    history.items = stored_history(StoreCopy{release}.open().take_image(), StoreFile::history);
+    json printed = json::parse(content(release / "history.json"));
+    // Commit 1 is derived from corosync.conf, and no version stores it.
+    std::erase_if(printed.at("commits").get_ref<json::array_t&>(), [](const json& one) { return one["commit"] == 1; });
+    CHECK(history.items.size() > 15);
+    check_keeps(printed, json::parse(cli::history_json(history)));
+  }
+}
+
+TEST_CASE("releases: a store has its node attributes", "[releases]") {
+  for (const fs::path& release : releases_after_the_first()) {
+    CAPTURE(release);
+    const StoreImage image = StoreCopy{release}.open().take_image();
+    Attributes values;
+    for (const AttributeWrite& write : image.attributes) values[write.key.name] = write.value.value_or("");
+    CHECK(values["site"] == "north");
+    CHECK(values["pingd"] == "1000");
+    CHECK(values["position"] == "42");
+  }
+}
+
+TEST_CASE("releases: a store takes new records and keeps the old ones", "[releases]") {
+  for (const fs::path& release : releases()) {
+    CAPTURE(release);
+    const StoreCopy store{release};
+    StoreImage expected = store.open().take_image();
+    REQUIRE(store.open().write({StoreDevice{"added"}}));
+    expected.verified_devices.emplace_back("added");
+    const StoreImage image = store.open().take_image();
+    CHECK(image.damaged.empty());
+    CHECK(rows_of(image) == rows_of(expected));
+  }
+}
+
+TEST_CASE("releases: an event file has the events that its release printed", "[releases]") {
+  use_utc();
+  for (const fs::path& release : releases_after_the_first()) {
+    CAPTURE(release);
+    const TemporaryDirectory state;
+    install(release / "events", state.path());
+    const auto loop = Loop::create().value();
+    const EventFile::Handlers handlers{[](std::uint64_t) { return std::vector<ClusterEvent>{}; },
+                                       [](const std::string& why) { FAIL_CHECK(why); }};
+    const auto events = EventFile{*loop, state.path(), handlers, {}}.load();
+    CHECK(events.size() > 30);
+    CHECK(to_hex(encode_event_records(events)) == to_hex(as_bytes(content(release / "events"))));
+    const ClusterConfig config = stored_config(release);
+    json read = json::array();
+    for (const ClusterEvent& event : events) read.push_back(json::parse(cli::event_json(event, config).dump()));
+    check_keeps(json::parse(content(release / "events.json")).at("events"), read);
+  }
+}
+
+TEST_CASE("releases: an alert queue is read whole, and its notifications are delivered in order", "[releases]") {
+  for (const fs::path& release : releases_after_the_first()) {
+    CAPTURE(release);
+    const std::string text = content(release / "alert-queue.json");
+    const auto state = alertd::parse_state(text);
+    REQUIRE(state);
+    check_keeps_file(release / "alert-queue.json", alertd::to_text(*state));
+    alertd::Outbox outbox;
+    outbox.configure({*std::ranges::find(state->setup.alerts, "ops", &Alert::id)});
+    outbox.restore(state->queues);
+    const json waiting = json::parse(text).at("queues").at("ops").at("waiting");
+    CHECK(waiting.size() > 3);
+    for (const json& notification : waiting) {
+      CHECK(outbox.take_due({}).at(0).notification.id == notification.at("id").get<std::string>());
+      outbox.finished("ops", {}, {});
+    }
+    CHECK(outbox.take_due({}).empty());
+  }
+}
+
+TEST_CASE("releases: an export and a backup each rebuild the configuration", "[releases]") {
+  for (const fs::path& release : releases()) {
+    const Commands ways{{"apply", "-f", release / "export.json"}, {"config", "restore", release / "backup.json"}};
+    for (const auto& way : ways) {
+      Commands commands;
+      // The files hide secrets, so the administrator enters those first.
+      if (releases_after_the_first().contains(release)) {
+        commands = {cli::test::words_of("alert create id=log path=/usr/bin/false"),
+                    cli::test::words_of("alert create id=ops type=webhook url=https://example.org secret=-")};
+      }
+      commands.push_back(way);
+      check_keeps_file(way.back(), rebuilt_by(commands, release));
+    }
+  }
+}
+
+TEST_CASE("releases: an export as commands rebuilds the configuration", "[releases]") {
+  for (const fs::path& release : releases()) {
+    Commands commands;
+    std::istringstream lines{content(release / "export.cmd")};
+    for (std::string program, line; lines >> program && std::getline(lines, line);) {
+      REQUIRE(program == "duet");
+      commands.push_back(cli::test::words_of(line));
+    }
+    check_keeps_file(release / "export.json", rebuilt_by(commands, release));
+  }
+}
+
+TEST_CASE("releases: the report of a crash test is listed whole", "[releases]") {
+  for (const fs::path& release : releases()) {
+    CAPTURE(release);
+    const TemporaryDirectory state;
+    fs::create_directory(state.file("drills"));
+    install(release / "crash-test.json", state.file("drills"));
+    cli::test::FakeDaemon daemon;
+    const cli::test::Call call{.root = true, .state_directory = state.path()};
+    CHECK_THAT(cli::test::duet(daemon, "crash-test --list", call).out,
+               Catch::Contains("server1 poweroff  PASS  service back after "));
+    check_keeps_file(release / "crash-test.json",
+                     cli::test::duet(daemon, "crash-test --list --output-format=json", call).out);
+  }
+}
+
+}  // namespace duet::released
