@@ -4,6 +4,7 @@
 import fcntl
 import os
 import shutil
+import sys
 from pathlib import Path
 from typing import NamedTuple
 
@@ -12,6 +13,8 @@ from .build import ROOT
 from .settings import CACHE, LabError
 
 _BUILD_SECONDS = 5400  # only ends a hang
+# A release can need libraries that this checkout no longer uses.
+_INSTALL_ITS_DEPENDENCIES = "from tools.lab import packages; packages.install('build')"
 
 
 class Release(NamedTuple):
@@ -50,6 +53,7 @@ def _build(release: Release, source: Path) -> Path:
     # tools/package could compile, too, but its time limit is too short for a build that yields to other work.
     for step in (["git", "-C", ROOT, "archive", "--output", str(source / "source.tar"), commit],
                  ["tar", "-x", "-f", "source.tar"],
+                 [sys.executable, "-c", _INSTALL_ITS_DEPENDENCIES],
                  ["cmake", "--preset", "release", "-DBUILD_TESTING=OFF"],
                  ["cmake", "--build", "build/release", "-j", str(os.cpu_count() or 2)],
                  ["tools/package", "--build", "build/release"]):
