@@ -11,6 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 from harness import runner
+from lab import released
 from suite import changed, command, modes, parts, run
 
 ROOT = Path(command.ROOT)
@@ -52,6 +53,11 @@ class Modes(unittest.TestCase):
         self.assertEqual(self.run_stage(lambda: parts.Count(1)), set())
         self.assertEqual(self.run_stage(lambda: parts.Count(0, 1)), {"build", "test"})
         self.assertRaises(ZeroDivisionError, self.run_stage, lambda: 1 / 0)
+
+    def test_each_release_has_fixtures_and_an_upgrade_test(self):
+        versions = {release.version for release in released.RELEASES}
+        self.assertEqual({path.name for path in (ROOT / "tests/releases").iterdir() if path.is_dir()}, versions)
+        self.assertEqual(len(runner.discover("test_92_upgrade.test_upgrade_from_")), len(versions))
 
     def test_the_end_to_end_tests_of_the_gate_exist_and_can_share_the_machine(self):
         files = {file for file, _, _ in runner.of_the_gate()}
