@@ -48,6 +48,7 @@ enum class StartBlocker : std::uint8_t {
   unsafe,
   fork,
   deletion,
+  clone_removal,
   no_quorum,
   node_joining,
   to_be_fenced,

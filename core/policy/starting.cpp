@@ -37,6 +37,12 @@ Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::s
   return node.state->membership == Membership::present && !node.state->evidence ? Claim::unreported : Claim::none;
 }
 
+/// The removal was accepted because at most one instance ran, or none of a promotable clone. That must stay true.
+bool is_being_uncloned(const ClusterState& state, const Resource& resource) {
+  if (!state.prepared || !resource.clone || (!resource.home && !resource.clone->promotable)) return false;
+  return state.prepared->entry.config.clone_around(resource.id()) == nullptr;
+}
+
 Why must_stop_why(const Resource& resource, const NodeInfo& node) {
   return {Reason::stop, fmt::format("it must be {} on {} first", resource.is_role ? "demoted" : "stopped", node.name)};
 }
@@ -55,6 +61,8 @@ Why why_of(StartBlocker blocker, const Picture& picture, const Resource& resourc
       return {Reason::fork, *picture.input.state.fork};
     case StartBlocker::deletion:
       return {Reason::deletion, "a pending change deletes it"};
+    case StartBlocker::clone_removal:
+      return {Reason::deletion, "a pending change removes its clone"};
     case StartBlocker::no_quorum:
       return {Reason::no_quorum, "no quorum: only resources that already ran on this node are started"};
     case StartBlocker::node_joining:
@@ -96,6 +104,7 @@ void find_start_blockers(Assessment& facts, std::size_t resource) {
   const Picture& picture = facts.picture;
   const Resource& info = picture.resources[resource];
   const bool deleted = is_being_deleted(picture.input.state, *info.primitive);
+  const bool uncloned = !deleted && is_being_uncloned(picture.input.state, info);
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     const NodeInfo& node = picture.nodes[n];
     Copy& copy = facts.at(resource, n);
@@ -107,6 +116,7 @@ void find_start_blockers(Assessment& facts, std::size_t resource) {
     set(StartBlocker::unsafe, !picture.input.unsafe.empty());
     set(StartBlocker::fork, picture.input.state.fork.has_value());
     set(StartBlocker::deletion, deleted);
+    set(StartBlocker::clone_removal, uncloned);
     // S6(ii): without quorum only a restart in place of what was nowhere else.
     set(StartBlocker::no_quorum, picture.held_by_quorum() && !state.may_run && info.state->last_node != node.id);
     set(StartBlocker::node_joining, !node.joined);

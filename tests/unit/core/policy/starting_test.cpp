@@ -71,3 +71,12 @@ TEST_CASE("gate: what does not hold back", "[policy][S1][S10]") {
 TEST_CASE("gate: a copy that is about to leave does not count", "[policy]") {
   CHECK(obstacles("primitive R\non R server4 running\n", 1).empty());
 }
+
+TEST_CASE("starting: no instance starts while a prepared change removes its clone", "[policy][S1]") {
+  duet::test::Scene scene{"primitive R\nclone C R\non R server1 running\n"};
+  duet::ClusterConfig& next = scene.input.state.prepared.emplace().entry.config;
+  next = scene.input.config;
+  CHECK(scene.plan().operations.at(0).ready);
+  next.clones.clear();
+  CHECK_FALSE(scene.plan().operations.at(0).ready);
+}
