@@ -35,6 +35,7 @@ struct Edge {
   EdgeKind kind{};
   std::optional<Step> after;  ///< what must end first; empty if that is no operation, but a join for example
   Why why;
+  std::optional<std::size_t> on = {};  ///< the node of `after`; empty: every node that has that step
 };
 
 struct Vertex {

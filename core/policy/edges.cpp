@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/model/maintenance.hpp"
+#include "core/policy/deadlock.hpp"
 #include "core/policy/progress.hpp"
 
 namespace duet::policy {
@@ -22,6 +23,11 @@ Reason reason_of(const OrderEdge& order) {
   return order.group ? Reason::group : Reason::order;
 }
 
+struct Wait {
+  Step step;
+  std::string text;
+};
+
 class EdgeFinder {
  public:
   EdgeFinder(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs)
@@ -34,8 +40,10 @@ class EdgeFinder {
   void add_to(Vertex& vertex) const {
     switch (vertex.step.action) {
       case Action::start:
-        for (const Why& why : needs_[vertex.step.resource].start_waits)
+        for (const Why& why : needs_[vertex.step.resource].start_waits) {
           vertex.edges.push_back({EdgeKind::gate, {}, why});
+          if (why.reason == Reason::stop) vertex.edges.back().after = Step{vertex.step.resource, Action::stop};
+        }
         add_colocations(vertex);
         break;
       case Action::stop:
@@ -120,33 +128,32 @@ class EdgeFinder {
       const OrderEdge& order = picture_.orders[index];
       if (order.kind == OrderKind::serialize || action_of(order.then_action) != vertex.step.action) continue;
       if (!order.binds(vertex.node)) continue;
-      auto text = order.holds_back() ? unmet_prerequisite(vertex, order) : unfinished_sequence(vertex, order);
-      if (!text) continue;
-      vertex.edges.push_back(
-          {EdgeKind::order, Step{order.first, action_of(order.first_action)}, {reason_of(order), std::move(*text)}});
+      auto wait = order.holds_back() ? unmet_prerequisite(vertex, order) : unfinished_sequence(order);
+      if (wait) vertex.edges.push_back({EdgeKind::order, wait->step, {reason_of(order), std::move(wait->text)}});
     }
   }
 
-  [[nodiscard]] std::optional<std::string> unfinished_sequence(const Vertex& vertex, const OrderEdge& order) const {
+  [[nodiscard]] std::optional<Wait> unfinished_sequence(const OrderEdge& order) const {
     if (order.between_starts()) {
       // The stop of a restart belongs to its start.
-      if (!awaits(order, order.first, OrderAction::start) && !awaits(order, order.first, OrderAction::stop)) return {};
-      return fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start));
+      const bool starts = awaits(order, order.first, OrderAction::start);
+      if (!starts && !awaits(order, order.first, OrderAction::stop)) return {};
+      return Wait{{order.first, starts ? Action::start : Action::stop},
+                  fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start))};
     }
     const bool stuck = order.kind == OrderKind::mandatory && progress_.of(order.first, order.first_action).stuck;
-    if ((!stuck && !awaits(order, order.first, order.first_action)) || would_deadlock(vertex, order)) return {};
-    return fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action));
+    if ((!stuck && !awaits(order, order.first, order.first_action)) || awaits_restart(order)) return {};
+    return Wait{{order.first, action_of(order.first_action)},
+                fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action))};
   }
 
-  /// An order gives way where its first action itself waits for this one.
-  [[nodiscard]] bool would_deadlock(const Vertex& vertex, const OrderEdge& order) const {
-    if (order.first_action != OrderAction::start) return false;
-    const bool needs_room = placed_[order.first].node == vertex.node &&
-                            std::ranges::count(picture_.resources[order.first].apart, order.then) > 0;
-    return needs_room || (order.inverse && progress_.of(order.first, OrderAction::stop).under_way);
+  /// The inverse of "start A then stop B" does not make the stop of A wait for a restart of B.
+  [[nodiscard]] bool awaits_restart(const OrderEdge& order) const {
+    return order.inverse && order.first_action == OrderAction::start &&
+           progress_.of(order.first, OrderAction::stop).under_way;
   }
 
-  [[nodiscard]] std::optional<std::string> unmet_prerequisite(Vertex& vertex, const OrderEdge& order) const {
+  [[nodiscard]] std::optional<Wait> unmet_prerequisite(Vertex& vertex, const OrderEdge& order) const {
     const std::size_t first = prerequisite(order, placed_);
     const auto place = placed_[first].node;
     if (place) add_second_copy(vertex, EdgeKind::order, first, *place);
@@ -154,12 +161,14 @@ class EdgeFinder {
     if (needs_[first].founded && right_node) {
       // The stop of another copy would take this resource down again, for as long as that stop is held up.
       if (!order.pulls_down() || !progress_.of(first, OrderAction::stop).under_way) return {};
-      return fmt::format("the second copy of {} must be stopped first", id(first));
+      return Wait{{first, Action::stop}, fmt::format("the second copy of {} must be stopped first", id(first))};
     }
     const bool runs = place && facts_.at(first, *place).serves && !needs_[first].stop[*place];
-    if (!runs && picture_.resources[first].is_role) return fmt::format("{} must be promoted first", id(first));
-    return runs && right_node ? fmt::format("the resources ordered before {} must run first", id(first))
-                              : fmt::format("{} must run first", id(first));
+    const Step start{first, Action::start};
+    if (!runs && picture_.resources[first].is_role)
+      return Wait{start, fmt::format("{} must be promoted first", id(first))};
+    return Wait{start, runs && right_node ? fmt::format("the resources ordered before {} must run first", id(first))
+                                          : fmt::format("{} must run first", id(first))};
   }
 
   /// A stop waits until its mandatory dependants are down. Everything else waits only for stops that will happen.
@@ -172,7 +181,8 @@ class EdgeFinder {
           {EdgeKind::dependant,
            Step{i, Action::stop},
            {reason_of(order), fmt::format("{} must be {} on {} first{}", id(i), participle(i, OrderAction::stop),
-                                          name(node), manual ? ", but it is unmanaged or blocked" : "")}});
+                                          name(node), manual ? ", but it is unmanaged or blocked" : "")},
+           node});
     }
   }
 
@@ -190,7 +200,8 @@ class EdgeFinder {
           {EdgeKind::colocation,
            Step{other, Action::stop},
            {Reason::colocation, fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
-                                            id(other), name(vertex.node))}});
+                                            id(other), name(vertex.node))},
+           vertex.node});
     }
   }
 
@@ -227,24 +238,25 @@ void stop_copies_together(std::size_t resource, ActionGraph& graph) {
 
 /// Of two ready operations the later one waits, and both wait for one that is in progress.
 void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& graph) {
-  const auto wait = [&](Vertex& vertex, Step other) {
+  const auto wait = [&](Vertex& vertex, Step other, std::size_t node) {
     const std::string& id = facts.picture.resources[other.resource].id();
     vertex.edges.push_back({EdgeKind::serialize,
                             other,
-                            {Reason::serialize, fmt::format("{} has an operation in progress (kind=Serialize)", id)}});
+                            {Reason::serialize, fmt::format("{} has an operation in progress (kind=Serialize)", id)},
+                            node});
   };
-  std::optional<Step> chosen;
+  const Vertex* chosen = nullptr;
   for (Vertex& vertex : graph) {
     const std::size_t own = vertex.step.resource;
     if (vertex.deferred || vertex.step.action == Action::probe || (own != order.first && own != order.then)) continue;
     const std::size_t other = own == order.first ? order.then : order.first;
     for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
       const Copy& copy = facts.at(other, n);
-      if (copy.is_changing()) wait(vertex, {other, copy.state->pending->action});
+      if (copy.is_changing()) wait(vertex, {other, copy.state->pending->action}, n);
     }
     if (!vertex.edges.empty()) continue;
-    if (!chosen) chosen = vertex.step;
-    if (chosen->resource != own) wait(vertex, *chosen);
+    if (chosen == nullptr) chosen = &vertex;
+    if (chosen->step.resource != own) wait(vertex, chosen->step, chosen->node);
   }
 }
 
@@ -253,6 +265,7 @@ void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& gra
 void add_edges(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs, ActionGraph& graph) {
   const EdgeFinder finder{facts, placed, needs};
   for (Vertex& vertex : graph) finder.add_to(vertex);
+  break_deadlocks(facts.picture, graph);
   // This depends on which vertices are still ready.
   for (std::size_t i = 0; i < needs.size(); ++i) {
     if (needs[i].all_at_once) stop_copies_together(i, graph);

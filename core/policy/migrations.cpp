@@ -77,10 +77,14 @@ class MigrationPlanner {
   /// An optional order between starts must not turn a migration into an outage.
   [[nodiscard]] bool binds_migration(const Edge& edge) const {
     if (edge.kind == EdgeKind::gate || edge.kind == EdgeKind::dependant) return false;
-    if (edge.kind != EdgeKind::order || !edge.after || edge.after->action != Action::start) return true;
+    if (edge.kind != EdgeKind::order || !edge.after || edge.after->action == Action::probe) return true;
     return std::ranges::any_of(picture_.resources[resource_].before, [&](std::size_t index) {
       const OrderEdge& order = picture_.orders[index];
-      return order.first == edge.after->resource && order.holds_back() && order.binds(place_);
+      const auto [first, action] = *edge.after;
+      const bool after_stop =
+          action == Action::stop && order.first_action == OrderAction::stop && order.then_action == OrderAction::start;
+      return (order.first == first || order.substitute == first) && (order.holds_back() || after_stop) &&
+             order.binds(place_);
     });
   }
 
@@ -94,7 +98,7 @@ class MigrationPlanner {
   [[nodiscard]] bool passes(const Edge& edge, std::vector<Step>& path) const {
     // These end when the probes do.
     if (edge.why.reason == Reason::probe || (edge.kind == EdgeKind::colocation && !edge.after)) return true;
-    if (!edge.after || std::ranges::count(path, *edge.after) > 0) return false;
+    if (!edge.after || edge.kind == EdgeKind::gate || std::ranges::count(path, *edge.after) > 0) return false;
     const Step step = *edge.after;
     bool is_due = facts_.is_in_progress(step.resource, step.action);
     path.push_back(step);
@@ -146,7 +150,8 @@ class MigrationPlanner {
     if (stop == nullptr) return;
     stop->edges.push_back({EdgeKind::migration,
                            Step{resource_, Action::migrate_from},
-                           {Reason::migration, fmt::format("its migration to {} must end first", name(target))}});
+                           {Reason::migration, fmt::format("its migration to {} must end first", name(target))},
+                           target});
   }
 
   const Assessment& facts_;

@@ -38,6 +38,14 @@ Phase phase_of(const Resource& resource, bool starts) {
   return starts ? Phase::start : Phase::stop;
 }
 
+bool gets_notifications(const Picture& picture, const Resource& clone) {
+  return clone.clone->notify && clone.primitive->agent.standard == "ocf" && picture.input.plans_notifications;
+}
+
+bool has_phases(const Picture& picture, const Resource& resource) {
+  return resource.clone && (resource.clone->promotable || gets_notifications(picture, resource));
+}
+
 class PhasePlanner {
  public:
   /// `first` is the first of the resources that stand for the primitive.
@@ -62,10 +70,18 @@ class PhasePlanner {
     const auto* const current =
         std::ranges::find_if(all_phases, [this](Phase one) { return !wanted_.of(one).empty(); });
     if (current == all_phases.end()) return;
-    const Why why{Reason::phase, fmt::format("the {} of {} on {} comes first", to_string(action_of(*current)),
-                                             clone_.id(), name_of(wanted_.of(*current).front()))};
-    for (const std::size_t v : vertices_) {
-      if (phase(graph_[v]) > *current) graph_[v].edges.push_back({EdgeKind::phase, {}, why});
+    for (const NodeId node : wanted_.of(*current)) {
+      Edge edge{EdgeKind::phase,
+                {},
+                {Reason::phase, fmt::format("the {} of {} on {} comes first", to_string(action_of(*current)),
+                                            clone_.id(), name_of(node))},
+                picture_.node_index(node)};
+      for (const std::size_t v : vertices_) {
+        if (phase(graph_[v]) == *current && graph_[v].node == edge.on) edge.after = graph_[v].step;
+      }
+      for (const std::size_t v : vertices_) {
+        if (phase(graph_[v]) > *current) graph_[v].edges.push_back(edge);
+      }
     }
   }
 
@@ -232,15 +248,21 @@ class PhasePlanner {
 
 }  // namespace
 
+bool is_later_phase(const Picture& picture, Step one, Step other) {
+  const Resource& later = picture.resources[one.resource];
+  const Resource& earlier = picture.resources[other.resource];
+  const auto changes = [](Step step) { return step.action == Action::start || step.action == Action::stop; };
+  return later.primitive == earlier.primitive && has_phases(picture, later) && changes(one) && changes(other) &&
+         phase_of(later, one.action == Action::start) > phase_of(earlier, other.action == Action::start);
+}
+
 std::vector<RoleChangeEnd> add_phases(const Assessment& facts, const std::vector<Need>& needs, ActionGraph& graph) {
   const std::vector<Resource>& resources = facts.picture.resources;
   std::vector<RoleChangeEnd> ended;
   for (std::size_t i = 0; i < resources.size(); ++i) {
     const Resource& resource = resources[i];
-    if (!resource.clone || (i > 0 && resources[i - 1].primitive == resource.primitive)) continue;
-    const bool notified = resource.clone->notify && resource.primitive->agent.standard == "ocf" &&
-                          facts.picture.input.plans_notifications;
-    if (!notified && !resource.clone->promotable) continue;
+    if (!has_phases(facts.picture, resource) || (i > 0 && resources[i - 1].primitive == resource.primitive)) continue;
+    const bool notified = gets_notifications(facts.picture, resource);
     PhasePlanner planner{facts, needs, graph, i};
     planner.order_phases();
     if (auto end = notified ? planner.notify() : std::nullopt) ended.push_back(std::move(*end));

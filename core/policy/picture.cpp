@@ -40,7 +40,8 @@ Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options
   add_units();
   add_orders();
   add_colocations();
-  sort_by_orders();
+  // One-way orders may ask for the same sequence of starts and of stops: promote, then start; demote, then stop.
+  if (!sort_by_orders(true)) sort_by_orders(false);
 }
 
 void Picture::add_nodes() {
@@ -168,12 +169,14 @@ void Picture::add_units() {
   }
 }
 
-// Kahn's algorithm, in rounds by index so that the order is stable. What is left in a cycle (refused by validation)
-// goes to the end in configuration order.
-void Picture::sort_by_orders() {
+// Kahn's algorithm, in rounds by index so that the order is stable. What is left in a cycle goes to the end in
+// configuration order.
+bool Picture::sort_by_orders(bool with_stops) {
+  start_order.clear();
   std::vector<std::size_t> waiting(resources.size(), 0);
   const auto counts = [&](const OrderEdge& edge) {
-    return edge.kind != OrderKind::serialize && edge.first_action == edge.then_action;
+    return edge.kind != OrderKind::serialize && edge.first_action == edge.then_action &&
+           (with_stops || edge.between_starts());
   };
   const auto source = [](const OrderEdge& edge) {
     return edge.first_action == OrderAction::start ? edge.first : edge.then;
@@ -204,6 +207,7 @@ void Picture::sort_by_orders() {
   for (std::size_t i = 0; i < resources.size(); ++i) {
     if (!done[i]) start_order.push_back(i);
   }
+  return std::find(done.begin(), done.end(), false) == done.end();
 }
 
 std::optional<std::size_t> Picture::node_index(NodeId id) const {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Configuration and state side by side, indexed once for each decision: what the other parts of the policy read. Only
-// core/policy includes this.
+// core/policy and its tests include this.
 #pragma once
 
 #include <cstddef>
@@ -128,7 +128,8 @@ class Picture {
   void add_instances(const Resource& whole);
   void add_resource(Resource resource);
   void add_units();
-  void sort_by_orders();
+  /// False if the orders form a cycle. Validation refuses one of starts alone.
+  bool sort_by_orders(bool with_stops);
   // links.cpp
   void add_orders();
   void add_clone_orders(const Clone& clone);

@@ -119,16 +119,19 @@ class Finder {
     for (const std::size_t index : resource(i).before) {
       const OrderEdge& edge = picture_.orders[index];
       const bool goes_down = needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop);
-      if (!edge.pulls_down() || !goes_down || needs_[edge.first].clone_stays) continue;
-      const bool applies = edge.binds(placed_[i].node);
+      if (!edge.pulls_down() || !goes_down) continue;
+      // The surplus instance of a clone takes down only what runs on its own node.
+      const bool is_surplus = needs_[edge.first].clone_stays;
+      const bool applies = !is_surplus && edge.binds(placed_[i].node);
       need.below_goes_down = need.below_goes_down || (applies && !facts_.resources[i].is_active);
       for (std::size_t n = 0; n < nodes(); ++n) {
         if (need.stop[n] || !edge.binds(n) || !facts_.at(i, n).is_active() || !ours(i, n)) continue;
+        if (is_surplus && !needs_[edge.first].stop[n]) continue;
         if (resource(edge.first).primitive == resource(i).primitive && needs_[edge.first].stop[n]) {
           need.stop[n] = needs_[edge.first].stop[n];  // it is demoted for the reason why it is stopped
           continue;
         }
-        const bool restarts = placed_[edge.first].node.has_value();
+        const bool restarts = !is_surplus && placed_[edge.first].node.has_value();
         need.stop[n] = Why{edge.group ? Reason::group : Reason::order,
                            fmt::format("{}, which starts before it, {}", resource(edge.first).name(),
                                        restarts ? "is restarted" : "is stopped")};

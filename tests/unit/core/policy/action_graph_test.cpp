@@ -20,7 +20,8 @@ std::vector<std::string> graph_edges(const std::string& text) {
   std::vector<std::string> edges;
   for (const auto& vertex : graph) {
     for (const auto& edge : vertex.edges) {
-      if (edge.after) edges.push_back(name(vertex.step) + " <- " + name(*edge.after));
+      if (edge.after && edge.kind != duet::policy::EdgeKind::gate)
+        edges.push_back(name(vertex.step) + " <- " + name(*edge.after));
     }
   }
   std::ranges::sort(edges);
