@@ -28,8 +28,8 @@ class ColocationFilter {
 
  private:
   [[nodiscard]] bool avoids_group() const {
-    const Group* group = board_.resource(edge_.with).group;
-    return group != nullptr && edge_.score.is_minus_infinity() && edge_.source->with == group->id;
+    const Resource& with = board_.resource(edge_.with);
+    return with.group != nullptr && edge_.score.is_minus_infinity() && edge_.source->with != with.id();
   }
 
   template <class Test>
@@ -68,8 +68,18 @@ class ColocationFilter {
   /// It is not there, and cannot be started there now.
   [[nodiscard]] bool is_only_planned(std::size_t leader, std::size_t node) const {
     const Copy& copy = facts_.at(leader, node);
-    if (copy.occupies() || copy.is_changing()) return false;
-    return board_.stays_down[leader] || !start_obstacles(facts_, leader, node).empty();
+    if (copy.occupies() || copy.is_changing() || copy.in_progress == Action::start) return false;
+    return board_.stays_down[leader] || !start_obstacles(facts_, leader, node, migration_source(leader)).empty();
+  }
+
+  /// A leader that migrates is never stopped in between, so its target must be cleared while it still runs here.
+  [[nodiscard]] std::optional<std::size_t> migration_source(std::size_t leader) const {
+    if (!edge_.score.is_minus_infinity() || !board_.resource(leader).options.migrates) return std::nullopt;
+    for (std::size_t n = 0; n < board_.nodes(); ++n) {
+      const Copy& copy = facts_.at(leader, n);
+      if (copy.presence == Presence::running && copy.control == Control::managed) return n;
+    }
+    return std::nullopt;
   }
 
   /// It runs here and may run on a node that has not joined, and a dependant that is blocked on both keeps it up.
@@ -126,7 +136,8 @@ class ColocationFilter {
              fmt::format("duet constraint delete {}", edge_.source->id));
     };
     if (edge_.score.is_infinity()) {
-      if (place == node) return;
+      // An instance that cannot run has its node until the end of the attempt, but must not draw anything there.
+      if (place == node && !(edge_.on && board_.cannot_run[leader])) return;
       const std::string& name = board_.node_name(node);
       if (edge_.source == nullptr)
         return forbid(verdict, {Reason::instance, fmt::format("it does not run on {}", name)});

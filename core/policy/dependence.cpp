@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+#include "core/policy/verdict.hpp"
+
 namespace duet::policy {
 
 namespace {
@@ -66,7 +68,40 @@ std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optio
   return std::nullopt;
 }
 
+/// Per resource: it stops when `first` does, if both are on that node.
+std::vector<bool> pulled_down_by(const Picture& picture, const Placement& placed, std::size_t first, std::size_t node) {
+  std::vector<bool> pulled(placed.size(), false);
+  pulled[first] = true;
+  for (const std::size_t i : picture.start_order) {
+    if (!pulled[i]) continue;
+    for (const std::size_t index : picture.resources[i].after) {
+      const OrderEdge& edge = picture.orders[index];
+      if (edge.substitute && std::ranges::any_of(placed[*edge.substitute].verdicts, &NodeVerdict::allowed)) continue;
+      if (edge.pulls_down() && edge.binds(node)) pulled[edge.then] = true;
+    }
+  }
+  return pulled;
+}
+
 }  // namespace
+
+void spare_prerequisites(const Assessment& facts, Placement& placed) {
+  const Picture& picture = facts.picture;
+  for (const ColocationEdge& edge : picture.colocations) {
+    const ResourceStatus& status = facts.resources[edge.resource];
+    if (!edge.score.is_minus_infinity() || status.nowhere || status.is_manual || status.pinned) continue;
+    const std::vector<NodeVerdict>& verdicts = placed[edge.resource].verdicts;
+    if (std::ranges::count(verdicts, true, &NodeVerdict::allowed) != 1) continue;
+    const auto node =
+        static_cast<std::size_t>(std::ranges::find_if(verdicts, &NodeVerdict::allowed) - verdicts.begin());
+    if (!edge.binds(node) || !pulled_down_by(picture, placed, edge.resource, node)[edge.with]) continue;
+    forbid(
+        placed[edge.with].verdicts[node],
+        {Reason::colocation, fmt::format("it starts after {}, which is anti-colocated with it and can run only on {}",
+                                         picture.resources[edge.resource].name(), picture.nodes[node].name)},
+        fmt::format("duet constraint delete {}", edge.source->id));
+  }
+}
 
 std::vector<bool> cannot_run(const Assessment& facts, const Placement& placed) {
   std::vector<bool> down(placed.size(), false);

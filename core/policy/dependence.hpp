@@ -8,6 +8,10 @@
 
 namespace duet::policy {
 
+/// Bans a resource from the only node of one that must avoid it and that it starts after. There it would displace what
+/// it needs, and neither would run.
+void spare_prerequisites(const Assessment& facts, Placement& placed);
+
 /// Per resource: it cannot run on any node, whatever is placed where; because of itself, or because of what it comes
 /// after or must be with. Only the verdicts of `placed` are read, as own_verdict() made them.
 [[nodiscard]] std::vector<bool> cannot_run(const Assessment& facts, const Placement& placed);

@@ -66,14 +66,20 @@ struct Fit {
   }
 };
 
-bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
+bool accepts(const Board& board, std::size_t i, std::size_t node) {
   if (board.unit_is_placed[board.resource(i).unit]) return board.placed[i].node == node;
-  for (const std::size_t index : board.resource(i).colocations) {
-    const ColocationEdge& edge = board.picture.colocations[index];
-    if (edge.on == node && edge.score.is_infinity() && board.stays_down[edge.with]) return false;
-  }
   return board.is_allowed(i, node) &&
          !(total_score(board, board.unit_of(i).members, node, ColocationScores::ignore) < Score{0});
+}
+
+bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
+  const auto lacks_instance = [&](std::size_t index) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    if (edge.on != node || !edge.score.is_infinity() || board.status(edge.with).pinned) return false;
+    return board.stays_down[edge.with] || !accepts(board, edge.with, node);
+  };
+  return accepts(board, i, node) && (board.unit_is_placed[board.resource(i).unit] ||
+                                     std::ranges::none_of(board.resource(i).colocations, lacks_instance));
 }
 
 /// The instances of a clone that must be with resource `i` cannot follow it, so it goes where one of them can run.
@@ -111,8 +117,11 @@ void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
       continue;
     }
     narrow_by_cloned_followers(board, one, fit);
+    bool has_room = k >= chain.size();
+    for (std::size_t n = 0; n < board.nodes(); ++n) has_room = has_room || (fit.nodes[n] && board.is_allowed(one, n));
     for (const std::size_t other : board.bound[one]) {
       if (met[other] || board.is_immobile(other) || board.cannot_run[other]) continue;
+      if (!has_room) ++fit.missing;  // what follows a missing member is missing too
       met[other] = true;
       queue.push_back(other);
     }
@@ -229,6 +238,50 @@ std::optional<Choice> by_current_node(const Contest& contest) {
   return contest.choose(*contest.current, Reason::active, "it is on {}, and no node is better");
 }
 
+/// With two nodes, the chain's node decides that of every resource that mandatory colocations connect it with. Counts
+/// those that could not be there, with their followers.
+std::size_t crowded_out(const Board& board, const Chain& chain, std::size_t node) {
+  struct Implied {
+    std::size_t resource;
+    std::size_t node;
+    bool fits;
+  };
+  std::vector<Implied> all;
+  std::vector<bool> met(board.placed.size(), false);
+  const auto imply = [&](std::size_t i, std::size_t n, bool has_leader) {
+    const bool is_down = board.unit_is_placed[board.resource(i).unit] ? !board.placed[i].node : board.stays_down[i];
+    if (met[i] || is_down) return;
+    met[i] = true;
+    all.push_back({i, n, has_leader && can_be_on(board, i, n)});
+  };
+  imply(chain.front(), node, true);
+  for (std::size_t k = 0; k < all.size(); ++k) {
+    const auto [i, n, fits] = all[k];
+    for (const std::size_t member : board.unit_of(i).members) imply(member, n, fits);
+    for (const std::size_t index : board.resource(i).followers) {
+      const ColocationEdge& edge = board.picture.colocations[index];
+      if (edge.on) continue;  // the followers of an instance may still use the other one
+      if (edge.score.is_infinity()) imply(edge.resource, n, fits);
+      if (edge.score.is_minus_infinity() && fits) imply(edge.resource, 1 - n, true);
+    }
+    for (const std::size_t index : board.resource(i).colocations) {
+      const ColocationEdge& edge = board.picture.colocations[index];
+      if (!fits || !edge.binds(n)) continue;
+      if (edge.score.is_infinity()) imply(edge.with, n, true);
+      if (edge.score.is_minus_infinity()) imply(edge.with, 1 - n, true);
+    }
+  }
+  return static_cast<std::size_t>(std::ranges::count(all, false, &Implied::fits));
+}
+
+std::optional<Choice> by_room_for_others(const Contest& contest) {
+  if (contest.board.nodes() != 2 || contest.board.picture.colocations.empty()) return std::nullopt;
+  const std::size_t first = crowded_out(contest.board, contest.chain, 0);
+  const std::size_t second = crowded_out(contest.board, contest.chain, 1);
+  if (first == second) return std::nullopt;
+  return contest.choose(first < second ? 0 : 1, Reason::company, "{} was chosen so that more resources can run");
+}
+
 /// The node where the units that follow the chain, together or apart, can stay where they are. A unit that wants both
 /// has no say, because the two would move in circles.
 std::optional<Choice> by_followers(const Contest& contest) {
@@ -264,7 +317,8 @@ std::optional<Choice> by_load(const Contest& contest) {
   return contest.choose(*least, Reason::balance, "{} has fewer resources");
 }
 
-constexpr std::array tie_breakers{by_move, by_being_the_only_node, by_score, by_current_node, by_followers, by_load};
+constexpr std::array tie_breakers{
+    by_move, by_being_the_only_node, by_score, by_current_node, by_room_for_others, by_followers, by_load};
 
 Choice decide(const Contest& contest) {
   for (const auto tie_breaker : tie_breakers) {

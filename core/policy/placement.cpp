@@ -52,6 +52,7 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
     }
   }
   for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
+  spare_prerequisites(facts, board.placed);
   board.stays_down = board.cannot_run = cannot_run(facts, board.placed);
   for (const std::size_t i : lessons.down) board.stays_down[i] = true;
   // A follower that is not critical does not draw its leader.
