@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # tests: mirrored under unit/, plus simulator, checkers, integration and architecture rules.
 set(CMAKE_UNITY_BUILD OFF)  # but for the programs of duet_test(), and the simulator where the preset says so
+add_subdirectory(plancheck)
 add_subdirectory(unit)
 add_subdirectory(bench)
 add_subdirectory(checker)

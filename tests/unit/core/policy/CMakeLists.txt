@@ -4,6 +4,6 @@ duet_test(policy_test LABEL unit
   SOURCES case_file.cpp dependence_test.cpp failure_test.cpp favoured_test.cpp forecast_test.cpp
           golden_test.cpp leaving_test.cpp monitors_test.cpp picture_test.cpp placement_test.cpp plan_test.cpp
           recovery_test.cpp rest_test.cpp starting_test.cpp steps_test.cpp trouble_test.cpp verdict_test.cpp
-          assessment_test.cpp action_graph_test.cpp
-  DEPENDS policy)
+          assessment_test.cpp action_graph_test.cpp check_plan_test.cpp
+  DEPENDS plancheck policy)
 target_compile_definitions(policy_test PRIVATE DUET_GOLDEN_POLICY="${PROJECT_SOURCE_DIR}/tests/golden/policy")

@@ -10,9 +10,11 @@
 #include <vector>
 
 #include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
+#include "tests/plancheck/check_plan.hpp"
 
 namespace duet::test {
 
@@ -54,7 +56,10 @@ class Reader {
     } else if (verb == "location") {
       result_.config.locations.push_back({words.at(1), words.at(2), node(words.at(3)).id, score(words.at(4))});
     } else if (verb == "colocation") {
-      result_.config.colocations.push_back({words.at(1), words.at(2), words.at(4), score(words.at(5))});
+      colocation(words);
+    } else if (verb == "clone") {
+      result_.config.clones.push_back({words.at(1), words.at(2), {}});
+      pairs(words, 3, result_.config.clones.back().meta);
     } else if (verb == "order") {
       order(words);
     } else if (verb == "state") {
@@ -163,13 +168,24 @@ class Reader {
     result_.config.groups.push_back(std::move(item));
   }
 
-  // order ID [start|stop] A then [start|stop] B [kind=K] [symmetrical=no]
+  void colocation(const Words& words) {
+    Attributes options{{"role", "Started"}, {"with-role", "Started"}};
+    pairs(words, 6, options);
+    const auto role = parse_role(options["role"]);
+    const auto with_role = parse_role(options["with-role"]);
+    ok_ = ok_ && role && with_role;
+    if (!ok_) return;
+    result_.config.colocations.push_back(
+        {words.at(1), words.at(2), words.at(4), score(words.at(5)), *role, *with_role});
+  }
+
+  // order ID [ACTION] A then [ACTION] B [kind=K] [symmetrical=no]
   void order(const Words& words) {
     OrderConstraint item;
     item.id = words.at(1);
     std::size_t i = 2;
     const auto side = [&](OrderAction& action, ObjectId& id) {
-      if (words.at(i) == "start" || words.at(i) == "stop") action = *enum_from_text<OrderAction>(words.at(i++));
+      if (enum_from_text<OrderAction>(words.at(i))) action = *enum_from_text<OrderAction>(words.at(i++));
       id = words.at(i++);
     };
     side(item.first_action, item.first);
@@ -239,6 +255,10 @@ class Reader {
       const std::string& word = words[i];
       if (word == "unprobed") {
         item.probed = false;
+      } else if (word == "promoted") {
+        item.promotion = Promotion::promoted;
+        item.may_be_promoted = true;
+        resource.last_promoted = at.id;
       } else if (word == "may-run") {
         item.may_run = MayRun{boot, {}};
       } else if (word == "needs-stop") {
@@ -305,6 +325,20 @@ PolicyCase read_case(const std::string& text, std::string& error) {
     if (!words.empty() && !reader.line(words)) error = "cannot read: " + line;
   }
   return reader.take();
+}
+
+std::vector<std::string> plan_faults(const PolicyCase& input) {
+  constexpr int most_rounds = 100;
+  ClusterState state = input.state;
+  for (int round = 0; round < most_rounds; ++round) {
+    const PolicyInput now{input.config, state, input.quorate, {}};
+    Words faults = plancheck::check_plan(policy::Picture{now}, make_plan(now));
+    Forecast next = forecast(now, 1);
+    // The first round may only end what was pending.
+    if (!faults.empty() || (next.settled && round > 0)) return faults;
+    state = std::move(next.end);
+  }
+  return {"it does not come to rest"};
 }
 
 std::string print_plan(const PolicyCase& input) {

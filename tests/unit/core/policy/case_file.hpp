@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/model/plan.hpp"
 
@@ -19,5 +20,8 @@ struct PolicyCase {
 [[nodiscard]] PolicyCase read_case(const std::string& text, std::string& error);
 
 [[nodiscard]] std::string print_plan(const PolicyCase& input);
+
+/// What check_plan() finds in the plan of the case, or in the first faulty one that follows while operations succeed.
+[[nodiscard]] std::vector<std::string> plan_faults(const PolicyCase& input);
 
 }  // namespace duet::test

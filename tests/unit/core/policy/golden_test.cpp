@@ -55,6 +55,7 @@ TEST_CASE("policy: every golden case gives the plan that is written in it", "[po
         INFO(finding.text);
         CHECK_FALSE(finding.error);
       }
+      CHECK(duet::test::plan_faults(input) == std::vector<std::string>{});
       const std::string actual = duet::test::print_plan(input);
       if (rewrite) {
         std::ofstream{file} << given << separator << actual;

@@ -145,6 +145,7 @@ TEST_CASE("rest: it comes, and no mandatory rule is broken by what is in the pol
     const std::string text = random_case(random);
     INFO("seed " << seed << "\n" << text);
     const PolicyCase input = Scene::parse(text);
+    CHECK(plan_faults(input) == Words{});
     const Rest rest{input};
     CHECK(rest.broken() == Words{});
     CHECK(rest.kept_back_by_optional_orders() == Words{});

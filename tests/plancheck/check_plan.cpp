@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// See check_plan.hpp.
+#include "tests/plancheck/check_plan.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/model/text.hpp"
+#include "core/policy/phases.hpp"
+#include "tests/plancheck/requirements.hpp"
+
+namespace duet::plancheck {
+
+namespace {
+
+bool brings_up(const PlannedOp& op) {
+  return op.action == Action::promote || local_effect(op.action) == Action::start;
+}
+
+class PlacementCheck {
+ public:
+  PlacementCheck(const policy::Assessment& facts, const Plan& plan)
+      : facts_{facts}, picture_{facts.picture}, plan_{plan}, placed_{assignment_of(picture_, plan)} {}
+
+  [[nodiscard]] std::vector<std::string> run() const {
+    std::vector<std::string> faults;
+    for (std::size_t i = 0; i < placed_.size(); ++i) {
+      if (!placed_[i] || is_pinned(i)) continue;
+      const std::string_view ban = ban_of(i, *placed_[i]);
+      if (!ban.empty()) faults.push_back(fmt::format("{} despite {}", placed_text(i), ban));
+    }
+    for (const Requirement& one : requirements_of(picture_)) {
+      if (one.is_met(placed_) || is_exempt(one)) continue;
+      faults.push_back(fmt::format("{} {} {} despite {}", placed_text(one.follower),
+                                   one.kind == Requirement::Kind::apart ? "with" : "without",
+                                   picture_.resources[one.leaders.front()].name(), one.source));
+    }
+    for (const PlannedOp& op : plan_.operations) {
+      const auto& decisions = op.action == Action::promote ? plan_.promotion : plan_.placement;
+      if (!brings_up(op) || decisions.at(op.resource).includes(op.node)) continue;
+      faults.push_back(fmt::format("{} is not placed on {}, but has a {} there", op.resource,
+                                   picture_.input.config.node_name(op.node), to_string(op.action)));
+    }
+    return faults;
+  }
+
+ private:
+  [[nodiscard]] std::string placed_text(std::size_t i) const {
+    return fmt::format("{} is placed on {}", picture_.resources[i].name(), picture_.nodes[*placed_[i]].name);
+  }
+
+  /// The plan only records where it is.
+  [[nodiscard]] bool is_pinned(std::size_t i) const { return facts_.resources[i].pinned == placed_[i]; }
+
+  [[nodiscard]] std::string_view ban_of(std::size_t i, std::size_t n) const {
+    const policy::Resource& resource = picture_.resources[i];
+    bool is_named = false;
+    for (const LocationConstraint* location : resource.locations) {
+      if (location->node != picture_.nodes[n].id) continue;
+      if (location->score.is_minus_infinity()) return location->id;
+      is_named = true;
+    }
+    if (facts_.resources[i].nowhere) return to_string(facts_.resources[i].nowhere->reason);
+    if (facts_.nodes[n].obstacle) return to_string(facts_.nodes[n].obstacle->reason);
+    if (resource.is_role) return {};  // the rest applies to its instance
+    if (!picture_.options.symmetric_cluster && !is_named) return "symmetric-cluster=false";
+    const ResourceOnNode& state = *resource.on[n];
+    const std::int32_t threshold = resource.options.migration_threshold;
+    const bool has_failed_too_often = threshold > 0 && state.fail_count() >= threshold;
+    return state.hard_ban || state.unavailable || state.caused_fencing || has_failed_too_often ? "its failures" : "";
+  }
+
+  [[nodiscard]] bool begins(std::size_t i, std::size_t n) const {
+    const policy::Resource& resource = picture_.resources[i];
+    return std::ranges::any_of(plan_.operations, [&](const PlannedOp& op) {
+      if (!op.ready || op.resource != resource.id()) return false;
+      if (op.node != picture_.nodes[n].id) return op.action == Action::migrate_to;
+      return brings_up(op) && (op.action == Action::promote) == resource.is_role;
+    });
+  }
+
+  /// It is left to the administrator, or may run on a node that has not joined.
+  [[nodiscard]] bool is_out_of_reach(std::size_t i) const {
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      if (!picture_.nodes[n].joined && facts_.at(i, n).state->may_run) return true;
+    }
+    return facts_.resources[i].is_manual || facts_.resources[i].pinned;
+  }
+
+  [[nodiscard]] bool is_exempt(const Requirement& one) const {
+    const std::size_t n = *placed_[one.follower];
+    if (is_pinned(one.follower) || (one.only_to_start && !begins(one.follower, n))) return true;
+    return std::ranges::any_of(one.leaders, [&](std::size_t leader) {
+      if (one.kind != Requirement::Kind::after && !picture_.resources[leader].may_be_on(n)) return false;
+      const policy::Copy& copy = facts_.at(leader, n);
+      const bool is_there = copy.occupies() || copy.is_changing() || begins(leader, n);
+      if (one.kind == Requirement::Kind::apart && !is_there) return true;
+      // The members that run behind an unmanaged one stand for their group.
+      const std::size_t last = picture_.units[picture_.resources[leader].unit].members.back();
+      const bool is_outsider = picture_.resources[one.follower].unit != picture_.resources[leader].unit;
+      if (one.kind == Requirement::Kind::together && is_outsider && facts_.resources[leader].is_manual &&
+          placed_[last] == n)
+        return true;
+      return is_out_of_reach(leader) && (!begins(one.follower, n) || facts_.at(one.follower, n).is_current);
+    });
+  }
+
+  const policy::Assessment& facts_;
+  const policy::Picture& picture_;
+  const Plan& plan_;
+  Assignment placed_;
+};
+
+/// A plan has its waits as sentences only, so the edges are derived from its placement once more.
+policy::ActionGraph graph_of(const policy::Assessment& facts, const Plan& plan) {
+  policy::Placement placed;
+  for (const auto node : assignment_of(facts.picture, plan)) {
+    placed.push_back({node, {}, std::vector<NodeVerdict>(facts.nodes.size())});
+  }
+  const std::vector<policy::Need> needs = policy::find_needs(facts, placed);
+  policy::ActionGraph graph = policy::build_graph(facts, placed, needs);
+  static_cast<void>(policy::add_phases(facts, needs, graph));
+  return graph;
+}
+
+}  // namespace
+
+std::vector<std::string> check_plan(const policy::Picture& picture, const Plan& plan) {
+  const policy::Assessment facts = policy::assess(picture);
+  std::vector<std::string> faults = PlacementCheck{facts, plan}.run();
+  if (std::ranges::count(plan.operations, false, &PlannedOp::ready) > 1) {
+    if (auto cycle = find_wait_cycle(picture, graph_of(facts, plan))) faults.push_back(std::move(*cycle));
+  }
+  if (auto stop = find_needless_stop(facts, plan)) faults.push_back(std::move(*stop));
+  return faults;
+}
+
+}  // namespace duet::plancheck
