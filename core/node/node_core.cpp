@@ -296,6 +296,10 @@ void NodeCore::check() const {
   impl_->services.observers.notify(&Observer::check);
 }
 
+void NodeCore::watch_plans(std::function<void(const PolicyInput&, const Plan&)> watcher) {
+  impl_->base.planner.watch(std::move(watcher));
+}
+
 TraceText NodeCore::resource_use() const {
   node::ResourceUse use;
   impl_->services.observers.notify(&Observer::add_use, use);

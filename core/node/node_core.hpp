@@ -3,6 +3,7 @@
 // commands.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +12,9 @@
 #include "core/node/events.hpp"
 
 namespace duet {
+
+struct Plan;
+struct PolicyInput;
 
 /// What a node knows about itself when duetd starts. Boot id and start counter come with ExecConnected: before that
 /// nothing is sent and nothing decided.
@@ -50,6 +54,8 @@ class NodeCore {
   [[nodiscard]] const ConfigEntry& committed() const;
   /// Aborts if a component's invariant is broken. The simulator and the unit tests call it after every step.
   void check() const;
+  /// For the simulator: `watcher` sees each plan that this node makes, during step(). It must not call the core.
+  void watch_plans(std::function<void(const PolicyInput&, const Plan&)> watcher);
 
  private:
   class Impl;

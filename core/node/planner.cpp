@@ -26,7 +26,9 @@ void Planner::poll() {
 }
 
 const Plan& Planner::plan() {
-  if (!plan_) plan_ = make_plan(input());
+  if (plan_) return *plan_;
+  plan_ = make_plan(input());
+  if (watcher_) watcher_(input(), *plan_);
   return *plan_;
 }
 

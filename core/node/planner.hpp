@@ -2,6 +2,7 @@
 // Planner: asks the policy, and keeps its answers until the policy's input changes.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -21,6 +22,7 @@ class Planner : public Component {
 
   /// Computed on first use, because only the coordinator needs it, between two rounds of orders.
   [[nodiscard]] const Plan& plan();
+  void watch(std::function<void(const PolicyInput&, const Plan&)> watcher) { watcher_ = std::move(watcher); }
   [[nodiscard]] bool is_known_to_be_idle() const {
     return plan_ && plan_->operations.empty() && plan_->ended_changes.empty();
   }
@@ -36,6 +38,7 @@ class Planner : public Component {
  private:
   const Fencer& fencer_;
   const TransportGuard& transport_;
+  std::function<void(const PolicyInput&, const Plan&)> watcher_;
   std::vector<FenceDemand> demands_;  ///< the part of the plan that both nodes need; as of the last poll()
   Instant targeted_until_;            ///< F_max after the plan last demanded the fencing of this node
   // These three are empty until they are asked for.

@@ -226,3 +226,44 @@ TEST_CASE("activity: an order of an older epoch that a node refuses is void", "[
   CHECK(violated_by(runs_on_n1 + stop + refused.substr(0, refused.find("  8 n2/b msg_reject")) + order_to_n2) ==
         std::set<std::string>{"S1b"});
 }
+
+TEST_CASE("activity: two copies are excused only without fencing, or after a lie about a running boot",
+          "[checker][S1]") {
+  const auto is_caught = [](const std::string& event) {
+    return violated_by(runs_on_n1 + event + "\n8 n2/b truth_up resource=r\n").contains("S1a");
+  };
+  CHECK_FALSE(is_caught("7 n1/a config stonith=no"));
+  CHECK(is_caught("7 n1/a config stonith=yes"));
+  CHECK_FALSE(is_caught("7 -- fault fault=lie about=a"));
+  CHECK(is_caught("7 -- fault fault=lie about=earlier"));
+}
+
+TEST_CASE("activity: a clone may run twice until both nodes have committed its removal", "[checker][S1][S2]") {
+  const auto commit = [](const std::string& node, const std::string& entry) {
+    return "7 " + node + " commit_durable step=entry " + entry + "\n7 " + node + " commit_durable step=committed " +
+           entry + "\n";
+  };
+  const std::string cloned = runs_on_n1 + commit("n1/a", "hash=g clones=r,") + commit("n2/b", "hash=g clones=r,");
+  const std::string half = cloned + commit("n1/a", "hash=h clones=other,");
+  const std::string failed_stop = "8 n1/a exec_end resource=r action=stop op=2.2.1 status=done rc=1\n";
+  const std::string second = failed_stop + order_to_n2 + "10 n2/b truth_up resource=r\n";
+  for (const char* id : {"S1a", "S1b", "S2"}) {
+    CAPTURE(id);
+    CHECK_FALSE(violated_by(cloned + second).contains(id));
+    CHECK_FALSE(violated_by(half + second).contains(id));
+    CHECK(violated_by(half + commit("n2/b", "hash=h clones=other,") + second).contains(id));
+  }
+  CHECK(violated_by(cloned + failed_stop + "9 n1/a op_begin resource=r action=start op=3.1.1\n").contains("S2"));
+  CHECK(violated_by(cloned + "8 n1/a truth_up resource=r:promoted\n8 n2/b truth_up resource=r:promoted\n")
+            .contains("S1a"));
+}
+
+TEST_CASE("activity: a second promotion is excused only with promoted-max=2", "[checker][S24]") {
+  const std::string clone = runs_on_n1 + "7 n1/a commit_durable step=entry hash=g clones=r, ";
+  const std::string both = R"(
+  8 n2/b msg_recv body=order resource=r action=promote target=1 op=2.2.1 sender=2 sender_boot=b
+  9 n2/b op_begin resource=r action=promote op=2.9.1 run=9 mode=normal
+)";
+  CHECK_FALSE(violated_by(clone + both).contains("S24"));
+  CHECK(violated_by(clone + "promoted_once=r," + both).contains("S24"));
+}

@@ -114,6 +114,11 @@ TEST_CASE("commit: two committed entries at one index are caught", "[checker][S3
   8 n2/b commit_durable step=committed epoch=2 index=2 hash=k2
 )";
   CHECK(violated_by(pair_joined + fork) == std::set<std::string>{"S3d"});
+  // A confirmation excuses it only if its node has missed a commit, and a fencing only if the device lied.
+  const std::string evidence = "4.6 n2/b evidence id=x target=1 target_boot=a evidence_kind=";
+  CHECK(violated_by(pair_joined + evidence + "E6" + fork).contains("S3d"));
+  CHECK(violated_by(pair_joined + evidence + "E3" + fork).contains("S3d"));
+  CHECK_FALSE(violated_by(pair_joined + "4.5 -- fault fault=lie about=a\n" + evidence + "E3" + fork).contains("S3d"));
 }
 
 TEST_CASE("commit: who knows of a fork has nothing started before a branch is chosen", "[checker][S3]") {

@@ -104,10 +104,23 @@ class RightOrder final : public Checker {
   std::set<Place> stopping_;
 };
 
+/// A plan is not in the trace, so the simulator judges it (tests/plancheck) and traces the verdict.
+class RightPlan final : public Checker {
+ public:
+  RightPlan() : Checker{"S14"} {}
+
+  void on(Duration now, const TraceEvent& event) override {
+    if (event.kind != TraceKind::expect || event.get("what") != "plan") return;
+    evaluated();
+    if (!event.get("fault").empty()) violated(now, fmt::format("in a plan of n{}, {}", event.node, event.get("fault")));
+  }
+};
+
 }  // namespace
 
 void add_order_checker(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<RightOrder>(model));
+  all.push_back(std::make_unique<RightPlan>());
 }
 
 }  // namespace duet::checker

@@ -287,3 +287,83 @@ TEST_CASE("rest: a member may wait for a restart that is held up further in fron
   CHECK(wrong(config_with(rules) + running));
   CHECK_FALSE(wrong(config_with(rules + "unmanaged=r2") + running));
 }
+
+TEST_CASE("rest: a restart may be delayed for 30 s from the seventh failure in a row", "[checker][S14]") {
+  const auto is_caught = [](const std::vector<int>& failures, int judged_at) {
+    std::string trace =
+        pair_ready + config_with("together=r2>r1;") + started("6", node1, "r1") + started("6", node1, "r2");
+    for (const int at : failures) {
+      trace += std::to_string(at) + " n1/a exec_end action=monitor interval_ms=1000 status=done rc=1 resource=r1\n";
+    }
+    const std::string last = std::to_string(failures.back());
+    trace += begin(last, node1, "stop", "r1") + truth(last, node1, "r1", "down") + end(last, node1, "stop", "r1");
+    return violated_by(trace + std::to_string(judged_at) + " n1/a digest place=x digest=1\n").contains("S14");
+  };
+  CHECK_FALSE(is_caught({35, 95, 96, 97, 98, 99, 100}, 139));
+  CHECK(is_caught({35, 95, 96, 97, 98, 99, 100}, 140));
+  CHECK(is_caught({34, 95, 96, 97, 98, 99, 100}, 110));
+  CHECK(is_caught({95, 96, 97, 98, 99, 100}, 110));
+}
+
+TEST_CASE("rest: a failed probe blocks a resource only where it has had the node fenced", "[checker][S14]") {
+  const auto is_caught = [](const std::string& cause, const std::string& code, const std::string& since = "") {
+    return wrong(config_with("together=r2>r1;") + "30 n1/a commit_durable step=caused_fencing " + cause + "\n" + since +
+                 started("40", node1, "r2") + begin("42", node2, "probe", "r1") +
+                 end("42", node2, "probe", "r1", code));
+  };
+  CHECK_FALSE(is_caught("resource=r1 target=2", "1"));
+  CHECK(is_caught("resource=r1 target=2", "7"));
+  CHECK(is_caught("resource=r1 target=1", "1"));
+  CHECK(is_caught("resource=r3 target=2", "1"));
+  CHECK(is_caught("resource=r1 target=2", "1", started("35", node2, "r1")));
+}
+
+TEST_CASE("rest: a clone is held only by a dependant that is unmanaged and up", "[checker][S14]") {
+  const std::string order = GENERATE("after_clone", "after_promotion");
+  const std::string rules = "banned=r1@1; " + order;
+  const std::string both = started("40", node1, "r1") + started("41", node1, "r2");
+  CHECK_FALSE(wrong(both + config_with(rules + "=r1>r2; unmanaged=r2", "45")));
+  CHECK(wrong(both + config_with(rules + "=r1>r2;", "45")));
+  CHECK(wrong(both + config_with(rules + "=r2>r1; unmanaged=r2", "45")));
+  CHECK(wrong(started("40", node1, "r1") + config_with(rules + "=r1>r2; unmanaged=r2", "45")));
+}
+
+TEST_CASE("rest: it is judged as soon as what held it up is over", "[checker][S14]") {
+  const std::string apart = config_with("together=r2>r1;") + started("40", node1, "r1") + started("41", node2, "r2");
+  const std::vector<std::pair<std::string, std::string>> delays{
+      {begin("49", node2, "probe", "r3"), end("55", node2, "probe", "r3", "7")},
+      {end("49", node2, "stop", "r3", "1"), end("55", node2, "stop", "r3")},
+      {"49 n1/a fence_cause cause=F1 target=2 target_boot=b\n", "55 n1/a fence_cancel cause=F1\n"},
+      {"49 n2/b proc_exit process=duet-execd\n", "55 n2/b proc_start process=duet-execd\n"},
+      {"49 n2/b pause\n", "55 n2/b resume\n"},
+      {config_with("together=r2>r1; maintenance_mode=yes", "49"), config_with("together=r2>r1;", "55")},
+      {config_with("together=r2>r1; unmanaged=r2", "49"), config_with("together=r2>r1; unmanaged=r3", "55")}};
+  for (const auto& delay : delays) {
+    CAPTURE(delay.first);
+    CHECK_FALSE(wrong(apart + delay.first));
+    CHECK(wrong(apart + delay.first + delay.second));
+  }
+  CHECK_FALSE(wrong(apart + "49 -- fault fault=stall-corosync target=n1 length_ms=12000\n"));
+  CHECK(wrong(apart + "49 -- fault fault=stall-corosync target=n1 length_ms=11000\n"));
+}
+
+TEST_CASE("rest: without fencing only a joined pair is judged", "[checker][S14]") {
+  const std::string banned = started("5", node1, "r1") + config_with("stonith=no banned=r1@1;", "6");
+  CHECK(wrong(banned));
+  CHECK_FALSE(wrong(banned + "7 n2/b power_off why=power\n9 n1/a evidence evidence_kind=E6 target=2 target_boot=b\n"));
+}
+
+TEST_CASE("begins: a prerequisite that has died excuses an operation, one that was stopped does not",
+          "[checker][S14]") {
+  const std::string first = config_with("orders=r1>r2;") + started("40", node1, "r1");
+  const std::string down = truth("42", node1, "r1", "down");
+  CHECK_FALSE(wrong(first + down + begin("43", node1, "start", "r2")));
+  CHECK(wrong(first + begin("41", node1, "stop", "r1") + down + begin("43", node1, "start", "r2")));
+  CHECK_FALSE(wrong(first + started("41", node1, "r2") + down + begin("43", node1, "stop", "r1")));
+  CHECK(wrong(first + started("41", node1, "r2") + begin("43", node1, "stop", "r1")));
+}
+
+TEST_CASE("plans: a fault that the simulator has found in one is reported", "[checker][S14]") {
+  CHECK_FALSE(wrong("9 n1/a expect rule=S14 what=plan fault=\n"));
+  CHECK(wrong("9 n1/a expect rule=S14 what=plan fault=a~cycle\n"));
+}

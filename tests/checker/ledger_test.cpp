@@ -75,6 +75,8 @@ TEST_CASE("ledger: a node with a damaged store does nothing before it has the ot
   CHECK(violates("S3f", ledgers_up + damaged + start_begun));
   CHECK(violates("S3f", ledgers_up + damaged + "9 n1/a commit_ack epoch=1 index=2 mode=joined\n"));
   CHECK(violates("S3f", ledgers_up + damaged + "9 n1/a fence_dispatch target=2 target_boot=b cause_kind=lost\n"));
+  CHECK_FALSE(violates("S3f", ledgers_up + damaged + "9 n1/a fence_dispatch target=2 cause_kind=administrator\n"));
+  CHECK_FALSE(violates("S3f", ledgers_up + damaged + "9 n1/a op_begin resource=r action=probe op=1.2.1\n"));
   CHECK_FALSE(violates("S3f", ledgers_up + damaged + snapshot + start_begun));
 }
 
@@ -116,4 +118,11 @@ TEST_CASE("ledger: a device's lie about the boot that runs is no proof against t
   CHECK(violates("S1b", again + both("E3-1")));
   CHECK_FALSE(violates("S1b", again + lie + both("E3-1")));
   CHECK(violates("S1b", again + lie + both("E5-1")));  // a clean leave is not the device's word
+}
+
+TEST_CASE("ledger: a damaged store excuses only the peer's lost record of a join", "[checker][S20]") {
+  const std::string damaged = " store_load damaged=yes\n" + join_done;
+  CHECK_FALSE(violates("S20", ledgers_up + recorded_here + recorded_there + "3.5 n2/b" + damaged));
+  CHECK(violates("S20", ledgers_up + recorded_here + recorded_there + "3.5 n1/a" + damaged));
+  CHECK(violates("S20", ledgers_up + recorded_here + "3.5 n2/b" + damaged));
 }

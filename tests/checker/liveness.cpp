@@ -66,8 +66,10 @@ class Bound final : public Checker {
     const auto count = std::ranges::count_if(split(event.get("nodes"), ','), [&](const std::string& node) {
       return model_.is_up(resource, static_cast<NodeNumber>(std::stoul(node)));
     });
-    if (count == 1 || (count == 2 && model_.is_cloned(resource))) return;
-    violated(now, fmt::format("{} should run on n{}, it runs on {} of them", resource, event.get("nodes"), count));
+    const std::uint64_t wanted = event.text.contains("instances") ? number(event, "instances") : 1;
+    if (static_cast<std::uint64_t>(count) == wanted) return;
+    violated(now,
+             fmt::format("{} should run on {} of n{}, it runs on {}", resource, wanted, event.get("nodes"), count));
   }
 
   void stopped(Duration now, const TraceEvent& event) {

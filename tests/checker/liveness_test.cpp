@@ -94,3 +94,21 @@ TEST_CASE("liveness: a request without an answer is caught, unless its node went
   CHECK(violated_by(asked + stalled + "50 n2/b boot\n") == std::set<std::string>{"L8"});
   CHECK(violated_by(asked + "30 -- fault fault=stall-duetd target=n2\n" + later) == std::set<std::string>{"L8"});
 }
+
+TEST_CASE("liveness: each instance of a clone counts", "[checker][L3]") {
+  const std::string one = "4 n1/a commit_durable step=entry hash=h clones=r,\n5 n1/a truth_up resource=r\n";
+  const std::string two = one + "5 n2/b truth_up resource=r\n";
+  const std::string expected = "9 -- expect rule=L3 what=running resource=r nodes=1,2 instances=";
+  CHECK_FALSE(violated_by(two + expected + "2").contains("L3"));
+  CHECK(violated_by(one + expected + "2").contains("L3"));
+  CHECK_FALSE(violated_by(one + expected + "1").contains("L3"));
+  CHECK(violated_by(two + expected + "1").contains("L3"));
+}
+
+TEST_CASE("liveness: only a fencing, or a pause of the node that was asked, excuses a late answer", "[checker][L8]") {
+  const std::string asked = "5 n1/a admin_req client=1 command=x what=";
+  CHECK_FALSE(violated_by(asked + "fence\n705 n2/b boot\n").contains("L8"));
+  CHECK(violated_by(asked + "fence\n706 n2/b boot\n").contains("L8"));
+  CHECK_FALSE(violated_by(asked + "edit\n6 n1/a pause\n40 n2/b boot\n").contains("L8"));
+  CHECK(violated_by(asked + "edit\n6 n2/b pause\n40 n2/b boot\n").contains("L8"));
+}

@@ -123,6 +123,22 @@ bool is_device_check(const TraceEvent& event) {
   return of_device && event.get("action") == "monitor";
 }
 
+void ClusterModel::follow_clones(const TraceEvent& durable) {
+  const std::vector<std::string> ids = split(durable.get("clones"), ',');
+  if (durable.get("step") == "entry") clones_by_hash_[std::string{durable.get("hash")}] = {ids.begin(), ids.end()};
+  const auto lacks = [this](const std::string& hash, const std::string& id) {
+    const auto entry = clones_by_hash_.find(hash);
+    return entry != clones_by_hash_.end() && !entry->second.contains(id);
+  };
+  std::erase_if(cloned_, [&](const std::string& id) {
+    return std::ranges::all_of(std::array{1U, 2U}, [&](NodeNumber each) {
+      const DiskModel& disk = node(each).disk;
+      return lacks(disk.committed, id) && (disk.prepared.empty() || lacks(disk.prepared, id));
+    });
+  });
+  cloned_.insert(ids.begin(), ids.end());
+}
+
 void ClusterModel::on(Duration now, const TraceEvent& event) {
   if (event.kind == TraceKind::fault && event.get("fault") == "lie")
     lied_about_.insert(std::string{event.get("about")});
@@ -153,7 +169,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       return;
     case TraceKind::commit_durable:
       on_durable(now, node.disk, event);
-      for (std::string& id : split(event.get("clones"), ',')) cloned_.insert(std::move(id));
+      follow_clones(event);
       for (std::string& id : split(event.get("promoted_once"), ',')) promoted_once_.insert(std::move(id));
       if (event.get("step") == "join")
         node.noted[static_cast<NodeNumber>(number(event, "target"))] = event.get("target_boot");

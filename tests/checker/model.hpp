@@ -105,9 +105,9 @@ class ClusterModel {
   /// Hashes of the configurations by which the node may act now: the committed one first, the prepared one, and those
   /// of the last 2 s, whose orders may still begin.
   [[nodiscard]] std::vector<std::string> in_force(Duration now, NodeNumber id) const;
-  /// In any configuration of the trace so far.
+  /// From the first entry that has the clone until both nodes have committed its removal.
   [[nodiscard]] bool is_cloned(const std::string& resource) const { return cloned_.contains(resource); }
-  /// Likewise: promotable, with promoted-max=1.
+  /// In any configuration of the trace so far: promotable, with promoted-max=1.
   [[nodiscard]] bool is_promoted_once(const std::string& resource) const { return promoted_once_.contains(resource); }
   /// In truth, whatever the cluster believes.
   [[nodiscard]] const std::set<Place>& up() const { return up_; }
@@ -117,12 +117,14 @@ class ClusterModel {
  private:
   [[nodiscard]] bool excluded(NodeNumber holder, NodeNumber id, const std::string& boot, const std::string* resource,
                               bool proof) const;
+  void follow_clones(const TraceEvent& durable);
   void on_join(NodeModel& node, const TraceEvent& event);
   void on_view(Duration now, NodeModel& node, const TraceEvent& event);
   std::map<NodeNumber, NodeModel> nodes_;
   std::map<std::pair<NodeNumber, NodeNumber>, std::set<std::string>> recorded_;
   std::set<std::string> lied_about_;
   std::set<Place> up_;
+  std::map<std::string, std::set<std::string>> clones_by_hash_;
   std::set<std::string> cloned_;
   std::set<std::string> promoted_once_;
 };

@@ -147,3 +147,25 @@ TEST_CASE("policy: after maintenance nothing begins before a new look", "[checke
   CHECK(violated_by(resting + entry("18") + early + ends + ordered_start("30")).empty());
   CHECK(violated_by(resting + early + entry("19.5") + ends + ordered_start("30")) == std::set<std::string>{"S11"});
 }
+
+TEST_CASE("policy: an emergency change excuses only its own node, and only while it lasts", "[checker][S11][S18]") {
+  const std::string forbidden = probed + devices("2", "h", "g", "") + committed_config("maintenance=1,");
+  const std::string changed = "6 n1/a commit_durable step=override\n";
+  const std::set<std::string> caught{"S11", "S18"};
+  CHECK(violated_by(forbidden + changed + ordered_start("10")).empty());
+  CHECK(violated_by(forbidden + "6 n2/b commit_durable step=override\n" + ordered_start("10")) == caught);
+  CHECK(violated_by(forbidden + changed + "7 n1/a commit_durable step=clear_overrides\n" + ordered_start("10")) ==
+        caught);
+}
+
+TEST_CASE("policy: an administrator may always fence, and maintenance does not protect a lost node",
+          "[checker][S11][S18]") {
+  const std::string dispatch = "130 n1/a fence_dispatch cause=F1 target=2 target_boot=b run=9 cause_kind=";
+  const std::string maintenance = probed + committed_config("maintenance_mode=yes") + dispatch;
+  CHECK_FALSE(violated_by(maintenance + "administrator").contains("S11"));
+  CHECK_FALSE(violated_by(maintenance + "lost").contains("S11"));
+  CHECK(violated_by(maintenance + "stop_failed").contains("S11"));
+  const std::string disabled = probed + committed_config("stonith=no") + dispatch;
+  CHECK_FALSE(violated_by(disabled + "administrator").contains("S18"));
+  CHECK(violated_by(disabled + "lost").contains("S18"));
+}

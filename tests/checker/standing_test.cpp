@@ -29,6 +29,8 @@ TEST_CASE("standing: who hears that he was fenced goes down within a second", "[
   CHECK_FALSE(violates("S6", daemons_up + hello_told + "5.1 n2/b self_fence\n" + later_phase));
   CHECK_FALSE(violates("S6", daemons_up + hello_told + "5.5 n2/b power_off\n" + later_phase));
   CHECK_FALSE(violates("S6", daemons_up + later_phase));
+  CHECK_FALSE(violates("S6", daemons_up + hello_told + "5.5 n2/b pause\n" + later_phase));
+  CHECK(violates("S6", daemons_up + hello_told + "5.5 n2/b pause\n7 n2/b resume\n" + later_phase));
   const std::string hello = "5 n2/b join member=1 member_boot=a step=hello\n" + later_phase;
   CHECK_FALSE(violates("S6", daemons_up + "4 n1/a view members=1 ring=4\n4.9 n2/b view members=1,2 ring=2\n" + hello));
   CHECK_FALSE(violates("S6", daemons_up + "4.9 n2/b view members=1,2 ring=3\n" + hello));  // said before the record

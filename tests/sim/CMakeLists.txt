@@ -8,7 +8,7 @@ duet_library(sim LAYER 9
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
           world.cpp fingerprint.cpp
-  DEPENDS checker ${core_library} policy setup codec message model trace xvm base)
+  DEPENDS checker plancheck ${core_library} policy setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.
 set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")

@@ -11,6 +11,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "tests/plancheck/check_plan.hpp"
 #include "tests/sim/unreadable.hpp"
 #include "tests/sim/world.hpp"
 
@@ -72,6 +73,7 @@ void Driver::start() {
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
   core_ = std::make_unique<NodeCore>(identity_of(node_.id()), image);
+  core_->watch_plans([this](const PolicyInput& input, const ::duet::Plan& plan) { judge(input, plan); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_corosync(); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_exec(); });
   arm_timer();
@@ -351,6 +353,13 @@ void Driver::trace_use(bool at_rest) {
 }
 
 /// The configuration that is in force, whenever it is another one than before.
+/// Of the good plans only the first is traced, to show that the check runs.
+void Driver::judge(const PolicyInput& input, const ::duet::Plan& plan) {
+  const std::vector<std::string> faults = plancheck::check_plan(policy::Picture{input}, plan);
+  if (std::exchange(has_judged_, true) && faults.empty()) return;
+  emit({TraceKind::expect, 0, {}, 0, {{"rule", "S14"}, {"what", "plan"}, {"fault", faults.empty() ? "" : faults[0]}}});
+}
+
 void Driver::trace_config() {
   const StoreImage& image = node_.disk.image();
   for (const ConfigEntry& entry : image.entries) {

@@ -71,6 +71,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void connect_exec();
   void trace_refusal(const MessageRefused& refused, std::uint64_t before);
   void trace_config();
+  void judge(const PolicyInput& input, const ::duet::Plan& plan);
   template <class Work>
   void in_process(Duration delay, Work work);
   void emit(TraceEvent event);
@@ -87,6 +88,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   Fingerprint::Cursor fingerprinted_;
   std::deque<std::shared_ptr<const StreamMessage>> outgoing_;
   bool flush_planned_ = false;
+  bool has_judged_ = false;
   bool attached_ = false;
   std::uint64_t cpg_generation_ = 0;
   std::uint64_t exec_generation_ = 0;

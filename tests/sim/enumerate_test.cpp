@@ -33,7 +33,7 @@ TEST_CASE("enumeration: pairs and triples are in the order of their times, and a
     Enumeration through{faults};
     std::set<std::string> plans;
     for (std::uint64_t number = 1; number <= 20; ++number) {
-      const std::optional<Plan> plan = through.plan(number);
+      const std::optional<sim::Plan> plan = through.plan(number);
       REQUIRE(plan.has_value());
       plans.insert(to_text(*plan));
       const auto earlier = [](const Fault& a, const Fault& b) { return a.at < b.at; };

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "tests/sim/requests.hpp"
 
@@ -32,6 +33,8 @@ class Expecter {
     }
     for (const Primitive& each : config.primitives) allowed_[each.id] = allowed(each);
     for (const Primitive& each : config.primitives) {
+      const auto clone = clone_options(config, each.id);
+      if (!clone || clone->max == 1) single_.insert(each.id);
       // Doubles that stonith-enabled=false permits may stay.
       const auto rule = each.meta.find("multiple-active");
       const bool doubles_stay = rule != each.meta.end() && (rule->second == "block" || rule->second == "stop_only");
@@ -60,6 +63,7 @@ class Expecter {
     std::vector<Expected> all;
     for (const Primitive& each : config_.primitives) {
       Expected expected{Kind::running, each.id, allowed_.at(each.id)};
+      if (!single_.contains(each.id)) expected.instances = expected.nodes.size();
       if (stopped_.contains(each.id)) {
         expected.kind = Kind::stopped;
       } else if (open_.contains(each.id) || expected.nodes.empty()) {
@@ -113,6 +117,7 @@ class Expecter {
   /// `dependent` runs only where and when `base` does.
   void together(const ObjectId& base, const ObjectId& dependent) {
     if (stopped_.contains(base)) stopped_.insert(dependent);
+    if (single_.contains(base)) single_.insert(dependent);
     if (open_.contains(base) || open_.contains(dependent)) {
       open_.insert(base);
       open_.insert(dependent);
@@ -175,6 +180,7 @@ class Expecter {
           if (each.score.is_infinity() && group != nullptr && group == config_.group_of(resource)) continue;
           if (each.score.is_infinity() && !needs_unknown_score(each, with, resource)) {
             together(with, resource);
+            if (each.with_role == ResourceRole::promoted) single_.insert(resource);
           } else {
             open_.insert({with, resource});
           }
@@ -199,6 +205,7 @@ class Expecter {
   std::set<ObjectId> stopped_;
   std::set<ObjectId> open_;
   std::set<ObjectId> held_;
+  std::set<ObjectId> single_;  ///< on one node only; the others run on each node that allows them
 };
 
 }  // namespace

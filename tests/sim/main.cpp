@@ -75,13 +75,13 @@ std::string family_of(const Arguments& arguments) {
   return arguments.enumerate == 0 ? "" : fmt::format("--enumerate {} ", arguments.enumerate);
 }
 
-Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
-  Plan plan = arguments.storm ? draw_storm(seed) : draw_plan(seed);
+sim::Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
+  sim::Plan plan = arguments.storm ? draw_storm(seed) : draw_plan(seed);
   return arguments.clones ? with_clones(std::move(plan)) : plan;
 }
 
 /// One seed or plan, in this process: a debugger and sanitizers see it.
-int run_one(const Plan& plan, const Arguments& arguments) {
+int run_one(const sim::Plan& plan, const Arguments& arguments) {
   std::ofstream file;
   Recorder::LineSink trace;
   Recorder::LineSink story;
@@ -178,7 +178,7 @@ int run_many(const Arguments& arguments) {
   return killed ? 0 : status_survived;
 }
 
-Result<Plan> read_plan(const std::filesystem::path& path) {
+Result<sim::Plan> read_plan(const std::filesystem::path& path) {
   std::ifstream file{path};
   if (!file) return fail(Errc::not_found, path.string() + " cannot be read");
   std::stringstream text;
@@ -195,7 +195,7 @@ int run_corpus(const Arguments& arguments) {
   std::sort(paths.begin(), paths.end());
   int status = paths.empty() ? status_usage : 0;
   for (const auto& path : paths) {
-    const Result<Plan> plan = read_plan(path);
+    const Result<sim::Plan> plan = read_plan(path);
     if (!plan) {
       std::cerr << path.string() << ": " << plan.error().what << '\n';
       return status_usage;
@@ -226,7 +226,7 @@ int run(const Arguments& arguments) {
   if (!arguments.corpus.empty()) return run_corpus(arguments);
   if (!arguments.stories.empty()) return check_stories(arguments.stories, arguments.rewrite);
   if (!arguments.plan.empty()) {
-    const Result<Plan> plan = read_plan(arguments.plan);
+    const Result<sim::Plan> plan = read_plan(arguments.plan);
     if (!plan) {
       std::cerr << plan.error().what << '\n';
       return status_usage;
@@ -234,8 +234,9 @@ int run(const Arguments& arguments) {
     return run_one(*plan, arguments);
   }
   if (arguments.seed == 0) return run_many(arguments);
-  const std::optional<Plan> plan = arguments.enumerate == 0 ? plan_of(arguments, arguments.seed)
-                                                            : Enumeration{arguments.enumerate}.plan(arguments.seed);
+  const std::optional<sim::Plan> plan = arguments.enumerate == 0
+                                            ? plan_of(arguments, arguments.seed)
+                                            : Enumeration{arguments.enumerate}.plan(arguments.seed);
   if (!plan) {
     std::cerr << "there is nothing at this number: fewer moments follow the first fault\n";
     return status_usage;

@@ -423,6 +423,27 @@ Plan draw_storm(std::uint64_t seed) {
   return in_order(std::move(plan));
 }
 
+namespace {
+
+/// The steps that the manual asks for, timed to meet a fault. Without the first one, the removal is refused unless a
+/// fault has stopped an instance.
+void draw_clone_removal(Plan& plan) {
+  Rng rng{plan.seed, "clone removal"};
+  if (plan.faults.empty() || !rng.chance(1, 3)) return;
+  const Duration end = safety_begin + std::chrono::seconds{plan.option("safety_s")};
+  Duration at = std::max<Duration>(safety_begin, plan.faults[rng.below(plan.faults.size())].at - 10s);
+  const auto say = [&](const char* words) {
+    at += std::chrono::floor<milliseconds>(rng.between(1ms, 10s));
+    if (at < end) plan.faults.push_back({"command", fmt::format("n{}", rng.range(1, 2)), at, 0ms, 0, words});
+  };
+  const bool promotable = rng.chance(1, 2);
+  if (rng.chance(3, 4)) say(promotable ? "disable db" : "meta web-clone clone-max 1");
+  for (int tries = 0; tries < 3; ++tries) say(promotable ? "unclone db-clone" : "unclone web-clone");
+  if (promotable) say("enable db");
+}
+
+}  // namespace
+
 Plan with_clones(Plan plan) {
   Rng rng{plan.seed, "clones"};
   plan.options["clones"] = 1;
@@ -430,7 +451,8 @@ Plan with_clones(Plan plan) {
   plan.options["permanent_scores"] = rng.range(0, 1);
   plan.options["migration"] = rng.range(0, 1);
   plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
-  if (plan.option("migration") == 0) return plan;
+  draw_clone_removal(plan);
+  if (plan.option("migration") == 0) return in_order(std::move(plan));
   // Few faults would hit a migration by chance.
   for (const Fault& fault : std::vector{plan.faults}) {
     const Duration lead = std::chrono::floor<milliseconds>(rng.between(1ms, plan.ms("agent_ms") * 2));

@@ -17,7 +17,7 @@ TEST_CASE("plan: the same seed gives the same plan, another seed another", "[sim
 
 TEST_CASE("plan: text and back changes nothing", "[sim]") {
   for (std::uint64_t seed = 1; seed < 200; ++seed) {
-    const Plan plan = draw_plan(seed);
+    const sim::Plan plan = draw_plan(seed);
     const auto read = parse_plan(to_text(plan));
     REQUIRE(read.has_value());
     CHECK(read->options == plan.options);
@@ -26,7 +26,7 @@ TEST_CASE("plan: text and back changes nothing", "[sim]") {
 }
 
 TEST_CASE("plan: the words of a command survive", "[sim]") {
-  Plan plan = draw_plan(3);
+  sim::Plan plan = draw_plan(3);
   plan.faults = {Fault{"command", "n2", 61s, 0ms, 0, "move r1 n1"}};
   const auto read = parse_plan(to_text(plan));
   REQUIRE(read.has_value());
@@ -63,8 +63,8 @@ TEST_CASE("streams: one component's draws do not depend on another's", "[sim]") 
 }
 
 TEST_CASE("plan: a storm has the faults of its seed, in their order, and all within its shorter phase", "[sim]") {
-  const Plan usual = draw_plan(15);  // without a slow join, whose accidents keep their pace
-  const Plan storm = draw_storm(15);
+  const sim::Plan usual = draw_plan(15);  // without a slow join, whose accidents keep their pace
+  const sim::Plan storm = draw_storm(15);
   REQUIRE(usual.faults.size() > 5);
   REQUIRE(storm.faults.size() == usual.faults.size());
   CHECK(storm.option("safety_s") * 5 < usual.option("safety_s"));

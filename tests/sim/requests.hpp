@@ -50,7 +50,8 @@ struct NamedRequest {
 struct Expected {
   enum class Kind : std::uint8_t { running, stopped, open } kind = Kind::open;
   ObjectId resource;
-  std::set<NodeId> nodes;  ///< running: on exactly one of these
+  std::set<NodeId> nodes;  ///< running: on exactly `instances` of these
+  std::size_t instances = 1;
 };
 /// With these nodes up, no failures, and nothing else wrong. Own, simpler logic than the policy's.
 [[nodiscard]] std::vector<Expected> expectations(const ClusterConfig& config, const std::set<NodeId>& up);

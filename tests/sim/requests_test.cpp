@@ -44,7 +44,7 @@ using Kind = Expected::Kind;
 TEST_CASE("changes: every kind is drawn", "[sim][F52]") {
   ClusterConfig config = cluster();
   config.groups.push_back(Group{"g", {"r3"}, {}});
-  const Plan plan = draw_plan(1);
+  const sim::Plan plan = draw_plan(1);
   std::set<std::string> seen;
   for (std::uint64_t salt = 0; salt < 2000; ++salt) {
     Rng rng{salt, "changes"};
@@ -120,4 +120,61 @@ TEST_CASE("healing: what keeps the cluster from managing is taken back", "[sim]"
   config.properties["stop-all-resources"] = "true";
   config.primitives[0].operations.clear();
   CHECK(managed_again(config).size() == usual + 2);
+}
+
+TEST_CASE("expectations: a clone runs on each node that allows it, unless something confines it", "[sim]") {
+  ClusterConfig config = cluster();
+  config.clones = {{"c", "r3", {}}};
+  config.locations = {{"l", "r1", NodeId{1}, Score::minus_infinity()}};
+  config.colocations = {{"k", "r1", "c", Score::infinity()}};
+  CHECK(of(config, "r3").instances == 2);
+  CHECK(of(config, "r2").instances == 1);
+  SECTION("a ban") {
+    config.locations.push_back({"m", "c", NodeId{1}, Score::minus_infinity()});
+  }
+  SECTION("clone-max") {
+    config.clones[0].meta["clone-max"] = "1";
+  }
+  SECTION("a leader") {
+    config.colocations = {{"k", "c", "r2", Score::infinity()}};
+  }
+  CHECK(of(config, "r3").kind == Kind::running);
+  CHECK(of(config, "r3").instances == 1);
+}
+
+TEST_CASE("expectations: they are open only where an agent cannot give its promotion score", "[sim]") {
+  ClusterConfig config = cluster();
+  config.orders.clear();
+  config.clones = {{"c", "r3", {{"promotable", "true"}}}};
+  config.colocations = {{"k", "r1", "c", Score::infinity(), ResourceRole::started, ResourceRole::promoted},
+                        {"j", "c", "r2", Score::infinity()}};
+  CHECK(of(config, "r1").kind == Kind::running);
+  SECTION("the instance needs its own role") {
+    config.orders = {{"o", "r1", "c"}};
+  }
+  SECTION("the role is wanted elsewhere") {
+    config.locations = {{"l", "r1", NodeId{1}, Score::minus_infinity()}};
+  }
+  CHECK(of(config, "r1").kind == Kind::open);
+  config.colocations[0].with_role = ResourceRole::started;
+  CHECK(of(config, "r1").kind == Kind::running);
+}
+
+TEST_CASE("expectations: a colocation has no effect only inside one group", "[sim]") {
+  ClusterConfig config = cluster();
+  config.primitives[2].meta["target-role"] = "Stopped";
+  config.colocations = {{"k", "r1", "r3", Score::infinity()}};
+  config.groups = {{"g", {"r1", "r3"}, {}}};
+  CHECK(of(config, "r1").kind == Kind::running);
+  config.groups = {{"g", {"r1"}, {}}, {"h", {"r3"}, {}}};
+  CHECK(of(config, "r1").kind == Kind::stopped);
+}
+
+TEST_CASE("changes: runs with clones remove either kind", "[sim][F52]") {
+  std::set<std::string> said;
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+    for (const Fault& fault : with_clones(draw_plan(seed)).faults) said.insert(fault.words);
+  }
+  CHECK(said.contains("unclone web-clone"));
+  CHECK(said.contains("unclone db-clone"));
 }

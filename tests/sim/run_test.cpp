@@ -22,7 +22,7 @@ TEST_CASE("run: the same plan gives the same trace twice", "[sim]") {
 }
 
 TEST_CASE("run: the checks of the simulator itself see a run that is another one", "[sim][S13]") {
-  const Plan plan = *parse_plan("seed 21\nsmall\nfault 62.000s kill-duetd n1 1.000s 7\n");
+  const sim::Plan plan = *parse_plan("seed 21\nsmall\nfault 62.000s kill-duetd n1 1.000s 7\n");
   const Outcome usual = run_plan(plan);
   const Outcome later = run_plan(*parse_plan("seed 21\nsmall\nfault 62.001s kill-duetd n1 1.000s 7\n"));
   CHECK(check_itself(plan, usual, SelfCheck::twice, "", "") == 0);
@@ -32,7 +32,7 @@ TEST_CASE("run: the checks of the simulator itself see a run that is another one
 }
 
 TEST_CASE("run: a cluster without faults and without an administrator violates nothing", "[sim]") {
-  Plan plan = draw_plan(5);
+  sim::Plan plan = draw_plan(5);
   plan.faults.clear();
   const Outcome outcome = run_plan(plan);
   CHECK_FALSE(outcome.violation.has_value());
@@ -40,7 +40,7 @@ TEST_CASE("run: a cluster without faults and without an administrator violates n
 }
 
 TEST_CASE("run: a trace goes out as one JSON object for each line", "[sim]") {
-  Plan plan = draw_plan(5);
+  sim::Plan plan = draw_plan(5);
   plan.faults.clear();
   plan.options["virtual_s"] = 100;
   std::size_t lines = 0;
@@ -60,7 +60,7 @@ TEST_CASE("run: the link is whole when the trace says that its faults are over",
   int broken = 0;
   for (std::uint64_t salt = 1; salt <= 100; ++salt) {
     CAPTURE(faults, salt);
-    Plan plan = *parse_plan("seed 21\nsmall\n" + faults + "\n");
+    sim::Plan plan = *parse_plan("seed 21\nsmall\n" + faults + "\n");
     plan.faults.front().salt = salt;
     checker::Suite suite;
     Recorder recorder{suite, nullptr, nullptr};
@@ -78,7 +78,7 @@ TEST_CASE("run: the link is whole when the trace says that its faults are over",
 }
 
 TEST_CASE("run: wake-ups come late, by 20 ms at most", "[sim]") {
-  Plan plan = draw_plan(5);
+  sim::Plan plan = draw_plan(5);
   plan.faults.clear();
   plan.options["virtual_s"] = 100;
   plan.options["net_us"] = 50;

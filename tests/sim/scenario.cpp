@@ -271,7 +271,10 @@ void Scenario::expect_resources(const std::string& rule, const std::set<NodeId>&
   for (const Expected& each : expectations(*present, up)) {
     std::string nodes;
     for (const NodeId node : each.nodes) nodes += fmt::format("{}{}", nodes.empty() ? "" : ",", node.get());
-    if (each.kind == Expected::Kind::running) expect(rule, "running", {{"resource", each.resource}, {"nodes", nodes}});
+    if (each.kind == Expected::Kind::running) {
+      expect(rule, "running",
+             {{"resource", each.resource}, {"nodes", nodes}, {"instances", fmt::format("{}", each.instances)}});
+    }
     if (each.kind == Expected::Kind::stopped) expect(rule, "stopped", {{"resource", each.resource}});
   }
 }

@@ -12,8 +12,8 @@ using namespace duet::sim;
 namespace {
 
 /// What a seed draws, and one cut and one kill of the daemon in it.
-Plan rich_plan(std::uint64_t seed) {
-  Plan plan = draw_plan(seed);
+sim::Plan rich_plan(std::uint64_t seed) {
+  sim::Plan plan = draw_plan(seed);
   std::erase_if(plan.faults, [](const Fault& fault) { return fault.kind == "cut-link" || fault.kind == "kill-duetd"; });
   for (const char* kind : {"cut-link", "kill-duetd"}) {
     const std::string target = kind == std::string{"cut-link"} ? "link" : "n2";
@@ -22,14 +22,14 @@ Plan rich_plan(std::uint64_t seed) {
   return plan;
 }
 
-const Fault* find(const Plan& plan, const std::string& kind) {
+const Fault* find(const sim::Plan& plan, const std::string& kind) {
   const auto found =
       std::find_if(plan.faults.begin(), plan.faults.end(), [&](const Fault& fault) { return fault.kind == kind; });
   return found == plan.faults.end() ? nullptr : &*found;
 }
 
 /// As a mistake that takes a cut of at least three seconds and a kill of the daemon, in a cluster with two resources.
-bool needs_both(const Plan& plan) {
+bool needs_both(const sim::Plan& plan) {
   const Fault* cut = find(plan, "cut-link");
   return cut != nullptr && cut->length >= 3s && find(plan, "kill-duetd") != nullptr && plan.option("resources") >= 2;
 }
@@ -39,7 +39,7 @@ bool needs_both(const Plan& plan) {
 TEST_CASE("shrink: what the failure does not need is taken out, what it needs stays", "[sim]") {
   for (std::uint64_t seed = 1; seed < 40; ++seed) {
     CAPTURE(seed);
-    Plan plan = rich_plan(seed);
+    sim::Plan plan = rich_plan(seed);
     plan.options["resources"] = 6;
     const Shrunk shrunk = shrink(plan, needs_both, 1000);
     CHECK(needs_both(shrunk.plan));
@@ -53,11 +53,11 @@ TEST_CASE("shrink: what the failure does not need is taken out, what it needs st
 
 TEST_CASE("shrink: the limit of runs holds, and what is left at the limit still fails", "[sim]") {
   std::size_t asked = 0;
-  const auto counting = [&](const Plan& plan) {
+  const auto counting = [&](const sim::Plan& plan) {
     ++asked;
     return needs_both(plan);
   };
-  Plan plan = rich_plan(7);
+  sim::Plan plan = rich_plan(7);
   plan.options["resources"] = 6;
   const Shrunk shrunk = shrink(plan, counting, 5);
   CHECK(asked == 5);
@@ -70,7 +70,7 @@ TEST_CASE("shrink: the shrunk plan of a real mistake, written and read again, vi
   mutant::select("M01");
   std::size_t shown = 0;
   for (std::uint64_t seed = 1; seed < 200 && shown < 3; ++seed) {
-    const Plan plan = draw_plan(seed);
+    const sim::Plan plan = draw_plan(seed);
     const Outcome outcome = run_plan(plan);
     if (!outcome.violation || plan.faults.size() < 4) continue;
     CAPTURE(seed);

@@ -4,7 +4,7 @@
 //   unmanage RESOURCE  manage RESOURCE  (is-managed)
 //   update RESOURCE NUMBER   trial RESOURCE NUMBER SECONDS          keep                 take-back
 //   property NAME [VALUE]    cleanup            try DEVICE          fence NODE           confirm NODE
-//   leave-alone NODE         adopt
+//   leave-alone NODE         adopt              unclone CLONE       meta RESOURCE NAME [VALUE]
 // A node is n1 or n2, a device d1 or d2.
 #include <fmt/format.h>
 
@@ -70,6 +70,8 @@ const std::map<std::string, Maker>& makers() {
       {"disable", [](const Words& w) { return edit(meta_update(w.object, "target-role", "Stopped"), w.all); }},
       {"unmanage", [](const Words& w) { return edit(meta_update(w.object, "is-managed", "false"), w.all); }},
       {"manage", [](const Words& w) { return edit(meta_update(w.object, "is-managed", ""), w.all); }},
+      {"meta", [](const Words& w) { return edit(meta_update(w.object, w.rest, w.last), w.all); }},
+      {"unclone", [](const Words& w) { return edit(RemoveClone{w.object}, w.all); }},
       {"update", update},
       {"trial", on_trial},
       {"keep",
