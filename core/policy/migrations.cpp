@@ -16,7 +16,12 @@ namespace {
 class MigrationPlanner {
  public:
   MigrationPlanner(const Assessment& facts, const Placement& placed, ActionGraph& graph, std::size_t resource)
-      : facts_{facts}, picture_{facts.picture}, place_{placed[resource].node}, graph_{graph}, resource_{resource} {}
+      : facts_{facts},
+        picture_{facts.picture},
+        placed_{placed},
+        place_{placed[resource].node},
+        graph_{graph},
+        resource_{resource} {}
 
   void run() {
     for (std::size_t n = 0; n < facts_.nodes.size(); ++n) {
@@ -83,8 +88,7 @@ class MigrationPlanner {
       const auto [first, action] = *edge.after;
       const bool after_stop =
           action == Action::stop && order.first_action == OrderAction::stop && order.then_action == OrderAction::start;
-      return (order.first == first || order.substitute == first) && (order.holds_back() || after_stop) &&
-             order.binds(place_);
+      return prerequisite(order, placed_) == first && (order.holds_back() || after_stop) && order.binds(place_);
     });
   }
 
@@ -156,6 +160,7 @@ class MigrationPlanner {
 
   const Assessment& facts_;
   const Picture& picture_;
+  const Placement& placed_;
   std::optional<std::size_t> place_;
   ActionGraph& graph_;
   std::size_t resource_;

@@ -51,8 +51,8 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
           own_verdict(facts, i, n, lessons.stays_in_crash_loop[i], lessons.unscored == i));
     }
   }
-  for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
   spare_prerequisites(facts, board.placed);
+  for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
   board.stays_down = board.cannot_run = cannot_run(facts, board.placed);
   for (const std::size_t i : lessons.down) board.stays_down[i] = true;
   // A follower that is not critical does not draw its leader.
