@@ -51,6 +51,7 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
           own_verdict(facts, i, n, lessons.stays_in_crash_loop[i], lessons.unscored == i));
     }
   }
+  spare_prerequisites(facts, board.placed);
   for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
   board.stays_down = board.cannot_run = cannot_run(facts, board.placed);
   for (const std::size_t i : lessons.down) board.stays_down[i] = true;
