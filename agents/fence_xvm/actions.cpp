@@ -57,10 +57,10 @@ void warn_of_weakness(const AgentOptions& options) {
 void tell_settings(const AgentOptions& options, const Secret* secret) {
   if (options.debug == 0) return;
   complain(concat("action=", to_string(options.action), " domain=", escape_line(options.domain),
-                  " group=", to_text(options.group), " port=", options.port, " callback_port=", options.callback_port,
-                  " timeout=", options.timeout, " s retrans=", options.retrans, " x 0.1 s delay=", options.delay,
-                  " s hash=", to_string(options.hash), " auth=", to_string(options.auth),
-                  " key_file=", escape_line(options.key_file)));
+                  " group=", to_text(options.group), " port=", options.port,
+                  " callback_port=", options.callback_port.value_or(options.port), " timeout=", options.timeout,
+                  " s retrans=", options.retrans, " x 0.1 s delay=", options.delay, " s hash=", to_string(options.hash),
+                  " auth=", to_string(options.auth), " key_file=", escape_line(options.key_file)));
   if (secret != nullptr) {
     complain(concat("key: ", secret->size(), " bytes, fingerprint ", secret->fingerprint()));
   }

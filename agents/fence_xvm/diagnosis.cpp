@@ -30,10 +30,17 @@ std::string addresses(const std::vector<LocalAddress>& tried) {
 
 Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const Secret* secret) {
   if (outcome.blocked) {
+    const std::uint16_t wanted = options.callback_port.value_or(options.port);
+    std::string hint = concat("Hint: allow TCP port ", wanted, " from the host in the firewall of this node.");
+    if (wanted == 0) {
+      hint = "Hint: allow TCP from the host in the firewall of this node, or remove callback_port=0.";
+    } else if (wanted != outcome.callback_port) {
+      hint = concat("Hint: TCP port ", wanted, " was not available; `ss -ltp` shows which program has it.");
+    }
     return {"Timed out waiting for response",
             concat("The host ", to_text(*outcome.blocked), " received the request and called back to TCP port ",
                    outcome.callback_port, ", but something on this machine drops that connection."),
-            "Hint: allow TCP from the host in the firewall of this node; for a fixed port set callback_port=1229."};
+            hint};
   }
   return {"Timed out waiting for response",
           concat("No host called back within ", options.timeout, " s. Sent ", outcome.rounds, " times to ",

@@ -9,9 +9,9 @@
 #include <list>
 #include <set>
 
+#include "agents/fence_xvm/callback_port.hpp"
 #include "agents/fence_xvm/callback_watch.hpp"
 #include "agents/fence_xvm/socket_address.hpp"
-#include "core/base/concat.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
 
@@ -30,6 +30,10 @@ constexpr Duration distrust_grace = 5s;
 constexpr Duration proof_limit = 10s;
 // A host on the same network has called back and answered the challenge after 2 ms.
 constexpr Duration head_start = 50ms;
+// A host works off the requests that it has queued without a pause of this length.
+constexpr Duration drain_silence = 100ms;
+// Nothing signals that the fixed port is free, or wanted.
+constexpr Duration turn_poll = 5ms;
 
 struct Connection {
   Fd socket;
@@ -55,6 +59,8 @@ int rank(const SessionEnd& end, bool trusted) {
     case SessionEnd::Kind::closed:
     case SessionEnd::Kind::silent:
       return trusted ? 3 : 1;
+    case SessionEnd::Kind::other_run:
+      break;
   }
   return 0;
 }
@@ -62,7 +68,7 @@ int rank(const SessionEnd& end, bool trusted) {
 class Exchange {
  public:
   Exchange(const AgentOptions& options, const Question& question, const Secret* secret)
-      : options_{options}, question_{question}, secret_{secret} {
+      : options_{options}, question_{question}, secret_{secret}, port_{std::in_place, options} {
     std::array<std::uint8_t, sizeof seqno_> bytes{};
     fill_random(bytes);
     seqno_ = ByteReader{bytes}.get_le<std::uint32_t>();
@@ -70,13 +76,13 @@ class Exchange {
   Outcome run();
 
  private:
-  bool listen();
-  bool bind_listener(std::uint16_t port);
+  void ask(Instant now);
+  void stop_listening();
   void send_round(Instant now);
   void send_rest();
   void send_all_from(const LocalAddress& local);
   void send_from(const LocalAddress& local, const Address& group);
-  void accept_all(Instant now);
+  void accept_all(const Fd& listener, bool demands_name, Instant now);
   void serve(Connection& connection, Instant now);
   void pass_time(Instant now);
   void judge(const Connection& connection, Instant now);
@@ -91,6 +97,8 @@ class Exchange {
   [[nodiscard]] std::optional<Duration> grace_after(const SessionEnd& end, bool trusted) const;
   [[nodiscard]] bool trusted_one_left() const;
   [[nodiscard]] bool others_may_act() const;
+  [[nodiscard]] Duration retransmit_interval() const { return options_.retrans * 100ms; }
+  [[nodiscard]] bool is_unheard() const;
   [[nodiscard]] bool may_send() const;
   [[nodiscard]] bool rest_may_go() const;
   [[nodiscard]] bool decided(Instant now) const;
@@ -100,7 +108,12 @@ class Exchange {
   const Question& question_;
   const Secret* secret_;
   std::uint32_t seqno_ = 0;
-  Fd listener_;
+  std::optional<CallbackPort> port_;  ///< empty when no further call-back is wanted
+  Instant next_turn_;
+  std::optional<Instant> drained_at_;  ///< call-backs that may be stale are being refused, until none comes any more
+  std::set<Address> refused_;          ///< those hosts: one may have the domain, whatever another answers meanwhile
+  Instant recall_until_;               ///< they are waited for until then
+  unsigned timed_rounds_ = 0;          ///< without those that a new port or a refused call-back has caused
   std::optional<CallbackWatch> watch_;
   std::list<Connection> connections_;
   Instant give_up_;
@@ -113,29 +126,32 @@ class Exchange {
   Outcome outcome_;
 };
 
-bool Exchange::bind_listener(std::uint16_t port) {
-  const int family = static_cast<int>(options_.family);
-  Fd socket{::socket(family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
-  if (!socket) return false;
-  const int on = 1;
-  ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  SocketAddress any = socket_address(Address{.family = options_.family, .bytes = {}}, port);
-  if (::bind(socket.get(), any.get(), any.length) != 0 ||
-      ::listen(socket.get(), static_cast<int>(connections_max)) != 0)
-    return false;
-  if (::getsockname(socket.get(), any.get(), &any.length) != 0) return false;
-  outcome_.callback_port = ntohs(reinterpret_cast<const sockaddr_in*>(any.get())->sin_port);  // same place in both
-  listener_ = std::move(socket);
-  return true;
+/// Gets a port, and sends what is due.
+void Exchange::ask(Instant now) {
+  if (refused_.empty() && port_->should_yield(now, !connections_.empty() || best_rank_ > rank_open)) {
+    port_->release(false);
+    rest_.clear();
+    drained_at_.reset();
+    // An agent that nobody answers must not take every other turn.
+    next_turn_ = now + (port_->turns() == 1 ? head_start : retransmit_interval());
+  }
+  if (drained_at_) {
+    if (now < *drained_at_) return;
+    drained_at_.reset();
+    port_->stale_calls_ended();
+    send_round(now);
+  } else if (!is_unheard()) {
+    if (port_->lacks_fixed()) port_->release(false);
+  } else if ((now >= next_turn_ && port_->acquire(now)) || (now >= next_round_ && may_send())) {
+    send_round(now);
+  }
+  if (now >= rest_at_ && rest_may_go()) send_rest();
 }
 
-bool Exchange::listen() {
-  if (bind_listener(options_.callback_port)) return true;
-  const int error = errno;
-  outcome_.errors.push_back(
-      concat("Failed to listen on TCP port ", options_.callback_port, ": ", std::strerror(error)));
-  // Another agent of this node has the port for a moment. It shall not hold this one up; a firewall may.
-  return options_.callback_port != 0 && error == EADDRINUSE && bind_listener(0);
+void Exchange::stop_listening() {
+  if (port_) port_->release(best_rank_ >= rank_answered);
+  port_.reset();
+  rest_.clear();
 }
 
 void Exchange::send_from(const LocalAddress& local, const Address& group) {
@@ -146,7 +162,8 @@ void Exchange::send_from(const LocalAddress& local, const Address& group) {
       .domain = needs_domain(options_.action) && question_.operation != Operation::list ? options_.domain : "",
       .callback = local.address,
       .port = outcome_.callback_port,
-      .seqno = seqno_};
+      .seqno = seqno_,
+      .names_run = options_.auth != HashType::none};
   fill_random(request.random);
   const Datagram datagram = encode_request(request, secret_);
   const auto sent = send_datagram(local, group, options_.port, datagram);
@@ -162,8 +179,10 @@ void Exchange::send_from(const LocalAddress& local, const Address& group) {
 
 void Exchange::send_round(Instant now) {
   ++outcome_.rounds;
-  next_round_ = now + std::chrono::milliseconds{options_.retrans * 100};
-  if (outcome_.rounds == 2) watch_.emplace(outcome_.callback_port);
+  if (now >= next_round_) ++timed_rounds_;
+  next_round_ = now + retransmit_interval();
+  if (std::exchange(outcome_.callback_port, port_->number()) != port_->number()) watch_.reset();
+  if (!watch_ && (timed_rounds_ > 1 || port_->lacks_fixed())) watch_.emplace(outcome_.callback_port);
   const auto all = local_addresses(options_.family);
   if (!all) {
     outcome_.errors.push_back(all.error().what);
@@ -200,10 +219,10 @@ Duration Exchange::step_limit(const AgentSession& session) const {
   return session.trusted() ? limit : std::min(limit, proof_limit);
 }
 
-void Exchange::accept_all(Instant now) {
-  while (true) {
+void Exchange::accept_all(const Fd& listener, bool demands_name, Instant now) {
+  while (listener) {
     SocketAddress peer;
-    Fd socket{::accept4(listener_.get(), peer.get(), &peer.length, SOCK_CLOEXEC | SOCK_NONBLOCK)};
+    Fd socket{::accept4(listener.get(), peer.get(), &peer.length, SOCK_CLOEXEC | SOCK_NONBLOCK)};
     if (!socket) return;  // nobody else; a connection that was reset meanwhile is tried again at the next turn
     const int on = 1;
     ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
@@ -213,8 +232,9 @@ void Exchange::accept_all(Instant now) {
       if (oldest == connections_.end()) continue;
       connections_.erase(oldest);
     }
-    AgentSession::Setup setup{secret_, options_.auth, question_.operation == Operation::list, {}};
+    AgentSession::Setup setup{secret_, options_.auth, question_.operation == Operation::list, {}, demands_name};
     fill_random(setup.challenge);
+    name_run(setup.challenge, {static_cast<std::uint8_t>(question_.operation), seqno_});
     AgentSession session{setup};
     const Instant deadline = now + step_limit(session);
     connections_.push_back({std::move(socket), std::move(session), address_of(peer), deadline});
@@ -301,7 +321,16 @@ void Exchange::hear_others_out(const Address& peer, Instant now) {
 
 void Exchange::judge(const Connection& connection, Instant now) {
   const SessionEnd& end = connection.session.end();
+  if (end.kind == SessionEnd::Kind::other_run) {
+    if (port_ && port_->fixed()) {
+      drained_at_ = now + drain_silence;
+      recall_until_ = *drained_at_ + refusal_grace;
+      refused_.insert(connection.peer);
+    }
+    return rest_.clear();
+  }
   const bool trusted = connection.session.trusted();
+  if (trusted) refused_.erase(connection.peer);
   if (const auto grace = grace_after(end, trusted)) {
     settle_at_ = std::min(settle_at_.value_or(now + *grace), now + *grace);
   }
@@ -321,6 +350,7 @@ void Exchange::judge(const Connection& connection, Instant now) {
 }
 
 void Exchange::pass_time(Instant now) {
+  if (now >= recall_until_ || !port_) refused_.clear();
   for (Connection& connection : connections_) {
     if (!connection.session.ended() && now >= connection.deadline) connection.session.time_out();
   }
@@ -341,7 +371,7 @@ bool Exchange::trusted_one_left() const {
 
 /// Somebody has our request and has not answered it; or is about to get it, after another host's success.
 bool Exchange::others_may_act() const {
-  return trusted_one_left() || (best_rank_ == rank_good && !connections_.empty());
+  return trusted_one_left() || !refused_.empty() || (best_rank_ == rank_good && !connections_.empty());
 }
 
 bool Exchange::decided(Instant now) const {
@@ -350,9 +380,15 @@ bool Exchange::decided(Instant now) const {
   return now >= give_up_ && connections_.empty();
 }
 
+/// Whoever has proven to hold the key has our request; before that, and after call-backs of others, we go on asking.
+bool Exchange::is_unheard() const {
+  return best_rank_ <= rank_open && !trusted_one_left();
+}
+
 bool Exchange::may_send() const {
-  // Whoever has proven to hold the key has our request; before that, and after call-backs of others, we go on asking.
-  return outcome_.rounds < attempts(options_) && best_rank_ <= rank_open && !trusted_one_left();
+  if (!port_ || port_->number() == 0 || drained_at_) return false;
+  const bool free_port_is_blocked = port_->lacks_fixed() && best_rank_ == 0 && watch_ && watch_->caller();
+  return timed_rounds_ < attempts(options_) && is_unheard() && !free_port_is_blocked;
 }
 
 bool Exchange::rest_may_go() const {
@@ -360,8 +396,13 @@ bool Exchange::rest_may_go() const {
 }
 
 void Exchange::wait(Instant now) {
-  std::vector<pollfd> polled{{listener_.get(), POLLIN, 0}};
+  std::vector<pollfd> polled;
   Instant until = now + std::chrono::seconds{options_.timeout};
+  if (port_) {
+    polled.push_back({port_->fixed().get(), POLLIN, 0});
+    polled.push_back({port_->free().get(), POLLIN, 0});
+    until = now + turn_poll;
+  }
   if (may_send()) until = std::min(until, next_round_);
   if (rest_may_go()) until = std::min(until, rest_at_);
   if (!others_may_act() && settle_at_) until = std::min(until, *settle_at_);
@@ -378,26 +419,31 @@ void Exchange::wait(Instant now) {
 }
 
 Outcome Exchange::run() {
-  if (!listen()) return std::move(outcome_);
   Instant now = boot_now();
   give_up_ = now + std::chrono::seconds{options_.timeout};
   next_round_ = now;
   while (!decided(now)) {
-    if (now >= next_round_ && may_send()) send_round(now);
-    if (now >= rest_at_ && rest_may_go()) send_rest();
-    if (sent_ == 0 && rest_.empty() && !may_send()) break;
+    if (port_) ask(now);
+    if (port_ && !port_->error().empty()) {
+      outcome_.errors.push_back(port_->error());
+      break;
+    }
+    if (sent_ == 0 && rest_.empty() && timed_rounds_ >= attempts(options_)) break;
     wait(now);
     now = boot_now();
     if (watch_) watch_->look();
-    const bool others_welcome = best_rank_ < rank_good || (all_shall_tell() && settle_at_ && now < *settle_at_);
-    if (now < give_up_ && others_welcome) {
-      accept_all(now);
+    const bool others_welcome =
+        best_rank_ < rank_good || !refused_.empty() || (all_shall_tell() && settle_at_ && now < *settle_at_);
+    if (port_ && now < give_up_ && others_welcome) {
+      accept_all(port_->fixed(), port_->expects_stale_calls(), now);
+      accept_all(port_->free(), false, now);
     } else {
-      listener_ = Fd{};
+      stop_listening();
     }
     for (Connection& connection : connections_) serve(connection, now);
     pass_time(now);
   }
+  stop_listening();
   if (best_rank_ == 0) {
     outcome_.kind = sent_ > 0 ? Outcome::Kind::no_callback : Outcome::Kind::not_sent;
     if (watch_) outcome_.blocked = watch_->caller();

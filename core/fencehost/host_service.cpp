@@ -6,6 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
 #include "core/fencehost/overload.hpp"
 
 namespace duet::fencehost {
@@ -20,6 +21,12 @@ constexpr std::size_t asked_max = 1024;
 
 Bytes one_byte(xvm::Answer answer) {
   return {static_cast<std::uint8_t>(answer)};
+}
+
+/// Whether the agent that has sent this challenge can be the one that has sent the request.
+bool is_requester(const xvm::Request& request, const xvm::Block& challenge) {
+  const auto run = xvm::named_run(challenge);
+  return run ? *run == xvm::RunName{request.operation, request.seqno} : !request.names_run;
 }
 
 }  // namespace
@@ -49,6 +56,7 @@ void HostService::connected(Instant now, CallId id, const xvm::Block& random) {
   if (found == calls_.end() || found->second.phase != Phase::connecting) return;
   Call& call = found->second;
   call.random = random;
+  if (call.request.names_run) xvm::name_run(call.random, {call.request.operation, call.request.seqno});
   call.phase = Phase::challenge;
   if (rules_.auth == xvm::HashType::none) challenged(now, id, call);
   pump(now);
@@ -70,6 +78,11 @@ void HostService::received(Instant now, CallId id, ByteView bytes) {
       if (ours) {
         ++counters_.wrong_proof;
         give_up(now, id, "sent this host's challenge back", true);
+        break;
+      }
+      if (!is_requester(call.request, call.shake.challenge()) && !mutant::active("HM1")) {
+        ++counters_.gone;
+        give_up(now, id, "belongs to another agent by now", true);
         break;
       }
       const xvm::Block response = call.shake.response();

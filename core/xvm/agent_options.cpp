@@ -31,8 +31,8 @@ constexpr std::array<AgentParameter, 16> parameters{{
     {"timeout", 't', true, "string", "30", "Seconds to wait for the host to call back, and for each of its answers"},
     {"delay", 'w', true, "string", "0", "Seconds to wait before the action; not for status, monitor and list"},
     {"domain", 0, true, "string", "", "The same as plug", false, "", true},
-    {"callback_port", 'l', true, "string", "0",
-     "TCP port on which the host calls back; 0 for any free port (fence-virt uses 1229)"},
+    {"callback_port", 'l', true, "string", "",
+     "TCP port on which the host calls back (ipport if not set); 0 for any free port"},
 }};
 
 std::string quoted_option(std::string_view text) {
@@ -159,7 +159,7 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
   if (key == "ip_family") return set_family(*value);
   if (key == "multicast_address") return set_group(*value);
   if (key == "ipport") return set_number(options.port, "port", *value, 1, 65'535);
-  if (key == "callback_port") return set_number(options.callback_port, key, *value, 0, 65'535);
+  if (key == "callback_port") return set_number(options.callback_port.emplace(), key, *value, 0, 65'535);
   if (key == "retrans") return set_number(options.retrans, key, *value, 1, day * 10);
   if (key == "timeout") return set_number(options.timeout, key, *value, 1, day);
   if (key == "delay") return set_number(options.delay, key, *value, 0, day);

@@ -33,10 +33,10 @@ struct AgentOptions {
   Address group;                 ///< multicast group, or the unicast address of one host
   bool default_group = true;     ///< no address was given
   std::uint16_t port = default_port;
-  std::uint16_t callback_port = 0;  ///< 0: any free one
-  unsigned retrans = 20;            ///< tenths of a second between two datagrams, 1 .. 864000
-  unsigned timeout = 30;            ///< seconds, 1 .. 86400; for the call-back, and for each step after it
-  unsigned delay = 0;               ///< seconds, 0 .. 86400, before off, on, reboot, null
+  std::optional<std::uint16_t> callback_port;  ///< empty: the number of `port`; 0: any free one
+  unsigned retrans = 20;                       ///< tenths of a second between two datagrams, 1 .. 864000
+  unsigned timeout = 30;                       ///< seconds, 1 .. 86400; for the call-back, and for each step after it
+  unsigned delay = 0;                          ///< seconds, 0 .. 86400, before off, on, reboot, null
   HashType auth = HashType::sha256;
   HashType hash = HashType::sha256;
   std::string key_file{default_key_file};

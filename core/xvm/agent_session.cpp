@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
 
 namespace duet::xvm {
 
@@ -63,6 +64,9 @@ void AgentSession::take(ByteView complete) {
       phase_ = SessionPhase::challenge;
       return;
     case SessionPhase::challenge: {
+      const auto run = named_run(block);
+      const bool is_ours = run ? run == named_run(setup_.challenge) : !setup_.demands_name;
+      if (!is_ours && !mutant::active("HM2")) return finish(SessionEnd::Kind::other_run);
       const Block response = respond(*setup_.secret, setup_.auth, block);
       output_.insert(output_.end(), response.begin(), response.end());
       phase_ = SessionPhase::answer;

@@ -27,6 +27,7 @@ struct SessionEnd {
     closed,          ///< the host closed before its answer, or amid the list
     silent,          ///< the host sent nothing more in time
     broken_list,     ///< more records than are believed
+    other_run,       ///< the host may be calling for another agent's request, and got no proof
   };
   Kind kind = Kind::closed;
   SessionPhase phase = SessionPhase::response;  ///< where it ended
@@ -41,8 +42,9 @@ class AgentSession {
   struct Setup {
     const Secret* secret = nullptr;  ///< outlives the session; nullptr only with auth none
     HashType auth = HashType::sha256;
-    bool wants_list = false;  ///< 253 counts as the beginning of a list only if one was asked for
-    Block challenge = {};     ///< 64 random bytes, of this session alone
+    bool wants_list = false;    ///< 253 counts as the beginning of a list only if one was asked for
+    Block challenge = {};       ///< 64 random bytes, of this session alone
+    bool demands_name = false;  ///< the host's challenge must name the run that ours names
   };
   explicit AgentSession(const Setup& setup);
 

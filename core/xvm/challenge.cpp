@@ -2,9 +2,30 @@
 // Challenge and response of the TCP phase.
 #include "core/xvm/challenge.hpp"
 
+#include <algorithm>
+
 #include "core/base/invariant.hpp"
 
 namespace duet::xvm {
+
+namespace {
+constexpr std::string_view run_mark = "DUET-RUN";
+constexpr std::size_t run_name_at = 8;
+}  // namespace
+
+void name_run(Block& challenge, const RunName& run) {
+  ByteWriter name;
+  name.put(as_bytes(run_mark));
+  name.put_le(run.operation);
+  name.put_le(run.seqno);
+  std::ranges::copy(name.take(), challenge.begin() + run_name_at);
+}
+
+std::optional<RunName> named_run(const Block& challenge) {
+  ByteReader name{ByteView{challenge}.subspan(run_name_at)};
+  if (!std::ranges::equal(name.get(run_mark.size()), as_bytes(run_mark))) return std::nullopt;
+  return RunName{name.get_le<std::uint8_t>(), name.get_le<std::uint32_t>()};
+}
 
 std::string_view to_string(Answer answer) {
   switch (answer) {

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "core/xvm/secret.hpp"
@@ -28,6 +29,18 @@ enum class Answer : std::uint8_t {
 };
 /// "success", "failure", "off", "denied", "list".
 [[nodiscard]] std::string_view to_string(Answer answer);
+
+/// One run of an agent. The agents of a node use the same port one after the other, so a call-back for one that has
+/// given up can reach the next. Duet's programs therefore name the run in their challenges.
+struct RunName {
+  std::uint8_t operation = 0;
+  std::uint32_t seqno = 0;
+  friend bool operator==(const RunName&, const RunName&) = default;
+};
+/// Overwrites 13 of the random bytes, from offset 8.
+void name_run(Block& challenge, const RunName& run);
+/// Empty for a challenge of the originals, or of Duet before 0.3.0.
+[[nodiscard]] std::optional<RunName> named_run(const Block& challenge);
 
 /// The response to a challenge. Precondition: type is not none (invariant).
 [[nodiscard]] Block respond(const Secret& secret, HashType type, const Block& challenge);

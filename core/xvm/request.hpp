@@ -42,6 +42,7 @@ struct Request {
   std::uint16_t port = 0;
   std::array<std::uint8_t, 6> random = {};  ///< new for each datagram; all zero with HashType::none
   std::uint32_t seqno = 0;                  ///< the same for all datagrams of one run of an agent
+  bool names_run = false;                   ///< the agent's challenge will name this run: see name_run()
   friend bool operator==(const Request&, const Request&) = default;
 };
 

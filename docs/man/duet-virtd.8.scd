@@ -111,6 +111,10 @@ the next command to run. Existing settings are kept unless an option overrides t
 	Destroys the domain, then queries libvirt again. The action succeeds only if every configured hypervisor reports the
 	domain as shut off. A paused or crashed domain is powered off too.
 
+	So is a domain whose emulator hangs, even if a call that is stuck in it holds libvirt's job lock. libvirt takes about
+	10 s to kill such an emulator. If it hangs in the final pause of a migration, the action fails, because the domain
+	may already run on the other host.
+
 	An outgoing migration is aborted first, and an incoming migration is waited for. The action fails if the migration
 	cannot be aborted or does not finish in time, or if the domain has moved to another host.
 

@@ -51,9 +51,10 @@ Each option is followed by its key for standard input, and by its default in par
 *-p*, ipport (1229)
 	UDP port of the host.
 
-*-l*, callback_port (0)
-	TCP port on which the agent listens for the callback; 0 means any free port. The original agent always listens on
-	1229. Set this if a firewall allows only a specific port. If the port is in use, a free one is chosen.
+*-l*, callback_port (the value of ipport)
+	TCP port on which the agent listens for the callback; 0 means any free port. Concurrent agents take turns on a fixed
+	port: each keeps it for about 0.6 s at most while another waits. If another program has the port for 0.5 s, the
+	agent also tries a free one.
 
 *-c*, hash (sha256); *-C*, auth (sha256)
 	*sha512*, *sha256*, *sha1* or *none*: the digest for the datagram (hash) and for the callback (auth). hash must be
@@ -160,6 +161,9 @@ and the nodes.
 
 /etc/cluster/fence_xvm.key
 	The key: 4096 random bytes, mode 0600, the same on the host and all nodes.
+
+/run/fence_xvm.lock
+	Coordinates the turns on the callback port. An agent that may not open it works without turns.
 
 # SEE ALSO
 

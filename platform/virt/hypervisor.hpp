@@ -43,7 +43,7 @@ struct Domain {
   bool unexplained = false;
 };
 
-/// How much is asked of a domain. Whether it migrates is asked of its monitor, and a stuck one takes many seconds to
+/// How much is asked of a domain. Whether it migrates is asked of its monitor, and a stuck one takes a while to
 /// say nothing: only who is about to switch it off needs that. Else `migration` is `unclear` for what is active.
 enum class Detail : std::uint8_t { state, migration };
 

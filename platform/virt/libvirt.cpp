@@ -12,7 +12,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <cstring>
+#include <future>
 #include <optional>
+#include <system_error>
 
 #include "core/base/ascii.hpp"
 #include "platform/virt/choice.hpp"
@@ -27,6 +29,8 @@ constexpr Duration longest_pause = 1s;
 constexpr Duration ask_interval = 1s;  ///< of the watcher's question whether libvirt is there
 constexpr Duration late_after = 4s;    ///< an answer to it that takes longer: libvirt hangs
 constexpr Duration look_interval = 250ms;
+/// A monitor answers within milliseconds. Well below the 2 s for which an order stays fresh.
+constexpr Duration job_patience = 700ms;
 constexpr std::size_t idle_max = 4;  ///< connections that wait for the next call; a cluster has two nodes
 
 template <auto Fn>
@@ -54,11 +58,25 @@ Error call_error(const Connection& connection, std::string what) {
   return error;
 }
 
-JobSeen job_of(virDomainPtr domain) {
+enum class JobLock : std::uint8_t { unknown, free, taken, stuck };
+
+/// libvirt answers this without the lock.
+JobLock job_lock_of(const Connection& connection, const std::string& uuid) {
+  const DomainHandle domain{virDomainLookupByUUIDString(connection.get(), uuid.c_str())};
+  virDomainControlInfo control{};
+  if (!domain || virDomainGetControlInfo(domain.get(), &control, 0) != 0) return JobLock::unknown;
+  if (control.state == VIR_DOMAIN_CONTROL_OK) return JobLock::free;
+  const bool for_long = std::chrono::milliseconds{control.stateTime} >= job_patience - 100ms;
+  return for_long || control.state == VIR_DOMAIN_CONTROL_ERROR ? JobLock::stuck : JobLock::taken;
+}
+
+/// Waits 30 s for the job lock, and without a limit for the emulator if there is a job.
+JobSeen job_of(const Connection& connection, const std::string& uuid) {
+  const DomainHandle domain{virDomainLookupByUUIDString(connection.get(), uuid.c_str())};
   JobSeen seen;
   virTypedParameterPtr parameters = nullptr;
   int count = 0;
-  if (virDomainGetJobStats(domain, &seen.type, &parameters, &count, 0) != 0) {
+  if (!domain || virDomainGetJobStats(domain.get(), &seen.type, &parameters, &count, 0) != 0) {
     const virError* error = virGetLastError();
     seen.error = error != nullptr && error->code != 0 ? error->code : VIR_ERR_INTERNAL_ERROR;
     return seen;
@@ -69,7 +87,8 @@ JobSeen job_of(virDomainPtr domain) {
   return seen;
 }
 
-Result<void> read_state(const Connection& connection, virDomainPtr handle, Detail detail, Domain& domain) {
+Result<void> read_state(const Connection& connection, virDomainPtr handle, const std::optional<JobSeen>& job,
+                        Domain& domain) {
   int state = 0;
   int reason = 0;
   if (virDomainGetState(handle, &state, &reason, 0) != 0) {
@@ -81,13 +100,14 @@ Result<void> read_state(const Connection& connection, virDomainPtr handle, Detai
   domain.migration = Migration::unclear;
   if (state == VIR_DOMAIN_SHUTOFF) {
     domain.migration = Migration::none;
-  } else if (detail == Detail::migration) {
-    domain.migration = judge_migration(state, reason, job_of(handle));
+  } else if (job) {
+    domain.migration = judge_migration(state, reason, *job);
   }
   return {};
 }
 
-Result<Domain> describe(const Connection& connection, virDomainPtr handle, Detail detail, std::size_t host) {
+Result<Domain> describe(const Connection& connection, virDomainPtr handle, const std::optional<JobSeen>& job,
+                        std::size_t host) {
   Domain domain;
   domain.host = host;
   const char* name = virDomainGetName(handle);
@@ -97,11 +117,7 @@ Result<Domain> describe(const Connection& connection, virDomainPtr handle, Detai
   }
   domain.name = name;
   domain.uuid = uuid;
-  if (auto read = read_state(connection, handle, detail, domain); !read) return tl::unexpected{read.error()};
-  // It may have ended between the two questions, which then looks like a refusal to tell about its job.
-  if (detail == Detail::migration && domain.migration == Migration::unclear) {
-    if (auto read = read_state(connection, handle, detail, domain); !read) return tl::unexpected{read.error()};
-  }
+  if (auto read = read_state(connection, handle, job, domain); !read) return tl::unexpected{read.error()};
   const int persistent = virDomainIsPersistent(handle);
   if (persistent < 0) return tl::unexpected{call_error(connection, "kind of " + domain.name)};
   domain.persistent = persistent == 1;
@@ -206,6 +222,8 @@ class Libvirt::Lease {
   }
   [[nodiscard]] const Connection& operator*() const { return connection_; }
   [[nodiscard]] virConnectPtr get() const { return connection_.get(); }
+  /// A call still waits on the connection, so it is not used again.
+  void abandon() { connection_.reset(); }
 
  private:
   Link* link_;
@@ -371,17 +389,48 @@ std::size_t Libvirt::connected() const {
       std::count_if(links_.begin(), links_.end(), [](const auto& link) { return link->up; }));
 }
 
+/// Takes at most job_patience. A call to libvirt cannot be interrupted, so it is left to a thread, which ends with the
+/// domain at the latest.
+JobSeen Libvirt::ask_job(Link& link, const std::string& uuid) {
+  constexpr JobSeen unanswered{.error = VIR_ERR_OPERATION_TIMEOUT};
+  constexpr JobSeen locked{.error = VIR_ERR_OPERATION_TIMEOUT, .locked = true};
+  auto to = lease(link);
+  if (!to) return unanswered;
+  const JobLock lock = job_lock_of(**to, uuid);
+  if (lock == JobLock::stuck) return locked;
+  if (lock == JobLock::unknown) return job_of(**to, uuid);  // a driver without a monitor
+  std::packaged_task<JobSeen()> question{[connection = **to, uuid] { return job_of(connection, uuid); }};
+  auto answer = question.get_future();
+  try {
+    std::thread{std::move(question)}.detach();
+  } catch (const std::system_error&) {
+    return unanswered;
+  }
+  if (answer.wait_for(job_patience) == std::future_status::ready) return answer.get();
+  to->abandon();
+  const auto other = lease(link);
+  return other && job_lock_of(**other, uuid) == JobLock::stuck ? locked : unanswered;
+}
+
+Result<Domain> Libvirt::ask_host(std::size_t host, const std::string& wanted, Detail detail) {
+  const auto look = [&](const std::string& name, const std::optional<JobSeen>& job) {
+    return ask(*links_[host], [&](const Connection& to) -> Result<Domain> {
+      const DomainHandle handle{is_uuid(name) ? virDomainLookupByUUIDString(to.get(), name.c_str())
+                                              : virDomainLookupByName(to.get(), name.c_str())};
+      if (!handle) return tl::unexpected{call_error(to, "domain " + wanted)};
+      return describe(to, handle.get(), job, host);
+    });
+  };
+  auto domain = look(wanted, std::nullopt);
+  if (!domain || domain->state == State::shut_off || detail == Detail::state) return domain;
+  // The state is read again after the job: the domain may have ended, or been handed over, in between.
+  return look(domain->uuid, ask_job(*links_[host], domain->uuid));
+}
+
 Result<Domain> Libvirt::ask_hosts(std::string_view name_or_uuid, Detail detail, std::optional<std::size_t> own) {
   const std::string wanted{name_or_uuid};
   std::vector<Result<Domain>> answers;
-  for (std::size_t host = 0; host < links_.size(); ++host) {
-    answers.push_back(ask(*links_[host], [&](const Connection& to) -> Result<Domain> {
-      const DomainHandle handle{is_uuid(wanted) ? virDomainLookupByUUIDString(to.get(), wanted.c_str())
-                                                : virDomainLookupByName(to.get(), wanted.c_str())};
-      if (!handle) return tl::unexpected{call_error(to, "domain " + wanted)};
-      return describe(to, handle.get(), detail, host);
-    }));
-  }
+  for (std::size_t host = 0; host < links_.size(); ++host) answers.push_back(ask_host(host, wanted, detail));
   return choose(wanted, answers, own);
 }
 
@@ -405,7 +454,7 @@ Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host) {
   std::free(all);  // NOLINT: libvirt's array comes from malloc
   std::vector<Domain> found;
   for (const DomainHandle& handle : handles) {
-    auto domain = describe(to, handle.get(), Detail::state, host);
+    auto domain = describe(to, handle.get(), std::nullopt, host);
     if (domain) found.push_back(std::move(*domain));
     // A domain may vanish between the list and the question about it.
     if (!domain && domain.error().code != Errc::not_found) return tl::unexpected{domain.error()};

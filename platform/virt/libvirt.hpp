@@ -13,6 +13,7 @@
 
 #include "core/base/time.hpp"
 #include "platform/virt/hypervisor.hpp"
+#include "platform/virt/migration.hpp"
 
 namespace duet::virt {
 
@@ -54,6 +55,8 @@ class Libvirt final : public Hypervisor {
   void notice_late_ones();
   void tell(Link& link, const std::string& line);
   [[nodiscard]] Result<Lease> lease(Link& link);
+  [[nodiscard]] JobSeen ask_job(Link& link, const std::string& uuid);
+  [[nodiscard]] Result<Domain> ask_host(std::size_t host, const std::string& wanted, Detail detail);
   [[nodiscard]] Result<Domain> ask_hosts(std::string_view name_or_uuid, Detail detail, std::optional<std::size_t> own);
   template <class Question>
   auto ask(Link& link, Question question);

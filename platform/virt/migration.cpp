@@ -5,6 +5,8 @@
 #include <libvirt/libvirt.h>
 #include <libvirt/virterror.h>
 
+#include "core/base/mutant.hpp"
+
 namespace duet::virt {
 
 namespace {
@@ -32,6 +34,8 @@ Migration judge_migration(int state, int reason, const JobSeen& job) {
     if (job.operation == VIR_DOMAIN_JOB_OPERATION_MIGRATION_IN) return Migration::incoming;
   }
   if (suspicious(state, reason)) return Migration::unclear;
+  // The guest has not been handed over, or the state would show it; and libvirt needs the lock to hand it over.
+  if (job.locked && !mutant::active("HM3")) return Migration::none;
   return job.error == 0 || has_no_jobs(job.error) ? Migration::none : Migration::unclear;
 }
 

@@ -11,6 +11,7 @@ struct JobSeen {
   int error = 0;  ///< 0, or the code of the failure: then the rest means nothing
   int type = 0;
   int operation = 0;
+  bool locked = false;  ///< there is no answer, because a call that does not end holds the domain's job lock
 };
 
 /// `state`, `reason`: of an active domain, as virDomainGetState gives them. On the host to which a domain comes, QEMU's

@@ -20,6 +20,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import OFF, STATUS, ByteAgent, HostLab, PuppetHost, packet  # noqa: E402
+import one_port  # noqa: E402
 from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain  # noqa: E402
 
 DAEMON = AGENT = None
@@ -275,6 +276,16 @@ def requester_gone():
         wrong.sendall(bytes(64))
         check(agent.read(wrong, 1) is None, "a wrong proof is hung up on")
         expect(lab, 0, "-o", "status", "-H", "vm1", agents=[AGENT])
+
+
+def firewall():
+    with HostLab(DAEMON) as lab:
+        one_port.firewall(lab, AGENT)
+
+
+def stale_request():
+    with HostLab(DAEMON) as lab:
+        one_port.stale_request(lab, [(AGENT, AGENT), (ORIGINAL_AGENT, AGENT)])
 
 
 def replay():

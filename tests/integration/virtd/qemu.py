@@ -105,6 +105,18 @@ class QemuLab(HostLab):
         """Such as "running (booted)"; nothing if it is not known there."""
         return self.virsh(where, "domstate", "--reason", guest, code=None)
 
+    def background(self, *words):
+        """A virsh command on a that is not waited for."""
+        self.daemons.append(subprocess.Popen(["virsh", "-q", "-c", self.uris["a"], *words], stdout=subprocess.DEVNULL,
+                                             stderr=subprocess.DEVNULL))
+        return self.daemons[-1]
+
+    def stop_emulator(self, guest):
+        """SIGSTOP. The emulators are children of the first process in the namespace of a."""
+        emulator, = [pid for pid in self.children_of(self.children_of(self.daemons[0].pid)[0])
+                     if f"guest={guest},".encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes()]
+        os.kill(emulator, signal.SIGSTOP)
+
     def serve(self, *hosts):
         """duet-virtd for the guests of these libvirt daemons, in place of the one before."""
         if self.host:
@@ -209,6 +221,29 @@ def migration():
         for action in ("status", "off", "reboot", "on"):
             lab.ask(action, "comes", FAILED)
         check(lab.state("comes") == "shut off (migrated)", "it was left alone")
+
+
+def hung_emulator():
+    """A stopped QEMU is powered off at the first request: with a collector stuck in it that holds the job lock, and
+    early in a migration, where the daemon's own question about the job is the one that gets stuck."""
+    with QemuLab() as lab:
+        lab.serve("a")
+        lab.boot("polled")
+        lab.stop_emulator("polled")
+        lab.background("domstats", "polled")
+        lab.wait(lambda: lab.virsh("a", "domcontrol", "polled").startswith("occupied"), "the job lock")
+        lab.ask("status", "polled", ON)
+        lab.ask("off", "polled", 0)
+        check(lab.state("polled") == "shut off (destroyed)", lab.state("polled"))
+
+        lab.boot("leaves", more=NOISE.format(lab.folder / "noise"))
+        leaving = lab.background("migrate", "--live", "--bandwidth", "1", "leaves", lab.uris["b"], "--migrateuri",
+                                 f"unix://{lab.folder}/b/leaves")
+        lab.wait(lambda: "Data processed" in lab.virsh("a", "domjobinfo", "leaves"), "the migration")
+        lab.stop_emulator("leaves")
+        lab.ask("off", "leaves", 0)
+        check(leaving.wait(timeout=60) != 0, "the migration has failed")
+        check(lab.state("leaves").startswith("shut off") and not lab.state("leaves", "b"), "off on both")
 
 
 class Listener:

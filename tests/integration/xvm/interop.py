@@ -13,6 +13,7 @@ import xml.etree.ElementTree as xml
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
+import one_port  # noqa: E402
 from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, UUID, Lab, domain, missing  # noqa: E402
 
 AGENT = None
@@ -206,14 +207,22 @@ def blocked_callback():
         subprocess.run(lab.inside(0, ["nft", rules]), check=True)
         ours = lab.run(AGENT, "-t", "3", "-r", "5", "-o", "status", "-H", "vm1")
         check(ours.code == 1 and "10.99.0.1 received the request and called back" in ours.err, ours)
-        check("callback_port=1229" in ours.err, ours)
-        subprocess.run(lab.inside(0, ["nft", "flush", "ruleset"]), check=True)
-        rules = rules.replace("tcp flags syn drop", "tcp dport != 1229 drop")
-        subprocess.run(lab.inside(0, ["nft", rules]), check=True)
+        check("allow TCP port 1229" in ours.err, ours)
+        one_port.admit_only(lab, 1300)
         lab.stop(daemon)  # it still waits for each of the blocked connections, one after the other
         lab.daemon()
-        fixed = lab.run(AGENT, "-l", "1229", "-o", "status", "-H", "vm1")
+        fixed = lab.run(AGENT, "-l", "1300", "-o", "status", "-H", "vm1")
         check(fixed.code == 0, fixed)
+
+
+def firewall():
+    with Lab() as lab:
+        one_port.firewall(lab, AGENT)
+
+
+def stale_request():
+    with Lab() as lab:
+        one_port.stale_request(lab, [(AGENT, AGENT)])
 
 
 def parallel():
@@ -228,7 +237,7 @@ def parallel():
         # One that waits for nobody does not hold the others up (V38), also with a fixed port that it has.
         stuck = lab.start(AGENT, "-l", "1229", "-a", "225.0.0.99", "-t", "20", "-o", "status", "-H", "vm1")
         time.sleep(0.2)
-        for arguments in ((), ("-l", "1229")):
+        for arguments in ((), ("-l", "1229"), ("-l", "0")):
             quick = lab.run(AGENT, *arguments, "-o", "status", "-H", "vm1")
             check(quick.code == 0 and quick.seconds < 1, quick)
         stuck.kill()

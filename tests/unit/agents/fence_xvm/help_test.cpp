@@ -54,7 +54,7 @@ TEST_CASE("fence_xvm metadata: the parameters of the original in its order, then
       "timeout -t string 30 0 0 - -",
       "delay -w string 0 0 0 - -",
       "domain  string - 0 0 - 1",
-      "callback_port -l string 0 0 0 - -",
+      "callback_port -l string - 0 0 - -",
   };
   CHECK(parameters(xvm::metadata()) == expected);
 }

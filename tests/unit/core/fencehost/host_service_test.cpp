@@ -442,4 +442,21 @@ TEST_CASE("host_service: it always knows when it wants to be woken", "[fencehost
   CHECK_FALSE(host.service.next_wakeup());
 }
 
+TEST_CASE("host_service: a request is not carried out through a later agent on its port", "[fencehost][S8][HM1]") {
+  Host host;
+  xvm::Request stale = host.request(Operation::off, "vm1");
+  stale.names_run = true;
+  xvm::Block challenge{1};
+  SECTION("the original agent follows ours") {}
+  SECTION("ours follows ours, or the original") {
+    stale.names_run = GENERATE(true, false);
+    xvm::name_run(challenge, {stale.operation, stale.seqno + 1});
+  }
+  const CallId call = host.send(stale).at(0).call;
+  host.service.connected(host.now, call, xvm::Block{2});
+  host.service.received(host.now, call, challenge);
+  CHECK(host.count<HangUp>() == 1);
+  CHECK(host.count<SendTo>() + host.count<AskHelper>() == 0);
+}
+
 }  // namespace duet::fencehost

@@ -32,7 +32,7 @@ TEST_CASE("fence_xvm options: without anything but a domain the defaults hold", 
   CHECK(to_text(o.group) == "225.0.0.12");
   CHECK(o.default_group);
   CHECK(o.port == 1229);
-  CHECK(o.callback_port == 0);
+  CHECK_FALSE(o.callback_port);
   CHECK(o.retrans == 20);
   CHECK(o.timeout == 30);
   CHECK(o.delay == 0);

@@ -185,3 +185,23 @@ TEST_CASE("xvm session: a wrong response is explained when it can be", "[xvm]") 
   CHECK_FALSE(explain_response(secret, challenge, respond(text, HashType::sha256, challenge)));
   CHECK_FALSE(explain_response(secret, challenge, Block{}));
 }
+
+TEST_CASE("agent_session: a host that may be calling for another run gets no proof", "[xvm][S8][HM2]") {
+  const Secret shared = *Secret::from_file(as_bytes("the key of both"));
+  const auto proves = [&](std::optional<RunName> named, bool demands_name) {
+    AgentSession::Setup own{.secret = &shared, .demands_name = demands_name};
+    name_run(own.challenge, {1, 7});
+    AgentSession agent{own};
+    static_cast<void>(agent.take_output());
+    agent.receive(respond(shared, own.auth, own.challenge));
+    Block theirs{};
+    if (named) name_run(theirs, *named);
+    agent.receive(theirs);
+    return !agent.take_output().empty();
+  };
+  CHECK(proves(RunName{1, 7}, true));
+  CHECK(proves(std::nullopt, false));
+  CHECK_FALSE(proves(std::nullopt, true));
+  CHECK_FALSE(proves(RunName{1, 8}, false));
+  CHECK_FALSE(proves(RunName{4, 7}, false));
+}

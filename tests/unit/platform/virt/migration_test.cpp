@@ -45,4 +45,14 @@ TEST_CASE("migration: a job that is told has a direction", "[virt]") {
   CHECK(judge_migration(VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_MIGRATION, in) == Migration::incoming);
 }
 
+TEST_CASE("migration: a job lock that is stuck is no sign of one, but the state still is", "[virt][HM3]") {
+  const JobSeen locked{.error = VIR_ERR_OPERATION_TIMEOUT, .locked = true};
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED, locked) == Migration::none);
+  CHECK(judge_migration(VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_IOERROR, locked) == Migration::none);
+  CHECK(judge_migration(VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_MIGRATION, locked) == Migration::unclear);
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_POSTCOPY, locked) == Migration::unclear);
+  const JobSeen slow{.error = VIR_ERR_OPERATION_TIMEOUT};
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED, slow) == Migration::unclear);
+}
+
 }  // namespace duet::virt

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// See callback_port.hpp. A free port is the last resort: behind a firewall, each request that names one stops
+// fence_virtd for 5 s.
+#include "agents/fence_xvm/callback_port.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "core/base/concat.hpp"
+
+namespace duet::xvm {
+
+namespace {
+
+constexpr int listen_backlog = 64;
+/// A host on the same network calls back within milliseconds.
+constexpr Duration short_turn = 250ms;
+/// Longer than a host with a leftover definition waits for the host that runs the domain to call.
+constexpr Duration long_turn = 600ms;
+/// For a program that takes no turns, such as the original agent. duetd allows a status query 1 s.
+constexpr Duration stranger_patience = 500ms;
+/// Turns pass so quickly that a holder has been stopped if none comes in this time.
+constexpr Duration turn_patience_max = 5s;
+
+Fd listen_on(Family family, std::uint16_t port) {
+  Fd socket{::socket(static_cast<int>(family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+  if (!socket) return socket;
+  const int on = 1;
+  ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  SocketAddress any = socket_address(Address{.family = family, .bytes = {}}, port);
+  if (::bind(socket.get(), any.get(), any.length) != 0 || ::listen(socket.get(), listen_backlog) != 0) return Fd{};
+  return socket;
+}
+
+}  // namespace
+
+CallbackPort::CallbackPort(const AgentOptions& options)
+    : family_{options.family},
+      wanted_{options.callback_port.value_or(options.port)},
+      turn_patience_{std::min<Duration>(turn_patience_max, options.timeout * 750ms)},
+      shared_{wanted_} {}
+
+bool CallbackPort::acquire(Instant now) {
+  if (wanted_ == 0) return open_free();
+  if (fixed_) return false;
+  if (!waits_since_) waits_since_ = now;
+  if (!shared_.take_turn()) return now - *waits_since_ >= turn_patience_ && open_free();
+  fixed_ = listen_on(family_, wanted_);
+  if (!fixed_) {
+    shared_.leave();
+    return now - *waits_since_ >= stranger_patience && open_free();
+  }
+  ++turns_;
+  turn_began_ = now;
+  stale_calls_ = shared_.has_open_request();
+  shared_.set_open_request(true);
+  return true;
+}
+
+bool CallbackPort::open_free() {
+  if (free_) return false;
+  free_ = listen_on(family_, 0);
+  SocketAddress bound;
+  if (!free_ || ::getsockname(free_.get(), bound.get(), &bound.length) != 0) {
+    error_ = concat("Failed to listen on a TCP port: ", std::strerror(errno));
+    return false;
+  }
+  free_number_ = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same place in both families
+  return true;
+}
+
+void CallbackPort::release(bool answered) {
+  if (fixed_ && answered) shared_.set_open_request(false);
+  fixed_ = Fd{};
+  waits_since_.reset();
+  shared_.leave();
+}
+
+bool CallbackPort::should_yield(Instant now, bool called) const {
+  const Duration turn = called || turns_ > 1 ? long_turn : short_turn;
+  return fixed_ && now - turn_began_ >= turn && shared_.others_wait();
+}
+
+}  // namespace duet::xvm

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// CallbackPort: where one question listens for its call-backs. That is the fixed port whenever this agent has its turn
+// there, and a free port if the fixed one stays out of reach (ADR 0019).
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "agents/fence_xvm/shared_port.hpp"
+#include "core/base/time.hpp"
+#include "core/xvm/agent_options.hpp"
+
+namespace duet::xvm {
+
+class CallbackPort {
+ public:
+  explicit CallbackPort(const AgentOptions& options);
+
+  /// Tries to get the fixed port; does not block. True if number() is new, so that a request must name it.
+  [[nodiscard]] bool acquire(Instant now);
+  /// Ends the turn on the fixed port, or the wait for it. Connections stay. `answered`: no call-back is outstanding.
+  void release(bool answered);
+  /// Somebody waits for the fixed port, and this agent has had it for long enough. `called`: a host is connected.
+  [[nodiscard]] bool should_yield(Instant now, bool called) const;
+
+  /// The port for a request to name; 0 if there is none now.
+  [[nodiscard]] std::uint16_t number() const { return fixed_ ? wanted_ : free_number_; }
+  [[nodiscard]] bool lacks_fixed() const { return wanted_ != 0 && !fixed_; }
+  [[nodiscard]] const Fd& fixed() const { return fixed_; }
+  [[nodiscard]] const Fd& free() const { return free_; }
+  [[nodiscard]] unsigned turns() const { return turns_; }
+  /// A host may still call the fixed port for a request of an earlier agent.
+  [[nodiscard]] bool expects_stale_calls() const { return stale_calls_; }
+  void stale_calls_ended() { stale_calls_ = false; }
+  /// Not empty if not even a free port can be opened.
+  [[nodiscard]] const std::string& error() const { return error_; }
+
+ private:
+  [[nodiscard]] bool open_free();
+
+  Family family_;
+  std::uint16_t wanted_;  ///< 0: only a free port
+  Duration turn_patience_;
+  SharedPort shared_;  // before the sockets, so that the port is closed when the next agent gets its turn
+  Fd fixed_;
+  Fd free_;
+  std::uint16_t free_number_ = 0;
+  unsigned turns_ = 0;
+  Instant turn_began_;
+  std::optional<Instant> waits_since_;
+  bool stale_calls_ = false;
+  std::string error_;
+};
+
+}  // namespace duet::xvm

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// SharedPort: a firewall admits call-backs on one TCP port, so the agents of a node take turns on it. They coordinate
+// through locks on a file, which the kernel releases when an agent is killed.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+
+#include "agents/fence_xvm/socket_address.hpp"
+
+namespace duet::xvm {
+
+class SharedPort {
+ public:
+  /// An agent that cannot open `path` always has its turn, and competes for the port as any other program does.
+  explicit SharedPort(std::uint16_t port, const char* path = "/run/fence_xvm.lock");
+
+  /// Does not block. After a refusal this agent counts as waiting, until it gets its turn or calls leave().
+  [[nodiscard]] bool take_turn();
+  void leave();
+  [[nodiscard]] bool others_wait() const;
+
+  /// Whether a request that names this port has had no answer, so that a host may still call back for it.
+  [[nodiscard]] bool has_open_request() const;
+  void set_open_request(bool open);
+
+ private:
+  bool lock(off_t byte, short type);
+
+  Fd file_;
+  off_t turn_ = 0;     ///< the byte that the holder locks; its value is has_open_request()
+  off_t waiting_ = 0;  ///< the byte on which those who wait share a lock
+};
+
+}  // namespace duet::xvm

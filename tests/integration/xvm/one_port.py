@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Our agent behind a firewall that admits only one TCP port. The checks hold with either host daemon."""
+import signal
+import subprocess
+import sys
+import time
+
+STATUS = ("-o", "status", "-H", "vm1")
+STRANGER = "import socket, time; s = socket.create_server(('', 1229)); print(flush=True); time.sleep({})"
+
+
+def admit_only(lab, port):
+    rule = f"iifname br0 tcp dport != {port} drop;"
+    subprocess.run(lab.inside(0, ["nft", "flush ruleset; table inet t { chain c { "
+                                  f"type filter hook input priority 0; {rule} }}; }}"]), check=True)
+
+
+def succeeds(*agents):
+    for agent in agents:
+        _, err = agent.communicate(timeout=60)
+        assert agent.returncode == 0, err
+
+
+def occupy(lab, seconds):
+    stranger = subprocess.Popen(lab.inside(0, [sys.executable, "-c", STRANGER.format(seconds)]), stdout=subprocess.PIPE)
+    lab.daemons.append(stranger)
+    stranger.stdout.readline()
+    return stranger
+
+
+def firewall(lab, agent):
+    """Alone, many at once, beside an agent that nobody answers, after another program, and with another ipport."""
+    daemon = lab.daemon()
+    stranger = occupy(lab, 600)
+    succeeds(lab.start(agent, *STATUS))  # without a firewall, a free port serves
+    lab.stop(stranger)
+    admit_only(lab, 1229)
+    for action in ("off", "on", "reboot", "monitor", "list"):
+        succeeds(lab.start(agent, "-o", action, "-H", "vm1"))
+    crowd = [(lab.start(agent, "-t", "10", "-o", "status", "-H", name), code)
+             for name, code in (("vm1", 0), ("vm3", 2)) * 10]
+    for process, code in crowd:
+        _, err = process.communicate(timeout=60)
+        assert process.returncode == code, f"exit {process.returncode} instead of {code}: {err}"
+    stuck = lab.start(agent, "-a", "225.0.0.99", "-t", "600", *STATUS)
+    lab.daemons.append(stuck)
+    for _ in range(5):
+        time.sleep(0.2)
+        succeeds(lab.start(agent, "-t", "2", *STATUS))
+    lab.stop(stuck)
+    occupy(lab, 3)
+    succeeds(lab.start(agent, *STATUS))
+    daemon.terminate()
+    daemon.wait(timeout=60)
+    lab.daemon('port = "4321";')
+    admit_only(lab, 4321)
+    succeeds(lab.start(agent, "-p", "4321", *STATUS))
+
+
+def stale_request(lab, pairs):
+    """A host that stood still finds the request of an agent that has given up, and a later agent on its port."""
+    daemon = lab.daemon()
+    admit_only(lab, 1229)
+    for earlier, later in pairs:
+        daemon.send_signal(signal.SIGSTOP)
+        assert lab.run(earlier, "-t", "1", "-r", "5", "-o", "off", "-H", "vm1").code == 1
+        asking = lab.start(later, "-o", "status", "-H", "vm3")
+        time.sleep(0.5)
+        daemon.send_signal(signal.SIGCONT)
+        _, err = asking.communicate(timeout=60)
+        assert asking.returncode == 2, f"{later} did not get its own answer: {asking.returncode} {err}"
+        assert lab.run(later, *STATUS).code == 0, f"the request of {earlier} was carried out"
