@@ -114,6 +114,13 @@ int Run::power(Operation operation) {
              escape_line(options_.domain).c_str(), to_text(outcome.peer).c_str());
     return exit_ok;
   }
+  if (is(outcome, Answer::held)) {
+    const std::string paused =
+        concat("The host ", to_text(outcome.peer), " has paused a node for a snapshot, backup or migration");
+    if (!options_.report_hold) return failed({"Operation failed", paused + ", and has not powered the domain off."});
+    complain(paused + ", and holds the power-off.");
+    return outcome.end.answer;
+  }
   return operation == Operation::null ? no_success(outcome) : no_success_of_domain(outcome);
 }
 

@@ -46,6 +46,7 @@ constexpr int rank_open = 2;      ///< up to here nobody has the request who may
 constexpr int rank_answered = 5;  ///< an answer, but not the one that ends the question
 constexpr int rank_off = 6;       ///< off, to a status: the word of who has the domain, not of who does not know it
 constexpr int rank_good = 7;
+constexpr int rank_held = 8;  ///< the domain lives on that host, whatever another says of a leftover definition
 
 /// How much an end tells: an answer of a host with the key most, a connection that came to nothing least.
 int rank(const SessionEnd& end, bool trusted) {
@@ -163,7 +164,8 @@ void Exchange::send_from(const LocalAddress& local, const Address& group) {
       .callback = local.address,
       .port = outcome_.callback_port,
       .seqno = seqno_,
-      .names_run = options_.auth != HashType::none};
+      .names_run = options_.auth != HashType::none,
+      .report_hold = options_.report_hold};
   fill_random(request.random);
   const Datagram datagram = encode_request(request, secret_);
   const auto sent = send_datagram(local, group, options_.port, datagram);
@@ -295,12 +297,15 @@ bool Exchange::all_shall_tell() const {
 
 int Exchange::rank_of(const SessionEnd& end, bool trusted) const {
   if (is_good(end)) return rank_good;
+  const bool held = end.kind == SessionEnd::Kind::answered && end.answer == static_cast<std::uint8_t>(Answer::held);
+  if (held && all_shall_act()) return rank_held;
   if (trusted && may_be_repeated(end)) return rank_open;
   return is_off(end) ? rank_off : rank(end, trusted);
 }
 
 std::optional<Duration> Exchange::grace_after(const SessionEnd& end, bool trusted) const {
   if (is_off(end)) return head_start;
+  if (rank_of(end, trusted) == rank_held) return Duration{0};
   if (is_good(end)) return all_shall_tell() ? refusal_grace : Duration{0};
   if (trusted && may_be_repeated(end)) return std::nullopt;
   if (trusted) return refusal_grace;

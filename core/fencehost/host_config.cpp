@@ -84,7 +84,19 @@ Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
   return read_port(from, config.port);
 }
 
+Result<void> read_pause_hold(const ConfNode& from, Duration& into) {
+  const std::string* text = from.find_value("pause_hold");
+  if (text == nullptr) return {};
+  std::uint16_t seconds = 0;
+  const auto [end, code] = std::from_chars(text->data(), text->data() + text->size(), seconds);
+  into = seconds * 1s;
+  if (code == std::errc{} && end == text->data() + text->size() && into <= pause_hold_max) return {};
+  return tl::unexpected{
+      bad_value("backends/libvirt/pause_hold", *text, "0 .. " + std::to_string(pause_hold_max / 1s) + " (seconds)")};
+}
+
 Result<void> read_libvirt(const ConfNode& from, HostConfig& config) {
+  if (auto read = read_pause_hold(from, config.pause_hold); !read) return read;
   for (std::size_t number = 0; number <= uris_max; ++number) {
     const std::string key = number == 0 ? "uri" : "uri" + std::to_string(number);
     const std::string* uri = from.find_value(key);

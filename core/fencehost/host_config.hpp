@@ -12,6 +12,7 @@
 
 #include "core/base/result.hpp"
 #include "core/fencehost/conf_tree.hpp"
+#include "core/fencehost/holds.hpp"
 #include "core/fencehost/permissions.hpp"
 #include "core/xvm/request.hpp"
 
@@ -30,6 +31,7 @@ struct HostConfig {
   std::string interface;                     ///< empty: the kernel's choice by its routes
   std::vector<std::string> uris;             ///< 1 .. uris_max
   std::optional<std::vector<Group>> groups;  ///< nullopt: no `groups` section
+  Duration pause_hold = pause_hold_default;
   bool foreground = false;
   bool wait_for_init = false;
   int debug = 0;

@@ -23,6 +23,10 @@ Bytes one_byte(xvm::Answer answer) {
   return {static_cast<std::uint8_t>(answer)};
 }
 
+bool is_held(const Outcome& outcome) {
+  return outcome.code == OutcomeCode::held_paused || outcome.code == OutcomeCode::held_rejoining;
+}
+
 /// Whether the agent that has sent this challenge can be the one that has sent the request.
 bool is_requester(const xvm::Request& request, const xvm::Block& challenge) {
   const auto run = xvm::named_run(challenge);
@@ -152,6 +156,7 @@ void HostService::order(Instant now, CallId id, Call& call, Verb verb, Duration 
   orders_[call.order] = id;
   Order order{call.order, verb, call.request.callback, call.request.domain, now, call.looked_up.uuid};
   if (verb == Verb::probe || verb == Verb::list) order.domain.clear();
+  order.before_off = verb == Verb::lookup && call.verb != Verb::on;
   commands_.emplace_back(AskHelper{std::move(order), changes_power(verb) ? std::optional{id} : std::nullopt});
 }
 
@@ -194,9 +199,26 @@ void HostService::outcome(Instant now, const Outcome& outcome) {
     return release(now, id);
   }
   if (call.phase != Phase::lookup) return conclude(now, id, call, outcome);
-  call.looked_up = outcome;
+  looked_up(now, id, call, outcome);
+}
+
+void HostService::looked_up(Instant now, CallId id, Call& call, const Outcome& outcome) {
+  const OutcomeCode before = std::exchange(call.looked_up, outcome).code;
+  if (is_held(outcome) && !call.request.report_hold) {
+    if (before != outcome.code)
+      say(Weight::notice, describe_for(call.request) + ": " + std::string{to_string(outcome.code)});
+    call.met_pause = call.met_pause || outcome.code == OutcomeCode::held_paused;
+    call.phase = Phase::held;
+    call.until = now + hold_poll;
+    return;
+  }
+  // The pause that caused this request has ended in time. Only an agent that knows Answer::held is refused: an older
+  // one would prefer the success of a host with a leftover definition to our failure.
+  const bool resumed = call.met_pause && before == OutcomeCode::held_rejoining && outcome.code == OutcomeCode::done &&
+                       outcome.state == xvm::domain_running;
+  if (resumed && call.request.names_run && !mutant::active("HM8")) call.looked_up.code = before;
   // Nothing is going to be switched: no lane, but the requester proves itself before it learns why.
-  if (outcome.code != OutcomeCode::done) return demand_proof(now, id, call);
+  if (call.looked_up.code != OutcomeCode::done) return demand_proof(now, id, call);
   enter_lane(now, id, call, outcome.lane);
 }
 
@@ -224,7 +246,9 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
   const bool power = call.verb && changes_power(*call.verb);
   const std::string line = describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
                            (outcome.text.empty() ? "" : ": " + escape_line(outcome.text, power_text_max));
-  if (power) {
+  if (is_held(outcome)) {
+    say(Weight::notice, line);
+  } else if (power) {
     say(outcome.code == OutcomeCode::done ? Weight::notice : Weight::warning, line);
     ++(outcome.code == OutcomeCode::done ? counters_.power_done : counters_.power_failed);
   } else {
@@ -241,6 +265,11 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
     case OutcomeCode::requester_gone:
       ++counters_.gone;
       return give_up(now, id, "disconnected before the hypervisor was called", true);
+    case OutcomeCode::held_paused:
+    case OutcomeCode::held_rejoining: {
+      const bool knows_holds = call.request.report_hold || call.request.names_run;
+      return answer(now, id, one_byte(knows_holds ? xvm::Answer::held : xvm::Answer::failure));
+    }
     case OutcomeCode::failed:
     case OutcomeCode::unknown_domain:
     case OutcomeCode::unreachable:
@@ -312,7 +341,7 @@ void HostService::ended(Instant now, CallId id, std::string_view why) {
     return;
   }
   if (!has_twin(id, call)) {
-    const bool waited = call.phase == Phase::lane || (call.phase == Phase::proof && power);
+    const bool waited = call.phase == Phase::lane || call.phase == Phase::held || (call.phase == Phase::proof && power);
     ++(waited ? counters_.gone : counters_.calls_failed);
   }
   give_up(now, id, why, true);
@@ -362,7 +391,9 @@ void HostService::time_passed(Instant now) {
     const auto found = calls_.find(id);
     if (found == calls_.end() || found->second.until > now) continue;
     Call& call = found->second;
-    if (call.phase == Phase::lookup) {
+    if (call.phase == Phase::held) {
+      challenged(now, id, call);
+    } else if (call.phase == Phase::lookup) {
       orders_.erase(std::exchange(call.order, 0));
       call.looked_up.code = OutcomeCode::unreachable;
       demand_proof(now, id, call);

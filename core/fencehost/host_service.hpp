@@ -8,7 +8,9 @@
 //     off, on, reboot:  look the domain up -> wait for its lane -> our challenge, 1 s -> helper -> answer
 //     everything else:  our challenge, 2 s -> helper -> answer
 //
-// So the requester proves that it is there *after* it got its lane: a node that was powered off meanwhile cannot (S5).
+// While a power-off is held (holds.hpp), its look-up is repeated and it takes no lane.
+//
+// The requester proves that it is there *after* it got its lane: a node that was powered off meanwhile cannot (S5).
 // It is answered after 20 s at the latest; but its lane stays closed until the helper says how the order ended, since
 // what hangs in the hypervisor may still happen.
 //
@@ -46,6 +48,7 @@ inline constexpr Duration patience = 250ms;           ///< ... while others wait
 inline constexpr Duration proof_limit = 1s;           ///< response to our challenge, in the lane: protocol.md 8
 inline constexpr Duration query_limit = 2s;           ///< V40: the hypervisor does not answer
 inline constexpr Duration list_limit = 5s;            ///< a list of 10,000 domains
+inline constexpr Duration hold_poll = 250ms;          ///< between two look-ups of a power-off that is held
 inline constexpr Duration failing_for = 30s;          ///< how long a failed address goes last
 inline constexpr Duration run_memory = 10s;           ///< as the original, after the end of a run
 
@@ -155,7 +158,7 @@ class HostService {
   [[nodiscard]] bool idle() const;
 
  private:
-  enum class Phase : std::uint8_t { connecting, challenge, lookup, lane, proof, acting, overdue };
+  enum class Phase : std::uint8_t { connecting, challenge, lookup, held, lane, proof, acting, overdue };
   /// operation, seqno, domain in lower case: all datagrams of one run of an agent.
   struct RunKey {
     std::uint8_t operation = 0;
@@ -183,6 +186,7 @@ class HostService {
     std::uint64_t order = 0;
     Outcome looked_up{.code = OutcomeCode::done};
     bool off_verified = false;  ///< of a reboot: it is being started
+    bool met_pause = false;     ///< it has been held while its domain was paused
     std::vector<xvm::HostRecord> records{};
   };
 
@@ -205,6 +209,7 @@ class HostService {
   void challenged(Instant now, CallId id, Call& call);
   void demand_proof(Instant now, CallId id, Call& call);
   void proved(Instant now, CallId id, Call& call);
+  void looked_up(Instant now, CallId id, Call& call, const Outcome& outcome);
   void enter_lane(Instant now, CallId id, Call& call, LaneId lane);
   void order(Instant now, CallId id, Call& call, Verb verb, Duration limit);
   void outcome(Instant now, const Outcome& outcome);

@@ -132,6 +132,10 @@ std::string_view to_string(OutcomeCode code) {
       return "the hypervisor does not answer";
     case OutcomeCode::off_verified:
       return "off, being started";
+    case OutcomeCode::held_paused:
+      return "held while the domain is paused for a snapshot, backup or migration";
+    case OutcomeCode::held_rejoining:
+      return "held while a domain that has resumed rejoins its cluster";
   }
   invariant_failed("OutcomeCode out of range", __FILE__, __LINE__);
 }
@@ -146,6 +150,7 @@ Bytes encode(const Order& order) {
   put_text(out, order.domain, xvm::domain_length_max);
   out.put_le(static_cast<std::uint64_t>(order.issued.since_origin().count()));
   put_text(out, order.uuid, xvm::domain_length_max);
+  out.put_le(static_cast<std::uint8_t>(order.before_off));
   return out.take();
 }
 
@@ -161,6 +166,7 @@ Result<Order> decode_order(ByteView bytes) {
   order.domain = in.text(xvm::domain_length_max);
   order.issued = Instant{Duration{static_cast<std::int64_t>(in.number<std::uint64_t>())}};
   order.uuid = in.text(xvm::domain_length_max);
+  order.before_off = in.one_of(false, true);
   if (auto end = in.end(what); !end) return tl::unexpected{end.error()};
   return order;
 }
@@ -216,7 +222,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
     case outcome_kind: {
       Outcome outcome;
       outcome.id = in.number<std::uint64_t>();
-      outcome.code = in.one_of(OutcomeCode::done, OutcomeCode::off_verified);
+      outcome.code = in.one_of(OutcomeCode::done, OutcomeCode::held_rejoining);
       outcome.lane = in.number<std::uint32_t>();
       outcome.state = in.number<std::uint8_t>();
       outcome.text = in.text(power_text_max);

@@ -40,10 +40,11 @@ enum class Verb : std::uint8_t {
 struct Order {
   std::uint64_t id = 0;
   Verb verb = Verb::probe;
-  xvm::Address source;  ///< for the groups
-  std::string domain;   ///< name or UUID, as the agent sent it; empty for probe and list
-  Instant issued{};     ///< boot-time clock of this machine, shared by both halves; an old order is not carried out
-  std::string uuid{};   ///< off, on, reboot: what the look-up found. The name may be another domain's by now
+  xvm::Address source;      ///< for the groups
+  std::string domain;       ///< name or UUID, as the agent sent it; empty for probe and list
+  Instant issued{};         ///< boot-time clock of this machine, shared by both halves; an old order is not carried out
+  std::string uuid{};       ///< off, on, reboot: what the look-up found. The name may be another domain's by now
+  bool before_off = false;  ///< of lookup: off or reboot is to follow, so a hold is reported
   friend bool operator==(const Order&, const Order&) = default;
 };
 
@@ -55,6 +56,8 @@ enum class OutcomeCode : std::uint8_t {
   requester_gone,  ///< its connection was closed before the hypervisor was called: nothing was done
   unreachable,     ///< no hypervisor answers
   off_verified,    ///< of a reboot: the fencing is done, the domain is being started; another Outcome follows
+  held_paused,     ///< nothing was done: see Holds
+  held_rejoining,
 };
 [[nodiscard]] std::string_view to_string(OutcomeCode code);
 

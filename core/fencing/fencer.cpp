@@ -105,6 +105,7 @@ void Fencer::start(const FenceRequest& request, Instant now) {
   ask_again_.reset();
   state_known_ = false;
   last_error_.clear();
+  hold_.reset();
   note(FencerNote::Kind::cause, "", request.why, true);
   phase_ = request.delayed && !mutant::active("M23") ? Phase::asking_state : Phase::ready;
   if (!request.delayed && delay() > Duration{0}) {
@@ -180,7 +181,7 @@ bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now) {
   if (phase_ == Phase::asking_state) {
     state_ended(outcome, now);
   } else if (phase_ == Phase::off) {
-    off_ended(outcome, now);
+    if (!stays_held(outcome, now)) off_ended(outcome, now);
   } else if (phase_ == Phase::verify) {
     verify_ended(outcome, now);
   }

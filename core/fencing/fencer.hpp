@@ -92,10 +92,14 @@ class Fencer {
   void retry_now(Instant now);
 
  private:
-  enum class Phase { idle, asking_state, waiting, ready, off, verify, backing_off };
+  enum class Phase { idle, asking_state, waiting, ready, off, held, verify, backing_off };
   struct Call {
     std::uint64_t run = 0;
     Instant dispatched;
+  };
+  struct HostHold {
+    Instant first;  ///< of the answers that have said so
+    Instant last;
   };
   struct SwitchOn {
     FenceRequest request;
@@ -111,6 +115,11 @@ class Fencer {
   void dispatch(const DeviceStep& step, const std::string& action, Duration timeout, Instant now,
                 std::uint64_t& next_run, std::vector<ExecRequest>& out);
   void off_ended(const OpOutcome& outcome, Instant now);
+  // fencer_hold.cpp: a host that holds the power-off
+  void ask_to_report_hold(RunFenceAgent& call) const;
+  [[nodiscard]] bool stays_held(const OpOutcome& outcome, Instant now);
+  [[nodiscard]] FencingProgress hold_progress() const;
+
   void verify_step(Instant now);
   void verify_ended(const OpOutcome& outcome, Instant now);
   void state_ended(const OpOutcome& outcome, Instant now);
@@ -151,6 +160,7 @@ class Fencer {
   bool reset_sent_ = false;            ///< the last order was the agent's own reboot
   Instant on_doubted_until_;           ///< an `on` was killed: so long its device may still carry it out
   std::vector<DeviceStep> supplies_;   ///< switched off, or tried to: a machine with several may go on with the others
+  std::optional<HostHold> hold_;
   std::string last_error_;
   std::optional<FenceRequest> success_;
   std::optional<SwitchOn> switch_on_;

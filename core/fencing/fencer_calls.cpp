@@ -17,6 +17,7 @@ void Fencer::dispatch(const DeviceStep& target_step, const std::string& action, 
                       std::uint64_t& next_run, std::vector<ExecRequest>& out) {
   call_ = Call{next_run++, now};
   out.emplace_back(agent_call(target_step, request_->target_name, action, timeout, call_->run));
+  if (phase_ == Phase::off) ask_to_report_hold(std::get<RunFenceAgent>(out.back()));
 }
 
 std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
@@ -28,7 +29,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
     ask_again_.reset();
     if (may_ask(now)) phase_ = Phase::asking_state;
   }
-  if (phase_ == Phase::waiting && now >= due_) phase_ = Phase::ready;
+  if ((phase_ == Phase::waiting || phase_ == Phase::held) && now >= due_) phase_ = Phase::ready;
   if (phase_ == Phase::backing_off && now >= due_) {
     // There was no device yet: the other node is favoured all the same (S5).
     phase_ = request_->delayed && attempts_ == 0 ? Phase::asking_state : Phase::ready;
@@ -47,7 +48,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
       dispatch(*next, next->status_action, next->status_timeout, now, next_run, out);
       break;
     case Phase::ready:
-      if (level_ == 0 && step_ == 0) ++attempts_;
+      if (level_ == 0 && step_ == 0 && !hold_) ++attempts_;
       if (step_ == 0) heard_since_dispatch_ = asks_again_ = unverified_ = reset_sent_ = false;
       phase_ = Phase::off;
       stop_switching_on(now, out);
@@ -66,6 +67,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
     case Phase::idle:
     case Phase::waiting:
     case Phase::off:
+    case Phase::held:
     case Phase::backing_off:
       break;
   }
@@ -121,7 +123,7 @@ bool Fencer::may_ask(Instant now) const {
 
 std::optional<Instant> Fencer::next_wakeup() const {
   std::optional<Instant> next;
-  if (request_ && (phase_ == Phase::waiting || phase_ == Phase::backing_off)) next = due_;
+  if (request_ && (phase_ == Phase::waiting || phase_ == Phase::backing_off || phase_ == Phase::held)) next = due_;
   if (request_ && phase_ == Phase::waiting && ask_again_) next = std::min(due_, *ask_again_);
   if (switch_on_ && switch_on_->run == 0 && (!next || switch_on_->due < *next)) next = switch_on_->due;
   return next;
@@ -129,6 +131,7 @@ std::optional<Instant> Fencer::next_wakeup() const {
 
 std::optional<FencingProgress> Fencer::progress(Instant now) const {
   if (!request_) return std::nullopt;
+  if (hold_) return hold_progress();
   FencingProgress progress;
   progress.target = request_->target;
   progress.cause = request_->cause;
@@ -154,6 +157,7 @@ std::optional<FencingProgress> Fencer::progress(Instant now) const {
     case Phase::idle:
     case Phase::ready:
     case Phase::off:
+    case Phase::held:
       progress.step = "power-off requested through " + device + ", no answer yet";
       break;
   }

@@ -13,7 +13,7 @@ namespace duet::xvm {
 
 namespace {
 
-constexpr std::array<AgentParameter, 16> parameters{{
+constexpr std::array<AgentParameter, 17> parameters{{
     {"debug", 'd', false, "boolean", "", "Print debug output on standard error; give it twice or as 2 for more detail"},
     {"ip_family", 'i', true, "string", "auto", "IP family: auto, ipv4 or ipv6"},
     {"multicast_address", 'a', true, "string", "",
@@ -33,6 +33,8 @@ constexpr std::array<AgentParameter, 16> parameters{{
     {"domain", 0, true, "string", "", "The same as plug", false, "", true},
     {"callback_port", 'l', true, "string", "",
      "TCP port on which the host calls back (ipport if not set); 0 for any free port"},
+    {"report_hold", 'R', false, "boolean", "0",
+     "Exit with 4 instead of waiting while the host holds a power-off; duetd sets this itself"},
 }};
 
 std::string quoted_option(std::string_view text) {
@@ -154,6 +156,7 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
     options.use_uuid = !value || c_number(*value, 1, 100).has_value();  // no value means yes, as with -u
     return;
   }
+  if (key == "report_hold") return set_number(options.report_hold, key, value.value_or("1"), 0, 1);
   if (!value) return error(concat(key, " has no value"));
   if (key == "plug" || key == "port" || key == "domain") return set_domain(key, *value);
   if (key == "ip_family") return set_family(*value);

@@ -42,6 +42,7 @@ struct AgentOptions {
   std::string key_file{default_key_file};
   std::string domain;
   bool use_uuid = false;
+  bool report_hold = false;
   Action action = Action::reboot;
   /// False only if hash and auth are both none: then no key is read.
   [[nodiscard]] bool needs_key() const { return hash != HashType::none || auth != HashType::none; }

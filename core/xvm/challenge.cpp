@@ -37,6 +37,8 @@ std::string_view to_string(Answer answer) {
       return "off";
     case Answer::denied:
       return "denied";
+    case Answer::held:
+      return "held";
     case Answer::list_follows:
       return "list";
   }

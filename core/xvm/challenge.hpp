@@ -25,9 +25,10 @@ enum class Answer : std::uint8_t {
   failure = 1,         ///< also an unknown operation, an unknown domain (to status: `off`), and always to null
   off = 2,             ///< to status only: it is off
   denied = 3,          ///< not permitted by the groups
+  held = 4,            ///< to off and reboot, and only to Duet's agent: the host has paused the domain for a job
   list_follows = 253,  ///< to list only
 };
-/// "success", "failure", "off", "denied", "list".
+/// "success", "failure", "off", "denied", "held", "list".
 [[nodiscard]] std::string_view to_string(Answer answer);
 
 /// One run of an agent. The agents of a node use the same port one after the other, so a call-back for one that has

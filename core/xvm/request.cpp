@@ -24,6 +24,7 @@ constexpr std::size_t at_seqno = 104;
 constexpr std::size_t at_family = 108;
 constexpr std::size_t at_mac = 112;
 constexpr std::size_t domain_bytes = domain_length_max + 1;
+constexpr std::uint8_t flag_report_hold = 0x04;
 constexpr std::uint8_t flag_names_run = 0x02;
 constexpr std::uint8_t flag_uuid = 1;
 static_assert(at_mac + sizeof(Block) == request_bytes);
@@ -96,6 +97,7 @@ Datagram encode_request(const Request& request, const Secret* secret) {
   out[at_address_length] = static_cast<std::uint8_t>(address_length);
   out[at_flags] = request.uuid_flag ? flag_uuid : 0;
   if (request.names_run) out[at_flags] |= flag_names_run;
+  if (request.report_hold) out[at_flags] |= flag_report_hold;
   std::copy(request.domain.begin(), request.domain.end(), out.begin() + at_domain);
   std::copy_n(request.callback.bytes.begin(), address_length, out.begin() + at_address);
   put_le(out, at_port, request.port);
@@ -132,6 +134,7 @@ Result<Request> decode_request(ByteView datagram) {
   request.hash = HashType{datagram[at_hash_type]};
   request.uuid_flag = (datagram[at_flags] & flag_uuid) != 0;
   request.names_run = (datagram[at_flags] & flag_names_run) != 0;
+  request.report_hold = (datagram[at_flags] & flag_report_hold) != 0;
 
   const ByteView domain = datagram.subspan(at_domain, domain_bytes);
   const auto end = std::find(domain.begin(), domain.end(), 0);

@@ -43,6 +43,7 @@ struct Request {
   std::array<std::uint8_t, 6> random = {};  ///< new for each datagram; all zero with HashType::none
   std::uint32_t seqno = 0;                  ///< the same for all datagrams of one run of an agent
   bool names_run = false;                   ///< the agent's challenge will name this run: see name_run()
+  bool report_hold = false;                 ///< Answer::held at once, instead of a wait for the end of the hold
   friend bool operator==(const Request&, const Request&) = default;
 };
 

@@ -47,13 +47,15 @@ class Helper {
       : socket_{std::move(socket)},
         permissions_{settings.permissions},
         hypervisor_{virt::LibvirtSettings{settings.uris, 2s, [this](const std::string& line) { changed(line); }}},
-        power_{hypervisor_, permissions_, Clock{boot_now, [](Duration d) { std::this_thread::sleep_for(d); }}} {
+        power_{hypervisor_, permissions_, Clock{boot_now, [](Duration d) { std::this_thread::sleep_for(d); }},
+               settings.pause_hold} {
     const std::lock_guard lock{mutex_};
     ready_ = true;
     tell_backend();
   }
 
   int serve() {
+    std::thread{[this] { watch_pauses(); }}.detach();
     for (;;) {
       auto packet = receive_packet(socket_.get(), true);
       if (!packet || !*packet) break;
@@ -73,6 +75,13 @@ class Helper {
   }
 
  private:
+  [[noreturn]] void watch_pauses() {
+    for (;;) {
+      power_.watch_pauses();
+      std::this_thread::sleep_for(pause_watch_interval);
+    }
+  }
+
   void dispatch(Order order, UniqueFd requester) {
     if (fencehost::changes_power(order.verb) && !requester) {
       send(Outcome{order.id, OutcomeCode::requester_gone, 0, 0, {}});

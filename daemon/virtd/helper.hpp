@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/fencehost/holds.hpp"
 #include "core/fencehost/permissions.hpp"
 #include "platform/loop/unique_fd.hpp"
 
@@ -18,6 +19,7 @@ struct HelperSettings {
   bool quiet = false;                      ///< no stderr: in the background
   std::string user;                        ///< empty: root, without capabilities
   std::vector<std::string> remove_at_end;  ///< files that the parser may not remove: pid file, status socket
+  Duration pause_hold = fencehost::pause_hold_default;
 };
 
 /// What the processes that talk to the hypervisor have in common: signals, name, no terminal, few rights. `tell`: what

@@ -4,10 +4,13 @@
 
 #include <algorithm>
 
+#include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
 
 namespace duet::virtd {
 
+using fencehost::Activity;
+using fencehost::Hold;
 using fencehost::Order;
 using fencehost::Outcome;
 using fencehost::OutcomeCode;
@@ -24,6 +27,12 @@ bool is_off(const Domain& domain) {
 
 bool executes_nothing(const Domain& domain) {
   return domain.state == State::shut_off || domain.state == State::crashed;
+}
+
+Activity activity_of(const Domain& domain) {
+  if (domain.pause == virt::Pause::job) return Activity::paused;
+  if (domain.pause == virt::Pause::after_job) return Activity::still_paused;
+  return executes_nothing(domain) && !domain.migrated_away ? Activity::off : Activity::active;
 }
 
 std::string reason(const Error& error) {
@@ -82,10 +91,11 @@ Outcome Power::carry_out(const Order& order, const std::function<bool()>& reques
     found = find(task);
   }
   if (found.code != OutcomeCode::done || !fencehost::changes_power(order.verb)) return found;
-  if (order.verb == Verb::off) return switch_off(task);
   if (order.verb == Verb::on) return switch_on(task);
   Outcome off = switch_off(task);
   if (off.code != OutcomeCode::done) return off;
+  observe(task.domain.uuid, Activity::off);
+  if (order.verb == Verb::off) return off;
   if (task.domain.unexplained) {
     // The agent hears every host out, so that its waiting does not tell that no other one has switched it on again.
     off.text += "; it stays off here, since it may have been left behind by a migration";
@@ -118,7 +128,47 @@ Outcome Power::find(Task& task) {
   Outcome found = task.end(OutcomeCode::done);
   found.lane = permissions_.lane_of(id);
   found.uuid = id.uuid;
+  apply_holds(task, found);
   return found;
+}
+
+void Power::apply_holds(const Task& task, Outcome& found) {
+  const Order& order = task.order;
+  const Activity activity = activity_of(task.domain);
+  const std::lock_guard lock{mutex_};
+  holds_.observe(found.uuid, activity, clock_.now());
+  if (order.verb == Verb::status) {
+    holds_.asked(found.uuid, found.lane, order.source);
+    // A saved domain can continue its boot. "Off" would have it fenced at once, however long the token is.
+    if (holds_.is_paused(found.uuid) && !mutant::active("HM9")) found.state = static_cast<std::uint8_t>(State::paused);
+  }
+  const bool to_be_off = order.before_off || order.verb == Verb::off || order.verb == Verb::reboot;
+  if (!to_be_off || activity == Activity::off) return;
+  const Hold hold = holds_.decide(found.uuid, found.lane, order.source, clock_.now());
+  if (hold != Hold::none) found.code = hold == Hold::paused ? OutcomeCode::held_paused : OutcomeCode::held_rejoining;
+}
+
+void Power::observe(const std::string& uuid, Activity activity) {
+  const std::lock_guard lock{mutex_};
+  holds_.observe(uuid, activity, clock_.now());
+}
+
+void Power::watch_pauses() {
+  const std::vector<std::string> known = [this] {
+    const std::lock_guard lock{mutex_};
+    return holds_.watched();
+  }();
+  for (const std::string& uuid : known) {
+    const auto domain = hypervisor_.find(uuid, virt::Detail::state);
+    if (!domain && domain.error().code != Errc::not_found) continue;
+    const Activity activity = domain ? activity_of(*domain) : Activity::off;
+    // An answer that a power-off has overtaken must not begin a new pause.
+    observe(uuid, activity == Activity::paused ? Activity::still_paused : activity);
+  }
+  for (const std::string& uuid : hypervisor_.paused()) {
+    if (std::ranges::count(known, uuid) > 0) continue;
+    if (const auto domain = hypervisor_.find(uuid, virt::Detail::state)) observe(uuid, activity_of(*domain));
+  }
 }
 
 /// A name that no hypervisor knows. What we switched off ourselves and what vanished by that is off; of anything else

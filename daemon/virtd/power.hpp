@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "core/fencehost/holds.hpp"
 #include "core/fencehost/permissions.hpp"
 #include "core/fencehost/power_wire.hpp"
 #include "platform/virt/hypervisor.hpp"
@@ -20,6 +21,8 @@ namespace duet::virtd {
 inline constexpr Duration order_fresh = 2s;  ///< an older order is not carried out: nobody waits for it any more
 inline constexpr Duration off_limit = 15s;   ///< as the original; within the lane's 20 s. Nothing is destroyed later
 inline constexpr Duration on_limit = 18s;    ///< counted from the order, so that the lane's limit holds
+/// Half of the shortest token, so that every pause that can make corosync lose a node is seen.
+inline constexpr Duration pause_watch_interval = 500ms;
 inline constexpr Duration look_interval = 20ms;
 /// Before an unexplained domain is called off, or started: all hosts get the request, and the one that has the domain
 /// may be busy. The agent hears each out that has called it by then; after a start it has left.
@@ -38,8 +41,9 @@ struct Clock {
 
 class Power {
  public:
-  Power(virt::Hypervisor& hypervisor, const fencehost::Permissions& permissions, Clock clock)
-      : hypervisor_{hypervisor}, permissions_{permissions}, clock_{std::move(clock)} {}
+  Power(virt::Hypervisor& hypervisor, const fencehost::Permissions& permissions, Clock clock,
+        Duration pause_hold = fencehost::pause_hold_default)
+      : hypervisor_{hypervisor}, permissions_{permissions}, clock_{std::move(clock)}, holds_{pause_hold} {}
 
   /// Carries out everything but a list. `requester_there` is asked immediately before the hypervisor is told to change
   /// something (S5, S8). `tell` gets what is known before the end: off_verified.
@@ -48,6 +52,8 @@ class Power {
                                              const std::function<void(const fencehost::Outcome&)>& tell);
   /// What the source of this order may see. Error: as Hypervisor::list().
   [[nodiscard]] Result<std::vector<xvm::HostRecord>> list(const fencehost::Order& order);
+  /// Call it every pause_watch_interval: a request may come just after the pause that caused it has ended.
+  void watch_pauses();
 
  private:
   struct Task;
@@ -57,6 +63,8 @@ class Power {
     Instant since{};
   };
   [[nodiscard]] fencehost::Outcome find(Task& task);
+  void apply_holds(const Task& task, fencehost::Outcome& found);
+  void observe(const std::string& uuid, fencehost::Activity activity);
   [[nodiscard]] fencehost::Outcome switch_off(Task& task);
   [[nodiscard]] fencehost::Outcome switch_on(Task& task);
   [[nodiscard]] fencehost::Outcome end_migration(Task& task);
@@ -71,6 +79,7 @@ class Power {
   const fencehost::Permissions& permissions_;
   Clock clock_;
   std::mutex mutex_;
+  fencehost::Holds holds_;
   /// Transient domains that were verified off here and are not known to the hypervisor any more; oldest first.
   std::deque<Gone> gone_;
 };

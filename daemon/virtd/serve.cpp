@@ -220,6 +220,7 @@ int serve_here(const Options& options, Prepared& prepared, Background& backgroun
                         !options.foreground,
                         options.helper_user,
                         {}};
+  helper.pause_hold = prepared.config.pause_hold;
   helper.remove_at_end.push_back(options.run_directory + "/status");
   const std::string pid_file =
       options.pid_file.empty() && !options.foreground ? "/run/duet-virtd.pid" : options.pid_file;

@@ -115,6 +115,9 @@ the next command to run. Existing settings are kept unless an option overrides t
 	10 s to kill such an emulator. If it hangs in the final pause of a migration, the action fails, because the domain
 	may already run on the other host.
 
+	While the domain is paused for a snapshot, dump, save or migration, the request is held: see *pause_hold* in
+	*fence_virt.conf*(5). It does not block the queue meanwhile.
+
 	An outgoing migration is aborted first, and an incoming migration is waited for. The action fails if the migration
 	cannot be aborted or does not finish in time, or if the domain has moved to another host.
 
@@ -137,7 +140,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	created again from its last definition.
 
 *status*
-	Reports off for a domain that is shut off or crashed, and on for every other state. An unknown domain is a failure,
+	Reports off for a domain that is shut off or crashed, and on for every other state. A saved domain is on until it
+	has been powered off, because it can resume. An unknown domain is a failure,
 	not off. However, a transient domain that this daemon powered off is reported as off for one more minute.
 
 *monitor*
@@ -159,7 +163,8 @@ All other domains share one queue, as do all domains if no groups are configured
 single domain could be any other domain, and a name in one group could denote the same domain as a UUID in another. The
 log and *--check* show which groups share a queue.
 
-A requester gets a response within 20 s. If libvirt is still working on the action by then, the queue stays blocked
+Once its action has begun, a requester gets a response within 20 s.
+If libvirt is still working on the action by then, the queue stays blocked
 until the action has finished, because it may still take effect. Meanwhile, requests for that queue are refused, and the
 log names the action.
 

@@ -89,6 +89,11 @@ ignored. *duet-virtd --check* shows how the file is interpreted.
 	powering it off, succeed only if all hypervisors respond. A request fails if the name matches several domains or the
 	domain is active on two hypervisors.
 
+*pause_hold*
+	Default: 20. Seconds, 0 to 600, for which the power-off of a domain is held while it is paused for a snapshot, dump,
+	save or migration, counted from the first request. A domain that resumes in time gets 10 s more to rejoin its
+	cluster, or *pause_hold* if that is less. 0 holds nothing. Applies only to duet-virtd.
+
 # SECTION groups
 
 Each *group* specifies which addresses (*ip*) may act on which domains (*uuid*, a domain name or UUID); both settings

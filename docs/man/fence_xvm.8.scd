@@ -72,6 +72,10 @@ Each option is followed by its key for standard input, and by its default in par
 *-u*, use_uuid (0)
 	Declares that the domain is given as a UUID. Hosts do not need this.
 
+*-R*, report_hold (0)
+	Exit with status 4 at once if *duet-virtd*(8) holds the power-off of a paused domain. *duetd*(8) sets this itself.
+	Without it, the agent waits until the hold ends, and fails if the domain has resumed.
+
 *-d*, debug
 	Print debug output on standard error.
 
@@ -94,6 +98,9 @@ Numbers are written as in C: 30, 0x1e, 036.
 
 *3*
 	The groups configured on the host do not permit the action.
+
+*4*
+	With *report_hold*: the host holds the power-off. Ask again.
 
 Any other status is an undefined response code from the host.
 

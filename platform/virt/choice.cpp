@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 
 namespace duet::virt {
@@ -25,7 +26,7 @@ int part_in_migration(const Domain& domain) {
 /// migration comes last: it may be what a migration was held back to.
 bool runs_rather(const Domain& one, const Domain& than) {
   const auto weight = [](const Domain& domain) {
-    return std::pair{domain.state != State::crashed, part_in_migration(domain)};
+    return std::tuple{domain.state != State::crashed, part_in_migration(domain), domain.pause == Pause::none};
   };
   return weight(one) > weight(than);
 }
@@ -36,6 +37,7 @@ bool better(const Domain& one, const Domain& than, std::optional<std::size_t> ow
   if (active(one) != active(than)) return active(one);
   if (active(one)) return runs_rather(one, than);
   if (own && (one.host == *own) != (than.host == *own)) return one.host == *own;
+  if ((one.pause == Pause::job) != (than.pause == Pause::job)) return one.pause == Pause::job;
   return !one.migrated_away && than.migrated_away;
 }
 

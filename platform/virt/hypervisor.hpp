@@ -30,6 +30,14 @@ enum class State : std::uint8_t {
 /// A migration that is under way. `unclear`: there may be one, in either direction.
 enum class Migration : std::uint8_t { none, outgoing, incoming, unclear };
 
+/// Whether the host itself keeps a domain from running, and is going to let it continue.
+enum class Pause : std::uint8_t {
+  none,
+  job,        ///< for a snapshot, dump, save or migration
+  after_job,  ///< only if such a job came before: it is saved to a file that libvirt does not manage, or starting
+  unknown,    ///< paused without a reason, and its job was not asked for; only in lists
+};
+
 struct Domain {
   std::size_t host = 0;  ///< which of the configured URIs
   std::string name;
@@ -41,6 +49,7 @@ struct Domain {
   /// Shut off, and libvirt does not know why, since it was started later: a definition that stayed here when the domain
   /// migrated looks like that, too.
   bool unexplained = false;
+  Pause pause = Pause::none;
 };
 
 /// How much is asked of a domain. Whether it migrates is asked of its monitor, and a stuck one takes a while to
@@ -64,6 +73,8 @@ class Hypervisor {
   /// All domains, each once, sorted by name without case, with Detail::state. Error: disconnected, if one host could
   /// not be asked.
   [[nodiscard]] virtual Result<std::vector<Domain>> list() = 0;
+  /// The UUIDs of the domains that may be paused for a job, on the hosts that answer.
+  [[nodiscard]] virtual std::vector<std::string> paused() = 0;
 
   /// Pulls the plug, if `wanted` still says so when nothing but that is left to do. Errors: refused if it does not;
   /// not_found, disconnected, backend; whatever it says, look_again() tells what is true.

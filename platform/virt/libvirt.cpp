@@ -19,6 +19,7 @@
 #include "core/base/ascii.hpp"
 #include "platform/virt/choice.hpp"
 #include "platform/virt/migration.hpp"
+#include "platform/virt/pause.hpp"
 
 namespace duet::virt {
 
@@ -97,6 +98,8 @@ Result<void> read_state(const Connection& connection, virDomainPtr handle, const
   domain.state = static_cast<State>(state);
   domain.migrated_away = state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_MIGRATED;
   domain.unexplained = state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_UNKNOWN;
+  const bool may_be_saved = domain.unexplained || (state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_SAVED);
+  domain.pause = judge_pause(state, reason, job, may_be_saved && virDomainHasManagedSaveImage(handle, 0) == 1);
   domain.migration = Migration::unclear;
   if (state == VIR_DOMAIN_SHUTOFF) {
     domain.migration = Migration::none;
@@ -422,7 +425,8 @@ Result<Domain> Libvirt::ask_host(std::size_t host, const std::string& wanted, De
     });
   };
   auto domain = look(wanted, std::nullopt);
-  if (!domain || domain->state == State::shut_off || detail == Detail::state) return domain;
+  if (!domain || domain->state == State::shut_off) return domain;
+  if (detail == Detail::state && domain->pause != Pause::unknown) return domain;
   // The state is read again after the job: the domain may have ended, or been handed over, in between.
   return look(domain->uuid, ask_job(*links_[host], domain->uuid));
 }
@@ -445,9 +449,9 @@ Result<Domain> Libvirt::look_again(const Domain& domain) {
 
 namespace {
 
-Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host) {
+Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host, unsigned filter) {
   virDomainPtr* all = nullptr;
-  const int count = virConnectListAllDomains(to.get(), &all, 0);
+  const int count = virConnectListAllDomains(to.get(), &all, filter);
   if (count < 0) return tl::unexpected{call_error(to, "list of domains")};
   std::vector<DomainHandle> handles;
   for (int i = 0; i < count; ++i) handles.emplace_back(all[i]);
@@ -467,7 +471,7 @@ Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host) {
 Result<std::vector<Domain>> Libvirt::list() {
   std::vector<Domain> found;
   for (std::size_t host = 0; host < links_.size(); ++host) {
-    auto part = ask(*links_[host], [&](const Connection& to) { return list_of(to, host); });
+    auto part = ask(*links_[host], [&](const Connection& to) { return list_of(to, host, 0); });
     if (!part) return part;
     found.insert(found.end(), std::make_move_iterator(part->begin()), std::make_move_iterator(part->end()));
   }
@@ -476,6 +480,19 @@ Result<std::vector<Domain>> Libvirt::list() {
                                         [](char x, char y) { return ascii_lower(x) < ascii_lower(y); });
   });
   return one_of_each(std::move(found));
+}
+
+std::vector<std::string> Libvirt::paused() {
+  std::vector<std::string> uuids;
+  for (std::size_t host = 0; host < links_.size(); ++host) {
+    const auto part =
+        ask(*links_[host], [&](const Connection& to) { return list_of(to, host, VIR_CONNECT_LIST_DOMAINS_PAUSED); });
+    if (!part) continue;
+    for (const Domain& domain : *part) {
+      if (domain.pause != Pause::none) uuids.push_back(domain.uuid);
+    }
+  }
+  return uuids;
 }
 
 Result<void> Libvirt::ask_all() {

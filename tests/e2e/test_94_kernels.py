@@ -123,6 +123,20 @@ def test_shut_down(c):
     shut_down(c, "server1")
 
 
+def test_paused_for_a_job_of_the_host(c):
+    """Either machine is paused for longer than the token: the host holds the power-off, and the node rejoins."""
+    c.ready("server1")
+    before, served = c.fencings(), [c.unit_start(name) for name in c.nodes]
+    for victim in c.nodes:
+        other = c.other(victim)
+        with c.nodes[victim].paused_for_job():
+            c.wait(lambda: "the host holds the power-off" in c.duet(other, "status", check=False).stdout, 60, "a hold")
+        c.wait_online(120)
+        time.sleep(12)  # until the host would carry out a request again
+        expect(c.fencings() == before, f"somebody was fenced after the pause of {victim}: {c.fencings()}")
+        expect([c.unit_start(name) for name in c.nodes] == served, "haproxy was started again")
+
+
 FAULTS = {
     "kernel panic": lambda c, victim: c.nodes[victim].panic(),
     "power cut": lambda c, victim: c.nodes[victim].cut_power(),
@@ -165,6 +179,6 @@ def test_panic_with_and_without_notice(c):
 
 for _test in (test_panic_of_the_active_machine, test_drill_with_a_panic, test_network_taken_down_inside, test_shut_down,
               test_clock_steps_by_an_hour, test_disk_full, test_every_fault_in_both_directions,
-              test_panic_with_and_without_notice):
+              test_panic_with_and_without_notice, test_paused_for_a_job_of_the_host):
     _test.vm = True
 test_every_fault_in_both_directions.long = test_panic_with_and_without_notice.long = True

@@ -130,7 +130,7 @@ class World {
     if (orders_.empty()) return;
     auto at = orders_.begin();
     std::advance(at, which % orders_.size());
-    answer(at->first, static_cast<OutcomeCode>(1 + code % 7), lane);
+    answer(at->first, static_cast<OutcomeCode>(1 + code % 9), lane);
   }
 
   void answer(std::uint64_t id, OutcomeCode code, std::uint8_t lane) {

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes that are virtual machines: libvirt's QEMU driver, and how to work in them."""
 
+import contextlib
 import os
 import re
 import shlex
 import tarfile
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 from . import bootable, hypervisor, network, procs
 from .node import PATH, Node
@@ -189,6 +192,23 @@ class Machine(Node):
         """Power cut: QEMU is gone at once. Returns the moment."""
         pid = self.init()
         return self._kill(pid, procs.start_time(pid))
+
+    @contextlib.contextmanager
+    def paused_for_job(self) -> Iterator[None]:
+        """The host dumps the machine's memory into a pipe, which is read only when the block ends."""
+        path = os.path.join(self.settings.node_dir(self.spec), "dump")
+        os.mkfifo(path)
+        with ThreadPoolExecutor() as pool, open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb") as pipe:
+            pool.submit(hypervisor.virsh, self.settings, "dump", "--memory-only", self.spec.domain, path, timeout=300)
+            try:
+                procs.wait_until(lambda: self.power() == "paused", 30, f"{self.name} paused", 0.2)
+                yield
+            finally:
+                with contextlib.suppress(FileNotFoundError):
+                    os.unlink(path)
+                os.set_blocking(pipe.fileno(), True)
+                while pipe.read(1 << 20):
+                    pass
 
     def port(self):
         """Host-side end of the node's cable."""

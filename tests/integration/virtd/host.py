@@ -288,6 +288,15 @@ def stale_request():
         one_port.stale_request(lab, [(AGENT, AGENT), (ORIGINAL_AGENT, AGENT)])
 
 
+def hold_beats_leftover():
+    """One host has the domain and holds its power-off; another has a definition that is off."""
+    with HostLab(DAEMON, hosts=2) as lab:
+        together = threading.Barrier(2)
+        hosts = [PuppetHost(lab, 1, 0, 0, together=together), PuppetHost(lab, 2, 0.2, 4, together=together)]
+        result = lab.run(AGENT, "-o", "off", "-H", "vm1")
+        check(result.code == 1 and hosts[1].heard_out, f"the success of the first host has counted: {result}")
+
+
 def replay():
     """A copy of a datagram does nothing, also after a restart; a repetition by the agent is another datagram."""
     with HostLab(DAEMON) as lab:

@@ -24,6 +24,7 @@ from xvm_lab import missing  # noqa: E402
 DAEMON = AGENT = None
 QEMU = "/usr/bin/qemu-system-x86_64"
 ON, OFF, FAILED = 0, 2, 1  # exit codes of the agent's status
+HELD = 4
 
 GUEST = """<domain type='qemu' xmlns:qemu='http://libvirt.org/schemas/domain/qemu/1.0'>
   <name>{name}</name><memory unit='MiB'>32</memory><vcpu>1</vcpu>
@@ -111,23 +112,35 @@ class QemuLab(HostLab):
                                              stderr=subprocess.DEVNULL))
         return self.daemons[-1]
 
+    def begin_job(self, guest, command, option):
+        """A job that keeps the guest paused until the pipe that is returned has been read."""
+        path = self.folder / "a" / f"{guest}.memory"
+        os.mkfifo(path)
+        path.chmod(0o666)
+        pipe = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
+        os.set_blocking(pipe, True)
+        self.background(command, guest, option, path)
+        self.wait(lambda: self.state(guest).startswith("paused"), command)
+        return open(pipe, "rb")
+
     def stop_emulator(self, guest):
         """SIGSTOP. The emulators are children of the first process in the namespace of a."""
         emulator, = [pid for pid in self.children_of(self.children_of(self.daemons[0].pid)[0])
                      if f"guest={guest},".encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes()]
         os.kill(emulator, signal.SIGSTOP)
 
-    def serve(self, *hosts):
+    def serve(self, *hosts, hold=None):
         """duet-virtd for the guests of these libvirt daemons, in place of the one before."""
         if self.host:
             self.end(self.host)
+        self.backend = "" if hold is None else f'pause_hold = "{hold}";'
         self.host = self.daemon(uri=[self.uris[name] for name in hosts])
         wanted = f"{len(hosts)} of {len(hosts)} connected"
         self.wait(lambda: self.status()["hypervisors"] == wanted, wanted)
 
-    def ask(self, action, guest, code):
+    def ask(self, action, guest, code, *options):
         """Our agent asks, and has to end with this code."""
-        result = self.run(AGENT, "-o", action, "-H", guest)
+        result = self.run(AGENT, *options, "-o", action, "-H", guest)
         check(result.code == code, f"{action} of {guest}: expected exit {code}: {result}\n"
                                    f"{self.log().decode(errors='replace')}")
 
@@ -156,16 +169,17 @@ def states():
 def saved_memory():
     """A boot that was fenced never comes back from a file."""
     with QemuLab() as lab:
-        lab.serve("a")
+        lab.serve("a", hold=1)
         lab.boot("guest")
         for action in ("on", "reboot"):
             lab.virsh("a", "managedsave", "guest")
             check(lab.state("guest") == "shut off (saved)", lab.state("guest"))
-            lab.ask("status", "guest", OFF)
+            lab.ask("status", "guest", ON)
             lab.ask(action, "guest", 0)
             check(lab.state("guest") == "running (booted)", f"{action}: {lab.state('guest')}")
         lab.virsh("a", "managedsave", "guest")
         lab.ask("off", "guest", 0)
+        lab.ask("status", "guest", OFF)
         lab.virsh("a", "start", "guest")
         check(lab.state("guest") == "running (booted)", f"off: {lab.state('guest')}")
 
@@ -174,7 +188,7 @@ def saved_and_started():
     """Somebody starts what was saved while it is switched off, as libvirt-guests does when the host has started: that
     boot does not survive a success."""
     with QemuLab() as lab:
-        lab.serve("a")
+        lab.serve("a", hold=0)
         lab.boot("guest")
         for attempt in range(16):
             lab.virsh("a", "managedsave", "guest")
@@ -210,7 +224,7 @@ def migration():
         check(leaving.wait(timeout=20) != 0, "the migration was ended")
         check(lab.state("leaves") == "shut off (destroyed)" and not lab.state("leaves", "b"), "off on both")
 
-        lab.serve("b")
+        lab.serve("b", hold=0)
         coming = migrate("comes", 4)
         lab.wait(lambda: lab.state("comes", "b") == "paused (migrating)", "the migration")
         lab.ask("off", "comes", 0)
@@ -244,6 +258,46 @@ def hung_emulator():
         lab.ask("off", "leaves", 0)
         check(leaving.wait(timeout=60) != 0, "the migration has failed")
         check(lab.state("leaves").startswith("shut off") and not lab.state("leaves", "b"), "off on both")
+
+
+def job_ends():
+    """A guest whose job ends in time is not powered off, and a saved one keeps its image. Others are not held up."""
+    with QemuLab() as lab:
+        lab.serve("a", hold=120)
+        for guest in ("dumped", "saved", "other"):
+            lab.boot(guest)
+        with lab.begin_job("dumped", "dump", "--memory-only") as pipe:
+            waiting = lab.start(AGENT, "-t", "120", "-o", "reboot", "-H", "dumped")
+            lab.wait_log(b"held while the domain is paused")
+            lab.ask("off", "dumped", HELD, "-R")
+            lab.ask("off", "other", 0)
+            pipe.read()
+        lab.wait_log(b"has resumed")
+        lab.ask("off", "dumped", HELD, "-R")
+        _, err = waiting.communicate(timeout=60)
+        check(waiting.returncode == FAILED and "has not powered the domain off" in err, err)
+        check(lab.state("dumped") == "running (unpaused)", lab.state("dumped"))
+        lab.ask("off", "dumped", 0)
+
+        lab.virsh("a", "managedsave", "saved")
+        lab.ask("off", "saved", HELD, "-R")
+        lab.virsh("a", "start", "saved")
+        check(lab.state("saved") == "running (restored)", lab.state("saved"))
+
+
+def job_is_stuck():
+    """The default hold ends 20 s after the first request, also for agents that give up and try again."""
+    with QemuLab() as lab:
+        lab.serve("a")
+        lab.boot("guest")
+        with lab.begin_job("guest", "snapshot-create-as", "--memspec"):
+            began = time.monotonic()
+            for _ in range(2):
+                lab.ask("off", "guest", FAILED, "-t", "7")
+            check(lab.state("guest").startswith("paused"), lab.state("guest"))
+            lab.wait(lambda: time.monotonic() > began + 22, "the bound")
+            lab.ask("off", "guest", 0, "-R")
+        check(lab.state("guest").startswith("shut off"), lab.state("guest"))
 
 
 class Listener:

@@ -27,6 +27,7 @@ class HostLab(Lab):
         super().__init__(hosts)
         self.program = program
         self.extra = []
+        self.backend = ""  # further settings of backends/libvirt
 
     def configure(self, listener="", groups="", domains=None, key="key", host=1, uri=None, interface="eth0"):
         node = self.write(f"node{host}.xml", "<node>" + "".join(USUAL if domains is None else domains) + "</node>")
@@ -36,7 +37,7 @@ class HostLab(Lab):
         return self.write(
             f"virt{host}.conf", 'fence_virtd { listener = "multicast"; backend = "libvirt"; }\n'
             f'listeners {{ multicast {{ key_file = "{self.folder / key}"; {where} {listener} }} }}\n'
-            f'backends {{ libvirt {{ {keys} }} }}\n{groups}\n')
+            f'backends {{ libvirt {{ {keys} {self.backend} }} }}\n{groups}\n')
 
     def command(self, host=1, conf=None):
         return self.inside(host, [self.program, "-f", conf or self.folder / f"virt{host}.conf", "--user", "nobody",

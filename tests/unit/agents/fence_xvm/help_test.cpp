@@ -55,6 +55,7 @@ TEST_CASE("fence_xvm metadata: the parameters of the original in its order, then
       "delay -w string 0 0 0 - -",
       "domain  string - 0 0 - 1",
       "callback_port -l string - 0 0 - -",
+      "report_hold -R boolean 0 0 0 - -",
   };
   CHECK(parameters(xvm::metadata()) == expected);
 }
@@ -72,7 +73,7 @@ TEST_CASE("fence_xvm metadata: the actions of the original in its order", "[xvm]
 TEST_CASE("fence_xvm metadata: it is XML that a manager reads", "[xvm]") {
   const auto read = parse_agent_metadata(xvm::metadata());
   REQUIRE(read);
-  CHECK(read->parameters.size() == 16);
+  CHECK(read->parameters.size() == 17);
   CHECK(xvm::metadata().find("<vendor-url>https://libvirt.org</vendor-url>") != std::string::npos);
 }
 

@@ -119,4 +119,14 @@ TEST_CASE("host_config: groups that are empty or broken allow nothing", "[fenceh
   }
 }
 
+TEST_CASE("host_config: pause_hold is a bounded number of seconds", "[fencehost]") {
+  const auto with = [](const std::string& value) {
+    return read(file("", R"(backends { libvirt { uri = "test:///default"; pause_hold = ")" + value + "\"; } }"));
+  };
+  CHECK(read(file(""))->pause_hold == 20s);
+  CHECK(with("0")->pause_hold == 0s);
+  CHECK(with("600")->pause_hold == 600s);
+  for (const char* wrong : {"601", "-1", "2m", "no", "99999999999"}) CHECK_FALSE(with(wrong));
+}
+
 }  // namespace duet::fencehost

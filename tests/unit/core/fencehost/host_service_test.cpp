@@ -459,4 +459,30 @@ TEST_CASE("host_service: a request is not carried out through a later agent on i
   CHECK(host.count<SendTo>() + host.count<AskHelper>() == 0);
 }
 
+TEST_CASE("host_service: a held request waits without a lane, and is refused if the domain resumes",
+          "[fencehost][HM8]") {
+  const bool resumes = GENERATE(true, false);
+  Host host;
+  xvm::Request off = host.request(Operation::off, "vm1");
+  off.names_run = true;
+  xvm::Block theirs{};
+  xvm::Block ours{};
+  ours.back() = 1;
+  for (xvm::Block* challenge : {&theirs, &ours}) xvm::name_run(*challenge, {off.operation, off.seqno});
+  const CallId call = host.send(off).at(0).call;
+  host.service.connected(host.now, call, ours);
+  host.service.received(host.now, call, theirs);
+  for (int look = 0; look < 200; ++look) {
+    const Order order = host.order();
+    REQUIRE(order.before_off);
+    host.outcome(order, resumes && look > 100 ? OutcomeCode::held_rejoining : OutcomeCode::held_paused);
+    REQUIRE(host.service.lanes_held() == 0);
+    host.wait(hold_poll);
+  }
+  host.outcome(host.order(), OutcomeCode::done, 0, resumes ? 1 : 3);
+  host.service.received(host.now, call, xvm::respond(bench::key(), xvm::HashType::sha256, ours));
+  CHECK(host.answer(call) == (resumes ? 4 : -1));
+  CHECK(host.take<AskHelper>().size() == (resumes ? 0 : 1));
+}
+
 }  // namespace duet::fencehost

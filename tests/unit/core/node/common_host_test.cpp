@@ -93,3 +93,36 @@ TEST_CASE("common host: a second way to fence, or a configured delay, keeps the 
   pair.tell_both();
   CHECK(pair.waits() == 5s);
 }
+
+TEST_CASE("common host: nothing starts during a hold, and a node that resumes keeps what it runs", "[node][S1]") {
+  Pair pair;
+  pair.device_answers = [](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.action == "metadata")
+      return {{0, "<parameter name='report_hold'/><action name='off'/><action name='status'/>"}};
+    if (call.parameters.contains("report_hold")) return {{4, ""}};
+    return std::nullopt;
+  };
+  pair.meet();
+  pair.tutorial();
+  pair.advance(3s);
+  const NodeId paused = GENERATE(n1, n4);
+  const NodeId waiting = paused == n1 ? n4 : n1;
+  for (const NodeId id : {n1, n4}) pair.node(id).operations.clear();
+  pair.lose(paused);
+  pair.advance(15s);
+  CHECK_THAT(pair.node(waiting).core->view(pair.now, {}).fencing.at(0).step, Catch::Contains("holds the power-off"));
+  pair.node(paused).up = true;
+  pair.lose(waiting);  // as corosync tells the node that has resumed
+  pair.node(waiting).up = true;
+  pair.separate();
+  pair.meet();
+  pair.device_answers = [](NodeId, const RunFenceAgent&) { return std::nullopt; };
+  pair.advance(60s);
+  CHECK(pair.powered_off.empty());
+  for (const NodeId id : {n1, n4}) {
+    CHECK(pair.state(id).nodes.at(paused).membership == Membership::joined);
+    CHECK(pair.state(id).fencing.empty());
+    for (const std::string& done : pair.node(id).operations)
+      CHECK_THAT(done, !Catch::StartsWith("start") && !Catch::StartsWith("stop"));
+  }
+}

@@ -69,6 +69,9 @@ class FakeHypervisor final : public virt::Hypervisor {
     if (down) return fail(Errc::disconnected, "libvirt");
     return std::vector<Domain>{domain, {0, "vm2", "uuid2", State::crashed, true, false, Migration::none}};
   }
+  std::vector<std::string> paused() override {
+    return domain.state == State::paused ? std::vector{domain.uuid} : std::vector<std::string>{};
+  }
   Result<void> destroy(const Domain&, const std::function<bool()>& wanted) override {
     if (before_destroy) before_destroy();
     if (!wanted()) return fail(Errc::refused, "destroy vm1");
@@ -546,6 +549,35 @@ TEST_CASE("power: on leaves alone what is on, and replaces what crashed", "[virt
   bench.hypervisor.domain.state = State::shut_off;
   CHECK(bench.run(Verb::on).code == OutcomeCode::done);
   CHECK(bench.hypervisor.domain.state == State::running);
+}
+
+TEST_CASE("power: a saved domain is on, and keeps its image until the hold ends", "[virtd][HM9]") {
+  Bench bench;
+  bench.hypervisor.domain.state = State::shut_off;
+  bench.hypervisor.domain.pause = virt::Pause::job;
+  bench.hypervisor.saved = true;
+  bench.hypervisor.before_forget = [&] { bench.hypervisor.domain.pause = virt::Pause::after_job; };
+  CHECK(bench.run(Verb::status).state == static_cast<std::uint8_t>(State::paused));
+  for (const Verb verb : {Verb::off, Verb::reboot}) CHECK(bench.run(verb).code == OutcomeCode::held_paused);
+  CHECK(bench.hypervisor.saved);
+  bench.now = bench.now + fencehost::pause_hold_default;
+  CHECK(bench.run(Verb::off).code == OutcomeCode::done);
+  CHECK_FALSE(bench.hypervisor.saved);
+  CHECK(bench.run(Verb::status).state == static_cast<std::uint8_t>(State::shut_off));
+}
+
+TEST_CASE("power: a request that comes just after the pause is held, unless the domain has crashed", "[virtd]") {
+  Bench bench;
+  Domain& domain = bench.hypervisor.domain;
+  domain.state = State::paused;
+  domain.pause = virt::Pause::job;
+  bench.power.watch_pauses();
+  domain.state = State::running;
+  domain.pause = virt::Pause::none;
+  bench.power.watch_pauses();
+  CHECK(bench.run(Verb::off).code == OutcomeCode::held_rejoining);
+  domain.state = State::crashed;
+  CHECK(bench.run(Verb::off).code == OutcomeCode::done);
 }
 
 }  // namespace duet::virtd

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Holds: a node that its host has paused for a job is silent, but has not failed. Its power-off is held for a bounded
+// time, and after it has resumed, until the nodes can have met again (docs/fence-devices.md). Pure.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/fencehost/permissions.hpp"
+
+namespace duet::fencehost {
+
+inline constexpr Duration pause_hold_default = 20s;
+inline constexpr Duration pause_hold_max = 600s;
+/// corosync's defaults take two pings, a quarter of the token apart, to use a link again: 5 s with a token of 10 s.
+inline constexpr Duration rejoin_time = 10s;
+
+enum class Activity : std::uint8_t {
+  off,
+  active,        ///< also paused for a reason that is no job
+  paused,        ///< for a job
+  still_paused,  ///< the same, but only if a pause of the domain is known
+};
+
+enum class Hold : std::uint8_t { none, paused, rejoining };
+
+class Holds {
+ public:
+  /// `limit` counts from the first request that is held; 0 holds none.
+  explicit Holds(Duration limit) : limit_{limit} {}
+
+  void observe(const std::string& uuid, Activity activity, Instant now);
+  /// `source` asks for the status of a domain, perhaps because it has lost that node.
+  void asked(const std::string& uuid, LaneId lane, const xvm::Address& source);
+  /// `source` wants the power-off of a domain that has just been observed, and is not off.
+  [[nodiscard]] Hold decide(const std::string& uuid, LaneId lane, const xvm::Address& source, Instant now);
+
+  [[nodiscard]] bool is_paused(const std::string& uuid) const;
+  /// The domains that must be observed until their pause is forgotten.
+  [[nodiscard]] std::vector<std::string> watched() const;
+
+ private:
+  struct Record {
+    std::optional<Instant> resumed = {};
+    std::optional<Instant> first_request = {};
+    Instant last_request = {};
+    LaneId lane = common_lane;
+    std::optional<xvm::Address> missed_by = {};
+  };
+  [[nodiscard]] bool is_rejoining(const Record& record, Instant now) const;
+
+  Duration limit_;
+  std::map<std::string, Record> records_;  ///< by UUID; at most one for each domain of the host
+};
+
+}  // namespace duet::fencehost

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// A host that has paused a node for a job holds the power-off, and says so at once. That is neither a success nor a
+// failure: the fencer asks the same device again, so that no timeout runs, no later level strikes and no back-off
+// grows.
+#include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
+#include "core/fencing/fencer.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr const char* hold_parameter = "report_hold";
+constexpr std::int32_t exit_held = 4;  ///< only of an agent that declares that parameter
+constexpr Duration hold_asked_again = 1s;
+/// So long after the host's last word, an agent that was killed says nothing about the hold.
+constexpr Duration hold_outlasts = 5s;
+/// Longer than any hold that duet-virtd can be configured for.
+constexpr Duration hold_believed = 11min;
+constexpr const char* hold_text = "the host holds the power-off because of a snapshot, backup or migration";
+
+bool reports_holds(const FenceAgent* agent) {
+  return agent != nullptr && agent->declares(hold_parameter);
+}
+
+}  // namespace
+
+void Fencer::ask_to_report_hold(RunFenceAgent& call) const {
+  if (reports_holds(find_agent(agents_, call.agent))) call.parameters[hold_parameter] = "1";
+}
+
+bool Fencer::stays_held(const OpOutcome& outcome, Instant now) {
+  const bool held = exited_with(outcome, exit_held) && reports_holds(find_agent(agents_, step()->agent));
+  if (held && !hold_) note(FencerNote::Kind::delay, "", hold_text, true);
+  if (held) hold_ = HostHold{hold_ ? hold_->first : now, now};
+  if (!hold_) return false;
+  const bool unanswered = outcome.status != OpStatus::done && now - hold_->last < hold_outlasts;
+  if (!(held || unanswered) || now - hold_->first > hold_believed || mutant::active("HM10")) {
+    hold_.reset();
+    return false;
+  }
+  phase_ = Phase::held;
+  due_ = now + hold_asked_again;
+  return true;
+}
+
+/// Without earlier errors: they would have the status suggest a confirmation, for a node that is about to resume.
+FencingProgress Fencer::hold_progress() const {
+  FencingProgress progress;
+  progress.target = request_->target;
+  progress.cause = request_->cause;
+  progress.step = hold_text;
+  return progress;
+}
+
+}  // namespace duet
