@@ -282,7 +282,8 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
   // Without the challenge, the request of a node that was powered off meanwhile might still be carried out.
   const bool arbitrates = rules_.sole_local_hypervisor && rules_.auth != xvm::HashType::none;
   if (call.verb == Verb::status && !monitor && !off && arbitrates) {
-    commands_.emplace_back(TellRunning{call.request.callback, {call.request.domain, outcome.uuid}, outcome.lane});
+    commands_.emplace_back(
+        TellRunning{call.request.callback, {call.request.domain, outcome.uuid}, outcome.lane, outcome.cut_off});
   }
   answer(now, id, one_byte(call.verb == Verb::status && !monitor && off ? xvm::Answer::off : xvm::Answer::success));
 }

@@ -87,6 +87,7 @@ struct TellRunning {
   xvm::Address to;
   DomainId domain;  ///< under the name that the request had
   LaneId lane = common_lane;
+  bool cut_off = false;
 };
 enum class Weight : std::uint8_t { debug, info, notice, warning };
 struct Say {

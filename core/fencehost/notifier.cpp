@@ -18,14 +18,15 @@ void Notifier::ended(Instant now, const Ended& domain) {
         to.value_or(std::vector<xvm::Address>{}));
 }
 
-void Notifier::running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane) {
+void Notifier::running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane, bool cut_off) {
   if (!is_uuid(domain.uuid) || domain.name.size() > xvm::domain_length_max) return;
   queue(now,
         {.domain = domain.name,
          .uuid = ascii_lower(domain.uuid),
          .sender = sender_,
          .sequence = ++sequence_,
-         .running_in_lane = lane},
+         .running_in_lane = lane,
+         .cut_off = cut_off},
         {to});
 }
 

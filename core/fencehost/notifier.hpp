@@ -30,7 +30,7 @@ class Notifier {
   void ended(Instant now, const Ended& domain);
   /// Tells one node where a domain runs. Two such notices with the same sender and lane show it that this daemon lets
   /// only one of two nodes fence the other.
-  void running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane);
+  void running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane, bool cut_off = false);
   /// What is to be sent now.
   [[nodiscard]] std::vector<NoticeToSend> take(Instant now);
   [[nodiscard]] std::optional<Instant> next_wakeup() const;

@@ -181,6 +181,7 @@ Bytes encode(const PowerReply& reply) {
                         out.put_le(outcome.state);
                         put_text(out, outcome.text, power_text_max);
                         put_text(out, outcome.uuid, xvm::domain_length_max);
+                        out.put_le(static_cast<std::uint8_t>(outcome.cut_off));
                       },
                       [&](const ListPart& part) {
                         DUET_INVARIANT(part.records.size() <= list_part_max);
@@ -227,6 +228,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
       outcome.state = in.number<std::uint8_t>();
       outcome.text = in.text(power_text_max);
       outcome.uuid = in.text(xvm::domain_length_max);
+      outcome.cut_off = in.one_of(false, true);
       reply = std::move(outcome);
       break;
     }

@@ -68,6 +68,7 @@ struct Outcome {
   std::uint8_t state = 0;  ///< of status: libvirt's domain state
   std::string text{};      ///< for the log: what happened, or why not; may be empty
   std::string uuid{};      ///< of lookup: the domain whose lane it is
+  bool cut_off = false;    ///< of status: see xvm::Notice
   friend bool operator==(const Outcome&, const Outcome&) = default;
 };
 

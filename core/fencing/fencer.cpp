@@ -135,13 +135,14 @@ bool Fencer::could_rely_on_host() const {
          (phase_ == Phase::asking_state || phase_ == Phase::waiting);
 }
 
-void Fencer::rely_on_host() {
+void Fencer::rely_on_host(bool target_cut_off) {
   if (!could_rely_on_host()) return;
   request_->wait = *std::exchange(request_->arbitrated_wait, std::nullopt);
+  if (target_cut_off) request_->wait = Duration{0};
   due_ = raised_ + delay();
+  const char* why = target_cut_off ? "sees that the other is paused or unplugged" : "lets only one win";
   note(FencerNote::Kind::delay, "",
-       fmt::format("one fence host runs both nodes and lets only one win: waiting only {}", format_duration(delay())),
-       true);
+       fmt::format("one fence host runs both nodes and {}: waiting only {}", why, format_duration(delay())), true);
 }
 
 void Fencer::heard_from_target() {

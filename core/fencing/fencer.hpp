@@ -87,7 +87,8 @@ class Fencer {
   [[nodiscard]] bool backs_off() const { return phase_ == Phase::backing_off; }
   /// It waits for its turn, and would wait less if one host were known to arbitrate between the nodes.
   [[nodiscard]] bool could_rely_on_host() const;
-  void rely_on_host();
+  /// `target_cut_off`: that host sees that no request can come from the target, so there is none to wait for.
+  void rely_on_host(bool target_cut_off = false);
   /// Retries now instead of after the back-off (a device was repaired, the administrator asks).
   void retry_now(Instant now);
 

@@ -23,7 +23,7 @@ std::optional<DeviceStep> CommonHostCheck::sole_host_step(NodeId node) const {
 /// The fencer asks about the peer, and this about the own machine. The host adds a notice to each answer "on". Only
 /// those count that arrive during this wait, because a machine may have been migrated since the last one.
 void CommonHostCheck::poll(NodeId target) {
-  if (proof_ && proof_->is_complete()) fencer_.rely_on_host();
+  if (proof_ && proof_->is_complete()) fencer_.rely_on_host(proof_->peer_is_cut_off());
   if (!fencer_.could_rely_on_host()) {
     if (proof_) step_.execute(CancelRun{proof_->run()});
     proof_.reset();

@@ -27,8 +27,10 @@ class HostProof {
     contradicted_ = contradicted_ || (lock_ && *lock_ != lock && !mutant::active("PM17"));
     lock_ = lock;
     (own ? own_heard_ : peer_heard_) = true;
+    if (!own || mutant::active("HM11")) peer_cut_off_ = notice.cut_off;
   }
   [[nodiscard]] bool is_complete() const { return own_heard_ && peer_heard_ && !contradicted_; }
+  [[nodiscard]] bool peer_is_cut_off() const { return peer_cut_off_; }
   [[nodiscard]] std::uint64_t run() const { return run_; }
 
  private:
@@ -39,6 +41,7 @@ class HostProof {
   std::optional<Lock> lock_;
   bool own_heard_ = false;
   bool peer_heard_ = false;
+  bool peer_cut_off_ = false;
   bool contradicted_ = false;
 };
 

@@ -103,7 +103,8 @@ Datagram encode_notice(const Notice& notice, const Sha256& key) {
   Datagram out{};
   std::ranges::copy(notice.running_in_lane ? running_magic : magic, out.begin());
   out[place::version] = version;
-  out[place::how] = notice.running_in_lane ? 0 : static_cast<std::uint8_t>(notice.how);
+  out[place::how] =
+      notice.running_in_lane ? static_cast<std::uint8_t>(notice.cut_off) : static_cast<std::uint8_t>(notice.how);
   put_number(out, place::lane, notice.running_in_lane.value_or(0));
   put_number(out, place::sender, notice.sender);
   put_number(out, place::sequence, notice.sequence);
@@ -132,6 +133,7 @@ Result<Notice> decode_notice(ByteView datagram, const Sha256& key) {
   Notice notice;
   if (std::ranges::equal(datagram.first(magic.size()), running_magic)) {
     notice.running_in_lane = number_at<std::uint32_t>(datagram, place::lane);
+    notice.cut_off = how == 1;
   } else if (how >= static_cast<std::uint8_t>(MachineEnd::panicked) &&
              how <= static_cast<std::uint8_t>(MachineEnd::shut_down)) {
     notice.how = static_cast<MachineEnd>(how);

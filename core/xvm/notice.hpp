@@ -36,6 +36,7 @@ struct Notice {
   std::uint64_t sequence = 0;  ///< of this sender, from 1; the same for all datagrams of one notice
   /// Set: the machine has not ended, but runs on this host, and power actions on it take the lock with this number.
   std::optional<std::uint32_t> running_in_lane = {};
+  bool cut_off = false;  ///< with that: it is paused, but not for a job, or all its network ports are down
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 

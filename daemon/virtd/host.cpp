@@ -224,7 +224,7 @@ void Host::flush() {
 }
 
 void Host::perform(const fencehost::TellRunning& command) {
-  notices_.tell_running(command.to, command.domain, command.lane);
+  notices_.tell_running(command.to, command.domain, command.lane, command.cut_off);
 }
 
 void Host::perform(const fencehost::Say& command) {

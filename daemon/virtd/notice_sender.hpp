@@ -18,7 +18,7 @@ class NoticeSender {
                const net::MulticastListener& socket);
   /// Error: backend.
   [[nodiscard]] Result<void> start();
-  void tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane);
+  void tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane, bool cut_off);
   [[nodiscard]] std::uint64_t count() const { return notifier_.count(); }
 
  private:

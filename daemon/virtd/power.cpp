@@ -128,8 +128,15 @@ Outcome Power::find(Task& task) {
   Outcome found = task.end(OutcomeCode::done);
   found.lane = permissions_.lane_of(id);
   found.uuid = id.uuid;
+  found.cut_off = order.verb == Verb::status && is_cut_off(task.domain);
   apply_holds(task, found);
   return found;
+}
+
+/// It cannot send a request, so its peer need not wait for one.
+bool Power::is_cut_off(const Domain& domain) {
+  if (executes_nothing(domain) || (domain.pause != virt::Pause::none && !mutant::active("HM12"))) return false;
+  return domain.state == State::paused || domain.state == State::suspended || hypervisor_.is_unplugged(domain);
 }
 
 void Power::apply_holds(const Task& task, Outcome& found) {

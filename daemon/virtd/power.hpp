@@ -63,6 +63,7 @@ class Power {
     Instant since{};
   };
   [[nodiscard]] fencehost::Outcome find(Task& task);
+  [[nodiscard]] bool is_cut_off(const virt::Domain& domain);
   void apply_holds(const Task& task, fencehost::Outcome& found);
   void observe(const std::string& uuid, fencehost::Activity activity);
   [[nodiscard]] fencehost::Outcome switch_off(Task& task);

@@ -109,9 +109,10 @@ the next command to run. Existing settings are kept unless an option overrides t
 
 *off*
 	Destroys the domain, then queries libvirt again. The action succeeds only if every configured hypervisor reports the
-	domain as shut off. A paused or crashed domain is powered off too.
+	domain as shut off. A paused or crashed domain is powered off too. A container is suspended first, so that libvirt
+	kills it at once.
 
-	So is a domain whose emulator hangs, even if a call that is stuck in it holds libvirt's job lock. libvirt takes about
+	A domain whose emulator hangs is powered off even if a stuck call holds libvirt's job lock. libvirt takes about
 	10 s to kill such an emulator. If it hangs in the final pause of a migration, the action fails, because the domain
 	may already run on the other host.
 
@@ -155,7 +156,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	if the status is off. A kernel panic is detected only if the domain has a panic device.
 
 	With a single local hypervisor, the daemon also sends a notice with each status answer "on". From these a node learns
-	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s.
+	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s. It skips the delay if the notice
+	says that its peer is suspended or has all its network ports down.
 
 Power actions for one cluster run one at a time, from a queue. Groups that share an address or a domain are treated as
 one. Such a combined group has its own queue if it lists two or more domains and none of them appears in several groups.

@@ -75,6 +75,8 @@ class Hypervisor {
   [[nodiscard]] virtual Result<std::vector<Domain>> list() = 0;
   /// The UUIDs of the domains that may be paused for a job, on the hosts that answer.
   [[nodiscard]] virtual std::vector<std::string> paused() = 0;
+  /// Whether all its network ports are down; false in doubt. Meaningful only for a hypervisor on this machine.
+  [[nodiscard]] virtual bool is_unplugged(const Domain& domain) = 0;
 
   /// Pulls the plug, if `wanted` still says so when nothing but that is left to do. Errors: refused if it does not;
   /// not_found, disconnected, backend; whatever it says, look_again() tells what is true.

@@ -20,6 +20,7 @@
 #include "platform/virt/choice.hpp"
 #include "platform/virt/migration.hpp"
 #include "platform/virt/pause.hpp"
+#include "platform/virt/ports.hpp"
 
 namespace duet::virt {
 
@@ -495,6 +496,11 @@ std::vector<std::string> Libvirt::paused() {
   return uuids;
 }
 
+bool Libvirt::is_unplugged(const Domain& domain) {
+  const auto xml = definition(domain);
+  return xml && all_ports_down(*xml, is_link_down);
+}
+
 Result<void> Libvirt::ask_all() {
   for (const auto& link : links_) {
     auto answered = ask(*link, [&](const Connection& to) -> Result<void> {
@@ -508,10 +514,17 @@ Result<void> Libvirt::ask_all() {
 
 Result<void> Libvirt::destroy(const Domain& domain, const std::function<bool()>& wanted) {
   bool given_up = false;
+  bool suspended = false;
   auto destroyed = act(domain, "destroy", [&](virDomainPtr handle) {
     given_up = !wanted();  // the way here may have taken long
+    if (given_up) return -1;
+    // libvirt gives a running container 1.6 s to end after SIGTERM, but kills a suspended one at once.
+    const bool runs_as_container = links_[domain.host]->uri.starts_with("lxc") && domain.state == State::running;
+    suspended = runs_as_container && virDomainSuspend(handle) == 0;
+    given_up = runs_as_container && !wanted();  // and so may the suspension
     return given_up ? -1 : virDomainDestroy(handle);
   });
+  if (!destroyed && suspended) static_cast<void>(act(domain, "resume", virDomainResume));
   if (given_up) return fail(Errc::refused, "destroy " + domain.name, "the requester is no longer waiting");
   return destroyed;
 }

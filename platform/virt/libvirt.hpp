@@ -38,6 +38,7 @@ class Libvirt final : public Hypervisor {
   [[nodiscard]] Result<Domain> look_again(const Domain& domain) override;
   [[nodiscard]] Result<std::vector<Domain>> list() override;
   [[nodiscard]] std::vector<std::string> paused() override;
+  [[nodiscard]] bool is_unplugged(const Domain& domain) override;
   [[nodiscard]] Result<void> destroy(const Domain& domain, const std::function<bool()>& wanted) override;
   [[nodiscard]] Result<void> forget_saved(const Domain& domain) override;
   [[nodiscard]] Result<void> start(const Domain& domain) override;

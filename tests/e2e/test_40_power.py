@@ -167,7 +167,7 @@ def _gone(c, what, harm, delay, outage):
     got = [moment for moment in seen.held("server4") if moment > began]
     expect(seen.fenced("Node1")[0] <= got[0], "server4 took the address before Node1 was off")
     waited = c.dispatched("server4", began) - c.lost_member("server4", began)
-    figure(f"{what}: fencing dispatched after detection (delay of {delay} s)", waited, delay * 1.2)
+    figure(f"{what}: fencing dispatched after detection (delay of {delay} s)", waited, max(delay * 1.2, 0.2))
     expect(waited >= delay * 0.9, f"the node that does not serve fenced after {waited:.3f} s: it must wait {delay} s")
     figure(f"{what}: outage in all", seen.gap(), outage)
     rejoined(c, "server1")
@@ -176,13 +176,20 @@ def _gone(c, what, harm, delay, outage):
 def test_cable_of_the_active_node(c):
     """The active node's network is unplugged: it is fenced, the other one serves; never both hold the address."""
     c.ready("server1")
-    _gone(c, "unplugged", c.server1.unplug, 0.8, 6.5)
+    _gone(c, "unplugged", c.server1.unplug, 0, 3.8)
 
 
 def test_active_node_frozen(c):
     """The active node hangs: it is fenced, the other one serves."""
     c.ready("server1")
-    _gone(c, "frozen", c.server1.freeze, 0.8, 5)
+    _gone(c, "frozen", c.server1.freeze, 0, 3.8)
+
+
+def test_silence_that_the_host_cannot_see(c):
+    """The active node runs and its port is up, but it sends nothing: the other one lets it go first."""
+    c.ready("server1")
+    mute = "table inet mute { chain out { type filter hook output priority 0; oifname eth0 drop; }; }"
+    _gone(c, "silent", lambda: c.server1.run(["nft", mute]), 0.8, 5)
 
 
 def test_frozen_without_proof_of_a_common_host(c):
@@ -214,6 +221,28 @@ def test_cut_between_the_nodes(c):
     expect(c.unit_start("server1") == served, "haproxy was restarted on the winner")
     expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
     c.wait_online(40)
+
+
+def test_no_wait_for_a_peer_that_is_cut_off(c):
+    """The common host sees the pulled cable or the freeze, also behind a firewall that admits only port 1229. The
+    container is suspended before it is destroyed, so it gets no SIGTERM."""
+    c.ready("server1")
+    c.server4.run(["nft", "add table inet wall; add chain inet wall in { type filter hook input priority 0; }; "
+                   "add rule inet wall in ip saddr 10.77.0.1 tcp dport != { 80, 1229 } tcp flags == syn drop"])
+    skipped = "journalctl -b -u duetd | grep -c 'paused or unplugged' || true"
+    try:
+        for fault in (c.server1.unplug, c.server1.freeze):
+            c.ready("server1")
+            before = int(c.sh("server4", skipped))
+            c.server1.run(["systemd-run", "sh", "-c", "trap ': >/var/tmp/sigterm' TERM; sleep 600 & wait"])
+            fault()
+            c.wait_served("server4", 30)
+            expect(int(c.sh("server4", skipped)) > before, f"server4 waited for its turn after {fault.__name__}")
+            c.server1.wait_booted()
+            c.wait_online(60)
+            expect("sigterm" not in c.sh("server1", "ls /var/tmp"), "the container was asked to end")
+    finally:
+        c.server4.run(["nft", "delete table inet wall"], check=False)
 
 
 def test_no_fence_loop(c):

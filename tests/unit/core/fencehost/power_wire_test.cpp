@@ -44,7 +44,7 @@ TEST_CASE("power_wire: an order with a foreign value is refused", "[fencehost]")
 
 TEST_CASE("power_wire: every reply reads back, cut or longer it does not", "[fencehost]") {
   const std::vector<PowerReply> replies = {
-      Outcome{7, OutcomeCode::requester_gone, 3, 5, "text", "uuid"},
+      Outcome{7, OutcomeCode::requester_gone, 3, 5, "text", "uuid", true},
       ListPart{8, {{"vm1", "uuid", 1}, {"", "x", 255}}},
       ListPart{9, {}},
       Note{NoteLevel::warning, "lost"},

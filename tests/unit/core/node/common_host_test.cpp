@@ -70,6 +70,20 @@ TEST_CASE("common host: anything less keeps the whole delay", "[node][S5][PM17]"
   CHECK(pair.waits() == 5s);
 }
 
+TEST_CASE("common host: there is no wait for a peer that the same host sees cut off", "[node][S5][HM11]") {
+  const bool about_peer = GENERATE(true, false);
+  const std::uint64_t sender = GENERATE(1U, 2U);
+  OneHost pair;
+  pair.split();
+  const bool first_is_cut_off = about_peer == (pair.active == n1);
+  pair.tell(first_is_cut_off ? "vm4" : "vm1");
+  pair.step(pair.other,
+            HostNoticed{
+                {.domain = first_is_cut_off ? "vm1" : "vm4", .sender = sender, .running_in_lane = 0, .cut_off = true}});
+  pair.run();
+  CHECK(pair.waits() == (sender == 2 ? 5000ms : about_peer ? 0ms : 800ms));
+}
+
 TEST_CASE("common host: a proof that is late ends the wait at once", "[node][S5]") {
   OneHost pair;
   pair.split();

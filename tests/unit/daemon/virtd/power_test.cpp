@@ -25,6 +25,7 @@ class FakeHypervisor final : public virt::Hypervisor {
  public:
   Domain domain{0, "vm1", uuid1, State::running, true, false, Migration::none};
   bool exists = true;
+  bool unplugged = false;
   bool down = false;  ///< no connection
   bool destroy_fails = false;
   bool destroy_lies = false;  ///< says done and does nothing
@@ -72,6 +73,7 @@ class FakeHypervisor final : public virt::Hypervisor {
   std::vector<std::string> paused() override {
     return domain.state == State::paused ? std::vector{domain.uuid} : std::vector<std::string>{};
   }
+  bool is_unplugged(const Domain&) override { return unplugged; }
   Result<void> destroy(const Domain&, const std::function<bool()>& wanted) override {
     if (before_destroy) before_destroy();
     if (!wanted()) return fail(Errc::refused, "destroy vm1");
@@ -578,6 +580,18 @@ TEST_CASE("power: a request that comes just after the pause is held, unless the 
   CHECK(bench.run(Verb::off).code == OutcomeCode::held_rejoining);
   domain.state = State::crashed;
   CHECK(bench.run(Verb::off).code == OutcomeCode::done);
+}
+
+TEST_CASE("power: a domain is cut off if it is unplugged or paused, but not for a job", "[virtd][HM12]") {
+  Bench bench;
+  CHECK_FALSE(bench.run(Verb::status).cut_off);
+  bench.hypervisor.unplugged = true;
+  CHECK(bench.run(Verb::status).cut_off);
+  bench.hypervisor.unplugged = false;
+  bench.hypervisor.domain.state = State::paused;
+  CHECK(bench.run(Verb::status).cut_off);
+  bench.hypervisor.domain.pause = virt::Pause::job;
+  CHECK_FALSE(bench.run(Verb::status).cut_off);
 }
 
 }  // namespace duet::virtd
