@@ -7,6 +7,7 @@ import statistics
 import time
 
 from . import build, commands, example, procs
+from .journal import Journal
 from .node import Node
 from .settings import NODES, VIP, LabError
 from .watch import Watch
@@ -63,6 +64,18 @@ class DuetPair:
         return [node.popen(command) for node in self.lab.nodes.values()]
 
 
+class FastDuetPair(DuetPair):
+    """Duet with `token=fast`. That matters only where corosync has to find the loss."""
+
+    name = "duet-fast"
+    only = ("power_cut", "cable_pulled", "frozen")
+
+    def up(self, journal: Journal, build_dir: str, database: bool = False) -> None:
+        """The token is changed on the running cluster, as an administrator would do it."""
+        super().up(journal, build_dir, database)
+        self.lab.node("server1").run([self.tool, "cluster", "config", "update", "totem", "token=fast"])
+
+
 class PacemakerPair:
     """Pacemaker and pcs of Debian 12, set up by pcs with its defaults."""
 
@@ -109,7 +122,7 @@ class TunedPacemakerPair(PacemakerPair):
     only = ("power_cut", "cable_pulled", "frozen", "failed_stop")
 
 
-PAIRS = {pair.name: pair for pair in (DuetPair, PacemakerPair, TunedPacemakerPair)}
+PAIRS = {pair.name: pair for pair in (DuetPair, FastDuetPair, PacemakerPair, TunedPacemakerPair)}
 
 
 class Bench:
@@ -226,10 +239,10 @@ class Bench:
     @contextlib.contextmanager
     def host_notices(self):
         """Duet's device listens to its host, as after `duet init` and in the demo."""
-        if self.pair.name == "duet":
+        if self.pair.tool == "duet":
             self.tool("server1", "stonith", "update", "vmfence", "notice=yes")
         yield
-        if self.pair.name == "duet":
+        if self.pair.tool == "duet":
             self.tool(self.settled().name, "stonith", "update", "vmfence", "notice=no")
 
     def power_cut_told(self):

@@ -23,6 +23,7 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
            "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
+RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.
 RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",

@@ -1,0 +1,69 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The same address and haproxy under Debian's keepalived, which moves the address without fencing."""
+
+import time
+from collections.abc import Callable
+
+from . import example, procs
+from .bench import Bench
+from .journal import Journal
+from .lab import Lab
+from .node import Node
+from .settings import PREFIX, VIP
+from .watch import Watch
+
+# The usual configuration: VRRP version 2, an advertisement every second, priorities 101 and 100.
+CONF = """vrrp_instance web {{
+    state BACKUP
+    nopreempt
+    interface eth0
+    virtual_router_id 51
+    priority {priority}
+    advert_int 1
+    virtual_ipaddress {{
+        {address}
+    }}
+}}
+"""
+
+
+class KeepalivedPair:
+    """haproxy runs on both nodes all the time, as is usual with keepalived."""
+
+    name = tool = "keepalived"
+    only = ("power_cut", "cable_pulled", "frozen")
+
+    def __init__(self, lab: Lab) -> None:
+        self.lab = lab
+
+    def up(self, journal: Journal, _build_dir: str) -> None:
+        """A new lab without a cluster manager."""
+        self.lab.up(journal, "keepalived", None, cluster=False, files=example.files())
+        for priority, node in zip((101, 100), self.lab.nodes.values()):
+            node.write("/etc/keepalived/keepalived.conf", CONF.format(priority=priority, address=f"{VIP}/{PREFIX}"))
+            node.run(["systemctl", "enable", "--now", "haproxy", "keepalived"])
+
+
+class KeepalivedBench(Bench):
+    """The loss of a node where nobody fences it."""
+
+    def settled(self, timeout: float = 90) -> Node:
+        """The only node that serves, after a node that has just booted would have claimed the address."""
+        def sole() -> Node | None:
+            serving = list(filter(self.serves, self.lab.nodes.values()))
+            return serving[0] if len(serving) == 1 else None
+        time.sleep(5)
+        node: Node = procs.wait_until(sole, timeout, "settled", 0.3)
+        return node
+
+    def node_lost(self, what: str, harm: Callable[[Node], object]) -> None:
+        """The lost node may keep the address, so exclusiveness is not checked. It is rebooted afterwards."""
+        node = self.settled()
+        with Watch(self.lab) as watch:
+            began = time.time()
+            harm(node)
+            procs.wait_until(lambda: self._served_since(began), 90, "served again", 0.2)
+            seen = watch.stop(1.5)
+        self.note(what, seen.gap())
+        node.destroy()
+        self.bring_back(node)
