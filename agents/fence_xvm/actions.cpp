@@ -57,10 +57,10 @@ void warn_of_weakness(const AgentOptions& options) {
 void tell_settings(const AgentOptions& options, const Secret* secret) {
   if (options.debug == 0) return;
   complain(concat("action=", to_string(options.action), " domain=", escape_line(options.domain),
-                  " group=", to_text(options.group), " port=", options.port, " callback_port=", options.callback_port,
-                  " timeout=", options.timeout, " s retrans=", options.retrans, " x 0.1 s delay=", options.delay,
-                  " s hash=", to_string(options.hash), " auth=", to_string(options.auth),
-                  " key_file=", escape_line(options.key_file)));
+                  " group=", to_text(options.group), " port=", options.port,
+                  " callback_port=", options.callback_port.value_or(options.port), " timeout=", options.timeout,
+                  " s retrans=", options.retrans, " x 0.1 s delay=", options.delay, " s hash=", to_string(options.hash),
+                  " auth=", to_string(options.auth), " key_file=", escape_line(options.key_file)));
   if (secret != nullptr) {
     complain(concat("key: ", secret->size(), " bytes, fingerprint ", secret->fingerprint()));
   }
@@ -113,6 +113,13 @@ int Run::power(Operation operation) {
     ::syslog(LOG_NOTICE, "%s of domain \"%s\" done by %s", std::string{to_string(operation)}.c_str(),
              escape_line(options_.domain).c_str(), to_text(outcome.peer).c_str());
     return exit_ok;
+  }
+  if (is(outcome, Answer::held)) {
+    const std::string paused =
+        concat("The host ", to_text(outcome.peer), " has paused a node for a snapshot, backup or migration");
+    if (!options_.report_hold) return failed({"Operation failed", paused + ", and has not powered the domain off."});
+    complain(paused + ", and holds the power-off.");
+    return outcome.end.answer;
   }
   return operation == Operation::null ? no_success(outcome) : no_success_of_domain(outcome);
 }

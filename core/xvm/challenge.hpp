@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "core/xvm/secret.hpp"
@@ -24,10 +25,23 @@ enum class Answer : std::uint8_t {
   failure = 1,         ///< also an unknown operation, an unknown domain (to status: `off`), and always to null
   off = 2,             ///< to status only: it is off
   denied = 3,          ///< not permitted by the groups
+  held = 4,            ///< to off and reboot, and only to Duet's agent: the host has paused the domain for a job
   list_follows = 253,  ///< to list only
 };
-/// "success", "failure", "off", "denied", "list".
+/// "success", "failure", "off", "denied", "held", "list".
 [[nodiscard]] std::string_view to_string(Answer answer);
+
+/// One run of an agent. The agents of a node use the same port one after the other, so a call-back for one that has
+/// given up can reach the next. Duet's programs therefore name the run in their challenges.
+struct RunName {
+  std::uint8_t operation = 0;
+  std::uint32_t seqno = 0;
+  friend bool operator==(const RunName&, const RunName&) = default;
+};
+/// Overwrites 13 of the random bytes, from offset 8.
+void name_run(Block& challenge, const RunName& run);
+/// Empty for a challenge of the originals, or of Duet before 0.3.0.
+[[nodiscard]] std::optional<RunName> named_run(const Block& challenge);
 
 /// The response to a challenge. Precondition: type is not none (invariant).
 [[nodiscard]] Block respond(const Secret& secret, HashType type, const Block& challenge);

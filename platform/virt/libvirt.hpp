@@ -13,6 +13,7 @@
 
 #include "core/base/time.hpp"
 #include "platform/virt/hypervisor.hpp"
+#include "platform/virt/migration.hpp"
 
 namespace duet::virt {
 
@@ -36,6 +37,8 @@ class Libvirt final : public Hypervisor {
   [[nodiscard]] Result<Domain> find(std::string_view name_or_uuid, Detail detail) override;
   [[nodiscard]] Result<Domain> look_again(const Domain& domain) override;
   [[nodiscard]] Result<std::vector<Domain>> list() override;
+  [[nodiscard]] std::vector<std::string> paused() override;
+  [[nodiscard]] bool is_unplugged(const Domain& domain) override;
   [[nodiscard]] Result<void> destroy(const Domain& domain, const std::function<bool()>& wanted) override;
   [[nodiscard]] Result<void> forget_saved(const Domain& domain) override;
   [[nodiscard]] Result<void> start(const Domain& domain) override;
@@ -54,6 +57,8 @@ class Libvirt final : public Hypervisor {
   void notice_late_ones();
   void tell(Link& link, const std::string& line);
   [[nodiscard]] Result<Lease> lease(Link& link);
+  [[nodiscard]] JobSeen ask_job(Link& link, const std::string& uuid);
+  [[nodiscard]] Result<Domain> ask_host(std::size_t host, const std::string& wanted, Detail detail);
   [[nodiscard]] Result<Domain> ask_hosts(std::string_view name_or_uuid, Detail detail, std::optional<std::size_t> own);
   template <class Question>
   auto ask(Link& link, Question question);

@@ -20,6 +20,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import OFF, STATUS, ByteAgent, HostLab, PuppetHost, packet  # noqa: E402
+import one_port  # noqa: E402
 from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain  # noqa: E402
 
 DAEMON = AGENT = None
@@ -275,6 +276,25 @@ def requester_gone():
         wrong.sendall(bytes(64))
         check(agent.read(wrong, 1) is None, "a wrong proof is hung up on")
         expect(lab, 0, "-o", "status", "-H", "vm1", agents=[AGENT])
+
+
+def firewall():
+    with HostLab(DAEMON) as lab:
+        one_port.firewall(lab, AGENT)
+
+
+def stale_request():
+    with HostLab(DAEMON) as lab:
+        one_port.stale_request(lab, [(AGENT, AGENT), (ORIGINAL_AGENT, AGENT)])
+
+
+def hold_beats_leftover():
+    """One host has the domain and holds its power-off; another has a definition that is off."""
+    with HostLab(DAEMON, hosts=2) as lab:
+        together = threading.Barrier(2)
+        hosts = [PuppetHost(lab, 1, 0, 0, together=together), PuppetHost(lab, 2, 0.2, 4, together=together)]
+        result = lab.run(AGENT, "-o", "off", "-H", "vm1")
+        check(result.code == 1 and hosts[1].heard_out, f"the success of the first host has counted: {result}")
 
 
 def replay():

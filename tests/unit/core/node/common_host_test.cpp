@@ -70,6 +70,20 @@ TEST_CASE("common host: anything less keeps the whole delay", "[node][S5][PM17]"
   CHECK(pair.waits() == 5s);
 }
 
+TEST_CASE("common host: there is no wait for a peer that the same host sees cut off", "[node][S5][HM11]") {
+  const bool about_peer = GENERATE(true, false);
+  const std::uint64_t sender = GENERATE(1U, 2U);
+  OneHost pair;
+  pair.split();
+  const bool first_is_cut_off = about_peer == (pair.active == n1);
+  pair.tell(first_is_cut_off ? "vm4" : "vm1");
+  pair.step(pair.other,
+            HostNoticed{
+                {.domain = first_is_cut_off ? "vm1" : "vm4", .sender = sender, .running_in_lane = 0, .cut_off = true}});
+  pair.run();
+  CHECK(pair.waits() == (sender == 2 ? 5000ms : about_peer ? 0ms : 800ms));
+}
+
 TEST_CASE("common host: a proof that is late ends the wait at once", "[node][S5]") {
   OneHost pair;
   pair.split();
@@ -92,4 +106,37 @@ TEST_CASE("common host: a second way to fence, or a configured delay, keeps the 
   pair.split();
   pair.tell_both();
   CHECK(pair.waits() == 5s);
+}
+
+TEST_CASE("common host: nothing starts during a hold, and a node that resumes keeps what it runs", "[node][S1]") {
+  Pair pair;
+  pair.device_answers = [](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.action == "metadata")
+      return {{0, "<parameter name='report_hold'/><action name='off'/><action name='status'/>"}};
+    if (call.parameters.contains("report_hold")) return {{4, ""}};
+    return std::nullopt;
+  };
+  pair.meet();
+  pair.tutorial();
+  pair.advance(3s);
+  const NodeId paused = GENERATE(n1, n4);
+  const NodeId waiting = paused == n1 ? n4 : n1;
+  for (const NodeId id : {n1, n4}) pair.node(id).operations.clear();
+  pair.lose(paused);
+  pair.advance(15s);
+  CHECK_THAT(pair.node(waiting).core->view(pair.now, {}).fencing.at(0).step, Catch::Contains("holds the power-off"));
+  pair.node(paused).up = true;
+  pair.lose(waiting);  // as corosync tells the node that has resumed
+  pair.node(waiting).up = true;
+  pair.separate();
+  pair.meet();
+  pair.device_answers = [](NodeId, const RunFenceAgent&) { return std::nullopt; };
+  pair.advance(60s);
+  CHECK(pair.powered_off.empty());
+  for (const NodeId id : {n1, n4}) {
+    CHECK(pair.state(id).nodes.at(paused).membership == Membership::joined);
+    CHECK(pair.state(id).fencing.empty());
+    for (const std::string& done : pair.node(id).operations)
+      CHECK_THAT(done, !Catch::StartsWith("start") && !Catch::StartsWith("stop"));
+  }
 }
