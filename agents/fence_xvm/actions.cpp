@@ -6,6 +6,7 @@
 
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <optional>
 
@@ -15,6 +16,7 @@
 #include "agents/fence_xvm/key_file.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::xvm {
 
@@ -107,6 +109,10 @@ bool is(const Outcome& outcome, Answer answer) {
   return outcome.kind == Outcome::Kind::answered && outcome.end.answer == static_cast<std::uint8_t>(answer);
 }
 
+std::string host_name_line(const Outcome& outcome) {
+  return outcome.end.from_duet_virtd && ::secure_getenv(name_host_variable) != nullptr ? host_line_text : "";
+}
+
 int Run::power(Operation operation) {
   const Outcome outcome = ask({operation});
   if (is(outcome, Answer::success)) {
@@ -132,7 +138,7 @@ int Run::status() {
   const Outcome outcome = ask({Operation::status});
   if (is(outcome, Answer::success)) return print("Status: ON\n");
   if (is(outcome, Answer::off)) {
-    const int printed = print("Status: OFF\n");
+    const int printed = print("Status: OFF\n" + host_name_line(outcome));
     return printed == exit_ok ? static_cast<int>(Answer::off) : printed;
   }
   return no_success_of_domain(outcome);  // the original host says "off" of a domain that it does not know, ours fails
@@ -141,11 +147,11 @@ int Run::status() {
 int Run::monitor() {
   const Outcome outcome = ask({Operation::monitor});
   if (!is(outcome, Answer::success)) return no_success(outcome);
-  if (options_.domain.empty()) return exit_ok;
+  if (options_.domain.empty()) return print(host_name_line(outcome));
   // The host only says that it is there. Whether it has that domain, and shows it to us, is in its list.
   const Outcome listed = ask({Operation::list, options_.domain});
   if (!is(listed, Answer::list_follows)) return no_success(listed);
-  if (knows_domain(listed.end.hosts, options_.domain)) return exit_ok;
+  if (knows_domain(listed.end.hosts, options_.domain)) return print(host_name_line(outcome));
   return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer));
 }
 

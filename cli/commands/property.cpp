@@ -50,6 +50,7 @@ tl::unexpected<Failure> no_property(std::string_view name) {
 /// The allowed form, if the value has another.
 std::string wrong_property_value(const PropertyInfo& property, const std::string& value) {
   if (value.empty()) return {};
+  if (property.default_value == "auto") return parse_bool(value) ? "" : "true, false or auto";
   if (property.type == "boolean") return parse_bool(value) ? "" : "true or false";
   if (property.type == "duration") return parse_duration(value) ? "" : "a time: 30s, 2min, 500ms, 1h";
   for (const auto choice : split(property.type, '|')) {
@@ -106,6 +107,10 @@ Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
     }
     const PropertyInfo* property = find_property(name);
     if (property == nullptr) return no_property(name);
+    if (property->default_value == "auto" && ascii_lower(value) == "auto") {
+      values[std::string{property->name}] = "";  // older versions would refuse the word
+      continue;
+    }
     const std::string allowed = wrong_property_value(*property, value);
     if (!allowed.empty()) {
       return failure({.code = Exit::usage,

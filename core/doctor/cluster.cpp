@@ -6,6 +6,7 @@
 
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/power_state.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/detection.hpp"
 
@@ -127,6 +128,35 @@ void check_corosync_conf(const Facts& facts, Report& report) {
   }
 }
 
+/// A warning only where Duet acts on the answer: for most of these machines there is no better agent.
+void check_power_states(const ClusterConfig& config, Report& report) {
+  const bool vouched = trusts_every_off(config);
+  for (const FenceDevice& device : config.devices) {
+    if (!device_enabled(device) || is_heuristic(device)) continue;
+    const OffTrust trust = known_off_trust(device);
+    if (const std::string source = source_of_false_off(device); !source.empty()) {
+      const std::string text = fmt::format("{}: {} can report a running or paused machine as off", device.id, source);
+      if (vouched) {
+        report.warning(Area::fence, "",
+                       text + ", so with power-state-check=true a short pause can run a service on both nodes",
+                       "duet property unset power-state-check");
+      } else {
+        report.hint(Area::fence, text + ", and its fencing then succeeds without effect",
+                    "keep corosync's token above the longest pause, or use maintenance-mode during a migration");
+      }
+    } else if (trust == OffTrust::from_duet_virtd) {
+      const std::string text =
+          device.id + ": 'off' is exact from duet-virtd, but not from fence_virtd after a migration";
+      if (vouched) report.hint(Area::fence, text, "with fence_virtd: duet property unset power-state-check");
+      if (!vouched) report.passed(Area::fence, "", text);
+    } else if (trust == OffTrust::none && !vouched) {
+      report.passed(Area::fence, "",
+                    fmt::format("{}: 'off' from {} is not known to be exact, so it shortens no failover", device.id,
+                                device.agent));
+    }
+  }
+}
+
 void check_fence_key(const Facts& facts, Report& report) {
   const auto& devices = facts.view->effective.devices;
   const bool used = std::any_of(devices.begin(), devices.end(),
@@ -169,6 +199,7 @@ void check_cluster(const Facts& facts, Report& report) {
   for (const std::string& warning : view.warnings) report.warning(Area::system, view.node_name, warning);
   add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);
   check_fence_key(facts, report);
+  check_power_states(view.effective, report);
   add(validate(view.effective), Area::config, "the configuration is valid", report);
 }
 

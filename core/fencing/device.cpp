@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
@@ -126,6 +127,10 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   step.resets = reboots_by_reset(device, agent);
   step.fabric = is_fabric(device, agent);
   step.heuristic = is_heuristic(device);
+  // A fabric device says "off" of a running node whose port is closed.
+  if (!step.fabric || mutant::active("PM16")) {
+    step.off_trust = trusts_every_off(config) ? OffTrust::full : known_off_trust(device);
+  }
   step.reboot_timeout = reboot_timeout + longest_agent_delay(device, agent);
   step.off_timeout = timeout_parameter(device, "pcmk_off_timeout", reboot_timeout) + longest_agent_delay(device, agent);
   step.on_timeout = timeout_parameter(device, "pcmk_on_timeout", reboot_timeout);

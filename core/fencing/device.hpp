@@ -10,6 +10,7 @@
 #include "core/fencing/agent.hpp"
 #include "core/message/exec.hpp"
 #include "core/model/config.hpp"
+#include "core/model/power_state.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -23,15 +24,16 @@ struct DeviceStep {
   std::string off_action = "off";
   std::string on_action = "on";
   std::string status_action = "status";
-  bool on_wanted = true;         ///< false: pcmk_reboot_action=off
-  Duration off_timeout{60s};     ///< pcmk_off_timeout, else pcmk_reboot_timeout, else stonith-timeout
-  Duration on_timeout{60s};      ///< pcmk_on_timeout, else as above
-  Duration status_timeout{60s};  ///< pcmk_status_timeout, else as above
-  Duration delay_base{0};        ///< pcmk_delay_base, and a share of pcmk_delay_max
-  Duration reboot_timeout{60s};  ///< pcmk_reboot_timeout, else stonith-timeout
-  bool resets = false;           ///< its agent's reboot is a reset, which off and on cannot replace (fence_sbd)
-  bool heuristic = false;        ///< see is_heuristic()
-  bool fabric = false;           ///< see is_fabric()
+  bool on_wanted = true;                ///< false: pcmk_reboot_action=off
+  Duration off_timeout{60s};            ///< pcmk_off_timeout, else pcmk_reboot_timeout, else stonith-timeout
+  Duration on_timeout{60s};             ///< pcmk_on_timeout, else as above
+  Duration status_timeout{60s};         ///< pcmk_status_timeout, else as above
+  Duration delay_base{0};               ///< pcmk_delay_base, and a share of pcmk_delay_max
+  Duration reboot_timeout{60s};         ///< pcmk_reboot_timeout, else stonith-timeout
+  bool resets = false;                  ///< its agent's reboot is a reset, which off and on cannot replace (fence_sbd)
+  bool heuristic = false;               ///< see is_heuristic()
+  bool fabric = false;                  ///< see is_fabric()
+  OffTrust off_trust = OffTrust::none;  ///< before a power-off
 };
 
 /// Devices of one level, all of which must succeed.

@@ -36,6 +36,11 @@ bool Fencer::offers(const std::string& agent, const std::string& action) const {
   return known == agents_.end() || known->second.offers(action);
 }
 
+bool Fencer::trusts_off(const DeviceStep& step, bool from_duet_virtd) const {
+  if (refuted_.contains(step.device) && !mutant::active("PM21")) return false;
+  return step.off_trust == OffTrust::full || (step.off_trust == OffTrust::from_duet_virtd && from_duet_virtd);
+}
+
 const DeviceStep* Fencer::step() const {
   if (level_ >= levels_.size() || step_ >= levels_[level_].steps.size()) return nullptr;
   return &levels_[level_].steps[step_];
@@ -68,6 +73,9 @@ void Fencer::note(FencerNote::Kind kind, const std::string& step_name, const std
   const std::size_t asked = request_->delayed && !levels_.empty() ? levels_[0].steps.size() : 0;
   notes_.push_back({kind, *request_, fmt::format("F{}", serial_), now != nullptr ? now->device : "", step_name, text,
                     ok, attempts_, delay(), asked, took});
+  notes_.back().trusts_off = asked > 0 && std::ranges::all_of(levels_[0].steps, [this](const DeviceStep& one) {
+                               return trusts_off(one, true);
+                             });
 }
 
 void Fencer::want(const std::optional<FenceRequest>& request, const Levels& levels, Instant now) {
@@ -170,7 +178,7 @@ void Fencer::executor_lost(Instant now) {
   static_cast<void>(ended(run, lost, now));
 }
 
-bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now) {
+bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, bool from_duet_virtd) {
   if (switch_on_ && switch_on_->run == run) {
     switch_on_ended(outcome, now);
     return true;
@@ -178,7 +186,7 @@ bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now) {
   if (!call_ || (call_->run != run && !mutant::active("M36"))) return false;
   call_.reset();
   if (phase_ == Phase::asking_state) {
-    state_ended(outcome, now);
+    state_ended(outcome, now, from_duet_virtd);
   } else if (phase_ == Phase::off) {
     off_ended(outcome, now);
   } else if (phase_ == Phase::verify) {
@@ -187,19 +195,22 @@ bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now) {
   return true;
 }
 
-/// Off or crashed: nothing to lose by going at once. Running or unknown: the favoured node shall win. A machine that
+/// Certainly off: nothing to lose by going at once. Running or unknown: the favoured node shall win. A machine that
 /// died a moment ago may still be "running" for its host, which tidies up: it is asked again for as long as the delay
 /// lasts.
-void Fencer::state_ended(const OpOutcome& outcome, Instant now) {
+void Fencer::state_ended(const OpOutcome& outcome, Instant now, bool from_duet_virtd) {
   const bool off = exited_with(outcome, status_off);
   const bool first_answer = !std::exchange(state_known_, true);
-  if (first_answer || off) {
-    const std::string state = off ? "off" : exited_with(outcome, status_on) ? "on" : agent_failure_text(outcome);
-    note(FencerNote::Kind::device_result, "status", state, off, duration_of(outcome));
+  const bool trusted = off && (trusts_off(*step(), from_duet_virtd) || mutant::active("PM20"));
+  if (first_answer || trusted) {
+    const char* const off_text = trusted ? "off" : "off, but this device is not known to be exact";
+    const std::string state = off ? off_text : exited_with(outcome, status_on) ? "on" : agent_failure_text(outcome);
+    note(FencerNote::Kind::device_result, "status", state, trusted, duration_of(outcome));
   }
-  if (off) {
-    // A node with two supplies is off when both are: every device of the level is asked.
-    const bool asked_all = step_ + 1 >= levels_[level_].steps.size();
+  // A node with two supplies is off when both are: every device of the level is asked.
+  const bool asked_all = step_ + 1 >= levels_[level_].steps.size();
+  if (off && asked_all) off_answer_ = OffAnswer{request_->boot, levels_[level_].steps};
+  if (trusted) {
     step_ = asked_all ? 0 : step_ + 1;
     if (asked_all) phase_ = Phase::ready;
     return;
@@ -314,6 +325,7 @@ void Fencer::succeed(Instant now) {
   note(FencerNote::Kind::done, "", success_text(), true, now - raised_);
   notes_.back().verified = !unverified_;
   success_ = request_;
+  if (!unverified_) off_answer_ = OffAnswer{request_->boot, levels_[level_].steps};
   // Those of a level that failed may be off, too: a machine with several supplies is whole again when all are on.
   std::vector<DeviceStep> on_steps = levels_[level_].steps;
   for (const DeviceStep& step : on_steps) forget_supply(step);

@@ -10,7 +10,9 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/fencing/device.hpp"
@@ -43,10 +45,17 @@ struct FencerNote {
   std::string text;
   bool ok = false;
   std::uint32_t attempt = 0;
-  Duration delay{0};      ///< from the cause to the dispatch at the latest
-  std::size_t asked{0};   ///< so many devices are asked for the power state first; all say off: dispatched at once
-  Duration took{0};       ///< device_result, switched_on: the agent; done: since the cause arose
-  bool verified = false;  ///< done: every device has confirmed it when asked; otherwise an agent was believed
+  Duration delay{0};        ///< from the cause to the dispatch at the latest
+  std::size_t asked{0};     ///< so many devices are asked for the power state first
+  Duration took{0};         ///< device_result, switched_on: the agent; done: since the cause arose
+  bool verified = false;    ///< done: every device has confirmed it when asked; otherwise an agent was believed
+  bool trusts_off = false;  ///< "off" from all that are asked ends the wait, for fence_xvm if duet-virtd says it
+};
+
+/// Each of these supplies has said "off", so that boot should be over.
+struct OffAnswer {
+  BootId boot;
+  std::vector<DeviceStep> steps;
 };
 
 class Fencer {
@@ -55,6 +64,12 @@ class Fencer {
   void know_agent(const std::string& agent, FenceAgent metadata);
   [[nodiscard]] const FenceAgents& agents() const { return agents_; }
   [[nodiscard]] bool offers(const std::string& agent, const std::string& action) const;
+
+  /// These devices have said "off" of a machine that was running.
+  void distrust(std::set<ObjectId> devices) { refuted_ = std::move(devices); }
+  /// Whether "off" from this device shows, without a power-off, that the machine has no power.
+  [[nodiscard]] bool trusts_off(const DeviceStep& step, bool from_duet_virtd) const;
+  [[nodiscard]] std::optional<OffAnswer> take_off_answer() { return std::exchange(off_answer_, std::nullopt); }
 
   /// The devices as they are configured now. Asked for only between two calls of an agent: one that runs goes on.
   using Levels = std::function<std::vector<DeviceLevel>()>;
@@ -72,7 +87,7 @@ class Fencer {
   void executor_lost(Instant now);
 
   /// `run` is one of ours: true. `outcome` of the agent.
-  bool ended(std::uint64_t run, const OpOutcome& outcome, Instant now);
+  bool ended(std::uint64_t run, const OpOutcome& outcome, Instant now, bool from_duet_virtd = false);
   /// Numbers for agent runs are drawn from `next_run`.
   [[nodiscard]] std::vector<ExecRequest> advance(Instant now, std::uint64_t& next_run);
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
@@ -113,7 +128,7 @@ class Fencer {
   void off_ended(const OpOutcome& outcome, Instant now);
   void verify_step(Instant now);
   void verify_ended(const OpOutcome& outcome, Instant now);
-  void state_ended(const OpOutcome& outcome, Instant now);
+  void state_ended(const OpOutcome& outcome, Instant now, bool from_duet_virtd);
   void step_is_off(Instant now);
   void level_failed(const std::string& why, Instant now);
   void succeed(Instant now);
@@ -132,6 +147,8 @@ class Fencer {
             Duration took = Duration{0});
 
   FenceAgents agents_;
+  std::set<ObjectId> refuted_;
+  std::optional<OffAnswer> off_answer_;
   std::vector<DeviceLevel> levels_;
   std::optional<FenceRequest> request_;
   Phase phase_ = Phase::idle;

@@ -9,8 +9,9 @@ const std::vector<PropertyInfo>& known_properties() {
       {"maintenance-mode", "", "boolean", "false", "Start and stop nothing; monitors pause"},
       {"no-quorum-policy", "", "stop|freeze|ignore", "freeze",
        "What to do without quorum: stop all resources, keep running ones, or continue as usual"},
-      {"power-state-check", "", "boolean", "true",
-       "Ask the fence device whether the other node is off as soon as its heartbeat is overdue"},
+      {"power-state-check", "", "boolean", "auto",
+       "Ask the fence device whether the other node is off as soon as its heartbeat is overdue; auto: only devices "
+       "whose answer is known to be exact"},
       {"priority-fencing-delay", "", "duration", "5s",
        "How long the node that is not the preferred survivor waits before it fences its peer"},
       {"require-encryption", "", "boolean", "true",

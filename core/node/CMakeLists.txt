@@ -6,6 +6,7 @@ duet_library(node LAYER 6
           fence_history.cpp fencing.cpp fencing_causes.cpp group_channel.cpp heartbeat.cpp join.cpp join_report.cpp
           leave.cpp lifetimes.cpp local_config.cpp local_resources.cpp members.cpp monitor_scheduler.cpp node_core.cpp
           notices.cpp operation_result.cpp operations.cpp orders.cpp overdue_peer.cpp overrides.cpp planner.cpp
+          refuted_devices.cpp
           request_table.cpp requests.cpp retries.cpp self_fence.cpp snapshots.cpp solo_watch.cpp step_context.cpp
           story.cpp stream.cpp timeline.cpp transport_guard.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
           unfencing.cpp writes.cpp attributes.cpp dampening.cpp

@@ -32,8 +32,9 @@ std::int64_t age_ms(Instant now, Instant then) {
 
 void DeviceMonitor::load(const StoreImage& stored) {
   for (const ObjectId& device : stored.verified_devices) {
-    stored_verified_.insert(device);
-    if (config_.committed().device(device) != nullptr) state_.devices[device].verified = true;
+    const bool exists = config_.committed().device(device) != nullptr;
+    if (exists || !device.starts_with(RefutedDevices::record_prefix)) stored_verified_.insert(device);
+    if (exists) state_.devices[device].verified = true;
   }
 }
 
@@ -176,10 +177,12 @@ void DeviceMonitor::list_ended(const FenceDevice& config, Device& device, const 
 void DeviceMonitor::send_reports() {
   if (!channel_.can_send() || channel_.is_merging()) return;
   for (auto& [id, device] : devices_) {
+    if (refuted_.contains(id) && !std::exchange(device.refuted, true)) device.reported = false;
     if (device.reported || device.listing || !device.health.known) continue;
     if (config_.committed().device(id) == nullptr) continue;  // an emergency override does not concern the peer yet
     DeviceReport report{
         id, {device.health.healthy, device.fingerprint, device.health.detail, {}}, age_ms(now(), device.checked)};
+    if (device.refuted && device.health.healthy) report.seen.detail = RefutedDevices::report_detail;
     if (device.listed) report.seen.listed.emplace(device.listed->begin(), device.listed->end());
     device.reported = channel_.send(std::move(report));
   }
@@ -187,6 +190,9 @@ void DeviceMonitor::send_reports() {
 
 void DeviceMonitor::apply(NodeId sender, const DeviceReport& report) {
   if (config_.committed().device(report.device) == nullptr) return;
+  const auto own = devices_.find(report.device);
+  const bool same = own != devices_.end() && own->second.fingerprint == report.seen.fingerprint;
+  if (same && report.seen.detail == RefutedDevices::report_detail) refuted_.refute(report.device);
   DeviceState& device = state_.devices[report.device];
   device.seen[sender] = report.seen;
   checked_on_[{report.device, sender}] = now() - report.age_ms * 1ms;

@@ -11,17 +11,19 @@
 #include <vector>
 
 #include "core/node/agent_catalog.hpp"
+#include "core/node/refuted_devices.hpp"
 
 namespace duet::node {
 
 class DeviceMonitor : public Component {
  public:
-  DeviceMonitor(Services& services, const AgentCatalog& agents)
+  DeviceMonitor(Services& services, const AgentCatalog& agents, RefutedDevices& refuted)
       : Component{services},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         runs_{services.fence_runs},
-        agents_{agents} {}
+        agents_{agents},
+        refuted_{refuted} {}
 
   void load(const StoreImage& stored);
   void poll();
@@ -48,6 +50,7 @@ class DeviceMonitor : public Component {
     bool listing = false;                         ///< `run` asks for its machines, after a good check
     std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs were in a list of it
     bool reported = false;                        ///< `health` was sent in the current epoch
+    bool refuted = false;                         ///< as last reported
   };
   void begin_checks();
   void send_reports();
@@ -62,6 +65,7 @@ class DeviceMonitor : public Component {
   const Unfencer& unfencer_;
   FenceRuns& runs_;
   const AgentCatalog& agents_;
+  RefutedDevices& refuted_;
   std::map<ObjectId, Device> devices_;                         ///< of the effective configuration
   std::map<std::pair<ObjectId, NodeId>, Instant> checked_on_;  ///< from each node's reports, on this node's clock
   std::set<ObjectId> stored_verified_;                         ///< in the ledger, or in the write queue

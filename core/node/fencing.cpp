@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include "core/base/mutant.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::node {
 
@@ -73,6 +74,7 @@ void FenceController::report(const FencerNote& note) {
       step_.log(Level::warning, fmt::format("{} is to be fenced: {}", target, note.text));
       text["delay_ms"] = std::to_string(note.delay / 1ms);
       text["asked"] = std::to_string(note.asked);
+      if (note.asked > 0 && !note.trusts_off) text["trusts_off"] = "no";
       return step_.trace(TraceKind::fence_cause, text);
     case FencerNote::Kind::delay:
       step_.log(Level::notice, fmt::format("fencing {}: {}", target, note.text));
@@ -108,6 +110,10 @@ void FenceController::report(const FencerNote& note) {
       return step_.log(note.ok ? Level::info : Level::error,
                        fmt::format("powering {} on again: {}", target, note.text));
   }
+}
+
+void FenceController::on_fence_agent_ended(const RunEnded& ended) {
+  fencer_.ended(ended.run, ended.outcome, now(), xvm::names_duet_virtd(ended.output));
 }
 
 void FenceController::on_executor_lost() {

@@ -27,7 +27,7 @@ class FenceController : public Component {
   void on_executor_connected(const ExecWelcome& /*welcome*/) override { agent_unsupervised_ = false; }
   void on_executor_lost() override;
   void on_config_changed() override { fencer_.retry_now(now()); }
-  void on_fence_agent_ended(const RunEnded& ended) override { fencer_.ended(ended.run, ended.outcome, now()); }
+  void on_fence_agent_ended(const RunEnded& ended) override;
 
  private:
   void record_evidence(NodeId target);

@@ -56,6 +56,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
   services.state.fencing = stored.fencing;
   base.fork.load(stored);
   sync_with_config(services.state, services.config.effective());
+  fencing.refuted.load(stored);
   fencing.devices.load(stored);
   if (!mutant::active("M33")) {
     fencing.evidence.load(stored);
@@ -252,6 +253,7 @@ void NodeCore::Impl::poll_fencing() {
   fencing.unfencing.poll(*peer);
   base.heartbeat.report_unfencing(fencing.unfencing.is_pending());
   if (services.step.is_stopped()) return;
+  fencing.refuted.poll();
   // These two may yield a cause.
   fencing.power.poll();
   fencing.overdue.poll(*peer);

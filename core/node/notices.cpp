@@ -12,6 +12,7 @@
 #include "core/base/same_word.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::node {
 
@@ -34,7 +35,7 @@ void PowerStateCheck::follow_hosts() {
 }
 
 /// Every supply of the level that has the notice's device, because a node with two supplies is off when both are.
-/// Empty if no device knows the peer by that name.
+/// Empty if no device knows the peer by that name, or if the answer would not be trusted.
 std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const xvm::Notice& notice) const {
   const auto is_named = [&](const DeviceStep& step) {
     const FenceDevice* device = config_.effective().device(step.device);
@@ -42,7 +43,13 @@ std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const
            (same_word(step.plug, notice.domain) || same_word(step.plug, notice.uuid));
   };
   for (DeviceLevel& level : device_levels(config_.effective(), target, {}, state_, fencer_.agents())) {
-    if (std::ranges::any_of(level.steps, is_named)) return std::move(level.steps);
+    if (std::ranges::none_of(level.steps, is_named)) continue;
+    // Only duet-virtd sends notices, also in the versions that do not mark their answers.
+    for (DeviceStep& step : level.steps) {
+      if (is_named(step) && step.off_trust == OffTrust::from_duet_virtd) step.off_trust = OffTrust::full;
+    }
+    const auto is_trusted = [this](const DeviceStep& step) { return fencer_.trusts_off(step, true); };
+    if (std::ranges::all_of(level.steps, is_trusted)) return std::move(level.steps);
   }
   return {};
 }
@@ -52,7 +59,7 @@ void PowerStateCheck::noticed(const xvm::Notice& notice) {
   const Node* config = target ? config_.effective().node(*target) : nullptr;
   if (config == nullptr) return;
   auto steps = noticed_steps(*config, notice);
-  if (steps.empty()) return;  // another machine of that host
+  if (steps.empty()) return;
   const std::string text = fmt::format("{}, reported by its host", xvm::to_string(notice.how));
   next_ = Suspicion{*target, state_.nodes[*target].incarnation.boot, text, now(), std::move(steps)};
 }
@@ -109,8 +116,13 @@ void PowerStateCheck::on_fence_agent_ended(const RunEnded& ended) {
     return dismiss(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
                                                          : "its fence device does not report it as off");
   }
+  if (!fencer_.trusts_off(check_->steps.front(), xvm::names_duet_virtd(ended.output)) && !mutant::active("PM22")) {
+    return dismiss("the answer 'off' of its fence device is not known to be exact");
+  }
+  check_->off.push_back(std::move(check_->steps.front()));
   check_->steps.erase(check_->steps.begin());
   if (!check_->steps.empty()) return;
+  refuted_.said_off({check_->boot, check_->off});
   step_.log(Level::warning, fmt::format("{} {}", name_of(check_->target), check_->text));
   events_.reported_off(check_->target, now() - check_->since, check_->text);
   check_->since = now();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // PowerStateCheck: asks the fence device whether the peer is off, before corosync has lost it (S4(g), protocol.md 7).
-// A host's notice is only a reason to ask. "Off" from every supply is a cause, and only the verified fencing that
-// follows is evidence. Forged notices get one question a second.
+// A host's notice is only a reason to ask. A trusted "off" from every supply is a cause, and only the verified fencing
+// that follows is evidence. Forged notices get one question a second.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/node/evidence.hpp"
+#include "core/node/refuted_devices.hpp"
 
 namespace duet::node {
 
@@ -24,18 +25,20 @@ class PowerStateCheck : public Component {
     bool by_silence = false;        ///< no host has sent a notice
   };
 
-  PowerStateCheck(Services& services, Heartbeat& heartbeat, const EvidenceLog& evidence)
+  PowerStateCheck(Services& services, Heartbeat& heartbeat, const EvidenceLog& evidence, RefutedDevices& refuted)
       : Component{services},
         fencer_{services.fencer},
         runs_{services.fence_runs},
         heartbeat_{heartbeat},
-        evidence_{evidence} {}
+        evidence_{evidence},
+        refuted_{refuted} {}
 
   /// A host says that a machine has ended.
   void noticed(const xvm::Notice& notice);
   [[nodiscard]] bool is_idle() const { return !check_ && !next_; }
   void begin(Suspicion suspicion);
   void poll();
+  void received(const StreamMessage& message) { refuted_.received(message); }
   void own_tick_delivered(std::uint64_t number);
   [[nodiscard]] std::optional<FenceRequest> cause() const;
 
@@ -49,7 +52,8 @@ class PowerStateCheck : public Component {
     std::uint64_t run = 0;   ///< the open question; 0: none
     std::uint64_t tick = 0;  ///< the first own tick that is sent after the check, or its second round, began
     bool one_tick_back = false;
-    bool acted_on = false;  ///< a fencing has begun since all supplies were off
+    bool acted_on = false;             ///< a fencing has begun since all supplies were off
+    std::vector<DeviceStep> off = {};  ///< the supplies that have answered
   };
   void follow_hosts();
   [[nodiscard]] std::vector<DeviceStep> noticed_steps(const Node& target, const xvm::Notice& notice) const;
@@ -63,6 +67,7 @@ class PowerStateCheck : public Component {
   FenceRuns& runs_;
   Heartbeat& heartbeat_;
   const EvidenceLog& evidence_;
+  RefutedDevices& refuted_;
   std::optional<Check> check_;        ///< in progress, or a cause
   std::optional<Suspicion> next_;     ///< the newest notice that has arrived meanwhile
   Instant rest_until_;                ///< no notice is checked before this

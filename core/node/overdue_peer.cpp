@@ -7,6 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/decision.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::node {
 
@@ -18,15 +19,22 @@ constexpr Duration heartbeat_overdue_after = limits::tick_interval + 250ms;
 
 std::vector<DeviceStep> OverduePeerCheck::power_state_steps(const Node& target) const {
   const auto tells_power_state = [this](const DeviceStep& step) {
-    // A fabric device says "off" of a running node whose port is closed, and a reset leaves no state to ask about.
+    // A reset leaves no state to ask about.
     const FenceAgent* agent = find_agent(fencer_.agents(), step.agent);
-    return agent != nullptr && agent->offers("status") && (!step.fabric || mutant::active("PM16")) && !step.resets;
+    return agent != nullptr && agent->offers("status") && !step.resets && fencer_.trusts_off(step, met_duet_virtd_);
   };
   for (DeviceLevel& level : device_levels(config_.effective(), target, {}, state_, fencer_.agents())) {
     std::erase_if(level.steps, [](const DeviceStep& step) { return step.heuristic; });
     if (std::ranges::all_of(level.steps, tells_power_state)) return std::move(level.steps);
+    // This level would strike without a delay on the word of a later one. fence_kdump only listens.
+    const auto strikes = [](const DeviceStep& step) { return step.agent != "fence_kdump"; };
+    if (std::ranges::any_of(level.steps, strikes) && !mutant::active("PM23")) break;
   }
   return {};
+}
+
+void OverduePeerCheck::on_fence_agent_ended(const RunEnded& ended) {
+  met_duet_virtd_ = met_duet_virtd_ || xvm::names_duet_virtd(ended.output);
 }
 
 void OverduePeerCheck::poll(NodeId target) {

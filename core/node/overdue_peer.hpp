@@ -16,15 +16,17 @@ class OverduePeerCheck : public Component {
       : Component{services}, fencer_{services.fencer}, heartbeat_{heartbeat}, power_{power} {}
 
   void poll(NodeId target);
+  void on_fence_agent_ended(const RunEnded& ended) override;
 
  private:
-  /// The supplies of the first level that can tell whether the machine has power; empty if there is none.
+  /// The supplies of the first level that would strike; empty unless the "off" of each is trusted.
   [[nodiscard]] std::vector<DeviceStep> power_state_steps(const Node& target) const;
 
   const Fencer& fencer_;
   const Heartbeat& heartbeat_;
   PowerStateCheck& power_;
-  QueryBudget queries_;  ///< keeps a management controller from being flooded
+  QueryBudget queries_;          ///< keeps a management controller from being flooded
+  bool met_duet_virtd_ = false;  ///< fence_xvm is worth asking; each answer must still come from duet-virtd
 };
 
 }  // namespace duet::node

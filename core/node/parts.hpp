@@ -54,9 +54,10 @@ struct FencingParts {
   FenceHistory history{services, config.requests, manual};
   EvidenceLog evidence{services, base.fork, base.turns, config.commits, causes, history};
   AgentCatalog agents{services};
-  DeviceMonitor devices{services, agents};
+  RefutedDevices refuted{services, base.heartbeat};
+  DeviceMonitor devices{services, agents, refuted};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
-  PowerStateCheck power{services, base.heartbeat, evidence};
+  PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
   CommonHostCheck common_host{services};
   DeviceTester trials{services, config.requests};

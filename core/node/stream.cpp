@@ -30,6 +30,7 @@ bool changes_plan(const ClusterState& state, const StreamMessage& message) {
 void StreamReceiver::receive(const StreamMessage& message) {
   if (!filter_.admit(message)) return;
   heartbeat_.note_delivery();
+  power_.received(message);
   channel_.detect_gap(message);
   deliver(message);
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::xvm {
 
@@ -63,6 +64,7 @@ void AgentSession::take(ByteView complete) {
       phase_ = SessionPhase::challenge;
       return;
     case SessionPhase::challenge: {
+      end_.from_duet_virtd = std::equal(challenge_mark.begin(), challenge_mark.end(), block.begin());
       const Block response = respond(*setup_.secret, setup_.auth, block);
       output_.insert(output_.end(), response.begin(), response.end());
       phase_ = SessionPhase::answer;

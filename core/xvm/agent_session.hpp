@@ -34,6 +34,7 @@ struct SessionEnd {
   std::size_t bytes_in_phase = 0;               ///< received of what it waited for
   Block response = {};                          ///< the wrong one, to find out what would have been right
   std::vector<HostRecord> hosts = {};
+  bool from_duet_virtd = false;  ///< see host_mark.hpp
 };
 
 class AgentSession {

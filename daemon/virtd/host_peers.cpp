@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "core/xvm/host_mark.hpp"
 #include "daemon/virtd/host.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
@@ -43,10 +44,11 @@ void set(int fd, int level, int option, int value) {
   static_cast<void>(setsockopt(fd, level, option, &value, sizeof value));
 }
 
-/// Nobody may foresee these.
+/// Nobody may foresee the 56 bytes after the mark.
 xvm::Block fresh_random() {
   xvm::Block block{};
   fill_random(block);
+  std::copy(xvm::challenge_mark.begin(), xvm::challenge_mark.end(), block.begin());
   return block;
 }
 

@@ -36,7 +36,8 @@ class TrueCause final : public Checker {
         if (event.get("action") == "probe") end_failed_stop(now, event);
         return;
       case TraceKind::dev_result:
-        if (event.get("action") == "status") says_off_[event.boot] = {now, event.get("rc") == "2"};
+        if (event.get("action") == "status")
+          says_off_[event.boot] = {now, event.get("rc") == "2" && event.get("exact") != "no"};
         return;
       case TraceKind::config:
         for (const std::string& rule : split(event.get("fences"), ',')) rules_.insert(rule);

@@ -114,6 +114,7 @@ TEST_CASE("fencing: the word of a host is none without that of the device", "[ch
   };
   CHECK(violated_by(both_up + says("5.9", "2") + dispatch_of("notice")).empty());
   CHECK(violated_by(both_up + dispatch_of("notice")) == std::set<std::string>{"S4"});
+  CHECK(violated_by(both_up + says("5.9", "2 exact=no") + dispatch_of("notice")) == std::set<std::string>{"S4"});
   CHECK(violated_by(both_up + says("5.9", "0") + dispatch_of("notice")) == std::set<std::string>{"S4"});
   CHECK(violated_by(both_up + says("3.9", "2") + dispatch_of("notice")) == std::set<std::string>{"S4"});
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // L9: a fencing is dispatched 0.2 s after it is due, at the latest, whatever else goes on. Due is: the cause, and the
-// delay of this node; at once when every device that is asked for the power state says off; after a failure the
-// back-off of L5. A cause that is dropped and raised again counts from its first time, unless something has happened
-// meanwhile that can take a cause away.
+// delay of this node; at once when every device that is asked for the power state says off and is trusted; after a
+// failure the back-off of L5. A cause that is dropped and raised again counts from its first time, unless something has
+// happened meanwhile that can take a cause away.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -114,6 +114,7 @@ class Timely final : public Checker {
     const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
     const Duration questions = question * static_cast<std::int64_t>(request.asked);
     request.due = now + std::max(delay, questions);
+    if (event.get("trusts_off") == "no") request.asked = 0;
     const bool again = self.dropped && self.dropped->key == request.key && self.dropped->due;
     if (again) request.due = std::min(*request.due, *self.dropped->due);
     self.dropped.reset();
@@ -141,7 +142,7 @@ class Timely final : public Checker {
     Request& request = *self.request;
     const Duration took = std::chrono::milliseconds{number(event, "took_ms")};
     if (took >= question || now - took < request.raised) return;
-    if (event.get("rc") != "2") return request.off.clear();
+    if (event.get("rc") != "2" || event.get("exact") == "no") return request.off.clear();
     request.off.insert(std::string{event.get("device")});
     if (request.asked != 0 && request.off.size() >= request.asked) request.due = std::min(*request.due, now);
   }

@@ -47,6 +47,14 @@ TEST_CASE("due time: a dispatch at the cause, or at the end of the delay, passes
   CHECK_FALSE(late(waits + device_says("6.1", "d1", "0") + dispatch_at("11.1") + much_later));
 }
 
+TEST_CASE("due time: only a trusted off ends the delay", "[checker][L9]") {
+  const std::string distrusts = cause_at("6", "delay_ms=5000 asked=1 trusts_off=no") + device_says("6.1", "d1", "2");
+  CHECK(late(waits + device_says("6.1", "d1", "2") + dispatch_at("11.1")));
+  CHECK_FALSE(late(waits + device_says("6.1", "d1", "2 exact=no") + dispatch_at("11.1")));
+  CHECK_FALSE(late(distrusts + dispatch_at("11.1")));
+  CHECK(late(distrusts + dispatch_at("11.3")));
+}
+
 TEST_CASE("due time: a dispatch that comes late, or never, is caught", "[checker][L9]") {
   CHECK(late(favoured + dispatch_at("6.3")));
   CHECK(late(favoured + much_later));

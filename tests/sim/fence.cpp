@@ -6,6 +6,8 @@
 
 #include <utility>
 
+#include "core/xvm/host_mark.hpp"
+
 namespace duet::sim {
 
 namespace {
@@ -16,7 +18,7 @@ constexpr int code_failed = 1;
 constexpr int code_off = 2;
 
 constexpr const char* metadata = R"(<?xml version="1.0"?>
-<resource-agent name="fence_sim" shortdesc="simulated"><parameters>
+<resource-agent name="fence_xvm" shortdesc="simulated"><parameters>
 <parameter name="action"><content type="string" default="reboot"/></parameter>
 <parameter name="port"><content type="string"/></parameter>
 <parameter name="plug"><content type="string"/></parameter>
@@ -121,7 +123,7 @@ int SimFence::act(const Request& request) {
   if (request.action == "status") {
     const auto supply = supply_off_.find({request.target, request.device});
     const bool off = two_supplies() ? supply != supply_off_.end() && supply->second : !grid_.has_power(request.target);
-    return off ? code_off : code_ok;
+    return off || plan_.option("inexact_off") == 2 ? code_off : code_ok;
   }
   if (request.action == "off" || request.action == "reboot") switch_off(request);
   if (request.action == "on" || request.action == "reboot") switch_on(request);
@@ -143,6 +145,7 @@ void SimFence::switch_on(const Request& request) {
 
 void SimFence::answer(const Request& request, const Done& done, int code, const std::string& output) {
   if (request.action == "status" && code == code_ok && request.target >= 0) said_on(request.requester, request.target);
+  const bool exact = plan_.option("inexact_off") == 0;
   // The checkers take each status for one about the other node.
   const bool about_itself = request.action == "status" && request.target == request.requester;
   if (request.action != "list" && !about_itself) {
@@ -154,9 +157,10 @@ void SimFence::answer(const Request& request, const Done& done, int code, const 
                   {"target", fmt::format("{}", request.target + 1)},
                   {"run", fmt::format("{}", request.run)},
                   {"took_ms", fmt::format("{}", (scheduler_.now() - request.asked) / 1ms)}};
+    if (!exact) event.text["exact"] = "no";
     recorder_.record(scheduler_.now(), event);
   }
-  done(code, output);
+  done(code, exact && request.action != "list" ? xvm::host_line_text : output);
 }
 
 DeviceFault SimFence::fault(const std::string& device) const {

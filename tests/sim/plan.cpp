@@ -169,6 +169,9 @@ void draw_shortcuts(Plan& plan) {
   plan.options["power_check"] = rng.chance(7, 8) ? 1 : 0;
   plan.options["host_proof"] = rng.chance(3, 4) ? plan.option("notices") : 0;
   if (rng.chance(2, 3)) plan.options["consensus_ms"] = 300;
+  // 1: the host is no duet-virtd. 2: it also says "off" of running machines, which two supplies could not survive.
+  const bool inexact = plan.option("notices") == 0 && rng.chance(1, 2);
+  plan.options["inexact_off"] = inexact ? rng.range(1, plan.option("topology") == 4 ? 1 : 2) : 0;
 }
 
 /// In a quarter of the runs the administrator replaces the fence key.
@@ -238,6 +241,7 @@ void switch_further_off(Plan& plan) {
     plan.options[name] = 0;
   }
   plan.options["hints"] = 1;
+  plan.options["inexact_off"] = 0;
   plan.options["consensus_ms"] = plan.option("token_ms") * 6 / 5;  // corosync's default
 }
 

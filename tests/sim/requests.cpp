@@ -235,7 +235,7 @@ Operation operation(const std::string& action, Duration interval, Duration timeo
 FenceDevice device(const std::string& id, const std::string& address, const std::string& map) {
   FenceDevice made;
   made.id = id;
-  made.agent = "fence_sim";
+  made.agent = "fence_xvm";
   made.parameters["address"] = address;
   if (!map.empty()) made.parameters["pcmk_host_map"] = map;
   made.operations = {operation("monitor", 60s, 20s)};

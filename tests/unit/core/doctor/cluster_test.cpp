@@ -42,6 +42,19 @@ TEST_CASE("cluster: a node that runs and is not heard, another one that does not
         "corosync  WARNING the cluster is not running on server4 / duet cluster start server4");
 }
 
+TEST_CASE("cluster: an agent whose off is not exact is named, with a warning if it is trusted", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.view->effective.devices[0].agent = "fence_lpar";
+  Report report;
+  check_cluster(facts, report);
+  CHECK(std::ranges::any_of(report.checks({}), [](const Check& check) {
+    return check.hint && check.text.starts_with("vmfence: fence_lpar can report a running");
+  }));
+  CHECK(findings(facts, check_cluster).empty());
+  facts.view->effective.properties["power-state-check"] = "true";
+  CHECK_THAT(findings(facts, check_cluster).at(0), Catch::EndsWith("duet property unset power-state-check"));
+}
+
 TEST_CASE("cluster: files that differ", "[doctor]") {
   Facts facts = healthy_pair();
   facts.machines[1].facts->corosync_conf_sha256 = std::string(64, 'c');

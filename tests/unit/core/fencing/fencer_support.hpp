@@ -12,7 +12,9 @@ struct FencerBench {
   Instant now{100s};
   std::uint64_t next_run = 1;
   std::vector<DeviceLevel> levels{
-      {1, {DeviceStep{.device = "vmfence", .agent = "fence_xvm", .plug = {}, .parameters = {}}}}};
+      {1,
+       {DeviceStep{
+           .device = "vmfence", .agent = "fence_xvm", .plug = {}, .parameters = {}, .off_trust = OffTrust::full}}}};
   FenceRequest request{NodeId{4}, "server4", BootId{"b4"}, CauseKind::lost, "it left", FenceAction::reboot, false, {}};
 
   FencerBench() {

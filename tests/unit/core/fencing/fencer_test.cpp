@@ -219,6 +219,7 @@ TEST_CASE("fencer: a target with two supplies counts as off only if both are", "
   const DeviceStep psu1{.device = "psu1", .agent = "fence_apc", .plug = {}, .parameters = {{"plug", "1"}}};
   const DeviceStep psu2{.device = "psu2", .agent = "fence_apc", .plug = {}, .parameters = {{"plug", "2"}}};
   bench.levels = {{1, {psu1, psu2}}};
+  for (DeviceStep& supply : bench.levels[0].steps) supply.off_trust = OffTrust::full;
   bench.request.delayed = true;
   bench.request.wait = 5s;
   bench.want();

@@ -23,6 +23,7 @@ TEST_CASE("properties: sorted, explained, each once", "[model]") {
 TEST_CASE("properties: setting every property to its default changes nothing and is valid", "[model]") {
   ClusterConfig config;
   for (const PropertyInfo& info : known_properties()) config.properties[std::string{info.name}] = info.default_value;
+  std::erase_if(config.properties, [](const auto& set) { return set.second == "auto"; });  // stored as no value
   CHECK(validate(config).empty());
   const ClusterOptions set = cluster_options(config);
   const ClusterOptions unset = cluster_options({});

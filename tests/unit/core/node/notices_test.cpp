@@ -168,7 +168,7 @@ TEST_CASE("notice: a node with two supplies is off when both are", "[node][S4][S
   Noticed pair;
   FenceDevice second;
   second.id = "second";
-  second.agent = "fence_apc";
+  second.agent = "fence_pve";
   second.parameters = {{"pcmk_host_map", "server1:pdu1;server4:pdu4"}};
   REQUIRE_FALSE(
       pair.edit(n1, {CreateDevice{second}, AddLevel{FenceLevel{pair.active, 1, {"vmfence", "second"}}}}).error);

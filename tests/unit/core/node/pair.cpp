@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/digest.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::test {
 
@@ -296,7 +297,7 @@ void Pair::fence_now(NodeId id, const RunFenceAgent& call) {
   } else if (target != plugs.end() && call.action == "status") {
     outcome.exit_code = powered_off.contains(target->second) ? 2 : 0;
   }
-  finish(id, call.run, outcome);
+  finish(id, call.run, outcome, call.agent == "fence_xvm" && call.action != "list" ? xvm::host_line_text : "");
 }
 
 void Pair::finish(NodeId id, std::uint64_t run, OpOutcome outcome, std::string output) {

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// See power_state.hpp. The lists are those of fence-agents 4.12.
+#include "core/model/power_state.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/mutant.hpp"
+#include "core/model/fence_cover.hpp"
+
+namespace duet {
+
+namespace {
+
+/// No error or unknown state becomes "off". Those after fence_ipmilan are other names of it.
+constexpr auto exact_off_agents = std::to_array<std::string_view>(
+    {"fence_aws", "fence_gce", "fence_openstack", "fence_pve", "fence_redfish", "fence_ipmilan", "fence_ipmilanplus",
+     "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm"});
+
+constexpr auto false_off_agents = std::to_array<std::string_view>(
+    {"fence_amt",           "fence_apc_snmp", "fence_cisco_ucs",    "fence_crosslink",   "fence_emerson",
+     "fence_ibmblade",      "fence_ibmz",     "fence_ilo3_ssh",     "fence_ilo4_ssh",    "fence_ilo5_ssh",
+     "fence_ilo_mp",        "fence_ilo_ssh",  "fence_intelmodular", "fence_ipdu",        "fence_lpar",
+     "fence_rhevm",         "fence_skalar",   "fence_virsh",        "fence_vmware_rest", "fence_vmware_soap",
+     "fence_vmware_vcloud", "fence_zvmip"});
+
+}  // namespace
+
+std::string source_of_false_off(const FenceDevice& device) {
+  for (const char* name : {"missing_as_off", "missing-as-off"}) {
+    if (parse_bool(device_parameter(device, name, "false")).value_or(true)) return name;
+  }
+  return std::ranges::count(false_off_agents, device.agent) > 0 ? device.agent : "";
+}
+
+OffTrust known_off_trust(const FenceDevice& device) {
+  if (mutant::active("PM19")) return OffTrust::full;
+  const bool asks_status = device_parameter(device, "pcmk_status_action", "status") == "status";
+  if (!asks_status || !source_of_false_off(device).empty()) return OffTrust::none;
+  if (device.agent == "fence_xvm") return OffTrust::from_duet_virtd;
+  return std::ranges::count(exact_off_agents, device.agent) > 0 ? OffTrust::full : OffTrust::none;
+}
+
+bool trusts_every_off(const ClusterConfig& config) {
+  const auto set = config.properties.find("power-state-check");
+  return set != config.properties.end() && parse_bool(set->second).value_or(false);
+}
+
+}  // namespace duet

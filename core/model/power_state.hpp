@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a fence device's answer "off" shows by itself that a machine has no power. Many agents also give it for a
+// state that they do not know, and their `off` then succeeds without a command, so that it is no second proof.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+enum class OffTrust : std::uint8_t {
+  none,
+  from_duet_virtd,  ///< fence_xvm, for which fence_virtd may answer too
+  full,
+};
+
+/// What is known of the agent with these parameters.
+[[nodiscard]] OffTrust known_off_trust(const FenceDevice& device);
+
+/// power-state-check=true is set: the administrator vouches for all devices.
+[[nodiscard]] bool trusts_every_off(const ClusterConfig& config);
+
+/// The agent or the parameter that is known to report "off" for a machine that runs or will resume; empty if none is.
+[[nodiscard]] std::string source_of_false_off(const FenceDevice& device);
+
+}  // namespace duet

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// See refuted_devices.hpp.
+#include "core/node/refuted_devices.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/fencing/answer.hpp"
+
+namespace duet::node {
+
+ObjectId RefutedDevices::record_of(const FenceDevice& device) const {
+  return fmt::format("{}{:016x}", record_prefix, device_fingerprint(config_.effective(), device));
+}
+
+void RefutedDevices::load(const StoreImage& stored) {
+  for (const ObjectId& id : stored.verified_devices) {
+    if (id.starts_with(record_prefix) && config_.committed().device(id) == nullptr) records_.insert(id);
+  }
+  // A duetd ends when it hears a node that it has fenced, so it is the next one that meets that node.
+  for (const FenceEvent& event : stored.fencing) {
+    if (event.detail == verified_off_text) claims_[event.device] = {event.boot, Instant{}, 1};
+  }
+  for (const FenceDevice& device : config_.effective().devices) {
+    if (records_.contains(record_of(device))) devices_.insert(device.id);
+  }
+  fencer_.distrust(devices_);
+}
+
+void RefutedDevices::poll() {
+  if (const auto answer = fencer_.take_off_answer()) said_off(*answer);
+}
+
+void RefutedDevices::said_off(const OffAnswer& answer) {
+  for (const DeviceStep& step : answer.steps) {
+    if (step.fabric || step.heuristic) continue;
+    Claim& claim = claims_[step.device];
+    if (claim.boot != answer.boot) claim = {answer.boot, now(), heartbeat_.next_number()};
+  }
+}
+
+/// What a machine sent before its end may arrive late. So a message counts only if it was ordered after an own tick
+/// that is newer than the answer, or is the hello of a newer view.
+void RefutedDevices::received(const StreamMessage& message) {
+  if (message.sender == self()) {
+    const auto* tick = std::get_if<Tick>(&message.body);
+    if (tick != nullptr && message.incarnation == step_.incarnation()) tick_back_ = tick->number;
+    return;
+  }
+  const bool greets = std::holds_alternative<Hello>(message.body) && message.ring == view_.ring();
+  std::vector<ObjectId> wrong;
+  for (const auto& [device, claim] : claims_) {
+    const bool later = tick_back_ >= claim.tick || (greets && view_.group_changed_at() > claim.since);
+    if (later && claim.boot == message.incarnation.boot) wrong.push_back(device);
+  }
+  for (const ObjectId& device : wrong) {
+    claims_.erase(device);
+    refute(device);
+  }
+}
+
+void RefutedDevices::refute(const ObjectId& device) {
+  const FenceDevice* config = config_.effective().device(device);
+  if (config == nullptr || contains(device)) return;
+  step_.log(Level::error, fmt::format("fence device {}: {}", device, report_detail));
+  records_.insert(record_of(*config));
+  writes_.enqueue({StoreDevice{record_of(*config), true}});
+  on_config_changed();
+  step_.status_changed();
+}
+
+void RefutedDevices::on_config_changed() {
+  const ClusterConfig& config = config_.effective();
+  std::erase_if(claims_, [&](const auto& claim) { return config.device(claim.first) == nullptr; });
+  if (records_.empty()) return;
+  std::set<ObjectId> outdated = records_;
+  devices_.clear();
+  for (const FenceDevice& device : config.devices) {
+    const ObjectId record = record_of(device);
+    if (records_.contains(record)) devices_.insert(device.id);
+    outdated.erase(record);
+  }
+  for (const ObjectId& record : outdated) {
+    records_.erase(record);
+    writes_.enqueue({StoreDevice{record, false}});
+  }
+  fencer_.distrust(devices_);
+}
+
+std::vector<std::string> RefutedDevices::warnings() const {
+  std::vector<std::string> all;
+  all.reserve(devices_.size());
+  for (const ObjectId& device : devices_) {
+    all.push_back(
+        fmt::format("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
+                    "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
+                    "{0}; duet stonith enable {0}",
+                    device));
+  }
+  return all;
+}
+
+}  // namespace duet::node

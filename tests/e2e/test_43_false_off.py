@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Fence devices that say "off" of a running node."""
+
+import time
+
+from harness.runner import expect
+
+AGENT = """#!/bin/sh
+while IFS== read -r name value; do [ "$name" != action ] || action=$value; done
+case $action in
+  metadata) echo '<resource-agent name="fence_site"><parameters><parameter name="plug"><content type="string"/>
+    </parameter></parameters><actions><action name="on"/><action name="off"/><action name="reboot"/>
+    <action name="status"/><action name="monitor"/></actions></resource-agent>';;
+  status) [ ! -e /run/says-off ] || exit 2;;
+  off) touch /run/ordered; exit 1;;
+esac
+"""
+
+
+def _pause(c):
+    c.server1.freeze()
+    time.sleep(4)
+    c.server1.thaw()
+    time.sleep(2)
+
+
+def _ordered(c):
+    return [name for name in c.nodes if c.sh(name, "rm -fv /run/ordered")]
+
+
+def test_false_off(c):
+    """Within the token, neither a pause nor a cut leads to a power-off. After an opt-in one does, but only once."""
+    c.ready("server1")
+    c.pair()
+    for name, node in c.nodes.items():
+        node.write("/usr/sbin/fence_site", AGENT.encode())
+        c.sh(name, "chmod 755 /usr/sbin/fence_site")
+    c.duet("server1", "stonith create site fence_site pcmk_host_list=server1,server4")
+    c.duet("server1", "stonith disable vmfence")
+    c.duet("server1", "cluster config update totem token=30000")
+    for name in c.nodes:
+        c.sh(name, "touch /run/says-off")
+    _pause(c)
+    c.lab.cut_nodes(True)
+    time.sleep(3)
+    c.lab.cut_nodes(False)
+    expect(not _ordered(c), "a power-off was ordered on the word of an unknown agent")
+
+    c.duet("server1", "property set power-state-check=true")
+    time.sleep(2)
+    _pause(c)
+    c.wait(lambda: all("site has reported a running node as off" in c.text_status(name) for name in c.nodes), 15,
+           "the refuted answer in the health of both nodes")
+    expect("server4" in _ordered(c), "power-state-check=true had no effect")
+    time.sleep(10)  # the budget of queries has room again
+    _pause(c)
+    expect(not _ordered(c), "the refuted device was believed again")
+
+    c.duet("server1", "property set power-state-check=auto")
+    expect("power-state-check" not in c.duet("server1", "property").stdout, "auto was stored")
+    for words in ("enable vmfence", "disable site", "enable site"):
+        c.duet("server1", "stonith " + words)
+    c.wait_settled()
+    c.duet("server1", "stonith delete site")
+    c.duet("server1", "cluster config update totem token=3000")

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// What makes a device's "off" exact, and what counts as an opt-in.
+#include "core/model/power_state.hpp"
+
+#include "tests/catch.hpp"
+
+namespace duet {
+
+TEST_CASE("power state: a parameter can make an exact agent inexact", "[model]") {
+  FenceDevice device{"cloud", "fence_aws", {{"missing_as_off", "0"}}, {}, {}};
+  CHECK(known_off_trust(device) == OffTrust::full);
+  device.parameters["missing_as_off"] = GENERATE("1", "yes", "perhaps");
+  CHECK(known_off_trust(device) == OffTrust::none);
+  CHECK(source_of_false_off(device) == "missing_as_off");
+}
+
+TEST_CASE("power state: only an explicit true vouches for every device", "[model]") {
+  ClusterConfig config;
+  CHECK_FALSE(trusts_every_off(config));
+  config.properties["power-state-check"] = "false";
+  CHECK_FALSE(trusts_every_off(config));
+  config.properties["power-state-check"] = "yes";
+  CHECK(trusts_every_off(config));
+}
+
+}  // namespace duet
