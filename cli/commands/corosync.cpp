@@ -64,6 +64,33 @@ std::string new_uuid() {
   return to_hex(bytes);
 }
 
+std::string link_mode_of(const ConfEntry& conf) {
+  const std::string* mode = setup::find_option(conf, "totem.link_mode");
+  return mode == nullptr ? "passive" : *mode;
+}
+
+/// Lets the timeouts follow a change of the links, and says what that change does not do.
+Result<void> links_changed(Shell& shell, const ConfEntry& before, ConfEntry& conf) {
+  const bool active = link_mode_of(conf) == "active";
+  if (link_mode_of(before) != link_mode_of(conf)) {
+    shell.note("Note: link_mode takes effect when corosync is restarted; do not shorten the consensus before that\n");
+  }
+  if (active && setup::has_link_priorities(conf) && !setup::has_link_priorities(before)) {
+    shell.note(
+        "Note: link_priority has no effect with link_mode=active, which uses all links at once; to change that: duet "
+        "cluster config update transport link_mode=passive\n");
+  }
+  const std::uint32_t consensus = setup::effective_consensus(conf);
+  auto done = setup::follow_links(before, conf);
+  if (setup::effective_consensus(conf) > consensus) {
+    shell.note(
+        fmt::format("Note: the consensus timeout becomes {} ms, so that a link that flaps fences nobody; "
+                    "link_mode=active allows a shorter one\n",
+                    setup::effective_consensus(conf)));
+  }
+  return done;
+}
+
 }  // namespace
 
 Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
@@ -94,8 +121,10 @@ Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
          {OptionGroup::totem, &wanted.totem},
          {OptionGroup::quorum, &wanted.quorum}}};
     for (const auto& [group, pairs] : groups) {
+      const ConfEntry before = conf;
       auto done =
           group == OptionGroup::totem ? setup::update_totem(conf, *pairs) : setup::update_options(conf, group, *pairs);
+      if (done && group == OptionGroup::transport) done = links_changed(shell, before, conf);
       if (!done && done.error().code != Errc::unchanged) return done;
     }
     return Result<void>{};
@@ -129,10 +158,11 @@ Outcome<Exit> link_add(Shell& shell, const Invocation& call) {
   auto words = parse_link(call.args);
   if (!words) return tl::unexpected(words.error());
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
+    const ConfEntry before = conf;
     auto number = setup::add_link(conf, words->addresses, words->options);
     if (!number) return tl::unexpected(number.error());
     setup::add_missing_pings(conf);
-    return {};
+    return links_changed(shell, before, conf);
   });
 }
 
@@ -143,7 +173,11 @@ Outcome<Exit> link_delete(Shell& shell, const Invocation& call) {
     if (!number) return tl::unexpected(number.error());
     numbers.push_back(*number);
   }
-  return change_conf(shell, call, [&](ConfEntry& conf) { return setup::remove_links(conf, numbers); });
+  return change_conf(shell, call, [&](ConfEntry& conf) {
+    const ConfEntry before = conf;
+    auto done = setup::remove_links(conf, numbers);
+    return done ? links_changed(shell, before, conf) : done;
+  });
 }
 
 Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
@@ -152,7 +186,9 @@ Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
   auto words = parse_link(call.args_from(1));
   if (!words) return tl::unexpected(words.error());
   return change_conf(shell, call, [&](ConfEntry& conf) {
-    return setup::update_link(conf, *number, words->addresses, words->options);
+    const ConfEntry before = conf;
+    auto done = setup::update_link(conf, *number, words->addresses, words->options);
+    return done ? links_changed(shell, before, conf) : done;
   });
 }
 

@@ -89,18 +89,6 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
       fmt::format("duet cluster config update totem consensus={}", enough));
 }
 
-void check_pings(const setup::ConfEntry& conf, Report& report) {
-  std::string options;
-  for (const auto& [name, value] : setup::pair_pings(conf)) options += fmt::format(" {}={}", name, value);
-  for (const unsigned link : setup::links_without_pings(conf)) {
-    report.warning(Area::corosync, "",
-                   fmt::format("link {} recovers too slowly for the short consensus timeout: a node that stalls for "
-                               "half the token timeout may be fenced",
-                               link),
-                   fmt::format("duet cluster link update {} options{}", link, options));
-  }
-}
-
 void check_corosync_conf(const Facts& facts, Report& report) {
   if (differs(facts, [](const NodeFacts& node) { return node.corosync_conf_sha256; })) {
     report.error(Area::corosync, "", "corosync.conf differs between the nodes", "duet cluster sync");
@@ -114,7 +102,7 @@ void check_corosync_conf(const Facts& facts, Report& report) {
   }
   check_names_in_conf(*conf, report);
   suggest_consensus(*conf, report);
-  check_pings(*conf, report);
+  for (const auto& misfit : setup::timeout_misfits(*conf)) report.warning(Area::corosync, "", misfit.text, misfit.fix);
   const std::string* two_node = setup::find_option(*conf, "quorum.two_node");
   if (const std::string* model = setup::find_option(*conf, "quorum.device.model");
       model != nullptr && !model->empty()) {

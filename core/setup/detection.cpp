@@ -2,6 +2,8 @@
 // See detection.hpp.
 #include "core/setup/detection.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -18,15 +20,69 @@ constexpr std::uint32_t corosync_default_token = 3000;  // ms, since corosync 3.
 constexpr std::uint32_t shortest_pair_consensus = 300;  // ms; several of corosync's join messages fit into it
 constexpr std::uint32_t shortest_ping_interval = 200;   // ms; knet looks at its links no more often
 
-std::optional<std::uint32_t> milliseconds_at(const ConfEntry& conf, std::string_view path) {
-  const std::string* text = find_option(conf, path);
+constexpr std::uint32_t link_change = 400;  // ms for knet's next look at its links, and for a new ring on the other one
+
+std::optional<std::uint32_t> number_in(const std::string* text) {
   std::uint32_t value = 0;
   if (text == nullptr || std::from_chars(text->data(), text->data() + text->size(), value).ec != std::errc{}) return {};
   return value == 0 ? std::nullopt : std::optional{value};  // to corosync 0 means the default
 }
 
+std::optional<std::uint32_t> milliseconds_at(const ConfEntry& conf, std::string_view path) {
+  return number_in(find_option(conf, path));
+}
+
 std::uint32_t token_of(const ConfEntry& conf) {
   return milliseconds_at(conf, "totem.token").value_or(corosync_default_token);
+}
+
+bool uses_knet(const ConfEntry& conf) {
+  const std::string* transport = find_option(conf, "totem.transport");
+  return transport == nullptr || *transport == "knet";
+}
+
+/// Several links, of which each packet takes only one.
+bool switches_links(const ConfEntry& conf) {
+  const std::string* mode = find_option(conf, "totem.link_mode");
+  return uses_knet(conf) && links_of(conf).size() > 1 && (mode == nullptr || *mode != "active");
+}
+
+struct LinkTimes {
+  std::uint64_t interval = 0;  ///< ms between two pings
+  std::uint64_t timeout = 0;   ///< ms without an answer until the link is down
+  std::uint64_t pongs = 0;     ///< further answers after the first until it is up again
+
+  [[nodiscard]] std::uint64_t recovery() const { return interval * pongs; }
+};
+
+LinkTimes times_of(const ConfEntry& conf, unsigned link) {
+  const auto option = [&](const char* key) { return number_in(find_link_option(conf, link, key)); };
+  const std::uint32_t pongs = option("knet_pong_count").value_or(2);
+  const std::uint32_t usual = token_of(conf) / pongs;
+  return {option("knet_ping_interval").value_or(usual / 2), option("knet_ping_timeout").value_or(usual), pongs};
+}
+
+/// The ms for which traffic is lost on a link that fails again as soon as it is up. When a link goes down, knet
+/// multiplies its timeout by 10, and then lowers that factor by 1 each second.
+std::uint64_t flap_outage(const LinkTimes& link) {
+  for (std::uint64_t second = 0;; ++second) {
+    const std::uint64_t factor = 10 - second;
+    const std::uint64_t down = std::max(second * 1000, link.recovery() + link.timeout * factor);
+    if (factor == 1 || down < (second + 1) * 1000) return down - link.recovery() + link_change;
+  }
+}
+
+/// The shortest consensus that outlasts flap_outage() of each link as it is configured.
+std::uint64_t consensus_for_flaps(const ConfEntry& conf) {
+  if (!switches_links(conf)) return 0;
+  std::uint64_t longest = token_of(conf);
+  for (const unsigned link : links_of(conf)) longest = std::max(longest, flap_outage(times_of(conf, link)));
+  return longest - token_of(conf);
+}
+
+bool consensus_is_derived(const ConfEntry& conf) {
+  const auto written = milliseconds_at(conf, "totem.consensus");
+  return written == pair_consensus(conf) || written == shortest_consensus(conf);
 }
 
 bool has_short_consensus(const ConfEntry& conf) {
@@ -74,6 +130,23 @@ void set_pings(ConfEntry& conf, unsigned link, const OptionPairs& pings) {
   DUET_INVARIANT(done.has_value());
 }
 
+std::string link_misfit(const ConfEntry& conf, const LinkTimes& link) {
+  if (link.timeout >= token_of(conf)) {
+    return fmt::format(
+        "has a ping_timeout of {} ms, but the token is lost after {} ms: its failure is noticed too late", link.timeout,
+        token_of(conf));
+  }
+  if (link.timeout <= std::max<std::uint64_t>(link.interval, shortest_ping_interval)) {
+    return fmt::format("has a ping_timeout of {} ms, which ends before the next ping: it goes down although it works",
+                       link.timeout);
+  }
+  if (has_short_consensus(conf) && link.recovery() > effective_consensus(conf)) {
+    return "recovers too slowly for the short consensus timeout: a node that stalls for half the token timeout may be "
+           "fenced";
+  }
+  return {};
+}
+
 }  // namespace
 
 OptionPairs with_token_profile(OptionPairs totem) {
@@ -85,10 +158,19 @@ OptionPairs with_token_profile(OptionPairs totem) {
   return totem;
 }
 
-std::uint32_t pair_consensus(const ConfEntry& conf) {
+std::uint32_t shortest_consensus(const ConfEntry& conf) {
   // corosync needs time to repeat its join message, whose interval may have been made longer.
   const std::uint32_t join = milliseconds_at(conf, "totem.join").value_or(0);
   return std::max({shortest_pair_consensus, token_of(conf) / 10, std::min(join, UINT32_MAX / 4) * 4});
+}
+
+std::uint32_t pair_consensus(const ConfEntry& conf) {
+  const std::uint32_t shortest = shortest_consensus(conf);
+  const std::uint64_t token = token_of(conf);
+  if (!switches_links(conf) || flap_outage({shortest_ping_interval, token / 2, 1}) <= token + shortest) return shortest;
+  // corosync's default consensus and pings, unless even those are not enough.
+  const std::uint64_t detection = std::max(2 * token + token / 5, flap_outage({token / 4, token / 2, 2}));
+  return std::max(shortest, static_cast<std::uint32_t>(detection - token));
 }
 
 std::uint32_t effective_consensus(const ConfEntry& conf) {
@@ -96,9 +178,8 @@ std::uint32_t effective_consensus(const ConfEntry& conf) {
 }
 
 OptionPairs pair_pings(const ConfEntry& conf) {
-  const std::string* transport = find_option(conf, "totem.transport");
   const std::uint32_t token = token_of(conf);
-  if ((transport != nullptr && *transport != "knet") || !has_short_consensus(conf)) return {};
+  if (!uses_knet(conf) || !has_short_consensus(conf)) return {};
   // The timeout is corosync's default, which it would derive differently from this pong_count.
   return {{"ping_interval", std::to_string(std::clamp(token / 4, 1U, shortest_ping_interval))},
           {"ping_timeout", std::to_string(token / 2)},
@@ -118,7 +199,16 @@ void add_missing_pings(ConfEntry& conf) {
   for (const unsigned link : links_without_pings(conf)) set_pings(conf, link, pair_pings(conf));
 }
 
+bool has_link_priorities(const ConfEntry& conf) {
+  return std::ranges::any_of(
+      links_of(conf), [&](unsigned link) { return find_link_option(conf, link, "knet_link_priority") != nullptr; });
+}
+
 void tune_new_pair(ConfEntry& conf) {
+  // Also with one link, because corosync takes another mode only when it starts.
+  if (uses_knet(conf) && find_option(conf, "totem.link_mode") == nullptr && !has_link_priorities(conf)) {
+    set_option(conf, "totem.link_mode", "active");
+  }
   if (find_option(conf, "totem.consensus") == nullptr) set_pair_consensus(conf);
   follow_hold(conf, "");
   add_missing_pings(conf);
@@ -132,7 +222,7 @@ Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
   const auto names = [&](std::string_view name) {
     return std::ranges::any_of(totem, [&](const auto& option) { return option.first == name; });
   };
-  if (!names("consensus") && (fast || milliseconds_at(before, "totem.consensus") == pair_consensus(before))) {
+  if (!names("consensus") && (fast || consensus_is_derived(before))) {
     set_pair_consensus(conf);
   }
   if (!names("hold")) follow_hold(conf, pair_hold(before));
@@ -144,6 +234,54 @@ Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
     }
   }
   return conf == before ? done : Result<void>{};
+}
+
+Result<void> follow_links(const ConfEntry& before, ConfEntry& conf) {
+  const std::uint32_t needed = pair_consensus(conf);
+  if (switches_links(before) == switches_links(conf) || !consensus_is_derived(before)) return {};
+  // A new link_mode=active is not in effect yet.
+  const bool follows =
+      links_of(conf).size() == 1 ? needed != effective_consensus(conf) : needed > effective_consensus(conf);
+  return follows ? update_totem(conf, {{"consensus", std::to_string(needed)}}) : Result<void>{};
+}
+
+std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf) {
+  std::vector<TimeoutMisfit> found;
+  const auto totem = [](std::string_view name, std::uint64_t value) {
+    return fmt::format("duet cluster config update totem {}={}", name, value);
+  };
+  std::string pings;
+  for (const auto& [name, value] : pair_pings(conf)) pings += fmt::format(" {}={}", name, value);
+  if (pings.empty()) pings = " ping_interval= ping_timeout= pong_count=";
+  for (const unsigned link : uses_knet(conf) ? links_of(conf) : std::set<unsigned>{}) {
+    const std::string text = link_misfit(conf, times_of(conf, link));
+    if (text.empty()) continue;
+    const bool token_is_short = token_of(conf) / 2 <= shortest_ping_interval;
+    found.push_back({fmt::format("link {} {}", link, text),
+                     token_is_short ? totem("token", fast_token)
+                                    : fmt::format("duet cluster link update {} options{}", link, pings)});
+  }
+  const std::uint64_t consensus = effective_consensus(conf);
+  if (const std::uint64_t needed = consensus_for_flaps(conf); needed > consensus) {
+    found.push_back(
+        {fmt::format("a link that flaps can have a node fenced although another link works: without link_mode=active "
+                     "it can hold up the traffic for {} ms, but token and consensus allow only {} ms",
+                     token_of(conf) + needed, token_of(conf) + consensus),
+         totem("consensus", std::max<std::uint64_t>(needed, pair_consensus(conf)))});
+  }
+  if (const std::uint64_t join = milliseconds_at(conf, "totem.join").value_or(50); consensus < 2 * join) {
+    found.push_back({fmt::format("the consensus timeout of {} ms leaves no time to repeat a join message after {} ms: "
+                                 "one lost packet can have a node fenced",
+                                 consensus, join),
+                     totem("consensus", pair_consensus(conf))});
+  }
+  if (const auto hold = milliseconds_at(conf, "totem.hold"); hold && *hold > token_of(conf) / 2) {
+    found.push_back({fmt::format("an idle node holds the token for {} ms of the token timeout of {} ms: a short delay "
+                                 "can have a node fenced",
+                                 *hold, token_of(conf)),
+                     "duet cluster config update totem hold=" + pair_hold(conf)});
+  }
+  return found;
 }
 
 }  // namespace duet::setup

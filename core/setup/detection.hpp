@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/setup/corosync_conf.hpp"
@@ -16,6 +17,9 @@ inline constexpr std::uint32_t fast_token = 1000;  ///< ms; `token=fast`
 
 /// The consensus timeout in ms that suits this file's token. corosync's own default, 1.2 times the token, lets many
 /// nodes agree on a new membership; the survivor of a pair has nobody to agree with.
+[[nodiscard]] std::uint32_t shortest_consensus(const ConfEntry& conf);
+
+/// The same, but longer where knet needs time to leave a link that flaps.
 [[nodiscard]] std::uint32_t pair_consensus(const ConfEntry& conf);
 
 /// The consensus timeout in ms that corosync would use with this file.
@@ -33,11 +37,24 @@ inline constexpr std::uint32_t fast_token = 1000;  ///< ms; `token=fast`
 /// Gives pair_pings() to links_without_pings().
 void add_missing_pings(ConfEntry& conf);
 
-/// Adds the consensus, the hold and the pings that the administrator has not chosen.
+/// They take effect only with link_mode=passive.
+[[nodiscard]] bool has_link_priorities(const ConfEntry& conf);
+
+/// Adds the link mode, the consensus, the hold and the pings that the administrator has not chosen.
 void tune_new_pair(ConfEntry& conf);
 
 /// update_options() for the section totem, with `token=fast` and `token=default`. The consensus, the hold and the pings
 /// follow, unless `totem` names them or they differ from what Duet had derived.
 [[nodiscard]] Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem);
+
+/// After a change of the links or their mode: a consensus that Duet had derived follows, and with it hold and pings.
+[[nodiscard]] Result<void> follow_links(const ConfEntry& before, ConfEntry& conf);
+
+struct TimeoutMisfit {
+  std::string text;
+  std::string fix;
+};
+/// The timeouts that do not fit together, whoever has set them.
+[[nodiscard]] std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf);
 
 }  // namespace duet::setup

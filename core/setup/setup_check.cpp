@@ -210,8 +210,15 @@ std::optional<Error> compare(const SetUpCluster& wanted, const std::vector<Asked
   for (const CorosyncNode& node : nodes_of(*now)) members.insert(node.name);
   if (members != std::set<std::string>{nodes[0].name, nodes[1].name}) return std::nullopt;
   ConfEntry tuned = conf;
-  tune_new_pair(tuned);
   const auto found = flattened(*now);
+  // Version 0.2.0 set no link mode, and the shortest consensus whatever the links.
+  if (find_option(conf, "totem.consensus") == nullptr && effective_consensus(*now) == shortest_consensus(conf)) {
+    set_option(tuned, "totem.consensus", std::to_string(shortest_consensus(conf)));
+  }
+  tune_new_pair(tuned);
+  if (find_option(conf, "totem.link_mode") == nullptr && !found.contains("totem.link_mode")) {
+    remove_option(tuned, "totem.link_mode");
+  }
   // The first release did not tune a pair, and the command that made its cluster must still find it unchanged.
   const bool untuned = flattened(conf) == found || !found.contains("totem.consensus");
   const auto asked = flattened(untuned ? conf : tuned);

@@ -26,7 +26,7 @@ WantedBy=basic.target
 """
 
 # two_node sets wait_for_all. The token is corosync's own default, written down because the tests count with it;
-# the consensus, the hold and the pings are those of `duet cluster setup`.
+# the link mode, the consensus, the hold and the pings are those of `duet cluster setup`.
 # Where it gets no real-time priority (see INIT) corosync would leave its cgroup to look for it in the topmost one, and
 # `journalctl -u corosync` would not know it any more.
 COROSYNC_CONF = """system {{
@@ -40,6 +40,7 @@ totem {{
     crypto_cipher: aes256
     crypto_hash: sha256
     token: {token}
+    link_mode: active
     consensus: {consensus}
     hold: 100
     interface {{

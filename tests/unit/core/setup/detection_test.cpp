@@ -17,8 +17,8 @@ std::uint32_t consensus_after(const std::string& totem, const OptionPairs& updat
   return effective_consensus(*conf);
 }
 
-ConfEntry pair_with_two_links(const std::string& totem) {
-  auto conf = read_conf("totem {\n" + totem +
+ConfEntry pair_with_two_links(const std::string& totem, const std::string& mode = "link_mode: active\n") {
+  auto conf = read_conf("totem {\n" + mode + totem +
                         "}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\nring1_addr: 10.1.0.1\n}\n"
                         "node {\nname: b\nnodeid: 2\nring0_addr: 10.0.0.2\nring1_addr: 10.1.0.2\n}\n}\n");
   REQUIRE(conf);
@@ -94,4 +94,48 @@ TEST_CASE("detection: only knet with a short consensus needs pings", "[setup]") 
   tune_new_pair(patient);
   CHECK(effective_consensus(patient) == 3600);
   CHECK(pings_text(patient, 0) == "- - -");
+}
+
+TEST_CASE("detection: a new pair uses all links at once, or else waits for one that flaps", "[setup]") {
+  const auto [totem, consensus] = GENERATE(table<std::string, std::uint32_t>({
+      {"", 300},
+      {"token: 1000\n", 300},
+      {"link_mode: passive\n", 3600},
+      {"link_mode: passive\ntoken: 1000\n", 2900},
+      {"link_mode: passive\ntoken: 10000\n", 1000},
+      {"interface {\nlinknumber: 1\nknet_link_priority: 3\n}\n", 3600},
+  }));
+  ConfEntry conf = pair_with_two_links(totem, "");
+  tune_new_pair(conf);
+  CHECK(effective_consensus(conf) == consensus);
+  CHECK(timeout_misfits(conf).empty());
+}
+
+TEST_CASE("detection: in passive mode the consensus follows the number of links", "[setup]") {
+  const ConfEntry two = pair_with_two_links("consensus: 3600\n", "");
+  ConfEntry one = two;
+  REQUIRE(remove_links(one, {1}));
+  REQUIRE(follow_links(two, one));
+  CHECK(pings_text(one, 0) == "200 1500 1");
+  ConfEntry again = one;
+  REQUIRE(add_link(again, {{"a", "10.1.0.1"}, {"b", "10.1.0.2"}}, {}));
+  REQUIRE(follow_links(one, again));
+  CHECK(effective_consensus(again) == 3600);
+  ConfEntry not_restarted = pair_with_two_links("consensus: 3600\n");
+  REQUIRE(follow_links(two, not_restarted));
+  CHECK(effective_consensus(not_restarted) == 3600);
+}
+
+TEST_CASE("detection: timeouts that do not fit together", "[setup]") {
+  const auto [option, value, fix] = GENERATE(table<std::string, std::string, std::string>({
+      {"link_mode", "passive", "totem consensus=3600"},
+      {"token", "1000", "link update 0 options ping_interval=200 ping_timeout=500 pong_count=1"},
+      {"join", "500", "totem consensus=2000"},
+      {"hold", "2500", "totem hold=100"},
+  }));
+  ConfEntry conf = pair_with_two_links("", "");
+  CHECK(timeout_misfits(conf).empty());
+  tune_new_pair(conf);
+  set_option(conf, "totem." + option, value);
+  CHECK_THAT(timeout_misfits(conf).at(0).fix, Catch::EndsWith(fix));
 }

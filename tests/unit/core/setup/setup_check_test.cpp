@@ -39,6 +39,7 @@ TEST_CASE("setup_check: two fresh machines get this file", "[setup]") {
     transport: knet
     crypto_cipher: aes256
     crypto_hash: sha256
+    link_mode: active
     consensus: 300
     hold: 100
     interface {
@@ -153,7 +154,7 @@ TEST_CASE("setup_check: the same command again changes nothing", "[setup]") {
   CHECK(effective_consensus(untuned) == 300);
   CHECK(find_link_option(untuned, 0, "knet_pong_count") != nullptr);
   std::erase_if(find_sections(untuned, "totem").front()->entries, [](const ConfEntry& entry) {
-    return entry.name == "consensus" || entry.name == "hold" || entry.name == "interface";
+    return entry.name == "link_mode" || entry.name == "consensus" || entry.name == "hold" || entry.name == "interface";
   });
   SetUpPlace first_release = there;
   first_release.corosync_conf = *write_conf(untuned);
@@ -161,6 +162,12 @@ TEST_CASE("setup_check: the same command again changes nothing", "[setup]") {
   auto older = nodes;
   for (AskedNode& node : older) node.facts->corosync_conf_sha256 = digest;
   CHECK(plan_set_up(wanted, older, first_release).errors.at(0).code == Errc::unchanged);
+
+  auto passive = *read_conf(there.corosync_conf);  // as version 0.2.0 wrote it
+  remove_option(passive, "totem.link_mode");
+  const SetUpPlace second_release{*write_conf(passive), "4567"};
+  for (AskedNode& node : older) join(*node.facts, "TestCluster", second_release.corosync_conf);
+  CHECK(plan_set_up(wanted, older, second_release).errors.at(0).code == Errc::unchanged);
 
   wanted.totem = {{"token", "1000"}};
   const auto other = plan_set_up(wanted, nodes, there);
