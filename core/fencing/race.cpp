@@ -26,6 +26,7 @@ int own_slot(const FenceRace& race) {
 std::optional<Duration> arbitrated_wait(const FenceRace& race) {
   const int slot = own_slot(race);
   if (slot == 0 || race.delay_is_configured) return std::nullopt;
+  if (race.loss && !race.loss->after_timeout && !mutant::active("PM25")) return std::nullopt;
   return head_start + (slot - 1) * 100ms + slot * race.devices.first;
 }
 
@@ -56,6 +57,14 @@ void wait_for_slot(const FenceRace& race, FenceRequest& request) {
 
 void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request) {
   wait_for_slot(race, request);
+  if (race.loss && race.yields && race.delay > Duration{0} && !mutant::active("PM26")) {
+    // One round after the slots of a node that is late.
+    const Instant last = next_own_slot(race, race.loss->reported + 2 * slot_length(race), now);
+    request.delayed = true;
+    request.wait = std::chrono::ceil<Tenths>(last - now);
+    request.wait_why = "the ring stalled while the preferred survivor was running";
+    return;
+  }
   if (!race.loss || now <= race.loss->in_time_until || mutant::active("PM11")) {
     request.arbitrated_wait = arbitrated_wait(race);
     return;

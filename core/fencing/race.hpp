@@ -17,8 +17,9 @@ namespace duet {
 [[nodiscard]] Duration fence_delay(const ClusterOptions& options);
 
 struct PeerLoss {
-  Instant reported;       ///< by corosync; the slots count from here
-  Instant in_time_until;  ///< a wait that begins later would reach into the next slot
+  Instant reported;           ///< by corosync; the slots count from here
+  Instant in_time_until;      ///< a wait that begins later would reach into the next slot
+  bool after_timeout = true;  ///< a silence came first, so a peer that runs has noticed the loss at the same time
 };
 
 struct FenceRace {
@@ -29,6 +30,7 @@ struct FenceRace {
   Duration delay{0};  ///< fence_delay(); 0: there are no slots
   bool delay_is_configured = false;
   DelaySpread devices = {};
+  bool yields = false;  ///< the ring stalled while the preferred survivor ran, so that node may be late
 };
 
 /// The delays of the devices are added to each slot, so that they cannot make up for it.

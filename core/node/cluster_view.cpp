@@ -19,6 +19,7 @@ std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view
         "can control this cluster");
   }
   for (const auto& [node, block] : parts.base.filter.blocked()) all.push_back(block.text);
+  if (const std::string& stall = parts.base.heartbeat.stall_warning(); !stall.empty()) all.push_back(stall);
   if (!config.is_usable()) all.push_back("the configuration of this node is not usable: " + config.damage());
   if (auto warning = parts.config.commits.warning()) all.push_back(std::move(*warning));
   for (std::string& orphan : parts.config.resources.warnings()) all.push_back(std::move(orphan));

@@ -47,6 +47,7 @@ struct Transport {
   bool encrypted = true;       ///< A9: cipher and hash are not `none`
   bool waits_for_all = true;   ///< A3, R5: a node that boots alone is not quorate
   Duration gives_up_after{0};  ///< so long it hears nothing of a node that it calls lost; 0: not known
+  Duration vote_wait{0};       ///< so long it may then wait for a quorum device, which votes for one node only
 };
 /// Joined the group (again) with a new handle; a ViewChanged that contains self follows.
 struct StreamOpened {

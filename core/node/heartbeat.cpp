@@ -16,12 +16,15 @@ namespace duet::node {
 
 namespace {
 
-constexpr std::size_t ticks_kept = 16;  ///< the peer's comparison arrives within a few ticks
-constexpr Duration tick_soon = 50ms;    ///< so that many results at once cause only one early tick
+constexpr std::size_t ticks_kept = 16;   ///< the peer's comparison arrives within a few ticks
+constexpr Duration tick_soon = 50ms;     ///< so that many results at once cause only one early tick
+constexpr Duration peer_stall = 1500ms;  ///< longer than a slow network can spread ticks that were sent together
+constexpr Duration lasting_stall = 4s;   ///< longer than a change of links, or the usual detection of a loss
 
 }  // namespace
 
 void Heartbeat::poll() {
+  report_stall();
   if (channel_.is_solo()) fresh_ = true;
   if (!channel_.can_send() || channel_.is_solo()) return;
   if (now() >= due_) send_tick();
@@ -72,6 +75,7 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
   } else {
     if (alert_problems_.set_peer(sender, tick.alert_problems)) step_.status_changed();
     compare_digests(sender, tick);
+    note_peer_position(tick);
     for (AppliedTick& named : ticks_) {
       if (named.sender == tick.digest_sender && named.number == tick.digest_number) named.peer_has_it = true;
     }
@@ -83,8 +87,46 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
   }
   const NodeId favoured = planner_.favoured();
   ticks_.push_back({sender, tick.number, state_.digest(), favoured});
-  if (ticks_.size() > ticks_kept) ticks_.erase(ticks_.begin());
+  if (ticks_.size() > ticks_kept) drop_oldest_tick();
   if (favoured != NodeId{} && !is_agreed(favoured)) send_soon();
+}
+
+void Heartbeat::note_peer_position(const Tick& tick) {
+  const bool same = tick.digest_number != 0 && tick.digest_sender == peer_position_.sender &&
+                    tick.digest_number == peer_position_.number;
+  peer_position_ = {tick.digest_sender, tick.digest_number, same ? peer_position_.first : now(), now()};
+}
+
+/// An agreement outlasts the ticks that showed it, however long the peer confirms no newer one.
+void Heartbeat::drop_oldest_tick() {
+  const AppliedTick& oldest = ticks_.front();
+  if (oldest.favoured != agreed_before_) agreed_before_ = oldest.peer_has_it ? oldest.favoured : NodeId{};
+  ticks_.erase(ticks_.begin());
+}
+
+void Heartbeat::forget_ticks() {
+  ticks_.clear();
+  agreed_before_ = {};
+  peer_position_ = {};
+}
+
+bool Heartbeat::peer_is_stalled() const {
+  return peer_position_.last - peer_position_.first > peer_stall;
+}
+
+void Heartbeat::report_stall() {
+  const auto other = config_.peer();
+  const bool here = unanswered_ && now() - unanswered_->sent > lasting_stall;
+  const bool there = peer_is_stalled() && now() - peer_position_.first > lasting_stall;
+  const bool stalled = (here || there) && other && view_.in_group(*other) && !channel_.is_solo();
+  if (stalled != stall_warning_.empty()) return;
+  step_.status_changed();
+  if (!stalled) return stall_warning_.clear();
+  stall_warning_ = fmt::format(
+      "corosync's ring is stalled: no message reaches {}, so nothing can be changed or recovered; if both nodes are "
+      "running, check whether the network between them loses large packets (MTU)",
+      name_of(here ? self() : *other));
+  step_.log(Level::warning, stall_warning_);
 }
 
 /// Both nodes took the digest at the same place of the stream: right after the tick that the sender names (S16).
@@ -96,7 +138,7 @@ void Heartbeat::compare_digests(NodeId sender, const Tick& tick) {
   if (own == ticks_.end() || own->digest == tick.digest) return;
   step_.log(Level::error, fmt::format("the shared state differs from {}'s", name_of(sender)));
   step_.trace(TraceKind::assert_fail, {{"what", "state digests differ"}, {"with", std::to_string(sender.get())}});
-  ticks_.clear();
+  forget_ticks();
   if (acting_coordinator(state_) == self()) return;
   step_.end_process("the shared state differs from the coordinator's: joining again");
 }
@@ -121,7 +163,8 @@ bool Heartbeat::is_agreed(NodeId favoured) const {
   for (auto tick = ticks_.rbegin(); tick != ticks_.rend() && tick->favoured == favoured; ++tick) {
     if (tick->peer_has_it) return true;
   }
-  return false;
+  const auto is_same = [favoured](const AppliedTick& tick) { return tick.favoured == favoured; };
+  return agreed_before_ == favoured && std::ranges::all_of(ticks_, is_same) && !mutant::active("PM24");
 }
 
 bool Heartbeat::is_accepted_by(NodeId other) const {

@@ -37,6 +37,10 @@ class Heartbeat : public Component {
   [[nodiscard]] bool allows_starts() const;
   /// Not even this node's own tick comes back, so the peer's silence says nothing.
   [[nodiscard]] bool is_stalled() const;
+  /// The peer's ticks arrive, but show that it receives nothing: it waits for a message that the network keeps losing.
+  [[nodiscard]] bool peer_is_stalled() const;
+  /// For the health, once a stall of either node has lasted.
+  [[nodiscard]] const std::string& stall_warning() const { return stall_warning_; }
   [[nodiscard]] Instant stalled_until() const { return stalled_until_; }
   [[nodiscard]] Instant last_delivery() const { return last_delivery_; }
   /// How long corosync has not heard a node that it gives up now.
@@ -47,7 +51,7 @@ class Heartbeat : public Component {
   /// A node that has fenced its peer multicasts nothing more. So a recent tick of the peer that follows an own one,
   /// sent since the last pause, shows that it had not fenced this node by then.
   [[nodiscard]] bool is_accepted_by(NodeId other) const;
-  void forget_ticks() { ticks_.clear(); }
+  void forget_ticks();
 
   /// These travel with the ticks.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
@@ -71,7 +75,16 @@ class Heartbeat : public Component {
     NodeId favoured;           ///< at that point
     bool peer_has_it = false;  ///< a tick of the peer has named it
   };
+  struct PeerPosition {
+    NodeId sender;  ///< of the newest tick that the peer has
+    std::uint64_t number = 0;
+    Instant first;  ///< when it first said so
+    Instant last;
+  };
   void send_tick();
+  void note_peer_position(const Tick& tick);
+  void drop_oldest_tick();
+  void report_stall();
   void compare_digests(NodeId sender, const Tick& tick);
 
   Planner& planner_;
@@ -83,6 +96,9 @@ class Heartbeat : public Component {
   bool fresh_ = false;
   std::uint64_t proving_tick_ = 0;  ///< its delivery makes this node fresh; 0: none has been sent yet
   std::vector<AppliedTick> ticks_;  ///< the newest of both nodes, in stream order
+  NodeId agreed_before_;            ///< the node for which is_agreed() held just before the oldest of them
+  PeerPosition peer_position_;
+  std::string stall_warning_;
   AlertProblems alert_problems_;
   bool awaits_unfencing_ = true;
 };

@@ -35,7 +35,7 @@ void SoloWatch::poll() {
   if (!other) return member_since_.reset();
   if (!member_since_) member_since_ = now();
   const Duration usual = view_.transport().gives_up_after;
-  if (usual == Duration{0} || now() - *member_since_ < 2 * usual + ring_forming) return;
+  if (usual == Duration{0} || now() - *member_since_ < 2 * usual + ring_forming + view_.transport().vote_wait) return;
   step_.end_process(
       fmt::format("{} is still a corosync member although it was fenced: joining again", name_of(*other)));
 }

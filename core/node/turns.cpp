@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/base/mutant.hpp"
+
 namespace duet::node {
 
 namespace {
@@ -12,6 +14,8 @@ namespace {
 constexpr Duration usual_lateness = 3s;
 /// What must be left of the peer's delay for it to be off before that delay ends.
 constexpr Duration usual_fencing = 2s;
+/// From the last messages of a ring to the view of the next. No detection time is this short.
+constexpr Duration stall_just_ended = 500ms;
 
 }  // namespace
 
@@ -22,6 +26,8 @@ void FenceTurns::remember_favoured() {
   const NodeId favoured = planner_.favoured();
   if (favoured == NodeId{}) return;
   const bool first = favoured == self();
+  peer_was_favoured_ = !first;
+  ring_stalled_ = ring_stalled_ || heartbeat_.peer_is_stalled();
   const bool sure = heartbeat_.is_agreed(favoured) && !(first && planner_.is_targeted());
   favoured_ = sure ? std::optional{first} : std::nullopt;
 }
@@ -34,8 +40,23 @@ void FenceTurns::machine_lost(bool witnessed) {
   // The peer may know nothing of a meeting that ended before a tick, and still count from the earlier loss.
   const bool in_time = witnessed && !loss_;
   const Duration slack = std::max(usual_lateness, fence_delay(config_.options()) - usual_fencing);
-  loss_ = PeerLoss{now(), in_time ? expected + slack : Instant{}};
+  // Only the node that gets the vote may fence, so waiting for it moves no node into the other's slot.
+  const Duration vote = mutant::active("PM27") ? Duration{0} : view_.transport().vote_wait;
+  // A corosync that cannot get a message leaves the ring by itself, and first delivers the own ones that waited behind
+  // it. The peer notices that a whole timeout later, if at all.
+  const auto other = config_.peer();
+  const bool was_member = other && view_.in_group(*other) && heartbeat_.is_fresh();
+  ring_stalled_ = ring_stalled_ || (was_member && now() - heartbeat_.stalled_until() < stall_just_ended);
+  const bool after_timeout = !was_member || now() - heartbeat_.last_delivery() >= usual / 2;
+  loss_ = PeerLoss{now(), in_time ? expected + slack + vote : Instant{}, after_timeout};
   seen_since_loss_ = false;
+}
+
+void FenceTurns::peer_ticked() {
+  loss_.reset();
+  if (!ring_stalled_) return;
+  const NodeId favoured = planner_.favoured();
+  ring_stalled_ = favoured == NodeId{} || !heartbeat_.is_agreed(favoured);
 }
 
 void FenceTurns::machine_seen() {
@@ -48,7 +69,8 @@ FenceRace FenceTurns::race_against(NodeId other) {
           .loss = loss_,
           .delay = fence_delay(config_.options()),
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
-          .devices = planner_.device_delays()};
+          .devices = planner_.device_delays(),
+          .yields = ring_stalled_ && peer_was_favoured_};
 }
 
 }  // namespace duet::node

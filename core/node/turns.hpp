@@ -20,21 +20,26 @@ class FenceTurns : public Component {
   /// For a joiner: the donor may have continued beyond the common state that this node knew.
   void forget_favoured() { favoured_.reset(); }
   /// Holds until both have joined again, because the next boot of a peer that is down knows no common state.
-  void claim_first_slot() { favoured_ = true; }
+  void claim_first_slot() {
+    favoured_ = true;
+    peer_was_favoured_ = false;
+  }
 
   /// `witnessed`: corosync reports the loss as it happens, as far as this process can know.
   void machine_lost(bool witnessed);
   void machine_seen();
-  void peer_ticked() { loss_.reset(); }
+  void peer_ticked();
 
   [[nodiscard]] FenceRace race_against(NodeId other);
 
  private:
   Planner& planner_;
   const Heartbeat& heartbeat_;
-  std::optional<bool> favoured_;  ///< see FenceRace::favoured
-  std::optional<PeerLoss> loss_;  ///< from the loss of the peer's machine until its next tick
-  bool seen_since_loss_ = false;  ///< corosync has seen the machine after `loss_`
+  std::optional<bool> favoured_;    ///< see FenceRace::favoured
+  std::optional<PeerLoss> loss_;    ///< from the loss of the peer's machine until its next tick
+  bool seen_since_loss_ = false;    ///< corosync has seen the machine after `loss_`
+  bool peer_was_favoured_ = false;  ///< in the last common state, agreed or not
+  bool ring_stalled_ = false;  ///< for one node while the other ran; holds through new rings, until both agree again
 };
 
 }  // namespace duet::node

@@ -195,7 +195,8 @@ void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSet
   // Without two_node a node alone is not quorate, or only with the one vote that a quorum device has for both.
   feed(StreamOpened{{.encrypted = info.encrypted(),
                      .waits_for_all = votes.wait_for_all || !votes.two_node,
-                     .gives_up_after = info.token + info.consensus}});
+                     .gives_up_after = info.token + info.consensus,
+                     .vote_wait = votes.two_node ? Duration{0} : info.vote_wait}});
 }
 
 void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {

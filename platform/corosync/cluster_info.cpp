@@ -23,6 +23,8 @@ namespace {
 /// corosync's nodelist has positions 0 .. 31 and no gaps that people make on purpose; a gap is skipped all the same.
 constexpr unsigned max_positions = 32;
 
+constexpr std::uint32_t default_sync_timeout = 30000;  // ms, corosync-qdevice(8)
+
 constexpr const char* fix_nodelist = "give every node in the nodelist of corosync.conf its own nodeid and a name";
 
 /// Links may have any numbers; link 0 need not exist.
@@ -105,6 +107,8 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   info.cipher = map.text("totem.crypto_cipher").value_or(secauth ? "aes256" : "none");
   info.hash = map.text("totem.crypto_hash").value_or(secauth ? "sha256" : "none");
   info.quorum_device = has_quorum_device(map);
+  if (info.quorum_device)
+    info.vote_wait = map.number("quorum.device.sync_timeout").value_or(default_sync_timeout) * 1ms;
   info.token = std::chrono::milliseconds{map.number("runtime.config.totem.token").value_or(0)};
   info.consensus = std::chrono::milliseconds{map.number("runtime.config.totem.consensus").value_or(0)};
   for (unsigned position = 0; position < max_positions; ++position) {

@@ -31,6 +31,7 @@ struct ClusterInfo {
   Duration token{0};  ///< live values
   Duration consensus{0};
   bool quorum_device = false;  ///< configured; corosync then refuses two_node
+  Duration vote_wait{0};       ///< the longest that a new membership waits for its vote
 
   [[nodiscard]] bool encrypted() const { return cipher != "none" && hash != "none"; }
   [[nodiscard]] const Node* node(NodeId id) const;

@@ -60,16 +60,17 @@ class OnePerFault final : public Checker {
  private:
   /// No node is fenced for these. Not so a device that is slow or hangs: its order may strike when all is well again.
   static bool is_harmless(std::string_view kind) {
-    static const std::set<std::string_view> kinds{"clock-step", "clock-strobe", "duplicate",     "false-notice",
-                                                  "disk-full",  "disk-slow",    "blind-monitor", "probe-slow"};
+    static const std::set<std::string_view> kinds{"clock-step",    "clock-strobe", "duplicate",
+                                                  "false-notice",  "disk-full",    "disk-slow",
+                                                  "blind-monitor", "probe-slow",   "flap-one-link"};
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
-    static const std::set<std::string_view> kinds{"flap",         "packet-loss", "stop-fail",  "agent-fail",
-                                                  "agent-hang",   "probe-fail",  "kill-agent", "memory-short",
-                                                  "no-processes", "agent-broken"};
+    static const std::set<std::string_view> kinds{"flap",         "packet-loss",  "stop-fail",  "agent-fail",
+                                                  "agent-hang",   "probe-fail",   "kill-agent", "memory-short",
+                                                  "no-processes", "agent-broken", "lose-large"};
     return kinds.contains(kind);
   }
 

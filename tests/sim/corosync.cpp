@@ -123,7 +123,31 @@ void SimCorosync::lose_until(Duration end, std::uint64_t percent) {
   lost_percent_ = percent;
 }
 
+void SimCorosync::lose_large_until(Duration end, std::size_t bytes) {
+  large_lost_until_ = end;
+  largest_ = bytes;
+  scheduler_.at(end, [this] { topology_changed(); });
+}
+
+bool SimCorosync::is_too_large(int node, const Item& item) const {
+  return scheduler_.now() < large_lost_until_ && item.from != node && item.message != nullptr &&
+         encode(*item.message).size() > largest_;
+}
+
+/// corosync counts rotations of the token, whose speed depends on the traffic. The other node notices when the rings
+/// merge, or when its own timeouts end.
+void SimCorosync::plan_receive_failure(int node) {
+  scheduler_.after(rng_.between(3s, 30s), [this, node, ring = member(node).ring] {
+    const Member& m = member(node);
+    if (m.ring != ring || !in_order(node) || m.missing.empty() || !is_too_large(node, m.missing.front())) return;
+    split(node, LeaveReason::node_down);
+    const Duration apart = rng_.between(0s, plan_.ms("token_ms") + plan_.ms("consensus_ms") + 2s);
+    interrupt(std::min(apart, large_lost_until_ - scheduler_.now()));
+  });
+}
+
 void SimCorosync::mend() {
+  large_lost_until_ = Duration{-1};
   duplicate_until_ = slow_until_ = lose_until_ = narrow_until_ = damage_until_ = Duration{-1};
   interrupted_until_ = Duration{0};
 }
@@ -161,7 +185,9 @@ void SimCorosync::topology_changed() {
     } else if (in_order(node)) {
       token_was_lost |= m.loss_watch != 0 && scheduler_.now() - m.token_missed >= plan_.ms("token_ms");
       m.loss_watch = 0;
-      for (Item& item : std::exchange(m.missing, {})) deliver(node, item);  // retransmitted
+      if (m.missing.empty() || !is_too_large(node, m.missing.front())) {
+        for (Item& item : std::exchange(m.missing, {})) deliver(node, item);  // retransmitted
+      }
       plan_visit(node);
     } else if (m.loss_watch == 0) {
       watch_loss(node);
@@ -344,7 +370,9 @@ void SimCorosync::arrive(int node, std::uint64_t instance, std::uint64_t ring, c
     m.buffered.emplace_back(ring, item);
     return;
   }
-  const bool cut = item.from != node && !hears(node);
+  const bool too_large = is_too_large(node, item);
+  if (too_large && m.missing.empty()) plan_receive_failure(node);
+  const bool cut = too_large || (item.from != node && !hears(node));
   if (cut || !m.missing.empty()) {
     m.missing.push_back(item);
   } else {

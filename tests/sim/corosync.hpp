@@ -77,6 +77,9 @@ class SimCorosync {
   void narrow_until(Duration end) { narrow_until_ = end; }
   /// Until then some messages come with other bytes than were sent.
   void damage_until(Duration end) { damage_until_ = end; }
+  /// Until then messages above this size reach only their sender. The token passes, so the ring stalls for the other
+  /// node, until its corosync gives up and forms a ring of its own.
+  void lose_large_until(Duration end, std::size_t bytes);
   /// Nothing of that goes on. Paths are as they were set.
   void mend();
   [[nodiscard]] bool path(int from) const { return path_[static_cast<std::size_t>(from)]; }
@@ -124,6 +127,8 @@ class SimCorosync {
   void topology_changed();
   void watch_loss(int node);
   void plan_new_ring();
+  [[nodiscard]] bool is_too_large(int node, const Item& item) const;
+  void plan_receive_failure(int node);
   void plan_merge();
   void carry_over(int node, const Item& item);
   void drop_missing(int node);
@@ -159,6 +164,8 @@ class SimCorosync {
   Duration narrow_until_{-1};
   Duration damage_until_{-1};
   Duration interrupted_until_{0};
+  Duration large_lost_until_{-1};
+  std::size_t largest_ = 0;
 };
 
 }  // namespace duet::sim

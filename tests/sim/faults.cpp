@@ -274,6 +274,8 @@ void World::apply_link_fault(const Fault& fault, Rng& rng) {
   if (fault.kind == "link-down") return corosync.interrupt(fault.length);  // until corosync takes the other link
   if (fault.kind == "packet-loss") return lose_packets(end, Rng{rng}.below(51), rng);
   if (fault.kind == "flap") return flap(end, rng);
+  if (fault.kind == "flap-one-link") return flap_one_link(end, rng);
+  if (fault.kind == "lose-large") return corosync.lose_large_until(end, 120 + rng.below(40));  // a tick passes
   if (fault.kind == "conflict") change_on_both_sides(fault, rng);
   corosync.set_path(0, false);
   if (!rng.chance(1, 4)) {
@@ -301,6 +303,17 @@ void World::flap(Duration until, Rng rng) {
   const Duration next = open ? rng.between(50ms, 4s) : rng.between(100ms, 5s);
   scheduler.at(std::min(scheduler.now() + next, until), [this, until, rng, healed = healed_] {
     if (healed == healed_) flap(until, rng);
+  });
+}
+
+/// One of two links: each failure holds the traffic up, but for less than the detection time
+/// (core/setup/detection.hpp).
+void World::flap_one_link(Duration until, Rng rng) {
+  const Duration outage = std::min(rng.between(50ms, detection_time(plan) - 100ms), until - scheduler.now());
+  corosync.interrupt(outage);
+  const Duration next = outage + rng.between(200ms, 3s);
+  scheduler.after(next, [this, until, rng, healed = healed_] {
+    if (healed == healed_ && scheduler.now() < until) flap_one_link(until, rng);
   });
 }
 

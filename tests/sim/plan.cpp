@@ -156,6 +156,16 @@ void draw_handiwork(Plan& plan) {
   if (rng.chance(1, 4)) draw_some(plan, kind_named("by-hand"), rng);
 }
 
+/// Each in a sixth of the runs, and once: two at a time would be a cut.
+void draw_bad_paths(Plan& plan) {
+  for (const char* name : {"flap-one-link", "lose-large"}) {
+    Rng rng{plan.seed, name};
+    if (!rng.chance(1, 6)) continue;
+    const Duration at = std::chrono::floor<milliseconds>(rng.between(safety_begin, safety_end(plan)));
+    plan.faults.push_back(Fault{name, "link", at, draw_length(kind_named(name), rng), rng.below(1000000), {}});
+  }
+}
+
 /// In half of the runs the host tells that a machine has ended, and others say so, too.
 void draw_notices(Plan& plan) {
   Rng rng{plan.seed, "host-notices"};
@@ -233,6 +243,7 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_shortcuts(plan);
   draw_key_changes(plan);
   draw_handiwork(plan);
+  draw_bad_paths(plan);
   return in_order(std::move(plan));
 }
 
@@ -386,6 +397,8 @@ const std::vector<FaultKind>& fault_kinds() {
       {"conflict", "F53", "link", 5s, 60s, 0, 0, 8},
       {"next-version", "F54", "node", 2s, 120s, 0, 0, 12},
       {"agent-broken", "F24", "both", 60s, 600s, 0, 0, 6},
+      {"flap-one-link", "F07", "link", 5s, 60s, 0},
+      {"lose-large", "F09", "link", 10s, 120s, 0},
       {"false-notice", "F39", "node", 0ms, 0ms, 0},
       {"rotate-key", "F55", "node", 0ms, 0ms, 0},
       {"by-hand", "F52", "node", 2s, 30s, 0},

@@ -60,6 +60,7 @@ class World final : public PowerGrid {
   void break_agent(const Fault& fault, Rng& rng);
   void apply_link_fault(const Fault& fault, Rng& rng);
   void apply_device_fault(const Fault& fault);
+  void flap_one_link(Duration until, Rng rng);
   void flap(Duration until, Rng rng);
   void lose_packets(Duration until, std::uint64_t percent, Rng rng);
   void change_on_both_sides(const Fault& fault, Rng& rng);

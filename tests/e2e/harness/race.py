@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """One split-brain race: the nodes are cut from each other while both reach the fence host, and what came of it."""
 
+import contextlib
 from dataclasses import asdict, dataclass, field
 
+from . import links
 from .watch import Watch
 
 LONGEST_PAUSE = 0.25  # seconds between two looks of the sampler; beyond that it proves nothing
@@ -36,16 +38,18 @@ class Race:
         return asdict(self)
 
 
-def run(c, active):
+def run(c, active, second_link=None):
     """Cuts the nodes while `active` serves, waits for the fencing, heals, waits for the return. The cluster must be in
-    its known state with the group on `active`; afterwards it is again, unless the race has faults."""
+    its known state with the group on `active`; afterwards it is again, unless the race has faults.
+    `second_link`: the match for the packets of a link that is cut too."""
     loser, result = c.other(active), Race(active)
     boots, kills, served = c.boots(), c.fencings(), c.unit_start(active)
     with Watch(c) as watch:
         cut = c.now()
         c.lab.cut_nodes(True)
         try:
-            c.wait(lambda: any(c.boots()[name] != boots[name] for name in boots), 40, "a node was switched off")
+            with links.dropping(c, second_link) if second_link else contextlib.nullcontext():
+                c.wait(lambda: any(c.boots()[name] != boots[name] for name in boots), 40, "a node was switched off")
         finally:
             c.lab.cut_nodes(False)
         c.wait(lambda: all(c.boots().values()), 30, "both nodes on")

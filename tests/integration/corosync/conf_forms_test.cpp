@@ -65,6 +65,7 @@ TEST_CASE("corosync.conf: a quorum device is reported only while it does not vot
   const test::PrivateCorosync corosync{nodelist_on_link('0') +
                                        "quorum {\ntwo_node: 0\ndevice {\nmodel: net\nvotes: 1\n}\n}\n"};
   CHECK(info_of_running_corosync().quorum_device);
+  CHECK(info_of_running_corosync().vote_wait == 30s);
   const auto loop = Loop::create().value();
   Health health;
   HealthWatch watch{*loop, [&](const Health& now) { health = now; }, 100ms};

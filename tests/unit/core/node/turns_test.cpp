@@ -14,7 +14,8 @@ constexpr Duration detection = 2s;
 
 /// n1 serves and is favoured. Each test looks at one of the two; the other one only runs, and is never switched off.
 struct Race : Pair {
-  Race() {
+  explicit Race(Duration vote_wait = 0s) {
+    transport.vote_wait = vote_wait;
     transport.gives_up_after = detection;
     restart(n1);
     restart(n4);
@@ -37,12 +38,32 @@ struct Race : Pair {
     while (std::ranges::none_of(node(id).fence_calls, off) && now < told + 100s) advance(100ms);
     return (now - told) / 1s;
   }
+  /// Both keep sending, but only `id` receives.
+  void stall_peer_of(NodeId id, Duration length) {
+    wire_cut = true;
+    std::vector<StreamMessage> sent;
+    spy = [&](const StreamMessage& message) { sent.push_back(message); };
+    for (told = now + length; now < told; advance(100ms)) {
+      for (const StreamMessage& message : std::exchange(sent, {})) {
+        step(id, Delivered{message});
+        if (message.sender != id) behind_the_gap.push_back(message);
+      }
+    }
+    spy = [](const StreamMessage&) {};
+    wire_cut = false;
+  }
+  bool reports_stall(NodeId id) {
+    return std::ranges::any_of(node(id).core->view(now, {}).warnings, [](const std::string& text) {
+      return text.starts_with("corosync's ring is stalled: no message reaches server4");
+    });
+  }
   void stand_still(Duration length) {
     now = now + length;
     advance(100ms);
   }
   void reconnect_execd(NodeId id) { step(id, ExecConnected{{1, BootId{node(id).boot}, node(id).starts, {}}}); }
   Instant told;
+  std::vector<StreamMessage> behind_the_gap;
 };
 
 }  // namespace
@@ -194,4 +215,57 @@ TEST_CASE("turns: own messages in a ring that quorum has not told of yet do not 
   race.told = race.now;
   race.step(n4, QuorumChanged{true, false, {n4}, 51});
   CHECK(race.shoots(n4) == 15);
+}
+
+TEST_CASE("turns: after a stalled ring the favoured node is first and the other one last", "[node][S5][PM24][PM26]") {
+  const auto [id, turn] = GENERATE(std::pair{n1, 0}, std::pair{n4, 25});
+  const NodeId receiver = GENERATE(n1, n4);
+  Race race;
+  race.stall_peer_of(receiver, GENERATE(4s, 20s));
+  if (id != receiver) {
+    for (const StreamMessage& message : race.behind_the_gap) race.step(id, Delivered{message});
+  }
+  race.lose(id == n1 ? n4 : n1);
+  CHECK(race.shoots(id) == turn);
+}
+
+TEST_CASE("turns: both nodes report a stalled ring, and nothing of it remains after a new join", "[node][L14]") {
+  Race race;
+  race.stall_peer_of(n1, 3s);
+  CHECK_FALSE((race.reports_stall(n1) || race.reports_stall(n4)));
+  race.stall_peer_of(n1, 4s);
+  CHECK((race.reports_stall(n1) && race.reports_stall(n4)));
+  race.meet();
+  race.advance(3s);
+  CHECK_FALSE((race.reports_stall(n1) || race.reports_stall(n4)));
+  race.stall_peer_of(n4, 4s);
+  race.meet();
+  race.advance(3s);
+  race.cut(n4);
+  CHECK(race.shoots(n4) == 5);
+}
+
+TEST_CASE("turns: the short wait is only for a loss that a silence came before", "[node][S5][PM25]") {
+  const bool silence = GENERATE(true, false);
+  Race race;
+  REQUIRE_FALSE(race.edit(n1, {UpdateResource{"vmfence", {{"notice", "yes"}}, {}, {}}}).error);
+  race.cut(n4, silence ? Duration{0} : -detection);
+  for (const char* domain : {"vm1", "vm4"}) race.step(n4, HostNoticed{{.domain = domain, .running_in_lane = 0}});
+  CHECK(race.shoots(n4) == (silence ? 0 : 5));
+}
+
+TEST_CASE("turns: the wait for the vote of a quorum device is no missed slot", "[node][L1][PM27]") {
+  const auto [id, turn] = GENERATE(std::pair{n1, 0}, std::pair{n4, 5});
+  Race race{30s};
+  SECTION("the membership waits for it") {
+    race.cut(id, 12s);
+  }
+  SECTION("only the quorum does") {
+    race.survivor_is_quorate = false;
+    race.cut(id);
+    race.advance(12s);
+    race.told = race.now;
+    race.step(id, QuorumChanged{true, false, {id}});
+  }
+  CHECK(race.shoots(id) == turn);
 }
