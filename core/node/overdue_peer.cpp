@@ -47,10 +47,10 @@ void OverduePeerCheck::poll(NodeId target) {
   if (now() < due) return step_.wake_at(due);
   if (!config_.options().power_state_check || config_.fencing_is_cancelled(target)) return;
   if (!may_fence_automatically(config_.effective(), config_.options(), view_.may_decide())) return;
-  queries_.spend(now());
   const Node* config = config_.effective().node(target);
   auto steps = config == nullptr ? std::vector<DeviceStep>{} : power_state_steps(*config);
   if (steps.empty()) return;
+  queries_.spend(now());
   power_.begin({.target = target,
                 .boot = node.incarnation.boot,
                 .text = "lost: it is silent, and its fence device reports it as off",
