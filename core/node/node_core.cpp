@@ -54,6 +54,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
   writer.load_fencing_history(stored.fencing);
   base.fork.load(writer, stored);
   writer.sync_with_config(services.config.effective());
+  fencing.refuted.load(stored);
   fencing.devices.load(writer, stored);
   if (!mutant::active("M33")) {
     fencing.evidence.load(stored);
@@ -254,6 +255,7 @@ void NodeCore::Impl::poll_fencing() {
   fencing.unfencing.poll(*peer);
   base.heartbeat.report_unfencing(fencing.unfencing.is_pending());
   if (services.step.is_stopped()) return;
+  fencing.refuted.poll();
   // These two may yield a cause.
   fencing.power.poll();
   fencing.overdue.poll(*peer);

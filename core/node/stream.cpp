@@ -18,6 +18,7 @@ bool carries(const StreamMessage& message) {
 void StreamReceiver::receive(StateWriter& writer, const StreamMessage& message) {
   if (!filter_.admit(message)) return;
   heartbeat_.note_delivery();
+  power_.received(message);
   channel_.detect_gap(writer, message);
   deliver(writer, message);
 }

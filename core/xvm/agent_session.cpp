@@ -7,6 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::xvm {
 
@@ -67,6 +68,7 @@ void AgentSession::take(ByteView complete) {
       const auto run = named_run(block);
       const bool is_ours = run ? run == named_run(setup_.challenge) : !setup_.demands_name;
       if (!is_ours && !mutant::active("HM2")) return finish(SessionEnd::Kind::other_run);
+      end_.from_duet_virtd = std::equal(challenge_mark.begin(), challenge_mark.end(), block.begin());
       const Block response = respond(*setup_.secret, setup_.auth, block);
       output_.insert(output_.end(), response.begin(), response.end());
       phase_ = SessionPhase::answer;

@@ -157,6 +157,16 @@ void draw_handiwork(Plan& plan) {
   if (rng.chance(1, 4)) draw_some(plan, kind_named("by-hand"), rng);
 }
 
+/// Each in a sixth of the runs, and once: two at a time would be a cut.
+void draw_bad_paths(Plan& plan) {
+  for (const char* name : {"flap-one-link", "lose-large"}) {
+    Rng rng{plan.seed, name};
+    if (!rng.chance(1, 6)) continue;
+    const Duration at = std::chrono::floor<milliseconds>(rng.between(safety_begin, safety_end(plan)));
+    plan.faults.push_back(Fault{name, "link", at, draw_length(kind_named(name), rng), rng.below(1000000), {}});
+  }
+}
+
 /// In half of the runs the host tells that a machine has ended, and others say so, too.
 void draw_notices(Plan& plan) {
   Rng rng{plan.seed, "host-notices"};
@@ -170,6 +180,9 @@ void draw_shortcuts(Plan& plan) {
   plan.options["power_check"] = rng.chance(7, 8) ? 1 : 0;
   plan.options["host_proof"] = rng.chance(3, 4) ? plan.option("notices") : 0;
   if (rng.chance(2, 3)) plan.options["consensus_ms"] = 300;
+  // 1: the host is no duet-virtd. 2: it also says "off" of running machines, which two supplies could not survive.
+  const bool inexact = plan.option("notices") == 0 && rng.chance(1, 2);
+  plan.options["inexact_off"] = inexact ? rng.range(1, plan.option("topology") == 4 ? 1 : 2) : 0;
 }
 
 /// In a quarter of the runs the administrator replaces the fence key.
@@ -247,6 +260,7 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_key_changes(plan);
   draw_handiwork(plan);
   draw_versions(plan);
+  draw_bad_paths(plan);
   return in_order(std::move(plan));
 }
 
@@ -256,6 +270,7 @@ void switch_further_off(Plan& plan) {
   }
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
+  plan.options["inexact_off"] = 0;
   plan.options["consensus_ms"] = plan.option("token_ms") * 6 / 5;  // corosync's default
 }
 
@@ -400,6 +415,8 @@ const std::vector<FaultKind>& fault_kinds() {
       {"conflict", "F53", "link", 5s, 60s, 0, 0, 8},
       {"next-version", "F54", "node", 2s, 120s, 0, 0, 12},
       {"agent-broken", "F24", "both", 60s, 600s, 0, 0, 6},
+      {"flap-one-link", "F07", "link", 5s, 60s, 0},
+      {"lose-large", "F09", "link", 10s, 120s, 0},
       {"false-notice", "F39", "node", 0ms, 0ms, 0},
       {"rotate-key", "F55", "node", 0ms, 0ms, 0},
       {"upgrade", "F54", "node", 0ms, 0ms, 0},
