@@ -98,6 +98,8 @@ void JoinReporter::record_join(NodeId member) {
   writes_.enqueue({StoreJoin{member, incarnation}}, [this, member, incarnation] {
     recording_.erase(incarnation);
     trace_join(step_, member, incarnation.boot, "recorded");
+    // The join may have begun anew while the disk was busy. It is recorded again after its new report and probes.
+    if (!ready_to_join(state_, member)) return;
     if (channel_.send(JoinRecorded{member, incarnation})) recorded_.insert(incarnation);
   });
 }

@@ -19,4 +19,15 @@ TEST_CASE("join report: a long report is sent in parts, and nothing is missing",
   CHECK((!parts[1].more && parts[1].stop_failed.size() == 1));
 }
 
+TEST_CASE("join report: a late record does not complete a join that has begun anew", "[node][S10]") {
+  Rig rig;
+  rig.state.nodes[n1].membership = Membership::present;
+  rig.members.reporter.poll(false);
+  const std::uint64_t token = rig.commands<Persist>().at(0).token;
+  const bool anew = GENERATE(false, true);
+  if (anew) rig.writer.begin_incarnation(n1, rig.services.step.incarnation());
+  rig.services.writes.completed({token, true, ""});
+  CHECK(rig.sent<JoinRecorded>().empty() == anew);
+}
+
 }  // namespace duet::test
