@@ -39,6 +39,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::agent_attributes, "attributes that agents write", 2},
     {Feature::wider_digest, "the wider digest of the shared state", 2},
     {Feature::empty_epoch_yields, "the newer choice of the donor", 2},
+    {Feature::unclone_refuses_starts, "the refusal of starts while a clone is removed", 3},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},
     // Validation allows roles only in constraints on clones.

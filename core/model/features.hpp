@@ -21,6 +21,7 @@ enum class Feature : std::uint8_t {
   agent_attributes,
   wider_digest,
   empty_epoch_yields,  ///< in the choice of the donor
+  unclone_refuses_starts,
   // Parts of a configuration.
   alerts,
   clones,

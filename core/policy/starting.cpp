@@ -37,12 +37,6 @@ Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::s
   return node.state->membership == Membership::present && !node.state->evidence ? Claim::unreported : Claim::none;
 }
 
-/// The removal was accepted because at most one instance ran, or none of a promotable clone. That must stay true.
-bool is_being_uncloned(const ClusterState& state, const Resource& resource) {
-  if (!state.prepared || !resource.clone || (!resource.home && !resource.clone->promotable)) return false;
-  return state.prepared->entry.config.clone_around(resource.id()) == nullptr;
-}
-
 Why must_stop_why(const Resource& resource, const NodeInfo& node) {
   return {Reason::stop, fmt::format("it must be {} on {} first", resource.is_role ? "demoted" : "stopped", node.name)};
 }
@@ -104,7 +98,7 @@ void find_start_blockers(Assessment& facts, std::size_t resource) {
   const Picture& picture = facts.picture;
   const Resource& info = picture.resources[resource];
   const bool deleted = is_being_deleted(picture.input.state, *info.primitive);
-  const bool uncloned = !deleted && is_being_uncloned(picture.input.state, info);
+  const bool uncloned = !deleted && is_being_uncloned(picture.input.state, picture.input.config, info.id());
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     const NodeInfo& node = picture.nodes[n];
     Copy& copy = facts.at(resource, n);
@@ -147,6 +141,11 @@ std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, 
 bool is_deleted_by(const ClusterConfig& after, const Primitive& primitive) {
   const Primitive* then = after.primitive(primitive.id);
   return then == nullptr || then->agent != primitive.agent;
+}
+
+bool is_being_uncloned(const ClusterState& state, const ClusterConfig& config, const ObjectId& id) {
+  const auto clone = state.prepared ? clone_options(config, id) : std::nullopt;
+  return clone && (clone->max != 1 || clone->promotable) && state.prepared->entry.config.clone_around(id) == nullptr;
 }
 
 bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {

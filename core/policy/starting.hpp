@@ -22,6 +22,8 @@ void find_start_blockers(Assessment& facts, std::size_t resource);
 [[nodiscard]] bool is_deleted_by(const ClusterConfig& after, const Primitive& primitive);
 /// By the change that is prepared.
 [[nodiscard]] bool is_being_deleted(const ClusterState& state, const Primitive& primitive);
+/// That change removes its clone, which is accepted only while at most one instance runs, or none of a promotable one.
+[[nodiscard]] bool is_being_uncloned(const ClusterState& state, const ClusterConfig& config, const ObjectId& id);
 
 /// Why nobody else may start what this node, which is not joined, may run.
 [[nodiscard]] Why may_run_why(const NodeInfo& node);
