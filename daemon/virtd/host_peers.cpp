@@ -44,7 +44,7 @@ void set(int fd, int level, int option, int value) {
   static_cast<void>(setsockopt(fd, level, option, &value, sizeof value));
 }
 
-/// Nobody may foresee the 56 bytes after the mark.
+/// Nobody may foresee the bytes after the mark and the name.
 xvm::Block fresh_random() {
   xvm::Block block{};
   fill_random(block);

@@ -138,6 +138,10 @@ def _fail_over(c, lost, promotable):
 def _while_mixed(c, has_clones):
     """server4 is upgraded; server1 is not, and serves before and after."""
     expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
+    status = c.duet("server4", "status").stdout
+    expect("server1 runs an older version of duet" in status, status)
+    doctor = c.duet("server4", "doctor", check=False).stdout
+    expect("install the newer version on both" in doctor, doctor)
     if not has_clones:
         refused = c.duet("server4", "resource clone extra", check=False)
         expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"a clone beside the old node: {refused}")
