@@ -166,8 +166,9 @@ TEST_CASE("setup_check: the same command again changes nothing", "[setup]") {
   auto passive = *read_conf(there.corosync_conf);  // as version 0.2.0 wrote it
   remove_option(passive, "totem.link_mode");
   const SetUpPlace second_release{*write_conf(passive), "4567"};
-  for (AskedNode& node : older) join(*node.facts, "TestCluster", second_release.corosync_conf);
-  CHECK(plan_set_up(wanted, older, second_release).errors.at(0).code == Errc::unchanged);
+  auto second = nodes;
+  for (AskedNode& node : second) join(*node.facts, "TestCluster", second_release.corosync_conf);
+  CHECK(plan_set_up(wanted, second, second_release).errors.at(0).code == Errc::unchanged);
 
   wanted.totem = {{"token", "1000"}};
   const auto other = plan_set_up(wanted, nodes, there);
