@@ -195,23 +195,46 @@ class EqualStates final : public Checker {
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::msg_reject && event.text.contains("unreadable")) unreadable_ = now;
+    judge_gap(now, event);
     if (event.kind != TraceKind::digest) return;
     const std::pair place{std::string{event.get("place")}, std::string{event.get("epoch")}};
-    const auto [known, first] = digests_.try_emplace(place, event.node, event.get("digest"));
-    if (first || known->second.first == event.node) return;
+    const auto [known, first] = digests_.try_emplace(place, Seen{event.node, std::string{event.get("digest")}, now});
+    if (first || known->second.node == event.node) return;
     evaluated();
     // One node has missed what the other one has read: their ticks tell them, and one of them joins anew.
     const bool told = unreadable_ && now - *unreadable_ < noticed_within;
-    if (known->second.second != event.get("digest") && !told) {
-      violated(now, fmt::format("shared states differ after message {} in epoch {}", event.get("place"),
-                                event.get("epoch")));
+    if (known->second.text != event.get("digest") && !told) {
+      const std::string text =
+          fmt::format("shared states differ after message {} in epoch {}", place.first, place.second);
+      const bool own = event.boot.starts_with(place.first.substr(0, place.first.find('.')));
+      if (own && !gap_ && now - known->second.at > stall) gap_ = Seen{event.node, text, now};
+      if (!own || !gap_ || gap_->node != event.node) violated(now, text);
     }
     digests_.erase(known);
   }
 
  private:
+  struct Seen {
+    NodeNumber node = 0;
+    std::string text;
+    Duration at{0};
+  };
+
+  /// A corosync that leaves a stalled ring first delivers its node's own messages from behind the one that it missed
+  /// (A8). That is no common place of the stream, provided that the loss of the peer follows at once.
+  void judge_gap(Duration now, const TraceEvent& event) {
+    if (!gap_) return;
+    const bool late = now - gap_->at > view_follows;
+    if (late) violated(now, gap_->text);
+    const bool split = event.kind == TraceKind::view && event.node == gap_->node && event.get("reason") == "node_down";
+    if (late || split) gap_.reset();
+  }
+
+  static constexpr Duration stall = 1s;
+  static constexpr Duration view_follows = 500ms;
   static constexpr Duration noticed_within = 10s;
-  std::map<std::pair<std::string, std::string>, std::pair<NodeNumber, std::string>> digests_;  ///< by place and epoch
+  std::optional<Seen> gap_;
+  std::map<std::pair<std::string, std::string>, Seen> digests_;  ///< by place and epoch
   std::optional<Duration> unreadable_;
 };
 

@@ -132,3 +132,16 @@ TEST_CASE("states: different digests at one place of the stream are caught", "[c
   CHECK(violated_by(mine + missed + "6" + other).empty());
   CHECK(violated_by(mine + missed + "16" + other) == std::set<std::string>{"S16"});
 }
+
+TEST_CASE("states: only own messages at the end of a stalled ring may find another state", "[checker][S16]") {
+  const auto differ = [](const std::string& sender, const std::string& first_at, const std::string& split_at) {
+    const std::string place = " digest place=" + sender + ".1/7 epoch=3 digest=";
+    return violated_by(first_at + " n1/a" + place + "aa\n9 n2/b" + place + "bb\n" + split_at +
+                       " n2/b view members=2 left=1 reason=node_down ring=4\n")
+        .contains("S16");
+  };
+  CHECK_FALSE(differ("b", "5", "9.1"));
+  CHECK(differ("a", "5", "9.1"));
+  CHECK(differ("b", "8.5", "9.1"));
+  CHECK(differ("b", "5", "9.6"));
+}
