@@ -60,6 +60,6 @@ def test_false_off(c):
     expect("power-state-check" not in c.duet("server1", "property").stdout, "auto was stored")
     for words in ("enable vmfence", "disable site", "enable site"):
         c.duet("server1", "stonith " + words)
-    c.wait(lambda: all("as off" not in c.text_status(name) for name in c.nodes), 10, "the warning has ended")
+    c.wait(lambda: all("site has reported" not in c.text_status(name) for name in c.nodes), 10, "no warning")
     c.duet("server1", "stonith delete site")
     c.duet("server1", "cluster config update totem token=3000")
