@@ -42,7 +42,7 @@ std::string config_json(const ClusterConfig& config, Secrets secrets) {
 std::string config_part_json(std::string_view schema, const ClusterConfig& config,
                              std::initializer_list<std::string_view> parts) {
   const Json all = whole(config, Secrets::hidden);
-  Json json{{"schema", export_schema(config)}};
+  Json json{{"schema", schema}};
   for (const auto part : parts) {
     if (all.contains(part)) json[std::string{part}] = all.at(std::string{part});
   }
