@@ -3,6 +3,7 @@
 add_subdirectory(clock)
 add_subdirectory(loop)
 add_subdirectory(keyfile)
+add_subdirectory(syslog)
 add_subdirectory(log)
 add_subdirectory(ipc)
 add_subdirectory(follow)

@@ -3,7 +3,7 @@
 duet_library(fencexvm LAYER 6
   SOURCES actions.cpp addresses.cpp callback_watch.cpp diagnosis.cpp exchange.cpp help.cpp key_file.cpp
           callback_port.cpp shared_port.cpp
-  DEPENDS base clock keyfile xvm)
+  DEPENDS base clock keyfile syslog xvm)
 target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Only the plain SHA functions are used. From the archive they are 40 kB; loading the shared library for them would cost
 # more than half of the start (docs/performance.md).

@@ -17,6 +17,7 @@
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
 #include "core/xvm/host_mark.hpp"
+#include "platform/syslog/syslog_queue.hpp"
 
 namespace duet::xvm {
 
@@ -35,10 +36,16 @@ void warn(const std::string& line) {
   complain("Warning: " + line);
 }
 
+/// A takeover waits for this process, so its exit waits only briefly for the log.
+void log_line(int priority, std::string line) {
+  static SyslogQueue queue{100ms};
+  queue.add(priority, std::move(line));
+}
+
 int failed(const Lines& lines) {
   for (const std::string& line : lines) {
     complain(line);
-    ::syslog(LOG_ERR, "%s", line.c_str());
+    log_line(LOG_ERR, line);
   }
   return exit_failed;
 }
@@ -116,8 +123,8 @@ std::string host_name_line(const Outcome& outcome) {
 int Run::power(Operation operation) {
   const Outcome outcome = ask({operation});
   if (is(outcome, Answer::success)) {
-    ::syslog(LOG_NOTICE, "%s of domain \"%s\" done by %s", std::string{to_string(operation)}.c_str(),
-             escape_line(options_.domain).c_str(), to_text(outcome.peer).c_str());
+    log_line(LOG_NOTICE, std::string{to_string(operation)} + " of domain \"" + escape_line(options_.domain) +
+                             "\" done by " + to_text(outcome.peer));
     return exit_ok;
   }
   if (is(outcome, Answer::held)) {

@@ -8,11 +8,13 @@
 #include <cstdio>
 #include <cstdlib>
 #include <new>
+#include <optional>
 
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/rate_limit.hpp"
+#include "platform/syslog/syslog_queue.hpp"
 
 namespace duet::log {
 namespace {
@@ -24,6 +26,7 @@ constexpr int blackbox_bytes = 64 * 1024;
 struct State {
   Options options;
   RateLimit limit{100, 10s};
+  std::optional<SyslogQueue> syslog;
   bool open = false;
 };
 
@@ -57,6 +60,10 @@ void enable(std::int32_t target, std::uint8_t least) {
   qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
 }
 
+void queue_for_syslog(std::int32_t /*target*/, qb_log_callsite* site, timespec* /*when*/, const char* line) {
+  state().syslog->add(site->priority, line);
+}
+
 void put(Level level, std::string_view text, const std::string& suffix) {
   const std::string line = escape_line(text, longest_line) + suffix;
   // The place is the same for all lines: libqb keeps one record per place and priority for ever.
@@ -82,11 +89,10 @@ void open(const Options& options) {
     qb_log_format_set(QB_LOG_STDERR, "%T %p %b");
     enable(QB_LOG_STDERR, least);
   } else {
-    qb_log_format_set(QB_LOG_SYSLOG, "%b");
-    enable(QB_LOG_SYSLOG, least);
-    // Last: changing a threaded target takes a lock that exists only once the thread runs.
-    qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
-    qb_log_thread_start();
+    // Not libqb's threaded target: its thread holds the lock of its queue while it writes.
+    ::openlog(log.options.program.c_str(), LOG_PID, LOG_DAEMON);
+    log.syslog.emplace(1s);
+    enable(qb_log_custom_open(&queue_for_syslog, nullptr, nullptr, nullptr), least);
   }
   if (!options.blackbox_directory.empty()) {
     qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_SIZE, blackbox_bytes);
@@ -101,6 +107,7 @@ void close() {
   set_invariant_hook(nullptr);
   state().open = false;
   qb_log_fini();
+  state().syslog.reset();
 }
 
 void write(Level level, std::string_view text) {

@@ -3,7 +3,7 @@
 // blackbox) that is written to a file when an invariant breaks or somebody asks.
 //
 // One event is one line; control bytes and broken UTF-8 are escaped, so that nobody can forge lines (V14, V26). Writing
-// to syslog is done by libqb's thread: a dead log daemon holds up nothing (F61).
+// to syslog is done by a SyslogQueue: a dead log daemon holds up nothing (F61).
 #pragma once
 
 #include <cstdint>
