@@ -67,6 +67,12 @@ bool is_being_fenced(const ClusterView& view, NodeId node) {
   });
 }
 
+/// Until corosync stops waiting for that node, not even a confirmation starts anything. Empty if it does not wait.
+std::string lone_boot_advice(const ClusterView& view, NodeId node) {
+  if (view.quorate || !view.waiting_for_all || node == view.self) return "";
+  return fmt::format("start or reconnect {}; if it cannot return: duet quorum unblock", view.effective.node_name(node));
+}
+
 /// The last line for a resource that should run and does not; empty if no node is to be fenced.
 std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std::string& id) {
   if (view.fencing.empty()) return "";
@@ -114,7 +120,8 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
     }
   }
   if (is_being_fenced(view, node)) return text;
-  for (const auto& fix : verdict.fix)
+  const std::string advice = lone_boot_advice(view, node);
+  for (const auto& fix : advice.empty() ? verdict.fix : std::vector{advice})
     text += fmt::format("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
   return text;
 }
@@ -345,6 +352,10 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   if (status.unclean) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
+  }
+  if (const std::string advice = lone_boot_advice(view, node); !advice.empty()) {
+    out.text += fmt::format("  to resolve: {}\n", advice);
+  } else if (status.unclean) {
     out.text += is_being_fenced(view, node)
                     ? "  No action is needed.\n"
                     : fmt::format("  if it is certainly off: duet stonith confirm {}\n", status.name);
