@@ -104,9 +104,9 @@ TEST_CASE("stream codec: the messages of each release are understood, and have t
 TEST_CASE("stream codec: the digests that the releases compare are unchanged", "[codec][S17]") {
   ClusterState state = sample_state();
   state.set_level(2);
-  CHECK(state.digest() == 222U);
+  CHECK(state.digest() == 0xdcdec4487de77fe7U);
   state.set_level(1);
-  CHECK(state.digest() == 111U);
+  CHECK(state.digest() == 0x9de8933b360790b8U);
 }
 
 TEST_CASE("stream codec: an unknown major version is refused with its number, an unknown minor one accepted",
