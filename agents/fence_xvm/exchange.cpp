@@ -11,6 +11,7 @@
 
 #include "agents/fence_xvm/callback_port.hpp"
 #include "agents/fence_xvm/callback_watch.hpp"
+#include "agents/fence_xvm/host_tally.hpp"
 #include "agents/fence_xvm/socket_address.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
@@ -39,6 +40,7 @@ struct Connection {
   Fd socket;
   AgentSession session;
   Address peer;
+  Address called;
   Instant deadline;
 };
 
@@ -88,6 +90,7 @@ class Exchange {
   void pass_time(Instant now);
   void judge(const Connection& connection, Instant now);
   void wait(Instant now);
+  void doubt_success();
   [[nodiscard]] bool is_good(const SessionEnd& end) const;
   [[nodiscard]] bool is_off(const SessionEnd& end) const;
   [[nodiscard]] bool may_be_repeated(const SessionEnd& end) const;
@@ -117,6 +120,7 @@ class Exchange {
   unsigned timed_rounds_ = 0;          ///< without those that a new port or a refused call-back has caused
   std::optional<CallbackWatch> watch_;
   std::list<Connection> connections_;
+  HostTally tally_;
   Instant give_up_;
   Instant next_round_;
   std::vector<LocalAddress> rest_;  ///< of this round: addresses that wait for those before them
@@ -239,7 +243,9 @@ void Exchange::accept_all(const Fd& listener, bool demands_name, Instant now) {
     name_run(setup.challenge, {static_cast<std::uint8_t>(question_.operation), seqno_});
     AgentSession session{setup};
     const Instant deadline = now + step_limit(session);
-    connections_.push_back({std::move(socket), std::move(session), address_of(peer), deadline});
+    SocketAddress called;
+    ::getsockname(socket.get(), called.get(), &called.length);
+    connections_.push_back({std::move(socket), std::move(session), address_of(peer), address_of(called), deadline});
     serve(connections_.back(), now);
   }
 }
@@ -326,6 +332,8 @@ void Exchange::hear_others_out(const Address& peer, Instant now) {
 
 void Exchange::judge(const Connection& connection, Instant now) {
   const SessionEnd& end = connection.session.end();
+  const bool trusted = connection.session.trusted();
+  if (trusted) tally_.add({connection.peer, connection.called, end.kind, end.phase, now});
   if (end.kind == SessionEnd::Kind::other_run) {
     if (port_ && port_->fixed()) {
       drained_at_ = now + drain_silence;
@@ -334,7 +342,6 @@ void Exchange::judge(const Connection& connection, Instant now) {
     }
     return rest_.clear();
   }
-  const bool trusted = connection.session.trusted();
   if (trusted) refused_.erase(connection.peer);
   if (const auto grace = grace_after(end, trusted)) {
     settle_at_ = std::min(settle_at_.value_or(now + *grace), now + *grace);
@@ -423,6 +430,14 @@ void Exchange::wait(Instant now) {
   ::ppoll(polled.data(), polled.size(), &limit, nullptr);
 }
 
+void Exchange::doubt_success() {
+  const HostTally::Call* open = tally_.unanswered();
+  if (open == nullptr) return;
+  outcome_.kind = Outcome::Kind::failed;
+  outcome_.end = {.kind = open->kind, .phase = open->phase};
+  outcome_.peer = open->host;
+}
+
 Outcome Exchange::run() {
   Instant now = boot_now();
   give_up_ = now + std::chrono::seconds{options_.timeout};
@@ -449,6 +464,7 @@ Outcome Exchange::run() {
     pass_time(now);
   }
   stop_listening();
+  if (best_rank_ == rank_good && all_shall_act()) doubt_success();
   if (best_rank_ == 0) {
     outcome_.kind = sent_ > 0 ? Outcome::Kind::no_callback : Outcome::Kind::not_sent;
     if (watch_) outcome_.blocked = watch_->caller();

@@ -5,7 +5,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 foreach(test operations_ipv4 operations_ipv6 hashes_and_auth keys groups lists rights watchers requester_gone replay
         hung_disk flood floating_address rejoin no_hypervisor as_a_service many_at_once several_hosts hung_up_on
         listening chosen_interface check_finds_trouble configured_as_by_the_original answered_and_not_closed
-        firewall stale_request hold_beats_leftover)
+        firewall stale_request hold_beats_leftover silence_beats_leftover)
   add_test(NAME virtd.host.${test}
     COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/host.py" --daemon $<TARGET_FILE:duet-virtd>
       --agent $<TARGET_FILE:fence_xvm> ${test})

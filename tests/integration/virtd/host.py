@@ -288,6 +288,16 @@ def stale_request():
         one_port.stale_request(lab, [(AGENT, AGENT), (ORIGINAL_AGENT, AGENT)])
 
 
+def silence_beats_leftover():
+    """The host that has the domain gives no answer before the agent's timeout."""
+    with HostLab(DAEMON, hosts=2) as lab:
+        together = threading.Barrier(2)
+        PuppetHost(lab, 1, 0, 0, together=together)
+        PuppetHost(lab, 2, 20, 4, together=together)
+        result = lab.run(AGENT, "-t", "2", "-o", "off", "-H", "vm1")
+        check(result.code == 1 and "10.99.0.3" in result.err, f"the success of the first host has counted: {result}")
+
+
 def hold_beats_leftover():
     """One host has the domain and holds its power-off; another has a definition that is off."""
     with HostLab(DAEMON, hosts=2) as lab:

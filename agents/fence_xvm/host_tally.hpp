@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// HostTally: which hosts have proven the key and then left a request unanswered. Such a host may run the domain, so the
+// success of another, which may have only a leftover definition, does not count. Pure.
+#pragma once
+
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/xvm/address.hpp"
+#include "core/xvm/agent_session.hpp"
+
+namespace duet::xvm {
+
+class HostTally {
+ public:
+  struct Call {
+    Address host;
+    Address called;  ///< of this machine
+    SessionEnd::Kind kind{};
+    SessionPhase phase{};
+    Instant ended;
+  };
+  void add(const Call& call) { calls_.push_back(call); }
+  /// A call of a host that has answered on none of its connections, or nullptr.
+  [[nodiscard]] const Call* unanswered() const;
+
+ private:
+  std::vector<Call> calls_;
+};
+
+}  // namespace duet::xvm
