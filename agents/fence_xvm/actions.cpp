@@ -127,7 +127,7 @@ int Run::power(Operation operation) {
                              "\" done by " + to_text(outcome.peer));
     return exit_ok;
   }
-  if (is(outcome, Answer::held)) {
+  if (is(outcome, Answer::held) || is(outcome, Answer::rejoining)) {
     const std::string paused =
         concat("The host ", to_text(outcome.peer), " has paused a node for a snapshot, backup or migration");
     if (!options_.report_hold) return failed({"Operation failed", paused + ", and has not powered the domain off."});

@@ -303,7 +303,9 @@ bool Exchange::all_shall_tell() const {
 
 int Exchange::rank_of(const SessionEnd& end, bool trusted) const {
   if (is_good(end)) return rank_good;
-  const bool held = end.kind == SessionEnd::Kind::answered && end.answer == static_cast<std::uint8_t>(Answer::held);
+  const bool held =
+      end.kind == SessionEnd::Kind::answered && (end.answer == static_cast<std::uint8_t>(Answer::held) ||
+                                                 end.answer == static_cast<std::uint8_t>(Answer::rejoining));
   if (held && all_shall_act()) return rank_held;
   if (trusted && may_be_repeated(end)) return rank_open;
   return is_off(end) ? rank_off : rank(end, trusted);

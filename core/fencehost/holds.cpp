@@ -12,11 +12,14 @@ namespace {
 
 /// A node that still misses its peer asks every second. After this long without a request, the two have met.
 constexpr Duration requests_ended = 3s;
+/// A loss that is noticed later than this after a pause has another cause.
+constexpr Duration missed_within = 2s;
 
 }  // namespace
 
 bool Holds::is_rejoining(const Record& record, Instant now) const {
-  return record.resumed && now < *record.resumed + std::min(rejoin_time, limit_) && !mutant::active("HM6");
+  const Duration time = record.missed_by || mutant::active("HM14") ? rejoin_time : missed_within;
+  return record.resumed && now < *record.resumed + std::min(time, limit_) && !mutant::active("HM6");
 }
 
 void Holds::observe(const std::string& uuid, Activity activity, Instant now) {
@@ -33,7 +36,8 @@ void Holds::observe(const std::string& uuid, Activity activity, Instant now) {
 }
 
 void Holds::asked(const std::string& uuid, LaneId lane, const xvm::Address& source) {
-  if (!is_paused(uuid)) return;
+  // A domain that has resumed may ask about itself.
+  if (!records_.contains(uuid) || (!is_paused(uuid) && records_.at(uuid).missed_by)) return;
   records_.at(uuid).lane = lane;
   records_.at(uuid).missed_by = source;
 }

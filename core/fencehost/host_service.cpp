@@ -267,6 +267,9 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
       return give_up(now, id, "disconnected before the hypervisor was called", true);
     case OutcomeCode::held_paused:
     case OutcomeCode::held_rejoining: {
+      if (call.request.report_hold && outcome.code == OutcomeCode::held_rejoining) {
+        return answer(now, id, one_byte(xvm::Answer::rejoining));
+      }
       const bool knows_holds = call.request.report_hold || call.request.names_run;
       return answer(now, id, one_byte(knows_holds ? xvm::Answer::held : xvm::Answer::failure));
     }

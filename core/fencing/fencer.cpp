@@ -93,6 +93,7 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
     start(*request, now);
   } else if ((request_->delayed && !request->delayed) || (at_once(*request) && request_->cause != request->cause)) {
     request_ = *request;  // asked for, or known to be off, while it was waiting or had another cause, now gone
+    if (phase_ == Phase::held && at_once(*request)) due_ = now;
     if (phase_ != Phase::waiting && phase_ != Phase::asking_state) return;
     if (call_) to_cancel_.push_back(std::exchange(call_, std::nullopt)->run);  // its answer no longer matters (L9)
     step_ = 0;

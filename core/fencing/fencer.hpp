@@ -21,6 +21,14 @@
 
 namespace duet {
 
+/// The slots that belong to this node after it has missed its first one (race.hpp).
+struct LateSlots {
+  std::optional<Instant> origin = {};  ///< the loss; if empty, when the cause arose
+  Duration first{0};                   ///< after the origin
+  Duration round{0};                   ///< 0: there are no slots
+  bool favoured = false;
+};
+
 /// Why, whom and how. Two requests are the same attempt if target and boot are equal.
 struct FenceRequest {
   NodeId target;
@@ -34,6 +42,7 @@ struct FenceRequest {
   std::string wait_why = "the other node is the preferred survivor";
   Duration fallback_wait{0};                     ///< if delayed: a further wait when the first level has failed
   std::optional<Duration> arbitrated_wait = {};  ///< replaces `wait` at Fencer::rely_on_host()
+  LateSlots late_slots = {};
 };
 
 struct FencerNote {
@@ -116,6 +125,7 @@ class Fencer {
   struct HostHold {
     Instant first;  ///< of the answers that have said so
     Instant last;
+    bool waited_for_slot = false;
   };
   struct SwitchOn {
     FenceRequest request;

@@ -30,16 +30,24 @@ std::optional<Duration> arbitrated_wait(const FenceRace& race) {
   return head_start + (slot - 1) * 100ms + slot * race.devices.first;
 }
 
+LateSlots late_slots(const FenceRace& race) {
+  return {.first = (race.has_lower_id ? 4 : 3) * slot_length(race),
+          .round = 2 * slot_length(race),
+          .favoured = own_slot(race) == 0};
+}
+
 /// The first of this node's later slots that leaves the peer a whole delay to show that it is back.
 Instant next_own_slot(const FenceRace& race, Instant lost, Instant now) {
-  const Instant first = lost + (race.has_lower_id ? 4 : 3) * slot_length(race);
-  const Duration round = 2 * slot_length(race);
-  const Instant earliest = now + race.delay;
-  if (first >= earliest || round == Duration{0}) return first;
-  return first + ((earliest - first) / round + 1) * round;
+  return next_slot(late_slots(race), lost, now + race.delay);
 }
 
 }  // namespace
+
+Instant next_slot(const LateSlots& slots, Instant origin, Instant earliest) {
+  const Instant first = origin + slots.first;
+  if (first >= earliest || slots.round == Duration{0}) return first;
+  return first + ((earliest - first) / slots.round + 1) * slots.round;
+}
 
 Duration fence_delay(const ClusterOptions& options) {
   return options.priority_fencing_delay.value_or(limits::fence_delay_default);
@@ -52,11 +60,13 @@ Duration slot_length(const FenceRace& race) {
 void wait_for_slot(const FenceRace& race, FenceRequest& request) {
   request.delayed = own_slot(race) > 0;
   request.wait = own_slot(race) * slot_length(race);
+  request.late_slots = late_slots(race);
   if (!race.favoured) request.wait_why = "the other node may be the preferred survivor";
 }
 
 void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request) {
   wait_for_slot(race, request);
+  if (race.loss) request.late_slots.origin = race.loss->reported;
   if (race.loss && race.yields && race.delay > Duration{0} && !mutant::active("PM26")) {
     // One round after the slots of a node that is late.
     const Instant last = next_own_slot(race, race.loss->reported + 2 * slot_length(race), now);

@@ -39,6 +39,8 @@ struct FenceRace {
 void wait_for_slot(const FenceRace& race, FenceRequest& request);
 /// The same for a machine that corosync has lost, counted from that loss.
 void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request);
+/// The first of these slots that does not begin before `earliest`.
+[[nodiscard]] Instant next_slot(const LateSlots& slots, Instant origin, Instant earliest);
 /// If the first level fails on both nodes, as fence_kdump usually does, the delays of the later levels must not make up
 /// for the slots either.
 [[nodiscard]] Duration fallback_wait(const FenceRace& race, const FenceRequest& request);

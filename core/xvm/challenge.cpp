@@ -39,6 +39,8 @@ std::string_view to_string(Answer answer) {
       return "denied";
     case Answer::held:
       return "held";
+    case Answer::rejoining:
+      return "rejoining";
     case Answer::list_follows:
       return "list";
   }

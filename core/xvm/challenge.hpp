@@ -26,9 +26,10 @@ enum class Answer : std::uint8_t {
   off = 2,             ///< to status only: it is off
   denied = 3,          ///< not permitted by the groups
   held = 4,            ///< to off and reboot, and only to Duet's agent: the host has paused the domain for a job
+  rejoining = 5,       ///< in place of held, with report_hold: the pause is over, and both nodes may be running
   list_follows = 253,  ///< to list only
 };
-/// "success", "failure", "off", "denied", "held", "list".
+/// "success", "failure", "off", "denied", "held", "rejoining", "list".
 [[nodiscard]] std::string_view to_string(Answer answer);
 
 /// One run of an agent. The agents of a node use the same port one after the other, so a call-back for one that has

@@ -73,7 +73,7 @@ Each option is followed by its key for standard input, and by its default in par
 	Declares that the domain is given as a UUID. Hosts do not need this.
 
 *-R*, report_hold (0)
-	Exit with status 4 at once if *duet-virtd*(8) holds the power-off of a paused domain. *duetd*(8) sets this itself.
+	Exit with status 4 or 5 at once if *duet-virtd*(8) holds the power-off of a paused domain. *duetd*(8) sets this itself.
 	Without it, the agent waits until the hold ends, and fails if the domain has resumed.
 
 *-d*, debug
@@ -101,6 +101,9 @@ Numbers are written as in C: 30, 0x1e, 036.
 
 *4*
 	With *report_hold*: the host holds the power-off. Ask again.
+
+*5*
+	With *report_hold*: the pause is over, and the host holds the power-off for up to 10 s more.
 
 Any other status is an undefined response code from the host.
 

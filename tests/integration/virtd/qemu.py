@@ -24,7 +24,7 @@ from xvm_lab import missing  # noqa: E402
 DAEMON = AGENT = None
 QEMU = "/usr/bin/qemu-system-x86_64"
 ON, OFF, FAILED = 0, 2, 1  # exit codes of the agent's status
-HELD = 4
+HELD, REJOINING = 4, 5
 
 GUEST = """<domain type='qemu' xmlns:qemu='http://libvirt.org/schemas/domain/qemu/1.0'>
   <name>{name}</name><memory unit='MiB'>32</memory><vcpu>1</vcpu>
@@ -273,7 +273,7 @@ def job_ends():
             lab.ask("off", "other", 0)
             pipe.read()
         lab.wait_log(b"has resumed")
-        lab.ask("off", "dumped", HELD, "-R")
+        lab.ask("off", "dumped", REJOINING, "-R")
         _, err = waiting.communicate(timeout=60)
         check(waiting.returncode == FAILED and "has not powered the domain off" in err, err)
         check(lab.state("dumped") == "running (unpaused)", lab.state("dumped"))

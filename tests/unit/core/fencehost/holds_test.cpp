@@ -70,4 +70,14 @@ TEST_CASE("holds: a node that resumes cannot power off the one that has waited f
   CHECK(bench.holds.decide("peer", 1, resumed, Instant{115s}) == Hold::none);
 }
 
+TEST_CASE("holds: a pause that nobody has noticed holds nothing afterwards", "[fencehost][S5][HM14]") {
+  const bool missed = GENERATE(true, false);
+  HoldBench bench;
+  bench.see(99s, Activity::paused);
+  bench.see(100s, Activity::active);
+  bench.see(101s, Activity::active);
+  if (missed) bench.holds.asked("vm", 1, bench.peer);
+  CHECK(bench.off(103s, Activity::active) == (missed ? Hold::rejoining : Hold::none));
+}
+
 }  // namespace duet::fencehost

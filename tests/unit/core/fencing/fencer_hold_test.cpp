@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // While a host holds the power-off, the fencer stays with that device.
+#include "core/fencing/race.hpp"
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -11,6 +12,17 @@ struct HeldFencer : FencerBench {
     fencer.know_agent("fence_xvm", {.actions = {"off", "status"}, .parameters = {{"report_hold", "0"}}});
     levels.push_back({2, {DeviceStep{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
     want();
+  }
+  /// Begins anew, with a loss at this moment. Returns the first power-off.
+  RunFenceAgent race(bool favoured, bool lower_id) {
+    want_nothing();
+    wait_after_loss({.has_lower_id = lower_id, .favoured = favoured, .loss = PeerLoss{now, now}, .delay = 5s}, now,
+                    request);
+    want();
+    if (favoured) return call();
+    end(call(), 0);
+    fencer.rely_on_host();
+    return call(800ms);
   }
   void hold_for(int seconds) {
     for (int i = 0; i < seconds; ++i) {
@@ -55,6 +67,38 @@ TEST_CASE("fencer hold: a host that fails, falls silent or holds without end giv
   CHECK_FALSE(next.parameters.contains("report_hold"));
   bench.end(next, 4);  // of this agent, an ordinary failure
   CHECK(bench.fencer.backs_off());
+}
+
+TEST_CASE("fencer hold: after the pause each node keeps to its slots, the favoured one first",
+          "[fencing][S5][HM15][HM16]") {
+  const int paused = GENERATE(range(0, 20));
+  const auto strikes = [&](bool favoured, bool lower_id) {
+    HeldFencer bench;
+    const Instant lost = bench.now;
+    bench.end(bench.race(favoured, lower_id), 4);
+    bench.hold_for(paused);
+    bench.end(bench.call(1s), 5);
+    const Instant due = bench.fencer.next_wakeup().value();
+    CHECK(due >= bench.now + 10s);
+    CHECK((due - lost) % 10s == (lower_id ? 0s : 5s));
+    bench.switch_off(due - bench.now);
+    return due;
+  };
+  for (const bool lower_id : {true, false}) CHECK(strikes(true, lower_id) + 5s <= strikes(false, !lower_id));
+}
+
+TEST_CASE("fencer hold: the wait for a slot comes once, and not for a node that is off", "[fencing]") {
+  HeldFencer bench;
+  bench.end(bench.race(true, true), 5);
+  SECTION("a second job") {
+    bench.end(bench.call(20s), 5);
+  }
+  SECTION("a notice") {
+    bench.request.cause = CauseKind::notice;
+    bench.want();
+  }
+  bench.switch_off(1s);
+  CHECK(bench.fencer.take_success());
 }
 
 }  // namespace duet::test
