@@ -2,7 +2,7 @@
 # agents/fence_xvm: the fence agent that asks a host daemon over multicast.
 duet_library(fencexvm LAYER 6
   SOURCES actions.cpp addresses.cpp callback_watch.cpp diagnosis.cpp exchange.cpp help.cpp key_file.cpp
-          callback_port.cpp host_tally.cpp shared_port.cpp
+          callback_port.cpp host_tally.cpp open_requests.cpp queue_probe.cpp shared_port.cpp
   DEPENDS base clock keyfile syslog xvm)
 target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Only the plain SHA functions are used. From the archive they are 40 kB; loading the shared library for them would cost

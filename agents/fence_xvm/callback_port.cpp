@@ -35,8 +35,17 @@ Fd listen_on(Family family, std::uint16_t port) {
 
 }  // namespace
 
-CallbackPort::CallbackPort(const AgentOptions& options)
-    : family_{options.family},
+Fd listen_on_free_port(Family family, std::uint16_t& number) {
+  Fd socket = listen_on(family, 0);
+  SocketAddress bound;
+  if (!socket || ::getsockname(socket.get(), bound.get(), &bound.length) != 0) return Fd{};
+  number = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same place in both families
+  return socket;
+}
+
+CallbackPort::CallbackPort(const AgentOptions& options, bool changes_power)
+    : changes_power_{changes_power},
+      family_{options.family},
       wanted_{options.callback_port.value_or(options.port)},
       turn_patience_{std::min<Duration>(turn_patience_max, options.timeout * 750ms)},
       shared_{wanted_} {}
@@ -53,25 +62,32 @@ bool CallbackPort::acquire(Instant now) {
   }
   ++turns_;
   turn_began_ = now;
-  stale_calls_ = shared_.has_open_request();
-  shared_.set_open_request(true);
+  stored_ = shared_.load();
+  earlier_ = stored_.begin(changes_power_, now);
+  shared_.store(stored_);
   return true;
 }
 
 bool CallbackPort::open_free() {
   if (free_) return false;
-  free_ = listen_on(family_, 0);
-  SocketAddress bound;
-  if (!free_ || ::getsockname(free_.get(), bound.get(), &bound.length) != 0) {
-    error_ = concat("Failed to listen on a TCP port: ", std::strerror(errno));
-    return false;
-  }
-  free_number_ = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same place in both families
-  return true;
+  free_ = listen_on_free_port(family_, free_number_);
+  if (!free_) error_ = concat("Failed to listen on a TCP port: ", std::strerror(errno));
+  return static_cast<bool>(free_);
+}
+
+void CallbackPort::caught_up(const Address& host, bool served) {
+  if (!fixed_) return;
+  earlier_.caught_up(host);
+  if (changes_power_ && !served) return;
+  stored_.caught_up(host);
+  shared_.store(stored_);
 }
 
 void CallbackPort::release(bool answered) {
-  if (fixed_ && answered) shared_.set_open_request(false);
+  if (fixed_ && answered) {
+    stored_.answered();
+    shared_.store(stored_);
+  }
   fixed_ = Fd{};
   waits_since_.reset();
   shared_.leave();

@@ -12,9 +12,12 @@
 
 namespace duet::xvm {
 
+/// Listens on a free port, and sets `number` to it. Empty, with errno set, if that fails.
+[[nodiscard]] Fd listen_on_free_port(Family family, std::uint16_t& number);
+
 class CallbackPort {
  public:
-  explicit CallbackPort(const AgentOptions& options);
+  CallbackPort(const AgentOptions& options, bool changes_power);
 
   /// Tries to get the fixed port; does not block. True if number() is new, so that a request must name it.
   [[nodiscard]] bool acquire(Instant now);
@@ -29,15 +32,22 @@ class CallbackPort {
   [[nodiscard]] const Fd& fixed() const { return fixed_; }
   [[nodiscard]] const Fd& free() const { return free_; }
   [[nodiscard]] unsigned turns() const { return turns_; }
-  /// A host may still call the fixed port for a request of an earlier agent.
-  [[nodiscard]] bool expects_stale_calls() const { return stale_calls_; }
-  void stale_calls_ended() { stale_calls_ = false; }
+  /// This host may still call the fixed port for a request of an earlier agent.
+  [[nodiscard]] bool expects_stale_call(const Address& host) const {
+    return earlier_.last_is_unanswered() || must_catch_up(host);
+  }
+  /// A silence does not end that; only caught_up() does.
+  [[nodiscard]] bool must_catch_up(const Address& host) const { return earlier_.must_catch_up(host); }
+  void stale_calls_ended() { earlier_.answered(); }
+  /// The host has come to a request of this turn. `served`: it has got the proof, and will not call for it again.
+  void caught_up(const Address& host, bool served);
   /// Not empty if not even a free port can be opened.
   [[nodiscard]] const std::string& error() const { return error_; }
 
  private:
   [[nodiscard]] bool open_free();
 
+  bool changes_power_;
   Family family_;
   std::uint16_t wanted_;  ///< 0: only a free port
   Duration turn_patience_;
@@ -48,7 +58,8 @@ class CallbackPort {
   unsigned turns_ = 0;
   Instant turn_began_;
   std::optional<Instant> waits_since_;
-  bool stale_calls_ = false;
+  OpenRequests earlier_;  ///< without this agent's request
+  OpenRequests stored_;
   std::string error_;
 };
 

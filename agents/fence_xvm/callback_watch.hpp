@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "agents/fence_xvm/socket_address.hpp"
 #include "core/base/bytes.hpp"
@@ -23,6 +24,11 @@ class CallbackWatch {
   void look();
   [[nodiscard]] int fd() const { return socket_.get(); }
   [[nodiscard]] const std::optional<Address>& caller() const { return caller_; }
+  /// Looks, and hands each call out once.
+  [[nodiscard]] std::optional<Address> next_caller() {
+    look();
+    return std::exchange(caller_, std::nullopt);
+  }
 
  private:
   std::uint16_t port_;

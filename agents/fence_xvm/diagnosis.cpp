@@ -129,6 +129,12 @@ Lines explain_no_answer(const Outcome& outcome, const AgentOptions& options, con
   if (outcome.end.kind == SessionEnd::Kind::broken_list) {
     return {"Operation failed", concat("The domain list from ", to_text(outcome.peer), " is not terminated.")};
   }
+  if (outcome.end.kind == SessionEnd::Kind::other_run) {
+    return {
+        "Operation failed",
+        concat("The host ", to_text(outcome.peer), " called back, but perhaps for the request of an earlier agent."),
+        "Hint: try again with a timeout of at least 20 s, so that the host can work off its queue."};
+  }
   if (outcome.end.kind != SessionEnd::Kind::wrong_response) return explain_silent_or_closed(outcome, options);
   return {"Invalid response to challenge",
           concat(to_text(outcome.peer), " called back but could not prove that it has the same key."),

@@ -7,11 +7,13 @@
 
 #include <cerrno>
 #include <list>
+#include <map>
 #include <set>
 
 #include "agents/fence_xvm/callback_port.hpp"
 #include "agents/fence_xvm/callback_watch.hpp"
 #include "agents/fence_xvm/host_tally.hpp"
+#include "agents/fence_xvm/queue_probe.hpp"
 #include "agents/fence_xvm/socket_address.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
@@ -31,8 +33,10 @@ constexpr Duration distrust_grace = 5s;
 constexpr Duration proof_limit = 10s;
 // A host on the same network has called back and answered the challenge after 2 ms.
 constexpr Duration head_start = 50ms;
-// A host works off the requests that it has queued without a pause of this length.
+// Ends a burst of call-backs. The host may have more queued, so it suffices only among queries.
 constexpr Duration drain_silence = 100ms;
+// fence_virtd stands still for 5 s at each call that is dropped, and may have two of them before it.
+constexpr Duration catch_up_limit = 12s;
 // Nothing signals that the fixed port is free, or wanted.
 constexpr Duration turn_poll = 5ms;
 
@@ -42,7 +46,18 @@ struct Connection {
   Address peer;
   Address called;
   Instant deadline;
+  unsigned turn = 0;  ///< on the fixed port, if the request is of that turn
 };
+
+/// A host whose call-back may have been stale.
+struct Refused {
+  Address called;
+  bool is_new = true;  ///< nothing has been sent because of it yet
+};
+
+bool is_power(Operation operation) {
+  return operation == Operation::off || operation == Operation::reboot || operation == Operation::on;
+}
 
 constexpr int rank_open = 2;      ///< up to here nobody has the request who may act on it: we go on asking
 constexpr int rank_answered = 5;  ///< an answer, but not the one that ends the question
@@ -71,7 +86,10 @@ int rank(const SessionEnd& end, bool trusted) {
 class Exchange {
  public:
   Exchange(const AgentOptions& options, const Question& question, const Secret* secret)
-      : options_{options}, question_{question}, secret_{secret}, port_{std::in_place, options} {
+      : options_{options},
+        question_{question},
+        secret_{secret},
+        port_{std::in_place, options, is_power(question.operation)} {
     std::array<std::uint8_t, sizeof seqno_> bytes{};
     fill_random(bytes);
     seqno_ = ByteReader{bytes}.get_le<std::uint32_t>();
@@ -80,17 +98,21 @@ class Exchange {
 
  private:
   void ask(Instant now);
+  void recall(Instant now);
+  void watch_probe(Instant now);
+  void begin_drain(Instant now);
   void stop_listening();
   void send_round(Instant now);
   void send_rest();
   void send_all_from(const LocalAddress& local);
-  void send_from(const LocalAddress& local, const Address& group);
-  void accept_all(const Fd& listener, bool demands_name, Instant now);
+  void send_from(const LocalAddress& local, const Address& group, std::uint16_t port);
+  [[nodiscard]] Address all_hosts() const;
+  void accept_all(const Fd& listener, Instant now);
   void serve(Connection& connection, Instant now);
   void pass_time(Instant now);
   void judge(const Connection& connection, Instant now);
   void wait(Instant now);
-  void doubt_success();
+  void report_unanswered();
   [[nodiscard]] bool is_good(const SessionEnd& end) const;
   [[nodiscard]] bool is_off(const SessionEnd& end) const;
   [[nodiscard]] bool may_be_repeated(const SessionEnd& end) const;
@@ -114,10 +136,11 @@ class Exchange {
   std::uint32_t seqno_ = 0;
   std::optional<CallbackPort> port_;  ///< empty when no further call-back is wanted
   Instant next_turn_;
-  std::optional<Instant> drained_at_;  ///< call-backs that may be stale are being refused, until none comes any more
-  std::set<Address> refused_;          ///< those hosts: one may have the domain, whatever another answers meanwhile
-  Instant recall_until_;               ///< they are waited for until then
-  unsigned timed_rounds_ = 0;          ///< without those that a new port or a refused call-back has caused
+  std::optional<Instant> drained_at_;   ///< call-backs that may be stale are being refused, until none comes any more
+  std::map<Address, Refused> refused_;  ///< those hosts: one may have the domain, whatever another answers meanwhile
+  Instant recall_until_;                ///< they are waited for until then, and longer if they must catch up
+  std::optional<QueueProbe> probe_;
+  unsigned timed_rounds_ = 0;  ///< without those that a new port or a refused call-back has caused
   std::optional<CallbackWatch> watch_;
   std::list<Connection> connections_;
   HostTally tally_;
@@ -133,8 +156,11 @@ class Exchange {
 
 /// Gets a port, and sends what is due.
 void Exchange::ask(Instant now) {
-  if (refused_.empty() && port_->should_yield(now, !connections_.empty() || best_rank_ > rank_open)) {
+  const bool recalls = !refused_.empty() && (now < recall_until_ || is_power(question_.operation));
+  if (!recalls && port_->should_yield(now, !connections_.empty() || best_rank_ > rank_open)) {
     port_->release(false);
+    probe_.reset();
+    refused_.clear();
     rest_.clear();
     drained_at_.reset();
     // An agent that nobody answers must not take every other turn.
@@ -144,7 +170,7 @@ void Exchange::ask(Instant now) {
     if (now < *drained_at_) return;
     drained_at_.reset();
     port_->stale_calls_ended();
-    send_round(now);
+    recall(now);
   } else if (!is_unheard()) {
     if (port_->lacks_fixed()) port_->release(false);
   } else if ((now >= next_turn_ && port_->acquire(now)) || (now >= next_round_ && may_send())) {
@@ -153,20 +179,61 @@ void Exchange::ask(Instant now) {
   if (now >= rest_at_ && rest_may_go()) send_rest();
 }
 
+/// Asks the hosts again that were refused. One datagram for each probe: behind a firewall, each stops fence_virtd for 5
+/// s.
+void Exchange::recall(Instant now) {
+  using Step = QueueProbe::Step;
+  bool on_fixed_port = false;
+  std::map<Address, Address> groups;  // by the address to send from
+  for (auto& [host, refused] : refused_) {
+    if (!std::exchange(refused.is_new, false)) continue;
+    if (port_->must_catch_up(host)) {
+      if (!probe_) probe_.emplace(options_.family);
+      const Step step = probe_->after_refusal(host, now);
+      if (step == Step::send) groups[refused.called] = options_.group;
+      if (step == Step::send_again) groups[refused.called] = options_.default_group ? all_hosts() : options_.group;
+      if (step == Step::give_up) port_->caught_up(host, false);
+    }
+    on_fixed_port = on_fixed_port || !port_->must_catch_up(host);
+  }
+  if (on_fixed_port) send_round(now);
+  for (const LocalAddress& local : outcome_.tried) {
+    if (probe_ && groups.contains(local.address)) send_from(local, groups.at(local.address), probe_->port());
+  }
+}
+
+/// A host whose call to the probe does not get through is asked on the fixed port again.
+void Exchange::watch_probe(Instant now) {
+  accept_all(probe_->listener(), now);
+  const auto host = probe_->next_caller();
+  if (!host || !refused_.contains(*host) || !port_->must_catch_up(*host)) return;
+  accept_all(port_->fixed(), now);  // those that came before it are still stale
+  port_->caught_up(*host, false);
+  Refused& refused = refused_.at(*host);
+  refused.is_new = true;
+  tally_.add({*host, refused.called, SessionEnd::Kind::silent, SessionPhase::challenge, now});
+  begin_drain(now);
+}
+
+void Exchange::begin_drain(Instant now) {
+  drained_at_ = now + drain_silence;
+  recall_until_ = *drained_at_ + refusal_grace;
+}
+
 void Exchange::stop_listening() {
   if (port_) port_->release(best_rank_ >= rank_answered);
   port_.reset();
   rest_.clear();
 }
 
-void Exchange::send_from(const LocalAddress& local, const Address& group) {
+void Exchange::send_from(const LocalAddress& local, const Address& group, std::uint16_t port) {
   Request request{
       .operation = static_cast<std::uint8_t>(question_.operation),
       .hash = options_.hash,
       .uuid_flag = options_.use_uuid,
       .domain = needs_domain(options_.action) && question_.operation != Operation::list ? options_.domain : "",
       .callback = local.address,
-      .port = outcome_.callback_port,
+      .port = port,
       .seqno = seqno_,
       .names_run = options_.auth != HashType::none,
       .report_hold = options_.report_hold};
@@ -212,12 +279,16 @@ void Exchange::send_rest() {
 }
 
 void Exchange::send_all_from(const LocalAddress& local) {
-  send_from(local, options_.group);
+  send_from(local, options_.group, outcome_.callback_port);
   // A bridge that has lost track of the group's members still forwards what goes to all hosts. Only for the usual
   // group: an own one was chosen to reach certain hosts.
   if (outcome_.rounds > 1 && options_.default_group) {
-    send_from(local, *parse_address(options_.family == Family::ipv4 ? "224.0.0.1" : "ff02::1"));
+    send_from(local, all_hosts(), outcome_.callback_port);
   }
+}
+
+Address Exchange::all_hosts() const {
+  return *parse_address(options_.family == Family::ipv4 ? "224.0.0.1" : "ff02::1");
 }
 
 Duration Exchange::step_limit(const AgentSession& session) const {
@@ -225,7 +296,7 @@ Duration Exchange::step_limit(const AgentSession& session) const {
   return session.trusted() ? limit : std::min(limit, proof_limit);
 }
 
-void Exchange::accept_all(const Fd& listener, bool demands_name, Instant now) {
+void Exchange::accept_all(const Fd& listener, Instant now) {
   while (listener) {
     SocketAddress peer;
     Fd socket{::accept4(listener.get(), peer.get(), &peer.length, SOCK_CLOEXEC | SOCK_NONBLOCK)};
@@ -238,6 +309,9 @@ void Exchange::accept_all(const Fd& listener, bool demands_name, Instant now) {
       if (oldest == connections_.end()) continue;
       connections_.erase(oldest);
     }
+    // The request is repeated for a host that was refused; the one that has carried it out must not do so twice.
+    if (all_shall_act() && best_rank_ == rank_good && address_of(peer) == outcome_.peer) continue;
+    const bool demands_name = &listener == &port_->fixed() && port_->expects_stale_call(address_of(peer));
     AgentSession::Setup setup{secret_, options_.auth, question_.operation == Operation::list, {}, demands_name};
     fill_random(setup.challenge);
     name_run(setup.challenge, {static_cast<std::uint8_t>(question_.operation), seqno_});
@@ -245,7 +319,8 @@ void Exchange::accept_all(const Fd& listener, bool demands_name, Instant now) {
     const Instant deadline = now + step_limit(session);
     SocketAddress called;
     ::getsockname(socket.get(), called.get(), &called.length);
-    connections_.push_back({std::move(socket), std::move(session), address_of(peer), address_of(called), deadline});
+    connections_.push_back({std::move(socket), std::move(session), address_of(peer), address_of(called), deadline,
+                            &listener == &port_->free() ? 0 : port_->turns()});
     serve(connections_.back(), now);
   }
 }
@@ -267,6 +342,10 @@ void Exchange::serve(Connection& connection, Instant now) {
       return;
     }
     session.receive(ByteView{input}.first(static_cast<std::size_t>(got)));
+    if (session.phase() == SessionPhase::answer && port_ && connection.turn == port_->turns()) {
+      port_->caught_up(connection.peer, true);
+      refused_.erase(connection.peer);
+    }
     if (session.trusted()) connection.deadline = now + step_limit(session);  // others cannot prolong it drop by drop
   }
 }
@@ -338,9 +417,8 @@ void Exchange::judge(const Connection& connection, Instant now) {
   if (trusted) tally_.add({connection.peer, connection.called, end.kind, end.phase, now});
   if (end.kind == SessionEnd::Kind::other_run) {
     if (port_ && port_->fixed()) {
-      drained_at_ = now + drain_silence;
-      recall_until_ = *drained_at_ + refusal_grace;
-      refused_.insert(connection.peer);
+      begin_drain(now);
+      refused_[connection.peer] = {connection.called};
     }
     return rest_.clear();
   }
@@ -364,7 +442,8 @@ void Exchange::judge(const Connection& connection, Instant now) {
 }
 
 void Exchange::pass_time(Instant now) {
-  if (now >= recall_until_ || !port_) refused_.clear();
+  const bool patient = probe_ && (best_rank_ < rank_good || all_shall_act()) && tally_.unanswered() != nullptr;
+  if (now >= recall_until_ + (patient ? catch_up_limit : Duration{0}) || !port_) refused_.clear();
   for (Connection& connection : connections_) {
     if (!connection.session.ended() && now >= connection.deadline) connection.session.time_out();
   }
@@ -396,7 +475,7 @@ bool Exchange::decided(Instant now) const {
 
 /// Whoever has proven to hold the key has our request; before that, and after call-backs of others, we go on asking.
 bool Exchange::is_unheard() const {
-  return best_rank_ <= rank_open && !trusted_one_left();
+  return (best_rank_ <= rank_open || !refused_.empty()) && !trusted_one_left();
 }
 
 bool Exchange::may_send() const {
@@ -432,7 +511,7 @@ void Exchange::wait(Instant now) {
   ::ppoll(polled.data(), polled.size(), &limit, nullptr);
 }
 
-void Exchange::doubt_success() {
+void Exchange::report_unanswered() {
   const HostTally::Call* open = tally_.unanswered();
   if (open == nullptr) return;
   outcome_.kind = Outcome::Kind::failed;
@@ -457,8 +536,9 @@ Outcome Exchange::run() {
     const bool others_welcome =
         best_rank_ < rank_good || !refused_.empty() || (all_shall_tell() && settle_at_ && now < *settle_at_);
     if (port_ && now < give_up_ && others_welcome) {
-      accept_all(port_->fixed(), port_->expects_stale_calls(), now);
-      accept_all(port_->free(), false, now);
+      accept_all(port_->fixed(), now);
+      accept_all(port_->free(), now);
+      if (probe_) watch_probe(now);
     } else {
       stop_listening();
     }
@@ -466,11 +546,11 @@ Outcome Exchange::run() {
     pass_time(now);
   }
   stop_listening();
-  if (best_rank_ == rank_good && all_shall_act()) doubt_success();
   if (best_rank_ == 0) {
     outcome_.kind = sent_ > 0 ? Outcome::Kind::no_callback : Outcome::Kind::not_sent;
     if (watch_) outcome_.blocked = watch_->caller();
   }
+  if (best_rank_ == 0 || (best_rank_ == rank_good && all_shall_act())) report_unanswered();
   return std::move(outcome_);
 }
 

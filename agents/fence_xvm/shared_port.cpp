@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See shared_port.hpp. The file is sparse, with two bytes for each port of each network namespace.
+// See shared_port.hpp. The file is sparse, with a record for each port of each network namespace.
 #include "agents/fence_xvm/shared_port.hpp"
 
 #include <fcntl.h>
@@ -8,12 +8,14 @@
 
 #include <cerrno>
 #include <tuple>
+#include <type_traits>
 
 namespace duet::xvm {
 
 namespace {
 
-// Primes. They keep the apparent size of the file at 2 MB; ports that get the same slot share their turns.
+constexpr std::uint64_t record_bytes = 256;
+// Primes. They bound the apparent size of the file; ports that get the same slot share their turns.
 constexpr std::uint64_t port_slots = 1'000'003;
 constexpr std::uint64_t namespace_stride = 65'537;
 
@@ -38,7 +40,7 @@ struct flock byte_lock(off_t byte, short type) {
 
 SharedPort::SharedPort(std::uint16_t port, const char* path)
     : file_{::open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600)},
-      turn_{static_cast<off_t>(2 * ((network_namespace() * namespace_stride + port) % port_slots))},
+      turn_{static_cast<off_t>(record_bytes * ((network_namespace() * namespace_stride + port) % port_slots))},
       waiting_{turn_ + 1} {}
 
 /// False only if another agent has the lock: trouble with the file must not prevent a fencing.
@@ -63,14 +65,14 @@ bool SharedPort::others_wait() const {
   return ::fcntl(file_.get(), F_OFD_GETLK, &range) == 0 && range.l_type != F_UNLCK;
 }
 
-bool SharedPort::has_open_request() const {
-  std::uint8_t value = 0;
-  return ::pread(file_.get(), &value, 1, turn_) == 1 && value != 0;
+OpenRequests SharedPort::load() const {
+  OpenRequests requests;
+  return ::pread(file_.get(), &requests, sizeof requests, turn_) == sizeof requests ? requests : OpenRequests{};
 }
 
-void SharedPort::set_open_request(bool open) {
-  const std::uint8_t value = open ? 1 : 0;
-  std::ignore = ::pwrite(file_.get(), &value, 1, turn_);
+void SharedPort::store(const OpenRequests& requests) {
+  static_assert(std::is_trivially_copyable_v<OpenRequests> && sizeof requests <= record_bytes);
+  std::ignore = ::pwrite(file_.get(), &requests, sizeof requests, turn_);
 }
 
 }  // namespace duet::xvm

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 
+#include "agents/fence_xvm/open_requests.hpp"
 #include "agents/fence_xvm/socket_address.hpp"
 
 namespace duet::xvm {
@@ -21,15 +22,15 @@ class SharedPort {
   void leave();
   [[nodiscard]] bool others_wait() const;
 
-  /// Whether a request that names this port has had no answer, so that a host may still call back for it.
-  [[nodiscard]] bool has_open_request() const;
-  void set_open_request(bool open);
+  /// For the agent that has the turn.
+  [[nodiscard]] OpenRequests load() const;
+  void store(const OpenRequests& requests);
 
  private:
   bool lock(off_t byte, short type);
 
   Fd file_;
-  off_t turn_ = 0;     ///< the byte that the holder locks; its value is has_open_request()
+  off_t turn_ = 0;     ///< the byte that the holder locks; the port's record begins there
   off_t waiting_ = 0;  ///< the byte on which those who wait share a lock
 };
 

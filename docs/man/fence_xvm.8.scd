@@ -173,7 +173,8 @@ and the nodes.
 	The key: 4096 random bytes, mode 0600, the same on the host and all nodes.
 
 /run/fence_xvm.lock
-	Coordinates the turns on the callback port. An agent that may not open it works without turns.
+	Coordinates the turns on the callback port, and records the requests that a host may still have queued. An agent
+	that may not open it works without either.
 
 # SEE ALSO
 

@@ -4,7 +4,8 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(tests same_answers_ipv4 same_answers_ipv6 same_answers_stdin hashes_and_auth keys lists groups refused_use
         no_key_sends_nothing diagnosis blocked_callback parallel impostor two_hosts unicast metadata closed_descriptors
-        host_notice firewall stale_request)
+        host_notice firewall stale_request stale_off_after_a_gap stale_query_after_a_gap stale_behind_outer_firewall
+        stale_at_second_host)
 if(NOT DUET_SANITIZE)  # whose start is another one
   list(APPEND tests start)
 endif()

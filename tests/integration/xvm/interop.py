@@ -5,6 +5,7 @@ import argparse
 import os
 import pathlib
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -223,6 +224,43 @@ def firewall():
 def stale_request():
     with Lab() as lab:
         one_port.stale_request(lab, [(AGENT, AGENT)])
+
+
+def stale_off_after_a_gap():
+    with Lab() as lab:
+        one_port.admit_only(lab, 1229)
+        one_port.stale_after_a_gap(lab, AGENT, "off", "status")
+
+
+def stale_query_after_a_gap():
+    with Lab() as lab:
+        rules = "table inet t { chain c { type filter hook input priority 0; tcp dport 1300 drop; }; }"
+        subprocess.run(lab.inside(0, ["nft", rules]), check=True)
+        one_port.stale_after_a_gap(lab, AGENT, "status", "off")
+
+
+def stale_behind_outer_firewall():
+    """The agent cannot even see the calls to a free port, and must get through all the same."""
+    with Lab() as lab:
+        rules = "table inet t { chain c { type filter hook output priority 0; tcp dport != 1229 drop; }; }"
+        subprocess.run(lab.inside(1, ["nft", rules]), check=True)
+        one_port.stale_request(lab, [(AGENT, AGENT)])
+
+
+def stale_at_second_host():
+    """The answers of one host say nothing about the queue of another."""
+    with Lab(hosts=2) as lab:
+        lab.daemon(domains=[domain("here", 1)])
+        stalled = lab.daemon('address = "225.0.0.13";', domains=[domain("there", 2)], host=2)
+        there = ("-a", "225.0.0.13", "-H", "there")
+        stalled.send_signal(signal.SIGSTOP)
+        check(lab.run(AGENT, "-t", "1", "-o", "off", *there).code == 1, "nobody answers")
+        check(lab.run(AGENT, "-o", "status", "-H", "here").code == 0, "the first host answers")
+        asking = lab.start(AGENT, "-o", "status", *there)
+        time.sleep(0.5)
+        stalled.send_signal(signal.SIGCONT)
+        one_port.succeeds(asking)
+        check(lab.run(AGENT, "-o", "status", *there).code == 0, "the stale request was carried out")
 
 
 def parallel():

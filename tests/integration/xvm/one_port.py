@@ -70,3 +70,18 @@ def stale_request(lab, pairs):
         _, err = asking.communicate(timeout=60)
         assert asking.returncode == 2, f"{later} did not get its own answer: {asking.returncode} {err}"
         assert lab.run(later, *STATUS).code == 0, f"the request of {earlier} was carried out"
+
+
+def stale_after_a_gap(lab, agent, stale, later):
+    """The host has two stale requests queued, and between them one whose callback is dropped, which takes it 5 s."""
+    daemon = lab.daemon()
+    daemon.send_signal(signal.SIGSTOP)
+    for action, port in ((stale, "1229"), ("status", "1300"), (stale, "1229")):
+        assert lab.run(agent, "-t", "1", "-l", port, "-o", action, "-H", "vm1").code == 1
+    asking = lab.start(agent, "-o", later, "-H", "vm2")
+    time.sleep(0.5)
+    daemon.send_signal(signal.SIGCONT)
+    succeeds(asking)
+    time.sleep(0.5)  # what is still queued finds no agent
+    assert lab.run(agent, "-t", "3", *STATUS).code == 0, "the stale request was carried out"
+    assert lab.run(agent, "-o", "status", "-H", "vm2").code == (2 if later == "off" else 0), "a stale answer counted"

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// OpenRequests: what hosts may still have queued for a callback port, as the agents of a node pass it on to each other.
+// It matters only for hosts that do not name the run (docs/protocol/fence-xvm.md). Pure; stored byte for byte, and all
+// zero for a port that was never used.
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "core/base/time.hpp"
+#include "core/xvm/address.hpp"
+
+namespace duet::xvm {
+
+class OpenRequests {
+ public:
+  /// Records a request that is about to name the port. Returns what its agent must expect of the earlier ones.
+  [[nodiscard]] OpenRequests begin(bool changes_power, Instant now);
+  /// Some host has answered it. That says nothing about the others.
+  void answered() { unanswered_ = 0; }
+  /// This host has come to the present request, so it is past the earlier ones.
+  void caught_up(const Address& host);
+
+  [[nodiscard]] bool last_is_unanswered() const { return unanswered_ != 0; }
+  /// A mistaken call-back of this host could switch the power, or pass for having done so.
+  [[nodiscard]] bool must_catch_up(const Address& host) const;
+
+ private:
+  void doubt_all();
+
+  Instant queries_until_;  ///< a query may be queued until then, although a later one was answered
+  std::uint8_t unanswered_ = 0;
+  std::uint8_t doubts_hosts_ = 0;  ///< all but the first `count_` of `caught_up_`
+  std::uint8_t count_ = 0;
+  std::array<Address, 12> caught_up_ = {};
+};
+
+}  // namespace duet::xvm

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// See queue_probe.hpp.
+#include "agents/fence_xvm/queue_probe.hpp"
+
+#include "agents/fence_xvm/callback_port.hpp"
+
+namespace duet::xvm {
+
+namespace {
+
+/// A little less than fence_virtd stands still for a call that is dropped.
+constexpr Duration probe_interval = 4s;
+
+}  // namespace
+
+QueueProbe::QueueProbe(Family family) : listener_{listen_on_free_port(family, port_)}, watch_{port_} {}
+
+QueueProbe::Step QueueProbe::after_refusal(const Address& host, Instant now) {
+  Sent& sent = sent_[host];
+  if (!listener_ || (sent.count > 0 && now - sent.last < probe_interval)) return Step::wait;
+  sent = {sent.count + 1, now};
+  if (sent.count == 1) return Step::send;
+  return sent.count == 2 ? Step::send_again : Step::give_up;
+}
+
+}  // namespace duet::xvm

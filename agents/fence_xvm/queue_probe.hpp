@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// QueueProbe: a port that no earlier agent has named. A host works through its requests in order, so its call to this
+// port shows that the stale ones are gone, even if a firewall of this machine drops that call.
+#pragma once
+
+#include <map>
+
+#include "agents/fence_xvm/callback_watch.hpp"
+#include "core/base/time.hpp"
+
+namespace duet::xvm {
+
+class QueueProbe {
+ public:
+  enum class Step : std::uint8_t {
+    wait,
+    send,
+    send_again,
+    give_up,  ///< its calls to this port cannot be seen, as behind a firewall outside this machine
+  };
+  explicit QueueProbe(Family family);
+
+  /// What to do about a host whose calls to the fixed port have just been refused.
+  [[nodiscard]] Step after_refusal(const Address& host, Instant now);
+  [[nodiscard]] std::optional<Address> next_caller() { return watch_.next_caller(); }
+  [[nodiscard]] std::uint16_t port() const { return port_; }
+  [[nodiscard]] const Fd& listener() const { return listener_; }
+
+ private:
+  struct Sent {
+    unsigned count = 0;
+    Instant last;
+  };
+  std::uint16_t port_ = 0;
+  Fd listener_;
+  CallbackWatch watch_;
+  std::map<Address, Sent> sent_;
+};
+
+}  // namespace duet::xvm
