@@ -3,6 +3,7 @@
 #include "daemon/virtd/power.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
@@ -239,12 +240,13 @@ Outcome Power::switch_off(Task& task) {
 /// Until the domain is here and nowhere else: what is destroyed amid a migration may run on at the other end, and to
 /// libvirt it looks as if it had been switched off. One that leaves is held back, one that comes is waited for.
 Outcome Power::end_migration(Task& task) {
-  if (task.domain.migration == Migration::outgoing) {
-    if (auto aborted = hypervisor_.abort_migration(task.domain); !aborted) {
-      return task.end(OutcomeCode::failed, "its migration cannot be aborted: " + reason(aborted.error()));
-    }
-  }
+  bool abort_sent = false;
   for (;;) {
+    if (task.domain.migration == Migration::outgoing && !std::exchange(abort_sent, true)) {
+      if (auto aborted = hypervisor_.abort_migration(task.domain); !aborted) {
+        return task.end(OutcomeCode::failed, "its migration cannot be aborted: " + reason(aborted.error()));
+      }
+    }
     const auto now = hypervisor_.look_again(task.domain);
     if (!now && now.error().code != Errc::not_found) return task.failed(now.error());
     if (!now || now->state == State::shut_off) {
@@ -253,7 +255,9 @@ Outcome Power::end_migration(Task& task) {
     task.domain = *now;
     if (now->migration == Migration::none) return task.end(OutcomeCode::done);
     if (clock_.now() - task.began > off_limit) {
-      return task.end(OutcomeCode::failed, "it is still migrating or starting");
+      return task.end(OutcomeCode::failed,
+                      "it is still migrating or starting, and may run on another host. If it hangs, run virsh destroy "
+                      "for it on both hosts");
     }
     clock_.sleep(look_interval);
   }

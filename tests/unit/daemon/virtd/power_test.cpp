@@ -594,4 +594,17 @@ TEST_CASE("power: a domain is cut off if it is unplugged or paused, but not for 
   CHECK_FALSE(bench.run(Verb::status).cut_off);
 }
 
+TEST_CASE("power: an unclear migration is aborted once it is seen to be outgoing", "[virtd][V40]") {
+  Bench bench;
+  FakeHypervisor& hypervisor = bench.hypervisor;
+  hypervisor.domain.migration = Migration::unclear;
+  CHECK_THAT(bench.run(Verb::off).text, Catch::Contains("virsh destroy"));
+  hypervisor.calls.clear();
+  hypervisor.before_find = [&] {
+    if (hypervisor.called("look") && !hypervisor.called("abort")) hypervisor.domain.migration = Migration::outgoing;
+  };
+  CHECK(bench.run(Verb::off).code == OutcomeCode::done);
+  CHECK(std::ranges::count(hypervisor.calls, "abort") == 1);
+}
+
 }  // namespace duet::virtd
