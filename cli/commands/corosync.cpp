@@ -85,7 +85,7 @@ Result<void> links_changed(Shell& shell, const ConfEntry& before, ConfEntry& con
   if (setup::effective_consensus(conf) > consensus) {
     shell.note(
         fmt::format("Note: the consensus timeout becomes {} ms, so that a link that flaps fences nobody; "
-                    "link_mode=active allows a shorter one\n",
+                    "link_mode=active allows a shorter one after a restart of corosync\n",
                     setup::effective_consensus(conf)));
   }
   return done;
@@ -120,6 +120,7 @@ Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
          {OptionGroup::crypto, &wanted.crypto},
          {OptionGroup::totem, &wanted.totem},
          {OptionGroup::quorum, &wanted.quorum}}};
+    const ConfEntry loaded = conf;
     for (const auto& [group, pairs] : groups) {
       const ConfEntry before = conf;
       auto done =
@@ -127,6 +128,7 @@ Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
       if (done && group == OptionGroup::transport) done = links_changed(shell, before, conf);
       if (!done && done.error().code != Errc::unchanged) return done;
     }
+    setup::record_link_mode(loaded, conf);  // a consensus in the same command confirms no restart
     return Result<void>{};
   });
 }

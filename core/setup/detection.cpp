@@ -10,6 +10,7 @@
 #include <string>
 
 #include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
 #include "core/setup/corosync_links.hpp"
 
 namespace duet::setup {
@@ -41,10 +42,22 @@ bool uses_knet(const ConfEntry& conf) {
   return transport == nullptr || *transport == "knet";
 }
 
-/// Several links, of which each packet takes only one.
-bool switches_links(const ConfEntry& conf) {
+/// corosync reads the mode only when it starts, and does not tell which one it uses. So the file remembers the change.
+constexpr std::string_view pending_mode = "duet.link_mode_pending";
+
+bool names_active_mode(const ConfEntry& conf) {
   const std::string* mode = find_option(conf, "totem.link_mode");
-  return uses_knet(conf) && links_of(conf).size() > 1 && (mode == nullptr || *mode != "active");
+  return mode != nullptr && *mode == "active";
+}
+
+void forget_pending_mode(ConfEntry& conf) {
+  if (!remove_option(conf, pending_mode)) return;
+  std::erase_if(conf.entries, [](const ConfEntry& entry) { return entry.name == "duet" && entry.entries.empty(); });
+}
+
+/// Several links, of which each packet may take only one.
+bool switches_links(const ConfEntry& conf) {
+  return uses_knet(conf) && links_of(conf).size() > 1 && (!names_active_mode(conf) || link_mode_is_pending(conf));
 }
 
 struct LinkTimes {
@@ -225,6 +238,11 @@ Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
   if (!names("consensus") && (fast || consensus_is_derived(before))) {
     set_pair_consensus(conf);
   }
+  // This is how the administrator says that corosync has been restarted.
+  if (names("consensus") && milliseconds_at(conf, "totem.consensus") == shortest_consensus(conf) &&
+      shortest_consensus(conf) < pair_consensus(conf)) {
+    forget_pending_mode(conf);
+  }
   if (!names("hold")) follow_hold(conf, pair_hold(before));
   const OptionPairs derived = pair_pings(before);
   if (const OptionPairs needed = pair_pings(conf); needed != derived) {
@@ -236,13 +254,21 @@ Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
   return conf == before ? done : Result<void>{};
 }
 
+bool link_mode_is_pending(const ConfEntry& conf) {
+  return find_option(conf, pending_mode) != nullptr && !mutant::active("HM19");
+}
+
+void record_link_mode(const ConfEntry& before, ConfEntry& conf) {
+  if (!names_active_mode(conf)) return forget_pending_mode(conf);
+  if (!names_active_mode(before)) set_option(conf, pending_mode, "yes");
+}
+
 Result<void> follow_links(const ConfEntry& before, ConfEntry& conf) {
+  record_link_mode(before, conf);
   const std::uint32_t needed = pair_consensus(conf);
   if (switches_links(before) == switches_links(conf) || !consensus_is_derived(before)) return {};
-  // A new link_mode=active is not in effect yet.
-  const bool follows =
-      links_of(conf).size() == 1 ? needed != effective_consensus(conf) : needed > effective_consensus(conf);
-  return follows ? update_totem(conf, {{"consensus", std::to_string(needed)}}) : Result<void>{};
+  if (needed == effective_consensus(conf)) return {};
+  return update_totem(conf, {{"consensus", std::to_string(needed)}});
 }
 
 std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf) {
@@ -263,11 +289,11 @@ std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf) {
   }
   const std::uint64_t consensus = effective_consensus(conf);
   if (const std::uint64_t needed = consensus_for_flaps(conf); needed > consensus) {
-    found.push_back(
-        {fmt::format("a link that flaps can have a node fenced although another link works: without link_mode=active "
-                     "it can hold up the traffic for {} ms, but token and consensus allow only {} ms",
-                     token_of(conf) + needed, token_of(conf) + consensus),
-         totem("consensus", std::max<std::uint64_t>(needed, pair_consensus(conf)))});
+    found.push_back({fmt::format("a link that flaps can have a node fenced although another link works: unless "
+                                 "corosync was started with link_mode=active, "
+                                 "it can hold up the traffic for {} ms, but token and consensus allow only {} ms",
+                                 token_of(conf) + needed, token_of(conf) + consensus),
+                     totem("consensus", std::max<std::uint64_t>(needed, pair_consensus(conf)))});
   }
   if (const std::uint64_t join = milliseconds_at(conf, "totem.join").value_or(50); consensus < 2 * join) {
     found.push_back({fmt::format("the consensus timeout of {} ms leaves no time to repeat a join message after {} ms: "

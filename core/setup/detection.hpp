@@ -47,6 +47,11 @@ void tune_new_pair(ConfEntry& conf);
 /// follow, unless `totem` names them or they differ from what Duet had derived.
 [[nodiscard]] Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem);
 
+/// link_mode=active was set on an existing pair, whose corosync may still use the former mode. It then gives no
+/// protection, until update_totem() is given the shortest_consensus() that depends on it.
+[[nodiscard]] bool link_mode_is_pending(const ConfEntry& conf);
+void record_link_mode(const ConfEntry& before, ConfEntry& conf);
+
 /// After a change of the links or their mode: a consensus that Duet had derived follows, and with it hold and pings.
 [[nodiscard]] Result<void> follow_links(const ConfEntry& before, ConfEntry& conf);
 

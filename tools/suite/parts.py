@@ -247,7 +247,8 @@ def mutants_build():
     as for `dev`: a batch hides a missing #include."""
     folder = os.path.join(ROOT, "build", "mutants")
     targets = ["duet-sim", "node_test", "process_test", "store_test"]
-    targets += ["fence_xvm_test", "fencehost_test", "fencing_test", "virt_test", "virtd_test", "xvm_test"]
+    targets += ["fence_xvm_test", "fencehost_test", "fencing_test", "setup_test"]
+    targets += ["virt_test", "virtd_test", "xvm_test"]
     return build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=OFF",
                                                    "-DDUET_PRECOMPILED_HEADERS=ON"], folder)
 

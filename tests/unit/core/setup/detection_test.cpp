@@ -139,3 +139,24 @@ TEST_CASE("detection: timeouts that do not fit together", "[setup]") {
   set_option(conf, "totem." + option, value);
   CHECK_THAT(timeout_misfits(conf).at(0).fix, Catch::EndsWith(fix));
 }
+
+TEST_CASE("detection: link_mode=active protects nothing before corosync is restarted", "[setup][HM19]") {
+  ConfEntry old = pair_with_two_links("consensus: 300\n", "");
+  REQUIRE(remove_links(old, {1}));
+  ConfEntry changed = old;
+  set_option(changed, "totem.link_mode", "active");
+  REQUIRE(follow_links(old, changed));
+  CHECK(effective_consensus(changed) == 300);
+  CHECK(is_known_option("duet", "link_mode_pending"));
+  ConfEntry conf = changed;
+  REQUIRE(add_link(conf, {{"a", "10.1.0.1"}, {"b", "10.1.0.2"}}, {}));
+  add_missing_pings(conf);
+  CHECK_THAT(timeout_misfits(conf).at(0).fix, Catch::EndsWith("consensus=3600"));
+  REQUIRE(follow_links(changed, conf));
+  CHECK(effective_consensus(conf) == 3600);
+  REQUIRE(update_totem(conf, {{"token", "fast"}}));
+  CHECK(effective_consensus(conf) == 2900);
+  REQUIRE(update_totem(conf, {{"consensus", "300"}}));
+  CHECK_FALSE(link_mode_is_pending(conf));
+  CHECK(timeout_misfits(conf).empty());
+}
