@@ -74,8 +74,9 @@ class QemuLab(HostLab):
         environment += [f"XDG_{what}={place / where}" for what, where in (
             ("RUNTIME_DIR", "run"), ("CONFIG_HOME", "config"), ("CACHE_HOME", "cache"), ("DATA_HOME", "data"))]
         # The shell is the first process of its namespace: it buries the guests, and all end with it.
-        script = (f"hostname host-{name}; setpriv --reuid nobody --regid nogroup --clear-groups env -i "
-                  f"{' '.join(environment)} libvirtd & wait")
+        # It starts a libvirtd again that has crashed, as systemd would.
+        script = (f"hostname host-{name}; while setpriv --reuid nobody --regid nogroup --clear-groups env -i "
+                  f"{' '.join(environment)} libvirtd; [ $? = 139 ]; do touch {place}/crashed; done")
         with (place / "log").open("wb") as out:
             self.daemons.append(subprocess.Popen(
                 ["unshare", "--uts", "--net", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", script],
@@ -255,9 +256,13 @@ def hung_emulator():
                                  f"unix://{lab.folder}/b/leaves")
         lab.wait(lambda: "Data processed" in lab.virsh("a", "domjobinfo", "leaves"), "the migration")
         lab.stop_emulator("leaves")
-        lab.ask("off", "leaves", 0)
+        first = lab.run(AGENT, "-o", "off", "-H", "leaves")
+        if first.code != 0:
+            # libvirtd 9.0 can crash when a domain is destroyed during its migration. Only that excuses a repeat.
+            lab.wait((lab.folder / "a/crashed").exists, f"a crash of libvirtd that explains {first}", 5)
+            lab.wait(lambda: lab.run(AGENT, "-o", "off", "-H", "leaves").code == 0, "the repeated power-off")
         check(leaving.wait(timeout=60) != 0, "the migration has failed")
-        check(lab.state("leaves").startswith("shut off") and not lab.state("leaves", "b"), "off on both")
+        lab.wait(lambda: lab.state("leaves").startswith("shut off") and not lab.state("leaves", "b"), "off on both")
 
 
 def job_ends():
