@@ -5,7 +5,7 @@
 #include "core/state/writer.hpp"
 #include "tests/catch.hpp"
 
-namespace duet::test {
+namespace duet::state_test {
 
 inline const NodeId n1{1};
 inline const NodeId n4{4};
@@ -37,4 +37,4 @@ struct Joined {
   StateWriter writer{state, [this] { changed = true; }};
 };
 
-}  // namespace duet::test
+}  // namespace duet::state_test

@@ -4,7 +4,7 @@
 
 #include "tests/unit/core/state/joined.hpp"
 
-namespace duet::test {
+namespace duet::state_test {
 
 namespace {
 
@@ -72,4 +72,4 @@ TEST_CASE("operation result: an outdated one changes nothing", "[state][S9][PM2]
   CHECK(pair.state == before);
 }
 
-}  // namespace duet::test
+}  // namespace duet::state_test

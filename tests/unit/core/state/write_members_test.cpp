@@ -2,7 +2,7 @@
 // StateWriter: nodes, evidence and epochs.
 #include "tests/unit/core/state/joined.hpp"
 
-namespace duet::test {
+namespace duet::state_test {
 
 TEST_CASE("writer: what a tick repeats is no change", "[state]") {
   Joined pair;
@@ -36,4 +36,4 @@ TEST_CASE("writer: evidence counts only for the boot that recorded it", "[state]
   CHECK(pair.state.node(n4).unclean);
 }
 
-}  // namespace duet::test
+}  // namespace duet::state_test

@@ -2,7 +2,7 @@
 // StateWriter: the prepared entry and fence devices.
 #include "tests/unit/core/state/joined.hpp"
 
-namespace duet::test {
+namespace duet::state_test {
 
 TEST_CASE("writer: a device report is a change only if it differs from the last one", "[state]") {
   Joined pair;
@@ -28,4 +28,4 @@ TEST_CASE("writer: a node acknowledges a prepared entry once", "[state]") {
   CHECK_FALSE(pair.state.prepared);
 }
 
-}  // namespace duet::test
+}  // namespace duet::state_test

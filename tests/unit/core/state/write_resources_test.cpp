@@ -2,7 +2,7 @@
 // StateWriter: resources.
 #include "tests/unit/core/state/joined.hpp"
 
-namespace duet::test {
+namespace duet::state_test {
 
 TEST_CASE("writer: an order to start enters the may-run set, and a probe does not", "[state][S1]") {
   const Action action = GENERATE(Action::start, Action::probe);
@@ -25,4 +25,4 @@ TEST_CASE("writer: neither an expiry nor a cleanup clears a failed stop", "[stat
   CHECK(pair.on(n4).probed);
 }
 
-}  // namespace duet::test
+}  // namespace duet::state_test
