@@ -33,9 +33,9 @@ def test_reloads_are_no_crashes(c):
     c.ready("server1")
     served = c.unit_start("server1")
     for _ in range(7):
-        was = c.server1.sh(DUETD_PID).stdout
+        was = c.server1.sh(DUETD_PID)
         c.sh("server1", "systemctl reload duetd")
-        c.wait(lambda: c.server1.sh(DUETD_PID).stdout not in (was, "0\n"), 10, "a new duetd runs")
+        c.wait(lambda: c.server1.sh(DUETD_PID) not in (was, "0"), 10, "a new duetd runs")
         c.wait_online(15)
     expect(c.unit_start("server1") == served, "haproxy was restarted")
 
@@ -43,8 +43,8 @@ def test_reloads_are_no_crashes(c):
 def test_hung_journal(c):
     """With journald stopped and its queue full, a node commits changes and fences; its lines arrive afterwards."""
     c.ready("server1")
-    was = c.server1.sh(DUETD_PID).stdout
-    journal = c.server1.sh("systemctl show -P MainPID systemd-journald").stdout.strip()
+    was = c.server1.sh(DUETD_PID)
+    journal = c.server1.sh("systemctl show -P MainPID systemd-journald").strip()
     c.sh("server1", f"kill -STOP {journal}; for i in 1 2 3; do seq 600 | timeout 0.5 logger; done; true")
     try:
         for rack in ("1", "2", ""):
@@ -52,8 +52,8 @@ def test_hung_journal(c):
         c.duet("server1", "stonith fence server4 --yes", timeout=15)
     finally:
         c.sh("server1", f"kill -CONT {journal}")
-    expect(c.server1.sh(DUETD_PID).stdout == was, "duetd was replaced")
-    c.wait(lambda: "rack=2" in c.server1.sh("journalctl -u duetd").stdout, 10, "the lines are in the journal")
+    expect(c.server1.sh(DUETD_PID) == was, "duetd was replaced")
+    c.wait(lambda: "rack=2" in c.server1.sh("journalctl -u duetd"), 10, "the lines are in the journal")
     c.wait_online(60)
 
 

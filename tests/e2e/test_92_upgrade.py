@@ -156,6 +156,7 @@ def _test_of(release):
         has_clones = release.at_least("0.2.0")
         c.fresh(packages=released.packages(release))
         _furnish(c, has_clones)
+        c.pair()
         _upgrade_unnoticed(c, "server4")
         _while_mixed(c, has_clones)
         _upgrade_unnoticed(c, "server1")
