@@ -66,7 +66,11 @@ Result<Domain> choose(std::string_view wanted, const std::vector<Result<Domain>>
   const bool runs = best != nullptr && active(*best) && best->state != State::crashed;
   if (trouble != nullptr && !runs) return tl::unexpected{*trouble};
   if (best == nullptr) return fail(Errc::not_found, what, "not found on any hypervisor");
-  return *best;
+  // The receiving copy of a migration is paused throughout, and is chosen until the source reports its job.
+  Domain chosen = *best;
+  const auto is_running = [](const auto& answer) { return answer && answer->state == State::running; };
+  if (std::ranges::any_of(answers, is_running)) chosen.pause = Pause::none;
+  return chosen;
 }
 
 std::vector<Domain> one_of_each(std::vector<Domain> all) {

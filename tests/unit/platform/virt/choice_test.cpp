@@ -74,6 +74,17 @@ TEST_CASE("choice: what crashed on one host does not hide what runs on another",
   CHECK(one_of_each({crashed, running}).at(0).state == State::running);
 }
 
+TEST_CASE("choice: a guest is not paused for a job while the source of its migration runs", "[virt]") {
+  Domain source;
+  source.state = GENERATE(State::running, State::shut_off);
+  source.migration = Migration::none;
+  Domain receiver;
+  receiver.state = State::paused;
+  receiver.migration = Migration::incoming;
+  receiver.pause = Pause::job;
+  CHECK(choose("vm", {source, receiver}).value().pause == (source.state == State::running ? Pause::none : Pause::job));
+}
+
 TEST_CASE("choice: a list has each domain once, the active copy if there is one", "[virt]") {
   Domain other = copy(1, State::running);
   other.uuid = "v";
