@@ -263,8 +263,9 @@ TEST_CASE("releases: the report of a crash test is listed whole", "[releases]") 
     const cli::test::Call call{.root = true, .state_directory = state.path()};
     CHECK_THAT(cli::test::duet(daemon, "crash-test --list", call).out,
                Catch::Contains("server1 poweroff  PASS  service back after "));
-    check_keeps_file(release / "crash-test.json",
-                     cli::test::duet(daemon, "crash-test --list --output-format=json", call).out);
+    json then = json::parse(content(release / "crash-test.json"));
+    for (json& method : then.at("methods")) method.erase("effect");  // help text, which no report stores
+    check_keeps(then, json::parse(cli::test::duet(daemon, "crash-test --list --output-format=json", call).out));
   }
 }
 

@@ -156,7 +156,7 @@ TEST_CASE("results: the rules of the first release are kept for a node that runs
     outcome.exit_code = code;
     outcome.status = status;
     const Duration interval = action == Action::monitor ? Duration{10s} : Duration{0};
-    return classify(config, config.primitives[0], action, interval, outcome, {false, false, true, true});
+    return classify(config, config.primitives[0], action, interval, outcome, {.idle = true, .refined_results = false});
   };
   CHECK_FALSE(effect(Action::monitor, 3).applies);
   CHECK_FALSE(effect(Action::monitor, 0, OpStatus::not_supported).applies);

@@ -96,7 +96,7 @@ TEST_CASE("drill: it is answered before it begins, and a mere question begins no
   CHECK(bench.accepted(fault_order(DrillFault::freeze)));
   CHECK(bench.systemd.jobs.empty());
   CHECK(bench.refusal(fault_order(DrillFault::duetd)) == Errc::busy);
-  bench.loop->run_for(fault_pause + 100ms);
+  REQUIRE(test::run_until(*bench.loop, [&] { return bench.systemd.jobs.size() >= 2; }));
   CHECK(bench.systemd.jobs == Jobs{"KillUnit corosync.service 19", "KillUnit duetd.service 19"});
 }
 
@@ -116,7 +116,7 @@ TEST_CASE("drill: what an earlier process has frozen goes on, and corosync is st
     return std::search(jobs.begin(), jobs.end(), thawed.begin(), thawed.end()) != jobs.end();
   }));
   CHECK_FALSE(std::filesystem::exists(note));
-  bench.loop->run_for(fault_pause + 100ms);
+  REQUIRE(test::run_until(*bench.loop, [&] { return bench.systemd.jobs.size() >= 4; }));
 
   for (const char* state : {"inactive", "failed"}) {
     bench.systemd.units["corosync.service"].active_state = state;
