@@ -88,7 +88,12 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
   if (same && request->cause == CauseKind::administrator && request->action == FenceAction::off)
     request_->action = FenceAction::off;
   const bool idle_between_calls = phase_ == Phase::backing_off || phase_ == Phase::waiting || phase_ == Phase::idle;
-  if (idle_between_calls) levels_ = levels();  // a repaired device is used at the next try
+  if (idle_between_calls) {
+    levels_ = levels();  // a repaired device is used at the next try
+    // A device that has called a running node off may "succeed" without a power-off, so its level is the last resort.
+    const auto is_refuted = [this](const DeviceStep& one) { return refuted_.contains(one.device) && !mutant::active("PM28"); };
+    std::stable_partition(levels_.begin(), levels_.end(), [&](const DeviceLevel& level) { return std::ranges::none_of(level.steps, is_refuted); });
+  }
   if (!same) {
     start(*request, now);
   } else if ((request_->delayed && !request->delayed) || (at_once(*request) && request_->cause != request->cause)) {

@@ -95,7 +95,7 @@ std::vector<std::string> RefutedDevices::warnings() const {
     all.push_back(
         fmt::format("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
                     "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
-                    "{0}; duet stonith enable {0}",
+                    "{0} --yes; duet stonith enable {0}",
                     device));
   }
   return all;

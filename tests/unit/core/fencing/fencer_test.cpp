@@ -266,6 +266,17 @@ TEST_CASE("fencer: a level succeeds only if all of its devices do, then the next
   CHECK(bench.fencer.take_success());
 }
 
+TEST_CASE("fencer: a device that has called a running node off is tried last", "[fencing][PM28]") {
+  FencerBench bench;
+  bench.levels.push_back({2, {DeviceStep{.device = "psu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
+  bench.fencer.distrust({"vmfence"});
+  bench.want();
+  const auto first = bench.call();
+  CHECK(first.agent == "fence_apc");
+  bench.end(first, 1);
+  CHECK(bench.call().agent == "fence_xvm");
+}
+
 TEST_CASE("fencer: the cause tells when it is due and how many devices are asked first", "[fencing][L9]") {
   FencerBench bench;
   bench.levels[0].steps[0].delay_base = 2s;
