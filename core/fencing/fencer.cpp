@@ -91,8 +91,11 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
   if (idle_between_calls) {
     levels_ = levels();  // a repaired device is used at the next try
     // A device that has called a running node off may "succeed" without a power-off, so its level is the last resort.
-    const auto is_refuted = [this](const DeviceStep& one) { return refuted_.contains(one.device) && !mutant::active("PM28"); };
-    std::stable_partition(levels_.begin(), levels_.end(), [&](const DeviceLevel& level) { return std::ranges::none_of(level.steps, is_refuted); });
+    const auto is_refuted = [this](const DeviceStep& one) {
+      return refuted_.contains(one.device) && !mutant::active("PM28");
+    };
+    std::stable_partition(levels_.begin(), levels_.end(),
+                          [&](const DeviceLevel& level) { return std::ranges::none_of(level.steps, is_refuted); });
   }
   if (!same) {
     start(*request, now);
