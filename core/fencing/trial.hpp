@@ -48,6 +48,7 @@ class DeviceTrial {
   void ended(const OpOutcome& outcome, const std::string& output, const std::set<NodeId>& alive);
   void give_up(TrialFault fault, std::string why);
   [[nodiscard]] const std::optional<TrialFinding>& finding() const { return finding_; }
+  [[nodiscard]] const FenceDevice& device() const { return device_; }
 
  private:
   enum class Phase { metadata, monitor, list, status };

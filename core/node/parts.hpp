@@ -62,7 +62,7 @@ struct FencingParts {
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
   CommonHostCheck common_host{services};
-  DeviceTester trials{services, config.requests};
+  DeviceTester trials{services, config.requests, refuted};
 };
 
 /// Operations of resources.

@@ -34,10 +34,13 @@ void RefutedDevices::poll() {
 
 void RefutedDevices::said_off(const OffAnswer& answer) {
   for (const DeviceStep& step : answer.steps) {
-    if (step.fabric || step.heuristic) continue;
-    Claim& claim = claims_[step.device];
-    if (claim.boot != answer.boot) claim = {answer.boot, now(), heartbeat_.next_number()};
+    if (!step.fabric && !step.heuristic) said_off(step.device, answer.boot);
   }
+}
+
+void RefutedDevices::said_off(const ObjectId& device, const BootId& boot) {
+  Claim& claim = claims_[device];
+  if (claim.boot != boot) claim = {boot, now(), heartbeat_.next_number()};
 }
 
 /// What a machine sent before its end may arrive late. So a message counts only if it was ordered after an own tick

@@ -27,6 +27,7 @@ class RefutedDevices : public Component {
   void load(const StoreImage& stored);
   void poll();
   void said_off(const OffAnswer& answer);
+  void said_off(const ObjectId& device, const BootId& boot);
   /// For each message from corosync, in the order of the stream.
   void received(const StreamMessage& message);
   void refute(const ObjectId& device);

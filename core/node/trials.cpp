@@ -83,6 +83,7 @@ bool DeviceTester::advance(Trial& trial) {
   }
   if (const auto& finding = trial.machine.finding(); finding) {
     if (trial.run != 0) step_.execute(CancelRun{trial.run});
+    if (finding->fault == TrialFault::alive_but_off) note_false_off(trial.machine.device(), finding->target);
     if (trial.origin != self()) {
       // If this cannot be sent the origin is gone, and its own timer answers its administrator.
       channel_.send(TrialReport{trial.origin, trial.request, *finding});
@@ -98,6 +99,16 @@ bool DeviceTester::advance(Trial& trial) {
   }
   step_.wake_at(trial.began + limit);
   return false;
+}
+
+/// A trial of other parameters says nothing about the configured device.
+void DeviceTester::note_false_off(const FenceDevice& device, const std::string& target) {
+  const ClusterConfig& config = config_.effective();
+  const FenceDevice* configured = config.device(device.id);
+  if (configured == nullptr || device_fingerprint(config, *configured) != device_fingerprint(config, device)) return;
+  if (target == name_of(self())) return refuted_.refute(device.id);
+  // The peer may have lost power a moment ago, so only its next message refutes the answer.
+  if (const auto other = config_.peer()) refuted_.said_off(device.id, state_.node(*other).incarnation.boot);
 }
 
 bool DeviceTester::advance(Asked& asked) {

@@ -10,18 +10,20 @@
 #include <vector>
 
 #include "core/fencing/trial.hpp"
+#include "core/node/refuted_devices.hpp"
 #include "core/node/request_table.hpp"
 
 namespace duet::node {
 
 class DeviceTester : public Component {
  public:
-  DeviceTester(Services& services, RequestTable& requests)
+  DeviceTester(Services& services, RequestTable& requests, RefutedDevices& refuted)
       : Component{services},
         executor_{services.executor},
         fencer_{services.fencer},
         runs_{services.fence_runs},
-        requests_{requests} {}
+        requests_{requests},
+        refuted_{refuted} {}
 
   void ask(ClientId client, const TryDevice& request);
   void apply(NodeId sender, const TrialWanted& wanted);
@@ -59,11 +61,13 @@ class DeviceTester : public Component {
   /// These two return whether it has ended.
   bool advance(Trial& trial);
   bool advance(Asked& asked);
+  void note_false_off(const FenceDevice& device, const std::string& target);
 
   const Executor& executor_;
   const Fencer& fencer_;
   FenceRuns& runs_;
   RequestTable& requests_;
+  RefutedDevices& refuted_;
   std::vector<Trial> trials_;
   std::map<std::uint64_t, Asked> asked_;  ///< by request number
   std::string machine_uuid_;              ///< from duet-execd; it reveals a host map with swapped plugs

@@ -116,6 +116,17 @@ TEST_CASE("false off: both nodes remember a refuted device until it is changed",
   CHECK(pair.called("status"));
 }
 
+TEST_CASE("false off: a test refutes the configured device, and a test of other parameters does not", "[node]") {
+  const bool as_configured = GENERATE(true, false);
+  FalseOff pair{"fence_pve"};
+  FenceDevice device = *pair.node(n1).core->committed().config.device("console");
+  if (!as_configured) device.parameters["ip"] = "another";
+  pair.act(n1, TryDevice{device});
+  pair.advance(3s);
+  CHECK(pair.warns(n1) == as_configured);
+  CHECK(pair.warns(n4) == as_configured);
+}
+
 TEST_CASE("false off: the fenced boot refutes its device, and a new boot does not", "[node][S6]") {
   const bool same_boot = GENERATE(true, false);
   FalseOff pair{"fence_pve"};
