@@ -524,7 +524,12 @@ Result<void> Libvirt::destroy(const Domain& domain, const std::function<bool()>&
     given_up = runs_as_container && !wanted();  // and so may the suspension
     return given_up ? -1 : virDomainDestroy(handle);
   });
-  if (!destroyed && suspended) static_cast<void>(act(domain, "resume", virDomainResume));
+  if (!destroyed && suspended) {
+    static_cast<void>(act(domain, "resume", virDomainResume));
+    // libvirt cannot destroy a suspended container whose processes have ended without its noticing.
+    given_up = given_up || !wanted();
+    if (!given_up) destroyed = act(domain, "destroy", virDomainDestroy);
+  }
   if (given_up) return fail(Errc::refused, "destroy " + domain.name, "the requester is no longer waiting");
   return destroyed;
 }
