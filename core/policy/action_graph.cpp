@@ -59,7 +59,6 @@ ActionGraph build_graph(const Assessment& facts, const Placement& placed, const 
   }
   if (!graph.empty()) add_edges(facts, placed, needs, graph);
   add_migrations(facts, placed, graph);
-  add_serialization(facts, graph);
   return graph;
 }
 

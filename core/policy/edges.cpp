@@ -248,7 +248,8 @@ void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& gra
   const Vertex* chosen = nullptr;
   for (Vertex& vertex : graph) {
     const std::size_t own = vertex.step.resource;
-    if (vertex.deferred || vertex.step.action == Action::probe || (own != order.first && own != order.then)) continue;
+    const bool changes_nothing = vertex.step.action == Action::probe || vertex.step.action == Action::notify;
+    if (vertex.deferred || changes_nothing || (own != order.first && own != order.then)) continue;
     const std::size_t other = own == order.first ? order.then : order.first;
     for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
       const Copy& copy = facts.at(other, n);

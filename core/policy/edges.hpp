@@ -9,7 +9,7 @@
 namespace duet::policy {
 
 void add_edges(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs, ActionGraph& graph);
-/// For kind=Serialize. It comes last, because it chooses among the vertices that are still ready.
+/// For kind=Serialize. It comes last, even after the phases, so that nothing waits for a vertex that is held later.
 void add_serialization(const Assessment& facts, ActionGraph& graph);
 
 }  // namespace duet::policy

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/model/text.hpp"
+#include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
 #include "tests/plancheck/requirements.hpp"
 
@@ -121,6 +122,7 @@ policy::ActionGraph graph_of(const policy::Assessment& facts, const Plan& plan) 
   const std::vector<policy::Need> needs = policy::find_needs(facts, placed);
   policy::ActionGraph graph = policy::build_graph(facts, placed, needs);
   static_cast<void>(policy::add_phases(facts, needs, graph));
+  policy::add_serialization(facts, graph);
   return graph;
 }
 

@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "core/policy/edges.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 
 namespace {
@@ -15,7 +16,8 @@ std::vector<std::string> graph_edges(const std::string& text) {
   const auto name = [&](duet::policy::Step step) {
     return fmt::format("{} {}", to_string(step.action), scene.picture.resources[step.resource].id());
   };
-  const auto graph = build_graph(scene.facts, placed, find_needs(scene.facts, placed));
+  auto graph = build_graph(scene.facts, placed, find_needs(scene.facts, placed));
+  add_serialization(scene.facts, graph);
   REQUIRE(graph.size() == 4);
   std::vector<std::string> edges;
   for (const auto& vertex : graph) {
