@@ -196,6 +196,7 @@ class EqualStates final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::msg_reject && event.text.contains("unreadable")) unreadable_ = now;
     judge_gap(now, event);
+    follow_rings(now, event);
     if (event.kind != TraceKind::digest) return;
     const std::pair place{std::string{event.get("place")}, std::string{event.get("epoch")}};
     const auto [known, first] = digests_.try_emplace(place, Seen{event.node, std::string{event.get("digest")}, now});
@@ -203,7 +204,9 @@ class EqualStates final : public Checker {
     evaluated();
     // One node has missed what the other one has read: their ticks tell them, and one of them joins anew.
     const bool told = unreadable_ && now - *unreadable_ < noticed_within;
-    if (known->second.text != event.get("digest") && !told) {
+    if (known->second.text == event.get("digest")) {
+      agreed_at_ = now;
+    } else if (!told && !awaits_snapshot_) {
       const std::string text =
           fmt::format("shared states differ after message {} in epoch {}", place.first, place.second);
       const bool own = event.boot.starts_with(place.first.substr(0, place.first.find('.')));
@@ -230,10 +233,21 @@ class EqualStates final : public Checker {
     if (late || split) gap_.reset();
   }
 
+  /// A stalled ring can end with a message that only its sender has received (A8). If the same two nodes form the next
+  /// ring, their states differ until its snapshot.
+  void follow_rings(Duration now, const TraceEvent& event) {
+    const bool ring_of_two = event.kind == TraceKind::view && event.get("members").find(',') != std::string::npos;
+    if (ring_of_two && agreed_at_ && now - *agreed_at_ > ticks_overdue) awaits_snapshot_ = true;
+    if (event.kind == TraceKind::join && event.get("step") == "snapshot") awaits_snapshot_ = false;
+  }
+
+  static constexpr Duration ticks_overdue = 1500ms;
   static constexpr Duration stall = 1s;
   static constexpr Duration view_follows = 500ms;
   static constexpr Duration noticed_within = 10s;
   std::optional<Seen> gap_;
+  std::optional<Duration> agreed_at_;
+  bool awaits_snapshot_ = false;
   std::map<std::pair<std::string, std::string>, Seen> digests_;  ///< by place and epoch
   std::optional<Duration> unreadable_;
 };

@@ -133,6 +133,18 @@ TEST_CASE("states: different digests at one place of the stream are caught", "[c
   CHECK(violated_by(mine + missed + "16" + other) == std::set<std::string>{"S16"});
 }
 
+TEST_CASE("states: they may differ from the end of a stalled ring until the next snapshot", "[checker][S16]") {
+  const auto differ = [](const std::string& ring_at, const std::string& then) {
+    return violated_by("5 n1/a digest place=x/7 epoch=3 digest=aa\n5 n2/b digest place=x/7 epoch=3 digest=aa\n" +
+                       ring_at + " n2/b view members=1,2 ring=4\n" + then +
+                       "9 n1/a digest place=x/8 epoch=4 digest=aa\n9 n2/b digest place=x/8 epoch=4 digest=bb\n")
+        .contains("S16");
+  };
+  CHECK_FALSE(differ("6.6", ""));
+  CHECK(differ("6.4", ""));
+  CHECK(differ("6.6", "8 n2/b join member=2 member_boot=b step=snapshot\n"));
+}
+
 TEST_CASE("states: only own messages at the end of a stalled ring may find another state", "[checker][S16]") {
   const auto differ = [](const std::string& sender, const std::string& first_at, const std::string& split_at) {
     const std::string place = " digest place=" + sender + ".1/7 epoch=3 digest=";
