@@ -52,16 +52,8 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::escaped_unit_names, "unit names with a backslash or colon", 2, has_escaped_unit_names},
     {Feature::further_unit_types, "target, swap or automount units", 2, has_further_unit_types},
     {Feature::power_state_check, "the property power-state-check", 2,
-     [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); },
-     OlderNode::refuses_changes},
+     [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); }, OlderNode::keeps},
 });
-
-const FeatureInfo* first_unknown_feature(const ClusterConfig& config, std::uint16_t minor, OlderNode at_least) {
-  const auto* const found = std::ranges::find_if(all_features, [&](const FeatureInfo& info) {
-    return info.first_minor > minor && info.older >= at_least && info.used_by != nullptr && info.used_by(config);
-  });
-  return found == all_features.end() ? nullptr : found;
-}
 
 }  // namespace
 
@@ -77,12 +69,12 @@ bool minor_knows(std::uint16_t minor, Feature feature) {
   return minor >= feature_info(feature).first_minor;
 }
 
-const FeatureInfo* feature_barring_commit(const ClusterConfig& config, std::uint16_t minor) {
-  return first_unknown_feature(config, minor, OlderNode::refuses_changes);
-}
-
 const FeatureInfo* feature_barring_join(const ClusterConfig& config, std::uint16_t minor) {
-  return first_unknown_feature(config, minor, OlderNode::cannot_join);
+  const auto* const found = std::ranges::find_if(all_features, [&](const FeatureInfo& info) {
+    return info.first_minor > minor && info.older == OlderNode::cannot_join && info.used_by != nullptr &&
+           info.used_by(config);
+  });
+  return found == all_features.end() ? nullptr : found;
 }
 
 std::string_view export_schema(const ClusterConfig& config) {

@@ -35,10 +35,9 @@ enum class Feature : std::uint8_t {
   power_state_check,
 };
 
-/// What a node that does not know a feature does with a configuration that uses it, from best to worst.
+/// What a node that does not know a feature does with a configuration that uses it.
 enum class OlderNode : std::uint8_t {
-  keeps,            ///< it carries the feature through its own changes
-  refuses_changes,  ///< it manages the resources correctly, but finds the configuration invalid
+  keeps,  ///< it carries the feature through its own changes
   cannot_join,
 };
 
@@ -55,9 +54,7 @@ struct FeatureInfo {
 [[nodiscard]] const FeatureInfo& feature_info(Feature feature);
 [[nodiscard]] bool minor_knows(std::uint16_t minor, Feature feature);
 
-/// The first feature for which a node of that minor would refuse to commit `config`; null if there is none.
-[[nodiscard]] const FeatureInfo* feature_barring_commit(const ClusterConfig& config, std::uint16_t minor);
-/// The first feature for which such a node must not be given `config` at all.
+/// The first feature for which a node of that minor must not be given `config`; null if there is none.
 [[nodiscard]] const FeatureInfo* feature_barring_join(const ClusterConfig& config, std::uint16_t minor);
 /// The oldest schema of an export whose readers can be given `config`. They ignore keys that they do not know.
 [[nodiscard]] std::string_view export_schema(const ClusterConfig& config);

@@ -29,15 +29,19 @@ Error older_peer_error(std::string_view what) {
           "upgrade the other node first"};
 }
 
-std::optional<Error> too_new_to_commit(const ClusterState& state, const std::vector<ConfigEdit>& edits,
-                                       const Result<ClusterConfig>& edited) {
+std::optional<Error> too_new_to_commit(const ClusterState& state, const ClusterConfig& before,
+                                       const std::vector<ConfigEdit>& edits, const Result<ClusterConfig>& edited) {
   if (mutant::active("VM1")) return std::nullopt;
   for (const ConfigEdit& edit : edits) {
     const auto feature = feature_of(edit);
     if (feature && !state.allows(*feature)) return older_peer_error(feature_info(*feature).name);
   }
-  const FeatureInfo* feature = edited ? feature_barring_commit(*edited, state.level) : nullptr;
-  return feature == nullptr ? std::nullopt : std::optional{older_peer_error(feature->name)};
+  for (const FeatureInfo& info : feature_table()) {
+    if (!edited || state.allows(info.feature) || info.used_by == nullptr || !info.used_by(*edited)) continue;
+    // An older node tolerates what is already there, but refuses the change that adds it.
+    if (info.older != OlderNode::keeps || !info.used_by(before)) return older_peer_error(info.name);
+  }
+  return std::nullopt;
 }
 
 const FeatureInfo* too_new_to_join(const ClusterState& state, const ConfigEntry& committed, std::uint16_t minor) {

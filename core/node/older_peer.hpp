@@ -16,7 +16,8 @@ namespace duet::node {
 [[nodiscard]] Error older_peer_error(std::string_view what);
 
 /// The commit gate. Both nodes read the edits and validate the result, so both must know all that they use.
-[[nodiscard]] std::optional<Error> too_new_to_commit(const ClusterState& state, const std::vector<ConfigEdit>& edits,
+[[nodiscard]] std::optional<Error> too_new_to_commit(const ClusterState& state, const ClusterConfig& before,
+                                                     const std::vector<ConfigEdit>& edits,
                                                      const Result<ClusterConfig>& edited);
 
 /// The join gate. It also covers what comes into force without a further request: the prepared entry, and the

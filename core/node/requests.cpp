@@ -60,7 +60,8 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
 /// Why the change cannot be sent to the peer.
 std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& request,
                                                        const Result<ClusterConfig>& edited) const {
-  if (auto error = too_new_to_commit(state_, std::get<std::vector<ConfigEdit>>(request.body), edited)) return error;
+  const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
+  if (auto error = too_new_to_commit(state_, config_.committed(), edits, edited)) return error;
   if (encode(StreamMessage{self(), step_.incarnation(), 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
     return Error{Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"};
   }

@@ -19,7 +19,7 @@ TEST_CASE("features: the table follows the enumeration, and each earlier minor h
 
 TEST_CASE("features: what version 0.1.0 would misread bars its commits, its join and its schema", "[model][S17]") {
   ClusterConfig config = valid_config();
-  REQUIRE(feature_barring_commit(config, 1) == nullptr);
+  REQUIRE(feature_barring_join(config, 1) == nullptr);
   REQUIRE(export_schema(config) == "duet.config/1");
   SECTION("units") {
     config.primitives.front().agent = {
@@ -34,18 +34,16 @@ TEST_CASE("features: what version 0.1.0 would misread bars its commits, its join
   SECTION("rules") {
     config.rules.emplace_back();
   }
-  CHECK(feature_barring_commit(config, 1) != nullptr);
-  CHECK(feature_barring_join(config, 1) == feature_barring_commit(config, 1));
+  CHECK(feature_barring_join(config, 1) != nullptr);
   CHECK(export_schema(config) == "duet.config/2");
-  CHECK(feature_barring_commit(config, 2) == nullptr);
+  CHECK(feature_barring_join(config, 2) == nullptr);
 }
 
 TEST_CASE("features: version 0.1.0 may join with alerts and with power-state-check", "[model][S17]") {
   ClusterConfig config = valid_config();
   config.alerts.emplace_back();
-  CHECK(feature_barring_commit(config, 1) == nullptr);
+  CHECK(feature_barring_join(config, 1) == nullptr);
   config.properties["power-state-check"] = "false";
-  CHECK(feature_barring_commit(config, 1) == &feature_info(Feature::power_state_check));
   CHECK(feature_barring_join(config, 1) == nullptr);
   CHECK(export_schema(config) == "duet.config/1");
 }

@@ -27,6 +27,20 @@ TEST_CASE("older peer: a change is refused if the peer's minor lacks what it use
         (pair.stream_minor == 1 ? "the other node cannot handle target, swap or automount units" : ""));
 }
 
+TEST_CASE("older peer: a property that it lacks cannot be added, but hinders no other change", "[node][S17]") {
+  const auto set = [](const char* value) {
+    return SetAttributes{AttributeScope::properties, {{"power-state-check", value}}};
+  };
+  Serving pair;
+  REQUIRE_FALSE(pair.edit(n1, {set("false")}).error);
+  pair.stream_minor = 1;
+  pair.meet();
+  REQUIRE(pair.state(n1).level == 1);
+  CHECK_FALSE(pair.edit(n1, timeout_edit("70s")).error);
+  CHECK_FALSE(pair.edit(n1, {set("")}).error);
+  CHECK(pair.edit(n1, {set("false")}).error);
+}
+
 TEST_CASE("older peer: it joins only if it knows what the configuration uses", "[node][S17]") {
   Pair pair;
   pair.meet();
