@@ -46,6 +46,7 @@ class Judge {
   Judge(const ClusterView& view, const Plan& plan, StatusModel& model) : view_{view}, plan_{plan}, model_{model} {}
 
   void run() {
+    fitness(Ability::execute, Ability::join);
     knowledge();
     doubles();
     services();
@@ -54,6 +55,7 @@ class Judge {
     switches();
     corosync();
     fencing();
+    fitness(Ability::fence, Ability::unfence);  // after the devices, whose own errors say more
     crash_loops();
     barred();
     for (const auto& override_request : view_.overrides) {
@@ -82,6 +84,21 @@ class Judge {
         fmt::format("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
                     format_duration(waits.within)),
         "duet confirm");
+  }
+
+  void fitness(Ability first, Ability last) {
+    for (const auto& node : model_.nodes) {
+      for (const Impairment& one : node.fitness.impairments) {
+        if (one.ability < first || one.ability > last) continue;
+        const bool unobserved = one.ability == Ability::execute && !one.imminent &&
+                                std::ranges::any_of(view_.state.resources, [&](const auto& resource) {
+                                  const ResourceOnNode* on = view_.state.find(resource.first, node.id);
+                                  return on != nullptr && on->may_run;
+                                });
+        add(unobserved ? Health::unknown : Health::warning, impairment_text(node.name, one),
+            fmt::format("on {}: {}", node.name, diagnosis_of(one.ability)));
+      }
+    }
   }
 
   /// Without corosync, executor or membership this node knows nothing about what runs.
@@ -277,6 +294,7 @@ class Judge {
     const ResourceOnNode* sibling = group.instance_node.empty() ? nullptr : view_.state.find(item.id, id);
     if (sibling != nullptr && sibling->activity == Activity::running) return false;
     // Who must be with another goes where that one goes: what bars it is told of the other.
+    if (verdict.why.front().reason == Reason::unfit) return false;  // said of the node
     if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
     add(Health::warning,
         fmt::format("{} cannot run on {}: {}", group.id.empty() ? item.id : group.id, node->name,

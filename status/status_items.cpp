@@ -168,6 +168,7 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
   status.boot = state->incarnation.boot.get();
   status.unclean = state->unclean;
   status.leaving = state->leaving;
+  status.fitness = state->fitness;
   status.pending = state->membership == Membership::present;
   status.online = state->membership == Membership::joined && !state->unclean;
   if (state->unclean) {

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/ascii.hpp"
+#include "core/base/escape.hpp"
 #include "core/model/text.hpp"
 #include "status/clones.hpp"
 #include "status/event_json.hpp"
@@ -22,6 +23,11 @@ using Json = nlohmann::ordered_json;
 Json node_json(const NodeStatus& node) {
   std::string word = ascii_lower(node.state);
   word = word.substr(0, word.find(' '));
+  Json impairments = Json::array();
+  for (const Impairment& one : node.fitness.impairments) {
+    impairments.push_back(
+        {{"ability", to_string(one.ability)}, {"imminent", one.imminent}, {"reason", escape_line(one.why, 400)}});
+  }
   return {{"name", node.name},
           {"id", node.id.get()},
           {"state", node.unclean ? "unclean" : word},
@@ -34,7 +40,8 @@ Json node_json(const NodeStatus& node) {
           {"leaving", node.leaving},
           {"boot", node.boot},
           {"reason", node.why},
-          {"attributes", node.attributes}};
+          {"attributes", node.attributes},
+          {"impairments", impairments}};
 }
 
 Json item_json(const ItemStatus& item) {

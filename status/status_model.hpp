@@ -39,6 +39,7 @@ struct NodeStatus {
   std::string boot;  ///< its last known boot, empty if it was never seen
   std::string why;
   Attributes attributes;  ///< as rules see them
+  Fitness fitness = {};
 };
 
 /// A primitive, an instance of a cloned one, or a fence device.

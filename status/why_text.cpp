@@ -340,9 +340,12 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const Node* config = view.effective.node(node);
   if (config == nullptr) return out;
   const NodeStatus status = node_status(view, *config);
-  out.as_wanted = status.state == "online" && !status.leaving;
+  out.as_wanted = status.state == "online" && !status.leaving && status.fitness.impairments.empty();
   out.text = fmt::format("Node {} is {}.\n", status.name, status.state);
   if (!status.why.empty()) out.text += fmt::format("  {}\n", escape_line(status.why, 400));
+  for (const Impairment& one : status.fitness.impairments) {
+    out.text += fmt::format("  {}\n", escape_line(impairment_text(status.name, one), 400));
+  }
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {
     const Evidence& evidence = *state->second.evidence;

@@ -33,6 +33,8 @@ struct WireOf<duet::OpStatus> : WireEnum<OpStatus, duet::OpStatus::voided> {};
 template <>
 struct WireOf<duet::Activity> : WireEnum<Activity, duet::Activity::failed> {};
 template <>
+struct WireOf<duet::Ability> : WireEnum<Ability, duet::Ability::unfence> {};
+template <>
 struct WireOf<duet::Membership> : WireEnum<Membership, duet::Membership::joined> {};
 template <>
 struct WireOf<duet::CauseKind> : WireEnum<CauseKind, duet::CauseKind::notice> {};
@@ -103,6 +105,10 @@ static_assert(to_wire(duet::Activity::unknown) == ACTIVITY_UNKNOWN &&
               to_wire(duet::Activity::stopped) == ACTIVITY_STOPPED &&
               to_wire(duet::Activity::running) == ACTIVITY_RUNNING &&
               to_wire(duet::Activity::failed) == ACTIVITY_FAILED);
+static_assert(to_wire(duet::Ability::execute) == ABILITY_EXECUTE && to_wire(duet::Ability::start) == ABILITY_START &&
+              to_wire(duet::Ability::reach_systemd) == ABILITY_REACH_SYSTEMD &&
+              to_wire(duet::Ability::store) == ABILITY_STORE && to_wire(duet::Ability::join) == ABILITY_JOIN &&
+              to_wire(duet::Ability::fence) == ABILITY_FENCE && to_wire(duet::Ability::unfence) == ABILITY_UNFENCE);
 static_assert(to_wire(duet::Membership::absent) == MEMBERSHIP_ABSENT &&
               to_wire(duet::Membership::present) == MEMBERSHIP_PRESENT &&
               to_wire(duet::Membership::joined) == MEMBERSHIP_JOINED);

@@ -47,6 +47,8 @@ struct PutExecRequest {
     out.set_resource(value.resource);
     put(*out.mutable_agent(), value.agent);
     put_attributes(*out.mutable_parameters(), value.parameters);
+    put_attributes(*out.mutable_check(), value.check);
+    out.set_stopped(value.stopped);
   }
   void operator()(const duet::UnwatchResource& value) const {
     wire.mutable_unwatch_resource()->set_resource(value.resource);
@@ -118,6 +120,8 @@ void take(Check& check, const WatchResource& wire, duet::WatchResource& value) {
   check.id("resource", wire.resource(), value.resource);
   take_part(check, "agent", wire.agent(), value.agent);
   take_attributes(check, "parameters", wire.parameters(), value.parameters);
+  take_attributes(check, "check", wire.check(), value.check);
+  value.stopped = wire.stopped();
 }
 
 void take(Check& check, const UnwatchResource& wire, duet::UnwatchResource& value) {
@@ -162,6 +166,7 @@ struct PutReply {
     put(*out.mutable_outcome(), value.outcome);
     out.set_output(value.output);
   }
+  void operator()(const duet::Fitness& value) const { put(*wire.mutable_fitness(), value); }
   void operator()(const duet::ResourceHint& value) const {
     wire.mutable_resource_hint()->set_resource(value.resource);
     wire.mutable_resource_hint()->set_network_back(value.network_back);
@@ -268,6 +273,8 @@ void take(Check& check, const ExecReply& wire, duet::ExecReply& value) {
       return take_exec_body<duet::RunEnded>(check, "run_ended", wire.run_ended(), value);
     case ExecReply::kResourceHint:
       return take_exec_body<duet::ResourceHint>(check, "resource_hint", wire.resource_hint(), value);
+    case ExecReply::kFitness:
+      return take_exec_body<duet::Fitness>(check, "fitness", wire.fitness(), value);
     case ExecReply::REPLY_NOT_SET:
       return check.refuse("", {}, "a reply that is known here");
   }

@@ -103,6 +103,7 @@ void put(Tick& wire, const duet::Tick& value) {
   wire.set_digest_form(value.digest_form);
   put_texts(*wire.mutable_alert_problems(), value.alert_problems, limits::alert_problem_length);
   wire.set_awaits_unfencing(value.awaits_unfencing);
+  if (!value.fitness.impairments.empty()) put(*wire.mutable_fitness(), value.fitness);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {
@@ -115,6 +116,7 @@ void take(Check& check, const Tick& wire, duet::Tick& value) {
   take_texts(check, "alert_problems", wire.alert_problems(), limits::alert_problems, limits::alert_problem_length,
              value.alert_problems);
   value.awaits_unfencing = wire.awaits_unfencing();
+  take_part(check, "fitness", wire.fitness(), value.fitness);
 }
 
 void put(ReportedOp& wire, const duet::ReportedOp& value) {

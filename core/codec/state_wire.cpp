@@ -124,6 +124,8 @@ void put(NodeState& wire, const duet::NodeState& value) {
   wire.set_in_ledger(value.in_ledger);
   for (const NodeId node : value.join_acks) wire.add_join_acks(node.get());
   wire.set_awaits_unfencing(value.awaits_unfencing);
+  if (!value.fitness.impairments.empty()) put(*wire.mutable_fitness(), value.fitness);
+  if (value.provisional_standby) wire.set_provisional_standby(*value.provisional_standby);
 }
 
 void take(Check& check, const NodeState& wire, duet::NodeState& value) {
@@ -139,6 +141,8 @@ void take(Check& check, const NodeState& wire, duet::NodeState& value) {
   value.in_ledger = wire.in_ledger();
   take_nodes(check, "join_acks", wire.join_acks(), limits::nodes, value.join_acks);
   value.awaits_unfencing = wire.awaits_unfencing();
+  take_part(check, "fitness", wire.fitness(), value.fitness);
+  if (wire.has_provisional_standby()) value.provisional_standby = wire.provisional_standby();
 }
 
 void put(PreparedEntry& wire, const duet::PreparedEntry& value) {
@@ -348,6 +352,25 @@ void take(Check& check, const DeviceSeen& wire, duet::DeviceSeen& value) {
   value.fingerprint = wire.fingerprint();
   check.text("detail", wire.detail(), limits::reason_length, value.detail);
   if (wire.asked()) take_nodes(check, "listed", wire.listed(), limits::nodes, value.listed.emplace());
+}
+
+void put(Fitness& wire, const duet::Fitness& value) {
+  for (const duet::Impairment& one : value.impairments) {
+    Impairment& out = *wire.add_impairments();
+    out.set_ability(to_wire(one.ability));
+    out.set_why(display_text(one.why, duet::Fitness::why_length));
+    out.set_imminent(one.imminent);
+  }
+}
+
+void take(Check& check, const Fitness& wire, duet::Fitness& value) {
+  for (const Impairment& in : wire.impairments()) {
+    duet::Impairment one;
+    take_enum(check, "ability", in.ability(), one.ability);
+    check.text("why", in.why(), duet::Fitness::why_length, one.why);
+    one.imminent = in.imminent();
+    value.add(std::move(one));
+  }
 }
 
 void put(ClusterState& wire, const duet::ClusterState& value) {

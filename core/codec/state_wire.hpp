@@ -23,6 +23,8 @@ void put(FenceEvent& wire, const duet::FenceEvent& value);
 void take(Check& check, const FenceEvent& wire, duet::FenceEvent& value);
 void put(DeviceSeen& wire, const duet::DeviceSeen& value);
 void take(Check& check, const DeviceSeen& wire, duet::DeviceSeen& value);
+void put(Fitness& wire, const duet::Fitness& value);
+void take(Check& check, const Fitness& wire, duet::Fitness& value);
 void put(ClusterState& wire, const duet::ClusterState& value);
 void take(Check& check, const ClusterState& wire, duet::ClusterState& value);
 

@@ -59,6 +59,8 @@ struct WatchResource {
   ObjectId resource;
   AgentRef agent;
   Attributes parameters;
+  Attributes check = {};  ///< the settings of its service check; empty: it has none
+  bool stopped = false;   ///< it must not run on this node: report when it seems to have appeared
 };
 struct UnwatchResource {
   ObjectId resource;
@@ -123,6 +125,7 @@ struct ResourceHint {
   bool network_back = false;
 };
 
-using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint>;
+/// A Fitness replaces the one before. After a welcome it is empty, and is not sent until that changes.
+using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness>;
 
 }  // namespace duet

@@ -62,6 +62,7 @@ struct Tick {
   std::uint32_t digest_form = 0;    ///< ClusterState::digest_form of the sender: others cannot be compared (S17)
   std::vector<std::string> alert_problems = {};  ///< of the sender, for display; not part of the shared state
   bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
+  Fitness fitness = {};
 };
 
 /// What the executor of a node says it did with an operation.

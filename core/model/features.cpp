@@ -40,6 +40,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::wider_digest, "the wider digest of the shared state", 2},
     {Feature::empty_epoch_yields, "the newer choice of the donor", 2},
     {Feature::unclone_refuses_starts, "the refusal of starts while a clone is removed", 3},
+    {Feature::fitness, "the fitness of nodes", 3},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},
     // Validation allows roles only in constraints on clones.
@@ -53,6 +54,9 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::further_unit_types, "target, swap or automount units", 2, has_further_unit_types},
     {Feature::power_state_check, "the property power-state-check", 2,
      [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); }, OlderNode::keeps},
+    {Feature::service_checks, "service checks", 3},
+
+    {Feature::lone_start, "the start of a lone node", 3},
 });
 
 }  // namespace

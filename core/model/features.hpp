@@ -22,6 +22,7 @@ enum class Feature : std::uint8_t {
   wider_digest,
   empty_epoch_yields,  ///< in the choice of the donor
   unclone_refuses_starts,
+  fitness,  ///< and the provisional standby
   // Parts of a configuration.
   alerts,
   clones,
@@ -33,6 +34,8 @@ enum class Feature : std::uint8_t {
   escaped_unit_names,
   further_unit_types,
   power_state_check,
+  service_checks,
+  lone_start,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -17,6 +17,7 @@ enum class Reason : std::uint8_t {
   standby,
   standby_on_fail,
   to_be_fenced,
+  unfit,
   maintenance,  ///< of the cluster or the node, or by a pending change
   // A resource must not run on a node.
   location,

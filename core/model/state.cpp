@@ -231,6 +231,11 @@ void ResourceState::end_change(const RoleChangeEnd& end) {
 
 void ClusterState::set_level(std::uint16_t wanted) {
   level = wanted;
+  for (auto& [id, node] : nodes) {
+    if (allows(Feature::fitness)) break;
+    node.fitness = {};
+    node.provisional_standby.reset();
+  }
   for (auto& [id, resource] : resources) {
     if (!allows(Feature::refined_results)) forget_refined_results(resource);
     if (!allows(Feature::live_changes)) forget_live_changes(resource);
@@ -281,6 +286,11 @@ std::uint64_t ClusterState::digest() const {
     result.add(id.get());
     add(result, node);
     if (wider) result.add(std::uint64_t{node.awaits_unfencing});
+    // Both are empty beside a version that does not know them.
+    for (const Impairment& one : node.fitness.impairments) {
+      if (!one.imminent) result.add(static_cast<std::uint64_t>(one.ability));
+    }
+    if (node.provisional_standby) result.add(Fitness::abilities + std::uint64_t{*node.provisional_standby});
   }
   result.add(resources.size());
   for (const auto& [id, resource] : resources) {

@@ -15,6 +15,7 @@
 #include "core/model/attribute.hpp"
 #include "core/model/config.hpp"
 #include "core/model/features.hpp"
+#include "core/model/fitness.hpp"
 #include "core/model/ids.hpp"
 #include "core/model/options.hpp"
 #include "core/model/role_change.hpp"
@@ -228,6 +229,9 @@ struct NodeState {
   std::optional<Evidence> evidence;  ///< against `incarnation.boot`
   std::string why;                   ///< one sentence for people
   bool awaits_unfencing = false;     ///< from its join report until one of its ticks denies it
+  Fitness fitness = {};              ///< as its newest tick has it
+  /// Replaces the configured standby. It was ordered while a node could not store it, and is committed when both can.
+  std::optional<bool> provisional_standby = {};
   friend bool operator==(const NodeState&, const NodeState&) = default;
 };
 

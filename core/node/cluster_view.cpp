@@ -60,6 +60,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.committed = services.config.entry();
   view.state = services.state;
   parts.config.attributes.add_unpublished(view.state);
+  // No tick carries it in solo, without corosync, or beside an older version.
+  if (view.state.nodes.contains(view.self)) view.state.nodes[view.self].fitness = parts.base.heartbeat.fitness();
   view.effective = services.config.effective();
   view.overrides = services.config.overrides();
   if (auto progress = services.fencer.progress(now); progress) view.fencing.push_back(std::move(*progress));

@@ -86,6 +86,11 @@ void DeviceMonitor::check_now(const ObjectId& id) {
   if (const auto device = devices_.find(id); device != devices_.end()) device->second.due = now();
 }
 
+bool DeviceMonitor::fails_here(const ObjectId& id) const {
+  const auto device = devices_.find(id);
+  return device != devices_.end() && device->second.health.known && !device->second.health.healthy;
+}
+
 void DeviceMonitor::check_unverified_now() {
   for (auto& [id, device] : devices_) {
     const auto known = state_.devices.find(id);

@@ -31,6 +31,8 @@ class DeviceMonitor : public Component {
   void check_now(const ObjectId& id);
   /// S18 requires an answer to the device's own check before anything starts.
   void check_unverified_now();
+  /// By its last check on this node.
+  [[nodiscard]] bool fails_here(const ObjectId& id) const;
   [[nodiscard]] std::vector<DeviceHealth> health(Instant now) const;
 
   void on_executor_connected(const ExecWelcome& welcome) override;

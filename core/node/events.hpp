@@ -78,7 +78,7 @@ struct ExecConnected {
 struct ExecLost {};
 struct ExecReplied {
   ExecReply reply;
-};  ///< RunBegun, RunEnded, ResourceHint
+};  ///< RunBegun, RunEnded, ResourceHint, Fitness
 /// The host of a virtual machine says that it has ended. Perhaps it is wrong, late, or not the host at all.
 struct HostNoticed {
   xvm::Notice notice;
@@ -92,13 +92,17 @@ struct AdminAsked {
 struct AlertsReported {
   std::vector<std::string> problems;
 };
+/// What the free space and the state of the file systems mean for this node.
+struct DisksChecked {
+  Fitness fitness;
+};
 /// SIGTERM: leave cleanly, then Stopped.
 struct StopWanted {};
 struct TimePassed {};
 
 using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered,
                            MessageRefused, Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked,
-                           StopWanted, TimePassed, AlertsReported>;
+                           StopWanted, TimePassed, AlertsReported, DisksChecked>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------

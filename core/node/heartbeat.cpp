@@ -36,6 +36,7 @@ void Heartbeat::send_tick() {
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
   tick.awaits_unfencing = awaits_unfencing_;
+  if (state_.allows(Feature::fitness)) tick.fitness = fitness_;
   if (!ticks_.empty()) {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;
@@ -168,6 +169,11 @@ bool Heartbeat::is_accepted_by(NodeId other) const {
   const auto heard = peer_.last_heard(other);
   return fresh_ && heard && now() - *heard < 2 * limits::tick_interval &&
          std::any_of(own, ticks_.end(), [&](const AppliedTick& tick) { return tick.sender == other; });
+}
+
+void Heartbeat::report_fitness(const Fitness& fitness) {
+  fitness_ = fitness;
+  send_now();
 }
 
 void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {

@@ -55,6 +55,8 @@ class Heartbeat : public Component {
 
   /// These travel with the ticks.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
+  void report_fitness(const Fitness& fitness);
+  [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
 
@@ -100,6 +102,7 @@ class Heartbeat : public Component {
   PeerPosition peer_position_;
   std::string stall_warning_;
   AlertProblems alert_problems_;
+  Fitness fitness_;
   bool awaits_unfencing_ = true;
 };
 

@@ -78,30 +78,47 @@ void JoinReporter::send_report() {
   }
 }
 
+/// Whoever relies on this node relies on its disk. That must have the peer's boot and no evidence against it, with
+/// which the next duetd would start the same resources alone.
+bool JoinReporter::can_vouch_without_disk() const {
+  const auto other = config_.peer();
+  return other && !writes_.fault().empty() && writes_.has_join_of(*other, state_.node(*other).incarnation.boot);
+}
+
 void JoinReporter::poll(bool agent_may_still_strike) {
-  // Whoever relies on this node relies on its disk. That may still hold evidence against the peer, with which the next
-  // duetd would start the same resources alone.
-  if (channel_.is_merging() || state_.fork || !channel_.can_send() || writes_.is_behind()) return;
+  if (channel_.is_merging() || state_.fork || !channel_.can_send()) return;
   const NodeState& own = state_.node(self());
   const bool member = own.membership != Membership::absent && own.incarnation == step_.incarnation();
-  if (member && !own.reported && !report_sent_ && executor_.is_connected()) send_report();
+  const bool vouches = can_vouch_without_disk();
+  // A node that cannot join still reports, so that its peer knows what runs here and can start the rest.
+  const bool may_report = !writes_.is_behind() || (vouches && own.fitness.lacks(Ability::join));
+  if (member && may_report && !own.reported && !report_sent_ && executor_.is_connected()) send_report();
   if (agent_may_still_strike) return;
   for (const auto& [id, node] : state_.nodes) {
-    if (ready_to_join(state_, id)) record_join(id);
+    if (!ready_to_join(state_, id) || recorded_.contains(node.incarnation)) continue;
+    if (id != self() && vouches) {
+      announce_join(id, node.incarnation);
+    } else if (!writes_.is_behind()) {
+      record_join(id);
+    }
   }
 }
 
 /// Durable on every member before it counts (S20): a boot that is not in the ledger never ran anything (E7).
 void JoinReporter::record_join(NodeId member) {
   const Incarnation incarnation = state_.node(member).incarnation;
-  if (recorded_.contains(incarnation) || !recording_.insert(incarnation).second) return;
+  if (!recording_.insert(incarnation).second) return;
   writes_.enqueue({StoreJoin{member, incarnation}}, [this, member, incarnation] {
     recording_.erase(incarnation);
-    trace_join(step_, member, incarnation.boot, "recorded");
-    // The join may have begun anew while the disk was busy. It is recorded again after its new report and probes.
-    if (!ready_to_join(state_, member)) return;
-    if (channel_.send(JoinRecorded{member, incarnation})) recorded_.insert(incarnation);
+    announce_join(member, incarnation);
   });
+}
+
+void JoinReporter::announce_join(NodeId member, const Incarnation& incarnation) {
+  trace_join(step_, member, incarnation.boot, "recorded");
+  // The join may have begun anew while the disk was busy. It is recorded again after its new report and probes.
+  if (!ready_to_join(state_, member)) return;
+  if (channel_.send(JoinRecorded{member, incarnation})) recorded_.insert(incarnation);
 }
 
 void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinReport& report) {

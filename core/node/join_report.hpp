@@ -28,8 +28,10 @@ class JoinReporter : public Component {
 
  private:
   [[nodiscard]] JoinReport whole_report() const;
+  [[nodiscard]] bool can_vouch_without_disk() const;
   void send_report();
   void record_join(NodeId member);
+  void announce_join(NodeId member, const Incarnation& incarnation);
 
   Executor& executor_;
   FailedStopLedger& failed_stops_;

@@ -53,6 +53,11 @@ void LocalConfig::refresh() {
   effective_ = committed();
   // The cluster may have been renamed in corosync.conf.
   if (const std::string& name = step_.identity().cluster_name; !name.empty()) effective_.name = name;
+  for (Node& node : effective_.nodes) {
+    const auto& standby = state_.node(node.id).provisional_standby;
+    if (standby) node.attributes.erase("standby");
+    if (standby.value_or(false)) node.attributes["standby"] = "on";
+  }
   for (const AdminRequest& request : overrides_) {
     const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body);
     if (edits == nullptr) continue;
@@ -67,6 +72,13 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
   if (state_.fork) return Error{Errc::refused, "the configuration has forked", *state_.fork, "duet why health"};
   if (!is_usable()) {
     return Error{Errc::storage, "the configuration of this node is not usable", damage_, "start the other node"};
+  }
+  for (const auto& [id, node] : state_.nodes) {
+    const Impairment* stuck = node.fitness.lack_of(Ability::join);
+    if (stuck == nullptr || node.membership != Membership::present || (state_.solo && !node.in_ledger)) continue;
+    const std::string name = effective_.node_name(id);
+    return Error{Errc::storage, impairment_text(name, *stuck), "a change must be stored on both nodes",
+                 fmt::format("repair its disk, or take it out of the cluster: duet cluster stop {}", name)};
   }
   if ((state_.solo && !state_.joined().empty()) || mutant::active("M10")) return std::nullopt;
   for (const auto& [id, node] : state_.nodes) {

@@ -39,6 +39,8 @@ class NodeCore::Impl : public node::Parts {
  private:
   void handle(const Event& event);
   void apply(const StreamMessage& message);
+  void apply_tick(NodeId sender, const Tick& tick);
+  void apply_proposal(NodeId sender, const Propose& proposal);
   void ask(const AdminAsked& asked);
   void executor_connected(const ExecWelcome& welcome);
   void learn_boot(const ExecWelcome& welcome);
@@ -51,6 +53,7 @@ class NodeCore::Impl : public node::Parts {
 NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events)
     : Parts{std::move(identity), stored, std::move(events), [this](const auto& message) { apply(message); }} {
   writer.begin_common_state(services.step.identity().minor);
+  services.writes.load(stored);
   writer.load_fencing_history(stored.fencing);
   base.fork.load(writer, stored);
   writer.sync_with_config(services.config.effective());
@@ -103,6 +106,7 @@ void NodeCore::Impl::handle(const Event& event) {
             },
             [&](const AdminAsked& asked) { ask(asked); },
             [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
+            [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
             [&](const StopWanted&) { members.shutdown.begin(); },  //
             [&](const TimePassed&) {}},
       event);
@@ -117,12 +121,7 @@ void NodeCore::Impl::ask(const AdminAsked& asked) {
 
 void NodeCore::Impl::apply(const StreamMessage& message) {
   const NodeId sender = message.sender;
-  std::visit(Cases{[&](const Tick& tick) {
-                     if (sender != services.step.identity().id) base.turns.peer_ticked();
-                     // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
-                     if (!services.channel.awaits_hellos()) writer.set_awaits_unfencing(sender, tick.awaits_unfencing);
-                     base.heartbeat.apply(sender, tick);
-                   },
+  std::visit(Cases{[&](const Tick& tick) { apply_tick(sender, tick); },
                    [&](const Hello& hello) {
                      if (!members.changes.refuses_version(writer, sender, hello))
                        members.join.apply(writer, message, hello);
@@ -151,17 +150,36 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const AttributeStored& stored) { config.attributes.apply(sender, stored); },
                    [&](const AttributeSettled& settled) { writer.settle_attribute(settled.name); },
                    [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
-                   [&](const Propose& proposal) {
-                     const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
-                     if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
-                     config.commits.apply(writer, sender, proposal);
-                   },
+                   [&](const Propose& proposal) { apply_proposal(sender, proposal); },
                    [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
                    [&](const FenceReport& report) { fencing.history.apply(report.event); },
                    [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },
                    [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
                    [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
              message.body);
+}
+
+void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
+  if (sender != services.step.identity().id) base.turns.peer_ticked();
+  // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
+  if (!services.channel.awaits_hellos()) {
+    writer.set_awaits_unfencing(sender, tick.awaits_unfencing);
+    if (writer.set_fitness(sender, tick.fitness)) services.step.status_changed();
+    config.standby.settle(writer);
+  }
+  base.heartbeat.apply(sender, tick);
+}
+
+void NodeCore::Impl::apply_proposal(NodeId sender, const Propose& proposal) {
+  const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
+  if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
+  if (!node::is_provisional(state, proposal.body)) return config.commits.apply(writer, sender, proposal);
+  config.standby.apply(writer, sender, proposal);
+  // Emergency changes stay on the disk until a real commit has them.
+  if (sender == services.step.identity().id) {
+    config.overrides.finish(
+        proposal.request, Error{Errc::storage, "a node cannot store changes, nothing was changed", {}, "duet status"});
+  }
 }
 
 void NodeCore::Impl::executor_connected(const ExecWelcome& welcome) {
@@ -187,6 +205,7 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
 
 void NodeCore::Impl::executor_replied(const ExecReply& reply) {
   if (const auto* hint = std::get_if<ResourceHint>(&reply)) return resources.operations.hinted(*hint);
+  if (const auto* fitness = std::get_if<Fitness>(&reply)) return members.fitness.executor_reported(*fitness);
   const auto* ended = std::get_if<RunEnded>(&reply);
   if (ended == nullptr) return;
   if (node::FenceRuns::is_fence_run(ended->run)) {
@@ -211,6 +230,7 @@ void NodeCore::Impl::poll() {
   services.step.forget_wakeup();
   // 1. The disk and the stream, because everything below asks whether they are up to date.
   services.writes.poll();
+  members.fitness.poll();  // before the heartbeat, so that the peer learns of a fault before its effects
   base.heartbeat.poll();
   base.solo.poll();
   // 2. Who is a member, and which configuration applies. This changes the policy's input, so it precedes the plan.
@@ -228,6 +248,7 @@ void NodeCore::Impl::poll() {
   resources.expiry.poll();
   resources.retries.poll();
   fencing.causes.poll();
+  config.standby.poll();
   config.lifetimes.poll();
   config.rollback.poll();
   config.dampening.poll();

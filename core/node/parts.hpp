@@ -11,6 +11,8 @@
 #include "core/node/operations.hpp"
 #include "core/node/orders.hpp"
 #include "core/node/overdue_peer.hpp"
+#include "core/node/own_fitness.hpp"
+#include "core/node/provisional_standby.hpp"
 #include "core/node/requests.hpp"
 #include "core/node/stream.hpp"
 #include "core/node/unconfirmed.hpp"
@@ -39,6 +41,7 @@ struct ConfigParts {
   RequestTable requests{services};
   OverrideCommitter overrides{services, writer, requests};
   ConfigReplicator commits{services, requests, overrides, failed_stops};
+  ProvisionalStandby standby{services, requests};
   ConstraintLifetimes lifetimes{services, requests};
   TrialRollback rollback{services, requests};
   AttributeStore attributes{services};
@@ -84,6 +87,7 @@ struct MemberParts {
   BaseParts& base;
   ConfigParts& config;
   FencingParts& fencing;
+  OwnFitness fitness{services, base.heartbeat, fencing.devices};
   ShutdownProtocol shutdown{services, config.resources, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};

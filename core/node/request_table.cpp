@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/invariant.hpp"
+#include "core/node/provisional_standby.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -38,6 +39,7 @@ void RequestTable::propose_unattended(std::string command, std::vector<ConfigEdi
   request.unix_ms = step_.wall().unix_ms;
   request.body = std::move(edits);
   request.verdict = verdict;
+  request.based_on = config_.entry().position;
   channel_.send(Propose{take_number(), std::move(request)});
 }
 
@@ -57,13 +59,19 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
     return true;
   }
   const bool edit = waiting.is_edit();
-  if (!under_way && !channel_.is_merging() && !(edit && state_.prepared)) {
+  if (config_.overrides().empty() && is_provisional(state_, waiting.request)) {
+    // Also if it has been prepared: it may be this very write that has revealed the fault.
+    if (std::exchange(waiting.accepted, false)) waiting.sent = false;
+    waiting.withdrawn.reset();
+    if (!waiting.sent && !channel_.is_merging()) waiting.sent = channel_.send(Propose{number, waiting.request});
+  } else if (!under_way && !channel_.is_merging() && !(edit && state_.prepared)) {
     if (auto obstacle = edit ? config_.commit_obstacle() : std::nullopt) {
       answer_error(waiting.client, std::move(*obstacle));
       return true;
     }
     // Emergency changes were acknowledged before this request, so it must not overtake them (S21).
-    if (!edit || config_.overrides().empty()) waiting.sent = channel_.send(Propose{number, waiting.request});
+    const bool overtakes = edit && (!config_.overrides().empty() || follows_provisional(state_, waiting.request));
+    if (!overtakes) waiting.sent = channel_.send(Propose{number, waiting.request});
   }
   step_.wake_at(waiting.deadline);
   return false;

@@ -11,6 +11,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/node/older_peer.hpp"
+#include "core/node/provisional_standby.hpp"
 
 namespace duet::node {
 
@@ -37,14 +38,16 @@ void RequestHandler::ask(ClientId client, const AdminRequest& request) {
 }
 
 void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, const std::vector<ConfigEdit>& edits) {
-  auto obstacle = config_.commit_obstacle();
+  const bool provisional = is_provisional(state_, request) && config_.overrides().empty();
+  auto obstacle = provisional ? std::nullopt : config_.commit_obstacle();
   if (!obstacle && !channel_.can_send()) obstacle = no_corosync();
   // A dry run meets the same refusals, but shows a change that needs --yes instead of asking for it.
   const auto edited = request.dry_run ? apply_edits(config_.effective(), edits, true)
                                       : changed_by(request, config_.effective(), config_.entry().unconfirmed);
   // A mistake is reported here, even when no commit is possible. But the peer may have acknowledged what is only
   // prepared here, or more if this node was away, so "unchanged" takes the way of a change (S21).
-  const bool mistake = !edited && edited.error().code != Errc::unchanged && (obstacle || !state_.prepared);
+  const bool mistake =
+      !edited && edited.error().code != Errc::unchanged && (obstacle || provisional || !state_.prepared);
   if (mistake || (request.dry_run && !edited)) return answer_error(client, edited.error());
   if (auto refusal = transport_refusal(request, edited)) return answer_error(client, std::move(*refusal));
   if (obstacle) {

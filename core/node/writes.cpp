@@ -11,10 +11,48 @@ namespace {
 
 /// Each resource may fail to stop, and be cleaned up, while the disk refuses writes.
 constexpr std::size_t queued_writes_max = 4 * limits::resources;
+constexpr Duration write_overdue = 10s;
+/// A later success proves little, because the ledger has reserved space and a configuration has none.
+constexpr Duration refusal_remembered = 3s;
 
 }  // namespace
 
+void WriteQueue::load(const StoreImage& stored) {
+  if (!stored.damaged.empty()) return;
+  for (const StoreJoin& join : stored.joins) joins_[join.node] = join.incarnation.boot;
+  for (const Evidence& evidence : stored.evidence) note_evidence(evidence);
+}
+
+void WriteQueue::note_evidence(const Evidence& evidence) {
+  std::erase_if(joins_, [&](const auto& join) { return join.first == evidence.node && join.second == evidence.boot; });
+}
+
+bool WriteQueue::has_join_of(NodeId node, const BootId& boot) const {
+  for (const Queued& queued : queue_) {
+    for (const StoreRecord& record : queued.records) {
+      const auto* against = std::get_if<StoreEvidence>(&record);
+      if (against != nullptr && against->evidence.boot == boot) return false;
+    }
+  }
+  return !held_ && joins_.contains(node) && joins_.at(node) == boot;
+}
+
+std::string WriteQueue::fault() const {
+  if (!completions_.empty() && step_.now() - awaited_since_ >= write_overdue) return "its disk does not answer";
+  return retry_at_ || step_.now() < refusing_until_ ? last_error_ : "";
+}
+
 void WriteQueue::write_once(std::vector<StoreRecord> records, Completion done) {
+  if (completions_.empty()) awaited_since_ = step_.now();
+  for (const StoreRecord& record : records) {
+    const auto* against = std::get_if<StoreEvidence>(&record);
+    if (against == nullptr) continue;
+    // At the answer, because a join that is being written now becomes durable before it.
+    done = [this, evidence = against->evidence, then = std::move(done)](bool ok, const std::string& error) {
+      note_evidence(evidence);
+      then(ok, error);
+    };
+  }
   completions_[++last_token_] = std::move(done);
   step_.emit(Persist{last_token_, std::move(records)});
 }
@@ -35,6 +73,11 @@ void WriteQueue::enqueue_committed(std::vector<StoreRecord> records, std::functi
 }
 
 void WriteQueue::completed(const Persisted& event) {
+  awaited_since_ = step_.now();
+  if (!event.ok) {
+    last_error_ = event.error;
+    refusing_until_ = step_.now() + refusal_remembered;
+  }
   if (const auto completion = completions_.extract(event.token)) completion.mapped()(event.ok, event.error);
 }
 
@@ -63,6 +106,7 @@ void WriteQueue::first_is_durable() {
   for (const StoreRecord& record : done.records) {
     const auto* join = std::get_if<StoreJoin>(&record);
     if (join == nullptr) continue;
+    joins_[join->node] = join->incarnation.boot;
     const auto& evidence = state_.node(join->node).evidence;
     if (evidence && evidence->boot == join->incarnation.boot) enqueue({StoreEvidence{*evidence}});
   }

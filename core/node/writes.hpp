@@ -25,6 +25,7 @@ class WriteQueue : public Observer {
   WriteQueue(Observers& observers, StepContext& step, const ClusterState& state)
       : Observer{observers}, step_{step}, state_{state} {}
 
+  void load(const StoreImage& stored);
   /// Is not queued, so it may overtake the queue.
   void write_once(std::vector<StoreRecord> records, Completion done);
   /// Stored in the order of the calls, and repeated until the disk accepts it. Then `durable` is called.
@@ -41,7 +42,12 @@ class WriteQueue : public Observer {
   [[nodiscard]] bool lacks_committed_entry() const { return committed_entries_ > 0; }
   /// Nothing may rely on a disk that lacks a committed entry or refuses writes.
   [[nodiscard]] bool is_behind() const { return lacks_committed_entry() || retry_at_.has_value(); }
+  /// Why the disk takes no writes: it has refused one lately, or is overdue with one. Empty if it works.
+  [[nodiscard]] std::string fault() const;
+  /// The join of that boot is durable, and no evidence against it is on the disk or on its way there.
+  [[nodiscard]] bool has_join_of(NodeId node, const BootId& boot) const;
 
+  void on_pause() override { awaited_since_ = step_.now(); }
   void add_use(ResourceUse& use) const override;
   void check() const override;
 
@@ -50,6 +56,7 @@ class WriteQueue : public Observer {
     std::vector<StoreRecord> records;
     std::function<void()> durable;
   };
+  void note_evidence(const Evidence& evidence);
   void write_first();
   void first_is_durable();
 
@@ -62,6 +69,10 @@ class WriteQueue : public Observer {
   bool held_ = false;                                ///< evidence is being written, which must not be overtaken
   std::optional<Instant> retry_at_;                  ///< set from a failure of the first entry until its success
   std::size_t committed_entries_ = 0;                ///< entries of the queue from enqueue_committed()
+  Instant awaited_since_;                            ///< the next answer of the disk, while there are `completions_`
+  std::string last_error_;
+  Instant refusing_until_;
+  std::map<NodeId, BootId> joins_;  ///< durable, and without evidence against them
 };
 
 }  // namespace duet::node

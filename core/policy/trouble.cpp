@@ -34,6 +34,8 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
     } else {
       set(Reason::node_absent, fmt::format("{} is not in the cluster", node.name));
     }
+  } else if (const Impairment* stuck = state.fitness.lack_of(Ability::join); stuck != nullptr && !node.joined) {
+    set(Reason::unfit, impairment_text(node.name, *stuck));
   } else if (state.membership == Membership::present) {
     set(Reason::node_joining, fmt::format("{} is joining: its resources are not all probed yet", node.name));
   } else if (state.unclean) {

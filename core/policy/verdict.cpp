@@ -78,6 +78,29 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
   }
 }
 
+const Impairment* inability_to_start(const Resource& resource, const NodeInfo& node) {
+  const Fitness& fitness = node.state->fitness;
+  for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
+    if (fitness.lacks(ability)) return fitness.lack_of(ability);
+  }
+  if (!fitness.lacks(Ability::reach_systemd)) return nullptr;
+  const std::string& standard = resource.primitive->agent.standard;
+  return standard == "systemd" || standard == "service" ? fitness.lack_of(Ability::reach_systemd) : nullptr;
+}
+
+/// What runs on an unfit node stays there. Without a fit node, a start that will probably fail is better than none.
+void unfitness(const Assessment& facts, std::size_t i, std::size_t node, NodeVerdict& verdict) {
+  const Picture& picture = facts.picture;
+  const Impairment* lack = inability_to_start(picture.resources[i], picture.nodes[node]);
+  if (lack == nullptr || facts.at(i, node).is_active()) return;
+  for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
+    if (!picture.nodes[other].joined || inability_to_start(picture.resources[i], picture.nodes[other]) != nullptr)
+      continue;
+    if (facts.nodes[other].obstacle && facts.at(i, node).is_current) continue;
+    forbid(verdict, {Reason::unfit, impairment_text(picture.nodes[node].name, *lack)});
+  }
+}
+
 std::string end_of_constraint(const LocationConstraint& constraint, const std::string& node) {
   const bool by_command = constraint.id.rfind("cli-ban-", 0) == 0 || constraint.id.rfind("cli-prefer-", 0) == 0;
   if (by_command) return fmt::format("duet resource clear {} {}", constraint.resource, node);
@@ -152,6 +175,7 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
             cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
+  unfitness(facts, i, node, verdict);
   if (!resource.is_role) failures(facts, i, node, verdict);
   lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;

@@ -183,6 +183,7 @@ void apply_evidence(ClusterState& state, const Evidence& evidence) {
   NodeState& node = state.nodes[evidence.node];
   if (node.incarnation.boot != evidence.boot && !mutant::active("M14")) return;
   node.evidence = evidence;
+  node.fitness = {};
   node.unclean = false;
   node.leaving = false;
   node.reported = false;
@@ -227,6 +228,7 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     node.evidence.reset();
     if (!known) may_run_everything(state, id, incarnation.boot);
   }
+  if (node.incarnation != incarnation) node.fitness = {};
   node.incarnation = incarnation;
   node.membership = Membership::present;
   node.unclean = false;
@@ -299,6 +301,7 @@ bool ready_to_join(const ClusterState& state, NodeId id) {
   const auto node = state.nodes.find(id);
   if (node == state.nodes.end() || node->second.membership != Membership::present || !node->second.reported)
     return false;
+  if (node->second.fitness.lacks(Ability::join)) return false;
   return std::all_of(state.resources.begin(), state.resources.end(), [&](const auto& item) {
     const auto on = item.second.on.find(id);
     if (on == item.second.on.end()) return false;

@@ -118,6 +118,16 @@ void StateWriter::set_awaits_unfencing(NodeId node, bool awaits) {
   if (read().node(node).awaits_unfencing != awaits) edit().nodes[node].awaits_unfencing = awaits;
 }
 
+bool StateWriter::set_fitness(NodeId node, const Fitness& fitness) {
+  if (!read().allows(Feature::fitness) || read().node(node).fitness == fitness) return false;
+  edit().nodes[node].fitness = fitness;
+  return true;
+}
+
+void StateWriter::set_provisional_standby(NodeId node, std::optional<bool> standby) {
+  edit().nodes[node].provisional_standby = standby;
+}
+
 void StateWriter::mark_leaving(const ClusterConfig& config, NodeId id) {
   ClusterState& state = edit();
   NodeState& node = state.nodes[id];

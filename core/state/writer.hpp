@@ -54,6 +54,9 @@ class StateWriter {
   /// True: every member has recorded the join, which is now complete.
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
   void set_awaits_unfencing(NodeId node, bool awaits);
+  /// Returns whether that is a change.
+  bool set_fitness(NodeId node, const Fitness& fitness);
+  void set_provisional_standby(NodeId node, std::optional<bool> standby);
 
   void mark_leaving(const ClusterConfig& config, NodeId id);
   /// This node has lost its connection to corosync.

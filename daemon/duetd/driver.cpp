@@ -120,6 +120,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                 [](const std::string& text) { log::write(log::Level::info, text); }}},
       alerts_{loop, alertd_socket_path,
               [this](std::vector<std::string> problems) { feed(AlertsReported{std::move(problems)}); }},
+      disks_{loop, options.state_directory, [this](const Fitness& fitness) { feed(DisksChecked{fitness}); }},
       node_name_{host_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store) {
@@ -211,6 +212,7 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   if (trace_) trace_->begin(boot_now(), info.self, image);
   core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image), std::exchange(stored_events_, {}).after(0));
   for (Event& event : std::exchange(before_core_, {})) feed(std::move(event));
+  disks_.start();
 }
 
 bool Driver::same_cluster(const corosync::ClusterInfo& info) const {

@@ -15,6 +15,7 @@
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
 #include "daemon/duetd/alert_watch.hpp"
+#include "daemon/duetd/disk_watch.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
 #include "daemon/duetd/tracer.hpp"
@@ -97,6 +98,7 @@ class Driver {
   std::vector<Event> before_core_;  ///< of duet-execd, from its last welcome on
   NoticeListener notices_;
   AlertWatch alerts_;
+  DiskWatch disks_;
   corosync::VoteSettings votes_;
   corosync::ClusterInfo info_;
   std::string node_name_;

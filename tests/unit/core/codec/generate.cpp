@@ -237,6 +237,12 @@ Evidence Generator::evidence() {
   return out;
 }
 
+Fitness Generator::fitness() {
+  Fitness out;
+  while (flip()) out.add({static_cast<Ability>(below(Fitness::abilities)), id(), flip()});
+  return out;
+}
+
 NodeState Generator::node_state() {
   NodeState out;
   out.membership = pick<Membership>();
@@ -246,6 +252,8 @@ NodeState Generator::node_state() {
   out.leaving = flip();
   out.reported = flip();
   out.awaits_unfencing = flip();
+  out.fitness = fitness();
+  if (flip()) out.provisional_standby = flip();
   out.in_ledger = flip();
   out.join_acks = list<NodeId>(2, [this] { return node(); });
   out.joined_at = u64();
@@ -481,7 +489,8 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = chunk();
       break;
     case 2:
-      out.body = Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); }), flip()};
+      out.body =
+          Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); }), flip(), fitness()};
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};
@@ -612,7 +621,7 @@ ExecRequest Generator::exec_request(std::size_t index) {
     case 4:
       return RunFenceAgent{run, "fence_xvm", "off", attributes(), duration()};
     case 5:
-      return WatchResource{id(), agent(), attributes()};
+      return WatchResource{id(), agent(), attributes(), attributes(), flip()};
     case 6:
       return UnwatchResource{id()};
     case 7:
@@ -646,8 +655,10 @@ ExecReply Generator::exec_reply(std::size_t index) {
       return RunBegun{1 + (u64() >> 1)};
     case 2:
       return RunEnded{1 + (u64() >> 1), outcome(), std::string{"raw \xFF\x00 bytes", 11}};
-    default:
+    case 3:
       return ResourceHint{id(), text(), flip()};
+    default:
+      return fitness();
   }
 }
 

@@ -93,6 +93,7 @@ class Generator {
   OpId op_id() { return {.epoch = u32(), .sequence = 1 + (u32() >> 1), .giver = node()}; }
   OpId maybe_op_id() { return flip() ? op_id() : OpId{}; }
   OpOutcome outcome();
+  Fitness fitness();
   ResourceOnNode on_node();
   std::vector<FailureRecord> failure_records();
   Evidence evidence();

@@ -241,7 +241,8 @@ Named<ExecReply> sample_exec_replies() {
   return {{"welcome", ExecWelcome{1, BootId{boot1}, 2, {{8, op(13), "VIP", Action::start, 30s, outcome()}}}},
           {"run-begun", RunBegun{8}},
           {"run-ended", RunEnded{8, outcome(), "Node1\nNode4\n"}},
-          {"resource-hint", ResourceHint{"VIP", "address 10.9.0.10 removed"}}};
+          {"resource-hint", ResourceHint{"VIP", "address 10.9.0.10 removed"}},
+          {"fitness", Fitness{{{Ability::reach_systemd, "it does not answer"}}}}};
 }
 
 Named<IpcRequest> sample_ipc_requests() {

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// See fitness.hpp.
+#include "core/model/fitness.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace duet {
+
+namespace {
+
+struct AbilityWords {
+  std::string_view name;
+  std::string_view verb;
+  std::string_view diagnosis;
+};
+
+constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
+    {"execute", "monitor, start or stop resources", "systemctl status duet-execd"},
+    {"start", "start resources", "df -h /run"},
+    {"reach_systemd", "reach systemd", "systemctl is-system-running"},
+    {"store", "store changes", "df -h /var/lib/duet"},
+    {"join", "join the cluster", "df -h /var/lib/duet /var/lib/corosync /dev/shm"},
+    {"fence", "fence the other node", "duet stonith status"},
+    {"unfence", "unfence itself", "duet stonith status"},
+}};
+
+const AbilityWords& words_for(Ability ability) {
+  return ability_words.at(static_cast<std::size_t>(ability));
+}
+
+}  // namespace
+
+void Fitness::add(Impairment impairment) {
+  const auto at = std::ranges::lower_bound(impairments, impairment.ability, {}, &Impairment::ability);
+  if (at == impairments.end() || at->ability != impairment.ability) {
+    impairments.insert(at, std::move(impairment));
+  } else if (at->imminent && !impairment.imminent) {
+    *at = std::move(impairment);
+  }
+}
+
+void Fitness::add_all(const Fitness& other) {
+  for (const Impairment& one : other.impairments) add(one);
+}
+
+const Impairment* Fitness::lack_of(Ability ability) const {
+  const auto found = std::ranges::find(impairments, ability, &Impairment::ability);
+  return found == impairments.end() || found->imminent ? nullptr : &*found;
+}
+
+std::string_view to_string(Ability ability) {
+  return words_for(ability).name;
+}
+
+std::string impairment_text(std::string_view node, const Impairment& impairment) {
+  return fmt::format("{} {} {}: {}", node, impairment.imminent ? "may soon be unable to" : "cannot",
+                     words_for(impairment.ability).verb, impairment.why);
+}
+
+std::string_view diagnosis_of(Ability ability) {
+  return words_for(ability).diagnosis;
+}
+
+}  // namespace duet

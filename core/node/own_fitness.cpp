@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// See own_fitness.hpp. The node is polled twice a second, so these times need no timers.
+#include "core/node/own_fitness.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/policy/leaving.hpp"
+#include "core/replica/membership.hpp"
+
+namespace duet::node {
+
+namespace {
+
+constexpr Duration executor_restart = 3s;  ///< far more than systemd needs for one
+constexpr Duration executor_deadline = 15s;
+constexpr Duration join_deadline = 10s;
+
+}  // namespace
+
+void OwnFitness::poll() {
+  if (state_.node(self()).membership != Membership::present) {
+    joining_since_.reset();
+  } else if (!joining_since_) {
+    joining_since_ = now();
+  }
+  if (const Fitness fitness = judge(); fitness != heartbeat_.fitness()) {
+    log_changes(heartbeat_.fitness(), fitness);
+    heartbeat_.report_fitness(fitness);
+    step_.status_changed();
+  }
+  // The next duetd stays out of the group until duet-execd is back, and a peer of any version fences it for that (S4).
+  if (executor_lost_ && now() - *executor_lost_ >= executor_deadline && holds_up_peer()) {
+    step_.end_process("duet-execd has not returned: leaving the group, so that the other node can take over");
+  }
+}
+
+Fitness OwnFitness::judge() const {
+  Fitness fitness;
+  if (executor_lost_ && now() - *executor_lost_ >= executor_restart)
+    fitness.add({Ability::execute, "duet-execd is not running"});
+  fitness.add_all(of_executor_);
+  fitness.add_all(of_disks_);
+  if (const std::string fault = writes_.fault(); !fault.empty()) {
+    fitness.add({Ability::store, fault});
+    if (joining_since_ && now() - *joining_since_ >= join_deadline && !writes_.is_empty()) {
+      fitness.add({Ability::join, fitness.lack_of(Ability::store)->why});
+    }
+  }
+  if (config_.options().stonith_enabled) judge_devices(fitness);
+  return fitness;
+}
+
+void OwnFitness::judge_devices(Fitness& fitness) const {
+  const ClusterConfig& config = config_.effective();
+  bool any_fails = false;
+  for (const FenceDevice& device : config.devices) {
+    any_fails = any_fails || devices_.fails_here(device.id);
+    if (const std::string error = unfencer_.error_of(device.id); !error.empty()) {
+      fitness.add({Ability::unfence, fmt::format("{}: {}", device.id, error)});
+    }
+  }
+  const auto other = config_.peer();
+  if (!any_fails || !other) return;
+  ObjectId failing;
+  for (const DeviceLevel& level : device_levels(config, *config.node(*other), {}, state_, fencer_.agents())) {
+    const auto step =
+        std::ranges::find_if(level.steps, [this](const DeviceStep& one) { return devices_.fails_here(one.device); });
+    if (step == level.steps.end()) return;
+    failing = step->device;
+  }
+  if (!failing.empty()) fitness.add({Ability::fence, fmt::format("{} fails, and no other device works", failing)});
+}
+
+void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
+  for (const Impairment& one : after.impairments) {
+    if (std::ranges::count(before.impairments, one) == 0)
+      step_.log(Level::warning, impairment_text(name_of(self()), one));
+  }
+  if (after.impairments.empty()) step_.log(Level::notice, fmt::format("{} is fit again", name_of(self())));
+}
+
+/// Resources may run here unobserved, or the peer waits for an operation here, and the peer could do better.
+bool OwnFitness::holds_up_peer() const {
+  const auto other = config_.peer();
+  if (!other || !config_.options().stonith_enabled) return false;
+  const NodeState& peer = state_.node(*other);
+  if (peer.membership != Membership::joined || peer.leaving || peer.fitness.lacks(Ability::execute)) return false;
+  const ClusterConfig& config = config_.effective();
+  if (const NodeOptions options = node_options(*config.node(*other)); options.standby || options.maintenance)
+    return false;
+  auto unmanaged = left_running(PolicyInput{config, state_, view_.may_decide(), {}}, self());
+  std::ranges::sort(unmanaged);
+  return may_run_anything(state_, self(), unmanaged);
+}
+
+void OwnFitness::on_executor_connected(const ExecWelcome& /*welcome*/) {
+  executor_lost_.reset();
+  of_executor_ = {};
+}
+
+/// The whole machine may have been paused, and duet-execd with it.
+void OwnFitness::on_pause() {
+  if (executor_lost_) executor_lost_ = now();
+}
+
+}  // namespace duet::node

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// OwnFitness: judges what this node cannot do, and gives that to the heartbeat.
+#pragma once
+
+#include <optional>
+
+#include "core/node/devices.hpp"
+#include "core/node/heartbeat.hpp"
+
+namespace duet::node {
+
+class OwnFitness : public Component {
+ public:
+  OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices)
+      : Component{services},
+        fencer_{services.fencer},
+        unfencer_{services.unfencer},
+        heartbeat_{heartbeat},
+        devices_{devices} {}
+
+  void executor_reported(const Fitness& fitness) { of_executor_ = fitness; }
+  void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
+  /// May end the process.
+  void poll();
+
+  void on_executor_connected(const ExecWelcome& welcome) override;
+  void on_executor_lost() override { executor_lost_ = now(); }
+  void on_pause() override;
+
+ private:
+  [[nodiscard]] Fitness judge() const;
+  void judge_devices(Fitness& fitness) const;
+  void log_changes(const Fitness& before, const Fitness& after);
+  [[nodiscard]] bool holds_up_peer() const;
+
+  const Fencer& fencer_;
+  const Unfencer& unfencer_;
+  Heartbeat& heartbeat_;
+  const DeviceMonitor& devices_;
+  Fitness of_executor_;
+  Fitness of_disks_;
+  std::optional<Instant> executor_lost_;
+  std::optional<Instant> joining_since_;
+};
+
+}  // namespace duet::node
