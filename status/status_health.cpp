@@ -180,6 +180,11 @@ class Judge {
             fmt::format("duet why {}", node.name));
       } else if (node.pending) {
         if (view_.state.joined().empty()) continue;  // said of the whole cluster
+        for (const auto& other : model_.nodes) {
+          if (other.id == node.id || !other.fitness.lacks(Ability::store)) continue;
+          add(Health::warning, fmt::format("{} is joining, which {} must store first", node.name, other.name),
+              fmt::format("repair the disk of {0}, or give that node up: duet stonith fence {0}", other.name));
+        }
         add(Health::warning, fmt::format("{} is joining", node.name), fmt::format("duet why {}", node.name));
       } else if (!node.online) {
         add(Health::warning, fmt::format("{} is offline: no failover", node.name),

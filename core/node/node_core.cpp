@@ -173,7 +173,10 @@ void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
 void NodeCore::Impl::apply_proposal(NodeId sender, const Propose& proposal) {
   const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
   if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
-  if (!node::is_provisional(state, proposal.body)) return config.commits.apply(writer, sender, proposal);
+  if (!node::is_provisional(state, proposal.body)) {
+    config.standby.yield_to(writer, std::get<std::vector<ConfigEdit>>(proposal.body.body));
+    return config.commits.apply(writer, sender, proposal);
+  }
   config.standby.apply(writer, sender, proposal);
   // Emergency changes stay on the disk until a real commit has them.
   if (sender == services.step.identity().id) {

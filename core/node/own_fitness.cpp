@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/policy/leaving.hpp"
+#include "core/policy/unfit_nodes.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -16,6 +17,7 @@ namespace {
 constexpr Duration executor_restart = 3s;  ///< far more than systemd needs for one
 constexpr Duration executor_deadline = 15s;
 constexpr Duration join_deadline = 10s;
+constexpr Duration report_deadline = 30s;
 
 }  // namespace
 
@@ -33,6 +35,12 @@ void OwnFitness::poll() {
   // The next duetd stays out of the group until duet-execd is back, and a peer of any version fences it for that (S4).
   if (executor_lost_ && now() - *executor_lost_ >= executor_deadline && holds_up_peer()) {
     step_.end_process("duet-execd has not returned: leaving the group, so that the other node can take over");
+  }
+  // A member that has not reported blocks every start. One that is absent blocks only what it may run.
+  const bool overdue =
+      joining_since_ && now() - *joining_since_ >= report_deadline && heartbeat_.fitness().lacks(Ability::join);
+  if (overdue && !state_.node(self()).reported && !state_.joined().empty() && !step_.is_stopped()) {
+    step_.end_process("the disk takes no writes: leaving the group, so that the other node can continue");
   }
 }
 
@@ -83,14 +91,9 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
 
 /// Resources may run here unobserved, or the peer waits for an operation here, and the peer could do better.
 bool OwnFitness::holds_up_peer() const {
-  const auto other = config_.peer();
-  if (!other || !config_.options().stonith_enabled) return false;
-  const NodeState& peer = state_.node(*other);
-  if (peer.membership != Membership::joined || peer.leaving || peer.fitness.lacks(Ability::execute)) return false;
-  const ClusterConfig& config = config_.effective();
-  if (const NodeOptions options = node_options(*config.node(*other)); options.standby || options.maintenance)
-    return false;
-  auto unmanaged = left_running(PolicyInput{config, state_, view_.may_decide(), {}}, self());
+  const PolicyInput input{config_.effective(), state_, view_.may_decide(), {}};
+  if (!policy::can_be_replaced(input, self())) return false;
+  auto unmanaged = left_running(input, self());
   std::ranges::sort(unmanaged);
   return may_run_anything(state_, self(), unmanaged);
 }

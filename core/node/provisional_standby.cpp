@@ -24,7 +24,7 @@ const SetNodeAttributes* standby_edit(const AdminRequest& request) {
 
 std::optional<NodeId> member_without_store(const ClusterState& state) {
   for (const auto& [id, node] : state.nodes) {
-    if (node.membership != Membership::absent && node.fitness.lacks(Ability::store)) return id;
+    if (node.membership != Membership::absent && node.in_ledger && node.fitness.lacks(Ability::store)) return id;
   }
   return std::nullopt;
 }
@@ -32,9 +32,14 @@ std::optional<NodeId> member_without_store(const ClusterState& state) {
 }  // namespace
 
 bool is_provisional(const ClusterState& state, const AdminRequest& request) {
-  // The state of a node that is alone may be replaced by its peer's.
-  const auto is_member = [](const auto& node) { return node.second.membership != Membership::absent; };
-  const bool lasts = !state.fork && (state.solo || std::ranges::all_of(state.nodes, is_member));
+  // The state of a node that is alone may be replaced by its peer's. A fit node that is still joining may be waiting
+  // for the sick disk, and could not take over.
+  const auto is_member = [](const auto& node) {
+    const NodeState& one = node.second;
+    return one.membership == Membership::joined ||
+           (one.membership == Membership::present && one.fitness.lacks(Ability::store));
+  };
+  const bool lasts = !state.fork && std::ranges::all_of(state.nodes, is_member);
   const SetNodeAttributes* edit = standby_edit(request);
   if (edit == nullptr || !member_without_store(state)) return false;
   return lasts || follows_provisional(state, request);
@@ -58,10 +63,23 @@ void ProvisionalStandby::apply(StateWriter& writer, NodeId origin, const Propose
   if (origin != self()) return;
   AdminReply reply = new_reply();
   reply.emergency = true;
-  reply.notes.push_back(fmt::format(
-      "in effect, but not saved until {} can store changes; it is lost if duetd ends on both nodes before that",
-      name_of(*member_without_store(state_))));
+  reply.notes.push_back(
+      fmt::format("in effect, but not saved until {} can store changes; a restart of duetd before that may undo it",
+                  name_of(*member_without_store(state_))));
   requests_.finish(proposal.request, std::move(reply));
+}
+
+void ProvisionalStandby::yield_to(StateWriter& writer, const std::vector<ConfigEdit>& edits) {
+  for (const ConfigEdit& one : edits) {
+    const auto* edit = std::get_if<SetNodeAttributes>(&one);
+    if (edit == nullptr || !edit->values.contains("standby") || state_.prepared) continue;
+    for (const NodeId id : edit->nodes) {
+      if (state_.node(id).provisional_standby != !node_options({id, {}, edit->values}).standby) continue;
+      writer.set_provisional_standby(id, std::nullopt);
+      config_.refresh();
+      observers_.notify(&Observer::on_config_changed);
+    }
+  }
 }
 
 void ProvisionalStandby::settle(StateWriter& writer) {

@@ -19,6 +19,9 @@ class ProvisionalStandby : public Component {
 
   /// For a proposal that is_provisional().
   void apply(StateWriter& writer, NodeId origin, const Propose& proposal);
+  /// For any other proposal. If it says the opposite, it wins, although the committed configuration may have it
+  /// already.
+  void yield_to(StateWriter& writer, const std::vector<ConfigEdit>& edits);
   /// Forgets what the committed configuration has by now. Call it at the same place of the stream on both nodes.
   void settle(StateWriter& writer);
   void poll();

@@ -61,9 +61,11 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
   const bool edit = waiting.is_edit();
   if (config_.overrides().empty() && is_provisional(state_, waiting.request)) {
     // Also if it has been prepared: it may be this very write that has revealed the fault.
-    if (std::exchange(waiting.accepted, false)) waiting.sent = false;
-    waiting.withdrawn.reset();
-    if (!waiting.sent && !channel_.is_merging()) waiting.sent = channel_.send(Propose{number, waiting.request});
+    const bool due = waiting.accepted ? !waiting.repeated : !waiting.sent;
+    if (due && !channel_.is_merging() && channel_.send(Propose{number, waiting.request})) {
+      waiting.sent = true;
+      waiting.repeated = waiting.accepted;
+    }
   } else if (!under_way && !channel_.is_merging() && !(edit && state_.prepared)) {
     if (auto obstacle = edit ? config_.commit_obstacle() : std::nullopt) {
       answer_error(waiting.client, std::move(*obstacle));
@@ -103,7 +105,7 @@ void RequestTable::await_removal(std::uint64_t number, Withdrawn withdrawn) {
 
 void RequestTable::entry_removed(NodeId node, const std::string& hash) {
   for (auto& [number, waiting] : waiting_) {
-    if (!waiting.withdrawn || waiting.withdrawn->hash != hash) continue;
+    if (waiting.repeated || !waiting.withdrawn || waiting.withdrawn->hash != hash) continue;
     waiting.withdrawn->holders.erase(node);
     if (waiting.withdrawn->holders.empty()) return finish(number, {waiting.withdrawn->error, {}, {}, {}});
   }

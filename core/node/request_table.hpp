@@ -63,9 +63,10 @@ class RequestTable : public Component {
     AdminRequest request;
     Instant deadline;
     bool sent = false;             ///< in the current epoch
-    bool accepted = false;         ///< prepared, or waiting for a fencing; it is never proposed again
+    bool accepted = false;         ///< prepared, or waiting for a fencing
     std::optional<NodeId> fences;  ///< the target of that fencing; only if accepted
     std::optional<Withdrawn> withdrawn;
+    bool repeated = false;  ///< accepted, and sent once more as a provisional standby
     [[nodiscard]] bool is_edit() const { return std::holds_alternative<std::vector<ConfigEdit>>(request.body); }
   };
   [[nodiscard]] Waiting* find(std::uint64_t number);

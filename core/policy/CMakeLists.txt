@@ -6,6 +6,7 @@ duet_library(policy LAYER 4
           action_graph.cpp assessment.cpp colocation_filter.cpp edges.cpp group_placer.cpp node_chooser.cpp progress.cpp
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
           deadlock.cpp
+          unfit_nodes.cpp
   DEPENDS model base)
 
 # A release is optimised for size. A decision has a budget (1 ms for 100 resources), and would take more than twice as

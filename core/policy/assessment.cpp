@@ -2,11 +2,10 @@
 // First what was observed, then what failures demand (trouble.cpp), then what follows from both.
 #include "core/policy/assessment.hpp"
 
-#include <algorithm>
-
 #include "core/base/mutant.hpp"
 #include "core/policy/starting.hpp"
 #include "core/policy/trouble.hpp"
+#include "core/policy/unfit_nodes.hpp"
 
 namespace duet::policy {
 
@@ -40,14 +39,6 @@ void observe(const Resource& resource, const NodeInfo& node, const ResourceOnNod
   copy.serves = copy.presence == Presence::running || (copy.presence == Presence::degraded && left_alone);
 }
 
-/// A node that cannot complete its join could restart nothing, so the other node gets its resources.
-bool hands_over(const Picture& picture, const NodeInfo& node) {
-  return node.live && node.state->fitness.lacks(Ability::join) &&
-         std::ranges::any_of(picture.nodes, [](const NodeInfo& other) {
-           return other.joined && !other.options.standby && !other.maintenance && !other.state->leaving;
-         });
-}
-
 void locate(Assessment& facts, std::size_t i) {
   const Picture& picture = facts.picture;
   ResourceStatus& status = facts.resources[i];
@@ -65,9 +56,10 @@ void locate(Assessment& facts, std::size_t i) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     Copy& copy = facts.at(i, n);
     if (!anywhere) copy.is_current = picture.resources[i].state->last_node == picture.nodes[n].id;
+    // A stuck node could restart nothing.
+    const bool hands_over = is_stuck(picture.nodes[n]) && has_taker(picture, i, n);
     const bool may_be_there = copy.is_active() || (copy.state->may_run && copy.is_current);
-    if (!on_member && !picture.nodes[n].joined && may_be_there && !hands_over(picture, picture.nodes[n]))
-      status.holder = n;
+    if (!on_member && !picture.nodes[n].joined && may_be_there && !hands_over) status.holder = n;
   }
 }
 

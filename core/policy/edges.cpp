@@ -10,6 +10,7 @@
 #include "core/model/maintenance.hpp"
 #include "core/policy/deadlock.hpp"
 #include "core/policy/progress.hpp"
+#include "core/policy/unfit_nodes.hpp"
 
 namespace duet::policy {
 
@@ -79,7 +80,7 @@ class EdgeFinder {
   void add_stop_gate(Vertex& vertex) const {
     const std::size_t i = vertex.step.resource;
     const std::size_t n = vertex.node;
-    if (!picture_.nodes[n].joined) {
+    if (!picture_.nodes[n].joined && !is_stuck(picture_.nodes[n])) {
       vertex.edges.push_back(
           {EdgeKind::gate, {}, {Reason::node_joining, fmt::format("{} has not joined yet", name(n))}});
     }

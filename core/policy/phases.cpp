@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/policy/crash_loop.hpp"
+#include "core/policy/unfit_nodes.hpp"
 
 namespace duet::policy {
 
@@ -126,7 +127,7 @@ class PhasePlanner {
       return;
     }
     reachable_.push_back(node.id);
-    busy_ = busy_ || place.pending || (!node.joined && !node.state->fitness.lacks(Ability::join));
+    busy_ = busy_ || place.pending || (!node.joined && !is_stuck(node));
     const Copy& copy = facts_.at(instance_on(n), n);
     if (copy.occupies()) wanted_.active.push_back(node.id);
     if (copy.occupies() && copy.control == Control::managed) recipients_.push_back(node.id);

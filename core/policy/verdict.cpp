@@ -11,6 +11,7 @@
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"
 #include "core/policy/trouble.hpp"
+#include "core/policy/unfit_nodes.hpp"
 
 namespace duet::policy {
 
@@ -75,29 +76,6 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
            {Reason::crash_loop,
             fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
            cleanup());
-  }
-}
-
-const Impairment* inability_to_start(const Resource& resource, const NodeInfo& node) {
-  const Fitness& fitness = node.state->fitness;
-  for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
-    if (fitness.lacks(ability)) return fitness.lack_of(ability);
-  }
-  if (!fitness.lacks(Ability::reach_systemd)) return nullptr;
-  const std::string& standard = resource.primitive->agent.standard;
-  return standard == "systemd" || standard == "service" ? fitness.lack_of(Ability::reach_systemd) : nullptr;
-}
-
-/// What runs on an unfit node stays there. Without a fit node, a start that will probably fail is better than none.
-void unfitness(const Assessment& facts, std::size_t i, std::size_t node, NodeVerdict& verdict) {
-  const Picture& picture = facts.picture;
-  const Impairment* lack = inability_to_start(picture.resources[i], picture.nodes[node]);
-  if (lack == nullptr || facts.at(i, node).is_active()) return;
-  for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
-    if (!picture.nodes[other].joined || inability_to_start(picture.resources[i], picture.nodes[other]) != nullptr)
-      continue;
-    if (facts.nodes[other].obstacle && facts.at(i, node).is_current) continue;
-    forbid(verdict, {Reason::unfit, impairment_text(picture.nodes[node].name, *lack)});
   }
 }
 
@@ -175,7 +153,8 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
             cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
            cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
   }
-  unfitness(facts, i, node, verdict);
+  if (const Impairment* lack = unfitness(facts, i, node))
+    forbid(verdict, {Reason::unfit, impairment_text(info.name, *lack)});
   if (!resource.is_role) failures(facts, i, node, verdict);
   lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;

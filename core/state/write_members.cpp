@@ -76,7 +76,14 @@ void StateWriter::enter_in_ledger(NodeId node) {
 
 void StateWriter::enter_probed_in_ledger() {
   for (const auto& [id, node] : read().nodes) {
-    if (!node.in_ledger && ready_to_join(read(), id)) enter_in_ledger(id);
+    if (node.in_ledger) continue;
+    // E7 must not discard what a probe has found on a node that will not complete its join.
+    const auto may_run = [this, member = id](const auto& resource) {
+      const ResourceOnNode* on = read().find(resource.first, member);
+      return on != nullptr && on->may_run;
+    };
+    const bool holds_something = node.fitness.lacks(Ability::join) && std::ranges::any_of(read().resources, may_run);
+    if (holds_something || ready_to_join(read(), id)) enter_in_ledger(id);
   }
 }
 

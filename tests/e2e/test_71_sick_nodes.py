@@ -9,7 +9,7 @@ DUETD_PID = "systemctl show -P MainPID duetd"
 
 
 def test_unit_after_multi_user_target(c):
-    """A managed unit with After=multi-user.target closes no ordering cycle, so a reboot is a clean leave."""
+    """A managed unit with After=multi-user.target closes no ordering cycle, so a shutdown is a clean leave."""
     c.ready("server1")
     for node in (c.server1, c.server4):
         node.write("/etc/systemd/system/late.service",
@@ -22,8 +22,10 @@ def test_unit_after_multi_user_target(c):
         before |= newest
     expect("multi-user.target" in before and "late.service" not in before, f"late.service starts after {before}")
     fencings = c.fencings()
-    c.sh("server1", "systemctl --no-block reboot", check=False)
+    c.sh("server1", "systemctl --no-block poweroff", check=False)
     c.wait_served("server4")
+    c.wait(lambda: not c.server1.is_on(), 60, "server1 is off")
+    c.server1.start()
     c.wait_online(60)
     expect(c.fencings() == fencings, "a node was fenced")
 

@@ -54,7 +54,8 @@ TEST_CASE("unfencing: nothing starts on a node until it has opened its own port"
   pair.boot(other, "next");
   pair.meet();
   pair.advance(3s);
-  REQUIRE_FALSE(pair.act(active, MoveResource{"hagroup", other}).error);
+  CHECK(pair.act(active, MoveResource{"hagroup", other}).error);
+  REQUIRE_FALSE(pair.edit(active, {SetNodeAttributes{{active}, {{"standby", "on"}}}}).error);
   pair.advance(10s);
   CHECK_FALSE(pair.node(other).running["VIP"]);
   CHECK_THAT(pair.state(active).devices.at("vmfence").seen.at(other).detail, Catch::StartsWith("unfencing failed"));

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// See unfit_nodes.hpp.
+#include "core/policy/unfit_nodes.hpp"
+
+#include <algorithm>
+
+namespace duet::policy {
+
+namespace {
+
+const Impairment* inability_to_start(const Resource& resource, const NodeInfo& node) {
+  const Fitness& fitness = node.state->fitness;
+  if (fitness.impairments.empty()) return nullptr;
+  for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
+    if (fitness.lacks(ability)) return fitness.lack_of(ability);
+  }
+  const std::string& standard = resource.primitive->agent.standard;
+  return standard == "systemd" || standard == "service" ? fitness.lack_of(Ability::reach_systemd) : nullptr;
+}
+
+bool takes_resources(const NodeInfo& node) {
+  return node.joined && !node.options.standby && !node.maintenance && !node.state->leaving;
+}
+
+bool could_start_on(const Picture& picture, const Resource& resource, std::size_t n) {
+  const ResourceOnNode& place = *resource.on[n];
+  const std::int32_t threshold = resource.options.migration_threshold;
+  if (place.hard_ban || place.unavailable || place.caused_fencing || (threshold > 0 && place.fail_count() >= threshold))
+    return false;
+  bool allowed = picture.options.symmetric_cluster || resource.is_role;
+  for (const LocationConstraint* location : resource.locations) {
+    if (location->node != picture.nodes[n].id) continue;
+    if (location->score.is_minus_infinity()) return false;
+    allowed = true;
+  }
+  return allowed && resource.may_be_on(n) && inability_to_start(resource, picture.nodes[n]) == nullptr;
+}
+
+}  // namespace
+
+bool is_stuck(const NodeInfo& node) {
+  return node.live && !node.joined && node.state->fitness.lacks(Ability::join);
+}
+
+bool has_taker(const Picture& picture, std::size_t resource, std::size_t from) {
+  for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
+    if (n == from || !takes_resources(picture.nodes[n])) continue;
+    return std::ranges::all_of(picture.units[picture.resources[resource].unit].members, [&](std::size_t member) {
+      return could_start_on(picture, picture.resources[member], n);
+    });
+  }
+  return false;
+}
+
+/// What runs stays where it is. For what is down and has no other node, a start that may fail is better than none.
+const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::size_t node) {
+  const Impairment* lack = inability_to_start(facts.picture.resources[resource], facts.picture.nodes[node]);
+  if (lack == nullptr || facts.at(resource, node).is_active()) return nullptr;
+  const bool in_vain = lack->ability == Ability::execute && facts.picture.input.state.joined().size() > 1;
+  return in_vain || facts.resources[resource].is_active || has_taker(facts.picture, resource, node) ? lack : nullptr;
+}
+
+bool can_be_replaced(const PolicyInput& input, NodeId node) {
+  const Picture picture{input};
+  const auto from = picture.node_index(node);
+  const auto can_fence = [&](const NodeInfo& other) {
+    const Fitness& fitness = other.state->fitness;
+    return other.id != node && takes_resources(other) && !fitness.lacks(Ability::execute) &&
+           !fitness.lacks(Ability::fence);
+  };
+  if (!from || !picture.options.stonith_enabled || std::ranges::none_of(picture.nodes, can_fence)) return false;
+  for (std::size_t i = 0; i < picture.resources.size(); ++i) {
+    const Resource& resource = picture.resources[i];
+    if (resource.home || !resource.on[*from]->may_run) continue;  // the other node has its own instance of a clone
+    if (resource.unmanaged || picture.nodes[*from].maintenance || !has_taker(picture, i, *from)) return false;
+  }
+  return true;
+}
+
+}  // namespace duet::policy

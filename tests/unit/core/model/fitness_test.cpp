@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// One reason for each ability.
+#include "core/model/fitness.hpp"
+
+#include "tests/catch.hpp"
+
+namespace duet::test {
+
+TEST_CASE("fitness: a lack replaces a warning, and nothing replaces a lack", "[model]") {
+  Fitness fitness;
+  fitness.add({Ability::store, "almost full", true});
+  CHECK_FALSE(fitness.lacks(Ability::store));
+  CHECK(impairment_text("a", fitness.impairments.at(0)) == "a may soon be unable to store changes: almost full");
+  fitness.add_all({{{Ability::store, "full"}, {Ability::store, "refused"}, {Ability::execute, "gone"}}});
+  CHECK(fitness == Fitness{{{Ability::execute, "gone"}, {Ability::store, "full"}}});
+  CHECK(impairment_text("a", fitness.impairments.at(1)) == "a cannot store changes: full");
+}
+
+}  // namespace duet::test

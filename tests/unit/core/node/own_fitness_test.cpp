@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+// What follows on both nodes when one is alive but unfit.
+#include "tests/unit/core/node/pair.hpp"
+
+namespace duet::test {
+
+namespace {
+
+struct SickPair : Serving {
+  bool both_know(NodeId id, Ability ability) {
+    return state(n1).node(id).fitness.lacks(ability) && state(n4).node(id).fitness.lacks(ability);
+  }
+  void restart_duetd(NodeId id) {
+    lose(id, LeaveReason::process_down);
+    restart(id);
+    meet();
+  }
+  void break_disk(NodeId id, bool hangs) { (hangs ? node(id).disk_slow : node(id).disk_fails) = true; }
+  void kill_haproxy() {
+    node(active).running["haproxy"] = false;
+    step(active, ExecReplied{ResourceHint{"haproxy", "unit failed"}});
+  }
+};
+
+}  // namespace
+
+TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing leaves one", "[node]") {
+  SickPair pair;
+  const DisksChecked full{{{{Ability::start, "/run is full"}}}};
+  pair.step(pair.other, full);
+  pair.advance(1s);
+  CHECK(pair.both_know(pair.other, Ability::start));
+  CHECK(pair.act(n1, MoveResource{"VIP", pair.other}).error);
+  pair.step(pair.other, DisksChecked{});
+  pair.advance(1s);
+  CHECK_FALSE(pair.act(n1, MoveResource{"VIP", pair.other}).error);
+  pair.advance(2s);
+  pair.step(pair.other, full);
+  pair.advance(2s);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+}
+
+TEST_CASE("fitness: an unfit survivor still tries to start", "[node]") {
+  SickPair pair;
+  pair.step(pair.other, DisksChecked{{{{Ability::start, "/run is full"}}}});
+  pair.lose(pair.active);
+  pair.advance(10s);
+  CHECK(pair.node(pair.other).running["haproxy"]);
+}
+
+TEST_CASE("fitness: a node without an executor leaves only if it may run something", "[node]") {
+  SickPair pair;
+  const NodeId sick = GENERATE(true, false) ? pair.active : pair.other;
+  pair.step(sick, ExecLost{});
+  pair.advance(2s);
+  CHECK_FALSE(pair.both_know(sick, Ability::execute));
+  pair.advance(12s);
+  CHECK(pair.both_know(sick, Ability::execute));
+  CHECK_FALSE(pair.node(sick).stopped);
+  pair.advance(2s);
+  CHECK(pair.node(sick).stopped.has_value() == (sick == pair.active));
+}
+
+TEST_CASE("fitness: a node without an executor stays if nobody would take over", "[node]") {
+  SickPair pair;
+  SECTION("maintenance") {
+    pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
+  }
+  SECTION("the peer is in standby") {
+    pair.edit(n1, {SetNodeAttributes{{pair.other}, {{"standby", "on"}}}});
+  }
+  SECTION("the peer has none either") {
+    pair.step(pair.other, ExecLost{});
+  }
+  pair.step(pair.active, ExecLost{});
+  pair.advance(20s);
+  CHECK_FALSE(pair.node(pair.active).stopped);
+}
+
+TEST_CASE("fitness: the healthy node restarts its service whichever duetd rejoins beside a sick disk", "[node][L3]") {
+  SickPair pair;
+  pair.break_disk(pair.other, GENERATE(true, false));
+  pair.restart_duetd(GENERATE(true, false) ? pair.active : pair.other);
+  pair.kill_haproxy();
+  pair.advance(15s);
+  CHECK(pair.both_know(pair.other, Ability::store));
+  CHECK(pair.runs_on("haproxy") == pair.active);
+  pair.node(pair.other).disk_slow = pair.node(pair.other).disk_fails = false;
+  pair.flush_disk(pair.other);
+  pair.advance(6s);
+  CHECK(pair.state(n1).joined().size() == 2);
+  CHECK(pair.state(n1).node(pair.other).fitness.impairments.empty());
+  CHECK(pair.powered_off.empty());
+}
+
+TEST_CASE("fitness: a node that cannot join hands its resources over", "[node][L3]") {
+  SickPair pair;
+  pair.break_disk(pair.active, GENERATE(true, false));
+  pair.restart_duetd(pair.active);
+  pair.advance(15s);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+  CHECK(pair.powered_off.empty());
+  CHECK(pair.edit(pair.other, timeout_edit("70s")).error.value_or(Error{}).code == Errc::storage);
+}
+
+TEST_CASE("fitness: a disk that holds evidence against the peer's boot admits no join of it", "[node][S20]") {
+  SickPair pair;
+  pair.step(pair.other, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(pair.state(pair.active).node(pair.other).evidence);
+  pair.break_disk(pair.active, GENERATE(true, false));
+  pair.restart_duetd(pair.other);
+  pair.advance(20s);
+  CHECK(pair.state(n1).joined() == std::vector{pair.active});
+}
+
+TEST_CASE("fitness: a joiner that cannot report leaves the group", "[node][L3]") {
+  SickPair pair;
+  pair.stream_minor = 2;
+  pair.break_disk(pair.other, false);
+  pair.restart_duetd(pair.other);
+  pair.advance(25s);
+  CHECK_FALSE(pair.node(pair.other).stopped);
+  pair.advance(5s);
+  CHECK(pair.node(pair.other).stopped);
+}
+
+TEST_CASE("fitness: beside an older version only the node itself shows it", "[node][S17]") {
+  SickPair pair;
+  pair.stream_minor = 2;
+  pair.meet();
+  pair.step(n1, DisksChecked{{{{Ability::store, "full"}}}});
+  pair.advance(2s);
+  CHECK_FALSE(pair.state(n1).node(n1).fitness.lacks(Ability::store));
+  CHECK(pair.node(n1).core->view({}, {}).state.node(n1).fitness.lacks(Ability::store));
+}
+
+TEST_CASE("fitness: a node whose only device fails cannot fence", "[node]") {
+  SickPair pair;
+  pair.device_answers = [](NodeId id, const RunFenceAgent&) -> std::optional<std::pair<int, std::string>> {
+    return id == n1 ? std::optional{std::pair{1, std::string{}}} : std::nullopt;
+  };
+  pair.advance(65s);
+  CHECK(pair.both_know(n1, Ability::fence));
+  CHECK_FALSE(pair.both_know(n4, Ability::fence));
+}
+
+}  // namespace duet::test
