@@ -12,5 +12,5 @@ target_link_libraries(duet-check PRIVATE duet_warnings duet_checker)
 
 set(test_sources activity_test.cpp commit_test.cpp fencing_test.cpp keys_test.cpp lab_trace_test.cpp liveness_test.cpp
     operations_test.cpp constraints_test.cpp ledger_test.cpp policy_test.cpp promises_test.cpp refusals_test.cpp
-    bounded_test.cpp standing_test.cpp timely_test.cpp trace_script.cpp causes_test.cpp)
+    bounded_test.cpp standing_test.cpp timely_test.cpp trace_script.cpp causes_test.cpp fencing_exemptions_test.cpp)
 duet_test(checker_test LABEL unit SOURCES ${test_sources} DEPENDS checker)

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+// The limits of what S4, S5, S7, S8, L2 and L9 exempt (docs/simulator.md), as pairs of traces with one difference.
+#include <string>
+#include <string_view>
+
+#include "tests/catch.hpp"
+#include "tests/checker/trace_script.hpp"
+
+namespace {
+
+/// The trace follows a join. It must pass with `inside` in place of its "@", and violate `id` with `outside`.
+void check_limit(std::string_view id, const std::string& trace, const std::string& inside, const std::string& outside) {
+  const std::string whole = R"(
+    0 n1/a boot
+    0 n2/b boot
+    1 n1/a proc_start process=duetd
+    1 n2/b proc_start process=duetd
+    2 n1/a view members=1,2 joined=2 ring=3
+    2 n1/a view corosync=1,2 quorate=yes
+    3 n1/a join member=2 member_boot=b step=hello
+    4 n1/a join member=2 member_boot=b step=joined
+)" + trace;
+  const auto fails_with = [&](const std::string& text) {
+    std::string script = whole;
+    for (auto at = script.find('@'); at != std::string::npos; at = script.find('@')) script.replace(at, 1, text);
+    return duet::checker::violates(id, script);
+  };
+  CAPTURE(trace, inside, outside);
+  CHECK_FALSE(fails_with(inside));
+  CHECK(fails_with(outside));
+}
+
+/// An event of n1 about the first boot of n2.
+std::string against_b(const std::string& at, const std::string& event) {
+  return at + " n1/a " + event + " cause=F1 target=2 target_boot=b\n";
+}
+
+std::string fences_b(const std::string& at, const std::string& kind) {
+  return against_b(at, "fence_cause cause_kind=" + kind) + against_b(at, "fence_dispatch run=7 cause_kind=" + kind);
+}
+
+std::string loses_b(const std::string& at) {
+  return at + " n1/a view members=1 left=2 ring=4\n";
+}
+
+std::string kill_each_other(const std::string& at) {
+  return against_b(at, "fence_cause") +
+         "300 n2/b power_off why=fenced_by_n1_boot_a\n301 n1/a power_off why=fenced_by_n2_boot_b\n";
+}
+
+/// Each with a cause of its own.
+std::string success_at(const std::string& at) {
+  return at + " n1/a fence_done target=2 result=ok cause=F" + at + "\n";
+}
+
+/// A fencing that is due at 11 s.
+std::string due_at_eleven() {
+  return against_b("6", "fence_cause cause_kind=lost delay_ms=5000 asked=1");
+}
+
+/// Its dispatch is in time only if the wait has begun anew.
+std::string raised_anew() {
+  return against_b("10", "fence_cause cause_kind=lost delay_ms=5000") + against_b("15", "fence_dispatch");
+}
+
+}  // namespace
+
+TEST_CASE("fencing exemptions: a wait may be one second short", "[checker][S4]") {
+  check_limit("S4", "5 n2/b proc_exit process=duetd\n" + fences_b("@", "silent"), "34.1", "33.9");
+  check_limit("S4", "5 n2/b pause\n" + fences_b("@", "silent"), "34.1", "33.9");
+  check_limit("S4", loses_b("5") + fences_b("@", "startup"), "121.1", "120.9");
+  check_limit("S4", "5 n1/a config startup_wait_ms=20000\n" + loses_b("5") + fences_b("@", "startup"), "21.1", "20.9");
+}
+
+TEST_CASE("fencing exemptions: a duetd that cannot be heard is silent", "[checker][S4]") {
+  const std::string fenced = fences_b("40", "silent");
+  check_limit("S4", "5 n2/b pause\n30 n2/b resume\n@ n2/b proc_exit process=duetd\n" + fenced, "30.09", "30.11");
+  check_limit("S4", "@ n2/b view members= ring=0\n30 n2/b proc_exit process=duetd\n" + fenced, "10.9", "11.1");
+  check_limit("S4", "39 n2/b @\n" + fenced, "power_off why=power", "proc_exit process=duetd");
+  check_limit("S4", "5 n2/b evidence evidence_kind=E3 target=1 target_boot=@\n" + fenced, "a", "z");
+  const std::string gone = "5 n2/b proc_exit process=duetd\n" + loses_b("5");
+  check_limit("S4", gone + "@ n2/b proc_start process=duetd\n" + fenced, "37.9", "37.7");
+  check_limit("S4", gone + "39 n2/b proc_start process=duetd\n39.5 n1/a view members=@\n" + fenced, "1", "1,2");
+}
+
+TEST_CASE("fencing exemptions: a request of an administrator is enough for ten minutes", "[checker][S4]") {
+  const std::string asked = loses_b("5") + "5 n1/a admin_req what=fence target=2\n";
+  check_limit("S4", asked + fences_b("@", "administrator"), "604.9", "605.1");
+  check_limit("S4", "5 n1/a admin_req what=fence target=@\n" + fences_b("6", "administrator"), "2", "1");
+  check_limit("S4", asked + "6 n1/a view corosync=1 quorate=no\n" + fences_b("7", "@"), "administrator", "lost");
+  check_limit("S4", asked + against_b("6", "evidence evidence_kind=E5") + fences_b("7", "@"), "administrator", "lost");
+}
+
+TEST_CASE("fencing exemptions: a boot that is back, or only assumed down, may be fenced", "[checker][S4]") {
+  const std::string fenced = loses_b("8") + fences_b("9", "lost");
+  const std::string left = against_b("5", "evidence evidence_kind=E5");
+  check_limit("S4", against_b("5", "evidence evidence_kind=@") + fenced, "off", "E5");
+  check_limit("S4", left + "6 n1/a join member=2 step=hello member_boot=@\n" + fenced, "b", "z");
+  check_limit("S4", left + "6 n1/a join member=2 step=hello member_boot=b\n@" + fenced, "",
+              against_b("7", "evidence evidence_kind=E5"));
+}
+
+TEST_CASE("fencing exemptions: the end of a failed stop is not known behind a cut", "[checker][S4]") {
+  const std::string repaired =
+      "5 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n"
+      "6 n2/b exec_end resource=r action=stop op=1.2.1 status=done rc=0\n";
+  check_limit("S4", repaired + loses_b("@") + fences_b("100", "stop_failed"), "15.9", "16.1");
+}
+
+TEST_CASE("fencing exemptions: on-fail=fence of an earlier configuration counts", "[checker][S4]") {
+  const auto trace = [](const std::string& end) {
+    return "5 n1/a config fences=r/monitor\n6 n1/a config fences=\n7 " + end + "\n" + fences_b("8", "resource_rule");
+  };
+  check_limit("S4", trace("n2/b exec_end resource=@ action=monitor status=done rc=1"), "r", "q");
+  check_limit("S4", trace("n2/b exec_end resource=r action=@ status=done rc=1"), "monitor", "start");
+  check_limit("S4", trace("n2/b exec_end resource=r action=monitor status=done rc=@"), "1", "0");
+  check_limit("S4", trace("n2/b exec_end resource=r action=monitor status=@ rc=1"), "done", "cancelled");
+  check_limit("S4", trace("@ exec_end resource=r action=monitor status=done rc=1"), "n2/b", "n1/a");
+}
+
+TEST_CASE("fencing exemptions: a recent off confirms a notice and its retries", "[checker][S4]") {
+  const std::string answer = "5 n1/a dev_result device=d1 action=status rc=2\n";
+  check_limit("S4", answer + fences_b("@", "notice"), "6.9", "7.1");
+  check_limit("S4",
+              answer + fences_b("6", "notice") +
+                  "20 n1/a fence_cause cause=F2 cause_kind=notice target=2 target_boot=b\n"
+                  "20 n1/a fence_dispatch cause=@ cause_kind=notice target=2 target_boot=b\n",
+              "F1", "F2");
+}
+
+TEST_CASE("fencing exemptions: when both nodes may be powered off", "[checker][S5]") {
+  check_limit("S5", against_b("5", "fence_dispatch cause_kind=administrator") + kill_each_other("@"), "7.4", "7.6");
+  check_limit("S5", against_b("5", "fence_dispatch cause_kind=@") + kill_each_other("7"), "administrator", "lost");
+  check_limit("S5", "5 @ fence_dispatch cause_kind=administrator\n" + kill_each_other("7"), "n2/b", "n2/z");
+  for (const char* other : {"fence-race", "cut-link"})
+    check_limit("S5", "5 -- fault fault=@ length_ms=5000\n" + kill_each_other("7"), "fence-hang", other);
+  const std::string hangs = "5 -- fault fault=fence-hang length_ms=5000\n";
+  check_limit("S5", hangs + against_b("@", "fence_dispatch") + kill_each_other("50"), "9.9", "10.1");
+  const std::string strangers = "5 n2/b pause\n6 n1/a proc_start process=duetd\n7 n2/b resume\n";
+  check_limit("S5",
+              strangers + against_b("130", "fence_cause cause_kind=startup") +
+                  against_b("140", "fence_cause cause_kind=@") +
+                  "150 n2/b power_off why=fenced_by_n1_boot_a\n151 n1/a power_off why=fenced_by_n2_boot_b\n",
+              "startup", "lost");
+}
+
+TEST_CASE("fencing exemptions: a false off excuses only that this boot still runs", "[checker][S7][S8]") {
+  const auto trace = [](const std::string& boot, const std::string& off_code, const std::string& status_code) {
+    return fences_b("5", "lost") + "6 -- fault fault=lie about=" + boot +
+           "\n6 n1/a dev_result action=off run=7 rc=" + off_code +
+           "\n7 n1/a dev_result action=status run=8 rc=" + status_code + "\n" + against_b("8", "fence_done result=ok");
+  };
+  check_limit("S7", trace("@", "0", "2"), "b", "z");
+  check_limit("S7", trace("b", "@", "2"), "0", "1");
+  check_limit("S7", trace("b", "0", "@"), "2", "1");
+  const std::string recorded = against_b("9", "evidence evidence_kind=E3");
+  check_limit("S8", trace("@", "0", "2") + recorded, "b", "z");
+  check_limit("S8", "6 -- fault fault=lie about=b\n" + against_b("8", "fence_done result=@") + recorded, "ok",
+              "failed");
+}
+
+TEST_CASE("fencing exemptions: evidence that does not say that the boot has ended", "[checker][S8]") {
+  const std::string left = "5 n2/b clean_leave\n" + loses_b("6") + against_b("7", "evidence evidence_kind=@");
+  check_limit("S8", left, "E5", "E4");
+  check_limit("S8", left, "off", "E6");
+  check_limit("S8", "@" + against_b("7", "evidence evidence_kind=E7"), loses_b("6"), "");
+  check_limit("S8", "5 @ evidence evidence_kind=E4 target=2 target_boot=b\n", "n2/b", "n1/a");
+}
+
+TEST_CASE("fencing exemptions: a newer boot counts from its hello", "[checker][S8]") {
+  check_limit("S8", loses_b("5") + "5 n2/b power_off why=power\n6 n2/c boot\n@" + fences_b("8", "lost"), "",
+              "7 n1/a join member=2 member_boot=c step=hello\n");
+}
+
+TEST_CASE("fencing exemptions: how many fencings a fault allows", "[checker][L2]") {
+  const std::string set_up = "5 -- fault fault=phase target=set-up\n";
+  const auto fault = [&](const std::string& kind) {
+    return set_up + "6 -- fault length_ms=10000 fault=" + kind + "\n" + success_at("7");
+  };
+  for (const char* kind : {"flap", "packet-loss", "stop-fail", "agent-fail", "agent-hang", "probe-fail", "kill-agent",
+                           "memory-short", "no-processes", "agent-broken", "lose-large"})
+    check_limit("L2", fault(kind) + success_at("@") + success_at("20"), "15.9", "16.1");
+  for (const char* kind : {"fence-race", "fence-slow", "fence-hang"})
+    check_limit("L2", fault(kind) + "@", "", success_at("8"));
+  for (const char* harmless : {"clock-strobe", "duplicate", "false-notice", "disk-full", "disk-slow", "blind-monitor",
+                               "probe-slow", "flap-one-link", "fence-fail", "fence-host-down"})
+    check_limit("L2", fault("@"), "power-loss", harmless);
+  check_limit("L2", fault("lie") + success_at("8") + "@", "", success_at("9"));
+  check_limit("L2", set_up + "6 n1/a admin_req what=@\n" + success_at("7"), "fence", "confirm");
+  check_limit("L2", set_up + "6 n1/a admin_req what=fence\n" + success_at("7") + "@", "", success_at("8"));
+}
+
+TEST_CASE("fencing exemptions: where the count of fencings begins", "[checker][L2]") {
+  check_limit("L2", "@" + success_at("7"), "", "5 -- fault fault=phase target=set-up\n");
+  check_limit("L2", "5 -- fault fault=phase target=@\n" + success_at("7"), "L1", "heal");
+  const std::string unused = "5 -- fault fault=cut-link\n5 -- fault fault=reboot\n6 -- fault fault=phase target=@\n";
+  check_limit("L2", unused + success_at("7") + success_at("8"), "heal", "L1");
+  const std::string none = "20 -- expect rule=L2 what=fenced_at_most since_ns=10000000000 count=0\n";
+  check_limit("L2", success_at("@") + none, "9.9", "10.1");
+  check_limit("L2", "11 n2/b power_off why=@\n" + none, "power", "fenced");
+  check_limit("L2", success_at("7") + "8 n1/a/@ fence_done cause=F7 result=ok\n", "2", "1");
+}
+
+TEST_CASE("fencing exemptions: what postpones the due time", "[checker][L9]") {
+  const std::string dispatch = against_b("@", "fence_dispatch");
+  check_limit("L9", against_b("6", "fence_cause delay_ms=0 asked=2") + dispatch, "8.1", "8.3");
+  check_limit("L9", against_b("6", "fence_cause delay_ms=5000 asked=2") + dispatch, "11.1", "11.3");
+  check_limit("L9",
+              due_at_eleven() + "8 n1/a dev_result device=d1 action=status rc=2 took_ms=@\n" +
+                  against_b("11", "fence_dispatch"),
+              "1000", "999");
+  check_limit("L9", due_at_eleven() + "7 @ proc_exit process=duet-execd\n" + against_b("20", "fence_cancel"), "n1/a",
+              "n2/b");
+  std::string failures = against_b("6", "fence_cause delay_ms=0");
+  for (const char* at : {"6", "7", "9", "13", "21", "37", "69"})
+    failures += against_b(at, "fence_dispatch") + against_b(at, "fence_done result=failed");
+  check_limit("L9", failures + dispatch, "129.1", "129.3");
+}
+
+TEST_CASE("fencing exemptions: what ends the demand for a dispatch", "[checker][L9]") {
+  const auto after = [](const std::string& event) {
+    return due_at_eleven() + event + "\n30 -- fault fault=phase target=heal\n";
+  };
+  for (const std::string event :
+       {"proc_exit process=duetd", "proc_start process=duetd", "boot", "power_off", "pause", "resume", "evidence",
+        "clean_leave", "self_fence", "fence_cancel", "fence_done result=ok"})
+    check_limit("L9", after("7 @ " + event), "n1/a", "n2/b");
+  for (const std::string stall : {"stall-duetd", "stall-corosync"})
+    check_limit("L9", after("7 -- fault length_ms=1000 target=@ fault=" + stall), "n1", "n2");
+  for (const char* load : {"busy", "disk-full", "agent-hang"})
+    check_limit("L9", after("7 -- fault length_ms=1000 target=n1 fault=@"), "stall-duetd", load);
+  check_limit("L9", after("7 n1/a view corosync=1 quorate=@"), "no", "yes");
+  check_limit("L9", after("7 n1/a view corosync=@ quorate=yes"), "1,2", "1");
+  check_limit("L9", after("7 n1/a view members=@"), "1,2", "1");
+  check_limit("L9", after("7 n1/a view members=@"), "", "1");
+  check_limit("L9", after("@ n1/a config"), "11.1", "11.3");
+}
+
+TEST_CASE("fencing exemptions: what lets a cancelled wait begin anew", "[checker][L9]") {
+  const std::string cancelled = due_at_eleven() + against_b("8", "fence_cancel");
+  check_limit("L9", cancelled + "9 n1/a @ what=cleanup\n" + raised_anew(), "admin_req", "admin_resp");
+  check_limit("L9", cancelled + "9 n1/a admin_resp what=@\n" + raised_anew(), "confirm", "fence");
+  check_limit("L9", cancelled + "9 @ join member=2 member_boot=b step=hello\n" + raised_anew(), "n1/a", "n2/b");
+  check_limit("L9", cancelled + "9 @ view corosync=1 quorate=yes\n" + raised_anew(), "n1/a", "n2/b");
+  const std::string next = cancelled + "10 n1/a fence_cause delay_ms=5000 @\n" + against_b("15", "fence_dispatch");
+  for (const char* other : {"cause_kind=silent target_boot=b", "cause_kind=lost target_boot=c"})
+    check_limit("L9", next, other, "cause_kind=lost target_boot=b");
+}
+
+TEST_CASE("fencing exemptions: how long a lost token explains a cancellation", "[checker][L9]") {
+  const std::string cancelled = due_at_eleven() + against_b("@", "fence_cancel") + raised_anew();
+  check_limit("L9", "5 -- fault fault=cut-link target=link length_ms=2000\n" + cancelled, "7.9", "8.1");
+  check_limit("L9", "5 -- fault fault=cut-one-way target=n2 length_ms=2000\n" + cancelled, "7.9", "8.1");
+  check_limit("L9", "5 n2/b power_off why=power\n" + cancelled, "7.9", "8.1");
+  check_limit("L9", "5 -- fault fault=stall-duetd target=n1 length_ms=2000\n" + cancelled, "7.1", "7.3");
+}
