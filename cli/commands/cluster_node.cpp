@@ -66,13 +66,14 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
 Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Authorize {0}, send it corosync.conf and a new key\n", call.args[0]));
+    return only_shown(shell,
+                      fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n", call.args[0]));
   }
   if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
   // corosync's key is readable for root alone, and leaves its machine never: both get a new one.
   auto result = order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true});
   if (!result) return tl::unexpected(result.error());
-  if (call.has("enable")) {
+  if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
     auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
     if (!done) return tl::unexpected(done.error());
   }

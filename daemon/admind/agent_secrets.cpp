@@ -24,7 +24,7 @@ void share_secrets(const Tools& tools, const std::vector<std::string>& names) {
             tools.progress.say({name,
                                 "did not receive the agent secrets (" + error.what +
                                     (error.why.empty() ? "" : ": " + error.why) +
-                                    "); once it can be reached: duet cluster sync",
+                                    "); it gets them as soon as it is paired and can be reached",
                                 true});
           });
 }

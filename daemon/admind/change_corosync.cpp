@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // `duet cluster link`, `config update`, `rename`, `sync`, `node add|remove`, `authkey`; `duet stonith key distribute`:
 // files that must be the same on every node.
+#include <algorithm>
+
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/patience.hpp"
+#include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/corosync/control.hpp"
 
@@ -19,6 +22,15 @@ Result<NodeFile> own_key(const Tools& tools, FileKind kind) {
                 fence ? "duet stonith key generate" : "duet cluster authkey corosync");
   }
   return NodeFile{kind, std::move(file->content)};
+}
+
+/// It has none, or is new to the cluster, so that the one that it has was not made for it.
+bool needs_fence_key(Nodes& nodes, const std::string& name) {
+  if (nodes.is_self(name)) return false;
+  const auto key = digest_on(nodes, name, FileKind::fence_key);
+  if (!key || key->empty()) return key.has_value();
+  return digest_on(nodes, name, FileKind::corosync_key) == std::string{} &&
+         digest_on(nodes, nodes.self(), FileKind::corosync_key) != std::string{};
 }
 
 /// A corosync that runs reads the new file at once, and tells that of the other node to do so. Otherwise a node that is
@@ -52,6 +64,11 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   StageChange change;
   change.files.push_back({FileKind::corosync_conf, conf});
   if (key) change.files.push_back(std::move(*key));
+  if (std::ranges::any_of(*names, [&](const std::string& name) { return needs_fence_key(tools.nodes, name); })) {
+    auto fence_key = own_key(tools, FileKind::fence_key);
+    if (!fence_key && fence_key.error().code != Errc::not_found) return failed(fence_key.error());
+    if (fence_key) change.files.push_back(std::move(*fence_key));
+  }
   tools.progress.say({"", "Sending updated corosync.conf to nodes..."});
   SetupResult result = change_files(tools, *names, std::move(change));
   if (!result.error) {

@@ -85,9 +85,10 @@ ChangeFate Changes::fate(Nodes& nodes, const std::string& change) {
   return setup::fate_of(host, change);
 }
 
-Result<std::vector<std::string>> Changes::carry_out(Nodes& nodes, StageChange change) {
+Result<std::vector<std::string>> Changes::carry_out(Nodes& nodes, StageChange change,
+                                                    const std::function<bool()>& still_valid) {
   const Turn::Holder turn{coordinating_, patience};
-  if (!turn) return under_way();
+  if (!turn || (still_valid && !still_valid())) return under_way();
   change.change = new_id();
   Host host{*this, nodes};
   return setup::change_hosts(host, change);

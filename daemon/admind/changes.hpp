@@ -29,8 +29,10 @@ class Changes {
   [[nodiscard]] ChangeFate fate(Nodes& nodes, const std::string& change);
 
   /// A new change, decided here; `members` begin with this machine. Error: it takes effect nowhere. Else who has not
-  /// confirmed yet: these follow as soon as they hear of it.
-  Result<std::vector<std::string>> carry_out(Nodes& nodes, StageChange change);
+  /// confirmed yet: these follow as soon as they hear of it. `still_valid` is asked once no other change of this
+  /// machine can come between.
+  Result<std::vector<std::string>> carry_out(Nodes& nodes, StageChange change,
+                                             const std::function<bool()>& still_valid = {});
 
   /// Goes on with what a restart or a lost connection has left open: at the start, then every
   /// setup::change_patience.

@@ -105,6 +105,9 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
     Lines lines{*this, caller};
     SetupResult result = admind::carry_out(
         {nodes, lines, parts_.introducer, parts_.machine, parts_.memory, parts_.changes, parts_.keys}, request);
+    if (std::holds_alternative<KeepSecret>(request) || std::holds_alternative<PairHosts>(request)) {
+      parts_.local.exchange_secrets();
+    }
     loop_.post([this, life, caller, what, told, result = std::move(result)] {
       if (life.expired()) return;
       const auto& error = result.error;

@@ -3,10 +3,12 @@
 #include "daemon/admind/daemon.hpp"
 
 #include <csignal>
+#include <utility>
 
 #include "core/setup/host_change.hpp"
 #include "daemon/admind/connected_nodes.hpp"
 #include "daemon/admind/facts.hpp"
+#include "daemon/admind/peer_supply.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
@@ -20,6 +22,15 @@ WorkerPool& upkeep() {
   static WorkerPool& pool = *new WorkerPool{1, 1};
   return pool;
 }
+
+/// Apart from upkeep(): it may wait for a node that is off for days.
+WorkerPool& supplier() {
+  static WorkerPool& pool = *new WorkerPool{1, 1};
+  return pool;
+}
+
+constexpr Duration supply_retry = 1s;  ///< duet-execd waits only briefly for a missing secret
+constexpr Duration supply_retry_after_refusal = 30s;
 
 }  // namespace
 
@@ -43,13 +54,18 @@ Daemon::Daemon(std::unique_ptr<Loop> loop, const Options& options, tls::Identity
       memory_{std::move(memory)},
       machine_{options.exec_socket},
       changes_{machine_, *memory_},
-      local_{
-          {machine_, *memory_, changes_, options.state_directory, [this] { loop_->post([this] { listen_again(); }); }}},
+      local_{{.machine = machine_,
+              .memory = *memory_,
+              .changes = changes_,
+              .state_directory = options.state_directory,
+              .cluster_changed = [this] { loop_->post([this] { listen_again(); }); },
+              .supply_due = [this](bool announce) { loop_->post([this, announce] { supply_in(0s, announce); }); }}},
       desk_{machine_, *memory_, host_name()},
       keys_{host_name()},
       introducer_{identity_, options.listen.port},
       notifier_{*loop_},
-      catch_up_again_{*loop_, [this] { catch_up(); }} {}
+      catch_up_again_{*loop_, [this] { catch_up(); }},
+      supply_{*loop_, [this] { supply(); }} {}
 
 Result<void> Daemon::open() {
   if (auto done = watch_signals(); !done) return done;
@@ -102,6 +118,7 @@ Result<void> Daemon::watch_addresses() {
 void Daemon::run() {
   listen_again();
   catch_up();
+  supply_in(0s, true);
   notifier_.ready();
   loop_->run();
   // Less than TimeoutStopSec. What does not end by then is taken up again at the next start.
@@ -113,6 +130,30 @@ void Daemon::listen_again() {
   if (!network) return log::write(log::Level::error, network.error().what + ": " + network.error().why);
   const auto conf = read_file("/etc/corosync/corosync.conf");
   peers_->listen_on(where_to_listen(*network, conf.value_or(std::string{}), options_.listen));
+}
+
+void Daemon::supply_in(Duration delay, bool announce) {
+  announce_ = announce_ || announce;
+  if (delay == 0s || !supply_.armed()) supply_.arm_in(delay);
+}
+
+void Daemon::supply() {
+  const bool announce = std::exchange(announce_, false);
+  if (memory_->nodes().empty()) return;
+  const bool taken = supplier().run([this, announce] {
+    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + host_name()};
+    loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, announce)] {
+      if (done) return supply_fault_.clear();
+      const Error& error = done.error();
+      const bool away =
+          error.code == Errc::timeout || error.code == Errc::not_running || error.code == Errc::disconnected;
+      if (!away && std::exchange(supply_fault_, error.what) != error.what) {
+        log::write(log::Level::warning, "cannot give the other node its secrets and fence key yet: " + error.what);
+      }
+      supply_in(away ? supply_retry : supply_retry_after_refusal, announce);
+    });
+  });
+  if (!taken) supply_in(supply_retry, announce);
 }
 
 void Daemon::catch_up() {

@@ -39,6 +39,8 @@ class Daemon {
   /// Addresses, or the cluster's file, may have changed.
   void listen_again();
   void catch_up();
+  void supply_in(Duration delay, bool announce);
+  void supply();
 
   std::unique_ptr<Loop> loop_;
   Options options_;
@@ -56,6 +58,9 @@ class Daemon {
   std::unique_ptr<net::AddressWatch> addresses_;
   FdWatch addresses_ready_;
   Timer catch_up_again_;
+  Timer supply_;
+  bool announce_ = false;     ///< of the next supply()
+  std::string supply_fault_;  ///< the one that was logged last
   std::vector<SignalWatch> signals_;
 };
 

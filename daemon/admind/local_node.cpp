@@ -8,6 +8,7 @@
 #include "daemon/admind/examination.hpp"
 #include "daemon/admind/facts.hpp"
 #include "daemon/admind/overloaded.hpp"
+#include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/clock.hpp"
 
@@ -27,7 +28,10 @@ NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
       Overloaded{[&](const StageChange& change) { return done(changes.stage(nodes, change)); },
                  [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
                  [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
-                 [&](const AskChange& change) { return NodeAnswer{changes.fate(nodes, change.change)}; },
+                 [&](const AskChange& change) {
+                   if (change.change == return_notice) parts_.supply_due(false);
+                   return NodeAnswer{changes.fate(nodes, change.change)};
+                 },
                  [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const FetchFenceKey&) {

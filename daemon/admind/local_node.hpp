@@ -24,6 +24,8 @@ class LocalNode {
     /// The files of the cluster may have changed: where we listen depends on them. Any thread.
     std::function<void()> cluster_changed;
     std::string duetd_socket = "/run/duet/duetd.sock";
+    /// Has supply_peer() called until it succeeds. Any thread.
+    std::function<void(bool announce)> supply_due = [](bool) {};
   };
   explicit LocalNode(Parts parts) : parts_{std::move(parts)} {}
 
@@ -32,6 +34,8 @@ class LocalNode {
   /// This machine has another one harmed for a drill, and will have to take over. It is not harmed itself before the
   /// cluster can have noticed: two administrators at the same moment would end both nodes.
   void spare();
+  /// Either node may lack secrets that the other one has.
+  void exchange_secrets() const { parts_.supply_due(true); }
 
  private:
   NodeAnswer serve(const DescribeNode& request);

@@ -632,7 +632,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Retire a node permanently. Its entry stays in the configuration for the replacement machine.
 
 *duet cluster node add* _NODE_ [--token=_CODE_] [--enable] [--start]
-	Add a new machine to replace the removed node of the same name.
+	Add a new machine to replace the removed node of the same name. It gets corosync.conf, the keys of corosync and of
+	fencing, and the secrets. It starts the cluster at boot if this node does, or with *--enable*.
 
 *duet cluster node clear* _NODE_
 	Clear the record of a removed machine that no longer responds.
@@ -678,7 +679,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	*stonith_admin* of the package duet-pcs.
 
 *duet cluster sync*
-	Copy corosync.conf from this node to the other node.
+	Copy corosync.conf, its key and the secrets from this node to the other node, and the fence key if that node has none.
 
 *duet cluster reload corosync*
 	Reload the corosync configuration on both nodes.
@@ -949,7 +950,7 @@ input. Other users can see a command line, so a secret there is refused; only *-
 *pcs*, take it with a warning. Secrets are never displayed.
 
 Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
-unreachable when a secret was set, copy the secret to it with *duet cluster sync*.
+unreachable when a secret was set, it gets the secret as soon as it can be reached again.
 
 # EXIT STATUS
 

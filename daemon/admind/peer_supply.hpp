@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives the other node of the cluster the secrets and the fence key that it lacks, without a command.
+#pragma once
+
+#include "daemon/admind/changes.hpp"
+#include "daemon/admind/machine.hpp"
+#include "daemon/admind/nodes.hpp"
+
+namespace duet::admind {
+
+/// An AskChange with this id says "I am back: send what I lack". Every version answers it.
+inline constexpr const char* return_notice = "00000000000000000000000000000000";
+
+/// Blocks. With `announce`, the other node is asked to do the same for this one. A machine that is not paired, or not
+/// in this cluster, gets nothing. After an error it is to be tried again.
+[[nodiscard]] Result<void> supply_peer(Nodes& nodes, Machine& machine, Changes& changes, bool announce);
+
+/// The SHA-256 of a node's file; empty if it has none.
+[[nodiscard]] Result<std::string> digest_on(Nodes& nodes, const std::string& node, FileKind kind);
+
+}  // namespace duet::admind
