@@ -5,7 +5,6 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
-#include <systemd/sd-daemon.h>
 #include <unistd.h>
 
 #include <array>
@@ -22,6 +21,7 @@
 #include "daemon/virtd/privileges.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
+#include "platform/service/notifier.hpp"
 
 namespace duet::virtd {
 
@@ -79,25 +79,6 @@ class Background {
 
  private:
   UniqueFd told_;
-};
-
-/// Tells systemd twice per WatchdogSec that the loop turns.
-class Watchdog {
- public:
-  explicit Watchdog(Loop& loop) : timer_{loop, [this] { tell(); }} {
-    std::uint64_t microseconds = 0;
-    if (sd_watchdog_enabled(0, &microseconds) <= 0) return;
-    interval_ = std::chrono::microseconds{microseconds} / 2;
-    tell();
-  }
-
- private:
-  void tell() {
-    sd_notify(0, "WATCHDOG=1");
-    timer_.arm_in(interval_);
-  }
-  Duration interval_{0};
-  Timer timer_;
 };
 
 struct Prepared {
@@ -204,10 +185,10 @@ int run_host(const Options& options, Prepared& prepared, HostParts parts, Backgr
   }
   for (const std::string& warning : prepared.config.warnings) log::write(log::Level::warning, warning);
   background.tell(0);
-  const Watchdog watchdog{**loop};
-  sd_notify(0, "READY=1");
+  Notifier notifier{**loop};
+  notifier.ready();
   if (!(*host)->ended()) (*loop)->run();
-  sd_notify(0, "STOPPING=1");
+  notifier.stopping();
   (*host)->flush();
   return (*host)->exit_code();
 }

@@ -5,10 +5,23 @@
 #include <systemd/sd-daemon.h>
 
 #include <cstdint>
+#include <cstdlib>
 
 #include "core/base/escape.hpp"
+#include "platform/loop/worker_pool.hpp"
 
 namespace duet {
+
+namespace {
+
+/// sd_notify(3) waits while systemd takes no messages, so a thread calls it. False if too many are waiting.
+bool notify_later(const std::string& message) {
+  if (std::getenv("NOTIFY_SOCKET") == nullptr) return true;
+  static WorkerPool* const sender = new WorkerPool{1, 64};  // never taken down: it may hang with systemd
+  return sender->run([message] { sd_notify(0, message.c_str()); });
+}
+
+}  // namespace
 
 Notifier::Notifier(Loop& loop) : timer_{loop, [this] { feed(); }} {
   std::uint64_t limit_us = 0;
@@ -23,18 +36,16 @@ void Notifier::ready() {
 
 void Notifier::feed() {
   if (interval_ == 0s) return;
-  sd_notify(0, "WATCHDOG=1");
+  notify_later("WATCHDOG=1");
   timer_.arm_in(interval_);
 }
 
 void Notifier::status(const std::string& text) {
-  if (text == status_) return;
-  status_ = text;
-  sd_notify(0, ("STATUS=" + escape_line(text, 200)).c_str());
+  if (text != status_ && notify_later("STATUS=" + escape_line(text, 200))) status_ = text;
 }
 
 void Notifier::stopping() {
-  sd_notify(0, "STOPPING=1");
+  notify_later("STOPPING=1");
 }
 
 }  // namespace duet
