@@ -3,7 +3,8 @@
 
 # A library, so that its parts can be tested; only programs and tests may use it.
 duet_library(execd LAYER 7
-  SOURCES agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
+  SOURCES corosync_keeper.cpp fitness_watch.cpp own_space.cpp
+          agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
           unit_parts.cpp watches.cpp
@@ -11,7 +12,7 @@ duet_library(execd LAYER 7
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process service setup trace units xvm
   LINKS fmt::fmt)
 
-duet_program(duet-execd DESTINATION sbin SOURCES main.cpp DEPENDS execd log loop LINKS PkgConfig::SYSTEMD)
+duet_program(duet-execd DESTINATION sbin SOURCES main.cpp DEPENDS execd log loop service)
 
 # One duet-run exists for each running agent: no library is loaded, nothing is shared with the rest of the tree.
 add_executable(duet-run duet_run.cpp)

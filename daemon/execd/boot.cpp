@@ -3,9 +3,12 @@
 #include "daemon/execd/boot.hpp"
 
 #include <fcntl.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
+#include <cstring>
 
 #include "core/base/ascii.hpp"
 #include "core/base/digest.hpp"
@@ -47,14 +50,30 @@ std::string read_machine_uuid() {
   return is_uuid(uuid) ? uuid : std::string{};
 }
 
-Result<std::uint32_t> StartCounter::next() {
+StartCounter::StartCounter(std::string file, BootId boot) : file_{std::move(file)}, boot_{std::move(boot)} {
+  if (access(file_.c_str(), F_OK) != 0) static_cast<void>(write(0));  // next() reports an error that lasts
+}
+
+std::uint32_t StartCounter::read() const {
   std::uint32_t count = 0;
   const auto text = read_file(file_, 256);
   if (text && text->starts_with(boot_.get() + ' ')) {
     std::from_chars(text->data() + boot_.get().size() + 1, text->data() + text->size(), count);
   }
-  ++count;
-  auto kept = replace_file(AT_FDCWD, file_, boot_.get() + ' ' + std::to_string(count) + '\n');
+  return count;
+}
+
+/// In place, which needs no space. The end of this process cannot tear a write within one page.
+Result<void> StartCounter::write(std::uint32_t count) const {
+  const std::string text = boot_.get() + ' ' + std::to_string(count) + '\n';
+  const UniqueFd file{open(file_.c_str(), O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600)};
+  if (file && pwrite(file.get(), text.data(), text.size(), 0) == std::ssize(text)) return {};
+  return fail(Errc::storage, file_ + ": " + std::strerror(errno));
+}
+
+Result<std::uint32_t> StartCounter::next() {
+  const std::uint32_t count = read() + 1;
+  const auto kept = write(count);
   if (!kept) return tl::unexpected{kept.error()};
   return count;
 }

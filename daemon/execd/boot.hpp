@@ -27,11 +27,15 @@ namespace duet::execd {
 /// and that names its boot in case it did not.
 class StartCounter {
  public:
-  StartCounter(std::string file, BootId boot) : file_{std::move(file)}, boot_{std::move(boot)} {}
+  /// Creates the file, so that counting needs no free space later.
+  StartCounter(std::string file, BootId boot);
   /// The next number, from 1; durable against a restart of this process before it is returned. Error: storage.
   Result<std::uint32_t> next();
 
  private:
+  [[nodiscard]] std::uint32_t read() const;
+  [[nodiscard]] Result<void> write(std::uint32_t count) const;
+
   std::string file_;
   BootId boot_;
 };

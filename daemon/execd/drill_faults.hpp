@@ -34,6 +34,7 @@ class DrillFaults {
   void carry_out(const CauseFault& order, Done done);
   /// What an earlier process of duet-execd had begun is undone now.
   void undo_left_over();
+  [[nodiscard]] bool under_way() const { return order_.has_value(); }
 
  private:
   [[nodiscard]] Result<void> check(const CauseFault& order) const;

@@ -82,6 +82,12 @@ std::int64_t clock_ms(clockid_t clock) {
   _exit(125);
 }
 
+/// Without a pid file duet-execd knows that the agent was not executed.
+[[noreturn]] void give_up_before_agent() {
+  unlinkat(run::directory_fd, run::pid_file, 0);
+  give_up();
+}
+
 bool parse_number(const char* text, int base, std::int64_t& out) {
   char* end = nullptr;
   errno = 0;
@@ -191,7 +197,7 @@ bool write_capture(int fd, const Capture& capture) {
 /// /run may be full when the agent ends. A stop that went well must not count as lost because of that.
 void reserve_result(State& state) {
   state.result = openat(run::directory_fd, "result.new", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  if (state.result < 0 || posix_fallocate(state.result, 0, run::result_head) != 0) give_up();
+  if (state.result < 0 || posix_fallocate(state.result, 0, run::result_head) != 0) give_up_before_agent();
 }
 
 bool write_head(const State& state, std::int64_t took_ms, std::size_t out, std::size_t err) {
@@ -217,7 +223,7 @@ void map_memory(Capture& capture, std::size_t first, std::size_t last) {
   capture.first = first;
   capture.last = last;
   void* const memory = mmap(nullptr, first + last, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  if (memory == MAP_FAILED) give_up();
+  if (memory == MAP_FAILED) give_up_before_agent();
   capture.memory = static_cast<char*>(memory);
 }
 
@@ -341,13 +347,14 @@ void start_agent(State& state, char** environment) {
   int out[2];
   int err[2];
   int exec_error[2];
-  if (pipe2(out, O_CLOEXEC) != 0 || pipe2(err, O_CLOEXEC) != 0 || pipe2(exec_error, O_CLOEXEC) != 0) give_up();
+  if (pipe2(out, O_CLOEXEC) != 0 || pipe2(err, O_CLOEXEC) != 0 || pipe2(exec_error, O_CLOEXEC) != 0)
+    give_up_before_agent();
   // Only our ends are non-blocking: agents do not expect EAGAIN from their output.
   fcntl(out[0], F_SETFL, O_NONBLOCK);
   fcntl(err[0], F_SETFL, O_NONBLOCK);
   bool joined = false;
   state.agent = fork_into(state.options.cgroup, joined);
-  if (state.agent < 0) give_up();
+  if (state.agent < 0) give_up_before_agent();
   if (state.agent == 0) {
     const int error = become_agent(state.options, joined, out[1], err[1], environment);
     write_all(exec_error[1], reinterpret_cast<const char*>(&error), sizeof error);

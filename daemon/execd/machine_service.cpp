@@ -118,6 +118,7 @@ MachineService::MachineService(Loop& loop, const Settings& settings, units::Unit
                     }}},
       drills_{loop, settings, units, watches, control_},
       passwords_{loop, settings.password_checker} {
+  if (settings.is_service) corosync_.emplace(loop, units, [this] { return drills_.under_way(); });
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;
 }
 

@@ -10,6 +10,7 @@
 
 #include "core/message/machine.hpp"
 #include "daemon/execd/cluster_control.hpp"
+#include "daemon/execd/corosync_keeper.hpp"
 #include "daemon/execd/drill_faults.hpp"
 #include "daemon/execd/node_files.hpp"
 #include "daemon/execd/password_check.hpp"
@@ -68,6 +69,7 @@ class MachineService {
   WorkerPool& disk_;
   ClusterControl control_;
   DrillFaults drills_;
+  std::optional<CorosyncKeeper> corosync_;
   PasswordCheck passwords_;
   std::optional<uid_t> client_user_;
   std::unique_ptr<ipc::Server> server_;

@@ -4,7 +4,6 @@
 #include <getopt.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
-#include <systemd/sd-daemon.h>
 
 #include <array>
 #include <csignal>
@@ -20,6 +19,7 @@
 #include "platform/log/log.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"
+#include "platform/service/notifier.hpp"
 
 namespace {
 
@@ -79,29 +79,10 @@ std::optional<Settings> parse(int argc, char** argv) {
       settings.*text_options[static_cast<std::size_t>(found)].member = optarg;
     }
   }
-  const bool service = settings.socket.empty() && settings.admin_socket.empty() && !settings.foreground;
-  if (service) settings.sysrq_trigger = "/proc/sysrq-trigger";
+  settings.is_service = settings.socket.empty() && settings.admin_socket.empty() && !settings.foreground;
+  if (settings.is_service) settings.sysrq_trigger = "/proc/sysrq-trigger";
   return optind == argc ? std::optional{settings} : std::nullopt;
 }
-
-/// Tells systemd twice per WatchdogSec that the loop turns.
-class Watchdog {
- public:
-  explicit Watchdog(duet::Loop& loop) : timer_{loop, [this] { tell(); }} {
-    std::uint64_t microseconds = 0;
-    if (sd_watchdog_enabled(1, &microseconds) <= 0) return;
-    interval_ = std::chrono::microseconds{microseconds} / 2;
-    tell();
-  }
-
- private:
-  void tell() {
-    sd_notify(0, "WATCHDOG=1");
-    timer_.arm_in(interval_);
-  }
-  duet::Duration interval_{0};
-  duet::Timer timer_;
-};
 
 int serve(const Settings& settings) {
   auto loop = duet::Loop::create();
@@ -124,10 +105,10 @@ int serve(const Settings& settings) {
     // duetd is served all the same.
     duet::log::write(duet::log::Level::warning, "cannot accept administration requests: " + machine.error().what);
   }
-  const Watchdog watchdog{**loop};
-  sd_notify(0, "READY=1");
+  duet::Notifier notifier{**loop};
+  notifier.ready();
   (*loop)->run();
-  sd_notify(0, "STOPPING=1");
+  notifier.stopping();
   // Agents and their supervisors go on; the next process takes them up, and a change of files that was begun. To wait
   // for the disk here would leave duetd without an executor; so nothing is taken away from under the threads.
   duet::log::close();

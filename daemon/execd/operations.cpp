@@ -31,6 +31,23 @@ constexpr int wrong_arguments = 2;
 constexpr int not_installed = 5;
 constexpr int not_running = 7;
 
+constexpr Duration launch_pause = 500ms;
+constexpr int launch_attempts = 3;
+/// A node that has just returned gets its secrets at about the time of its first probes.
+constexpr Duration secret_wait = 3s;
+
+bool is_late(const RunAgent& order) {
+  return order.not_after && boot_now() > *order.not_after;
+}
+
+OpOutcome voided_outcome(const std::string& reason) {
+  OpOutcome voided;
+  voided.status = OpStatus::voided;
+  voided.reason = reason;
+  voided.unix_ms = wall_now().unix_ms;
+  return voided;
+}
+
 bool says_down(Action action, const OpOutcome& outcome) {
   if (outcome.status != OpStatus::done) return false;
   return action == Action::stop ? outcome.exit_code == 0 : action == Action::probe && outcome.exit_code == not_running;
@@ -81,8 +98,15 @@ void log_end(const RunAgent& order, const OpOutcome& outcome) {
 }  // namespace
 
 Operations::Operations(Loop& loop, const Settings& settings, Places& places, LastStarts& starts,
-                       units::UnitManager* units, OperationHooks hooks)
-    : loop_{loop}, settings_{settings}, places_{places}, starts_{starts}, units_{units}, hooks_{std::move(hooks)} {}
+                       units::UnitManager* units, FitnessWatch& fitness, OperationHooks hooks)
+    : loop_{loop},
+      settings_{settings},
+      places_{places},
+      starts_{starts},
+      units_{units},
+      fitness_{fitness},
+      hooks_{std::move(hooks)},
+      resume_{loop, [this] { resume_postponed(); }} {}
 
 void Operations::adopt(const Place& place) {
   auto order = read_order(place);
@@ -119,17 +143,14 @@ void Operations::run(const RunAgent& order, const std::string& spelling) {
   Operation fresh;
   fresh.order = order;
   fresh.spelling = spelling;
-  if (order.not_after && boot_now() > *order.not_after) {
-    OpOutcome voided;
-    voided.status = OpStatus::voided;
-    voided.reason = "the request arrived too late";
-    voided.unix_ms = wall_now().unix_ms;
-    return hooks_.reply(RunEnded{order.run, voided, {}});
-  }
+  if (is_late(order)) return hooks_.reply(RunEnded{order.run, voided_outcome("the request arrived too late"), {}});
   const auto carrier = carrier_of(starts_.in_force(order).agent, settings_);
   if (!carrier) return hooks_.reply(RunEnded{order.run, refusal(carrier.error()), {}});
   auto place = make_place(order);
-  if (!place) return hooks_.reply(RunEnded{order.run, refusal(place.error()), {}});
+  if (!place) {
+    fitness_.test_execution();
+    return hooks_.reply(RunEnded{order.run, excused(order, refusal(place.error())), {}});
+  }
   if (local_effect(order.action) == Action::start) {
     if (auto kept = starts_.remember(order, place->cgroup); !kept) {
       places_.discard(*place);
@@ -168,19 +189,66 @@ void Operations::begin(Operation& operation) {
              title(operation.order) + " begins");
   hooks_.reply(RunBegun{operation.order.run});
   if (operation.carrier == Carrier::unit) return begin_unit(operation);
-  if (auto begun = begin_agent(operation); !begun) conclude(operation, resource_refusal(begun.error()));
+  operation.began = boot_now();
+  begin_agent(operation);
 }
 
-Result<void> Operations::begin_agent(Operation& operation) {
-  auto command = agent_command(starts_.in_force(operation.order), operation.carrier, settings_, operation.spelling);
-  if (!command) return tl::unexpected{command.error()};
+void Operations::begin_agent(Operation& operation) {
+  const RunAgent order = starts_.in_force(operation.order);
+  auto command = agent_command(order, operation.carrier, settings_, operation.spelling);
+  if (!command) {
+    const bool may_wait = boot_now() - operation.began < std::min(secret_wait, order.timeout);
+    if (may_wait && !with_secrets(order.parameters, settings_)) return postpone(operation, command.error());
+    return conclude(operation, resource_refusal(command.error()));
+  }
   auto process = Supervised::start(
       loop_, settings_.supervisor, operation.place.directory, operation.place.cgroup, *command,
       [this, run = operation.order.run](const std::optional<RunResult>& result) { take_result(run, result); });
-  if (!process) return tl::unexpected{process.error()};
+  if (!process && Supervised::never_began(operation.place.directory)) return postpone(operation, process.error());
+  if (!process) {
+    fitness_.test_execution();
+    return conclude(operation, excused(order, refusal(process.error())));
+  }
   operation.process = std::move(*process);
   ++agents_;
-  return {};
+}
+
+/// `obstacle` is backend if the launch has failed; otherwise a secret is missing.
+void Operations::postpone(Operation& operation, Error obstacle) {
+  drop_process(operation);
+  if (obstacle.code == Errc::backend) fitness_.test_execution();
+  operation.obstacle = std::move(obstacle);
+  if (!resume_.armed()) resume_.arm_in(launch_pause);
+}
+
+void Operations::resume_postponed() {
+  for (auto& [run, operation] : operations_) {
+    if (const auto obstacle = std::exchange(operation.obstacle, std::nullopt)) resume(operation, *obstacle);
+  }
+}
+
+void Operations::resume(Operation& operation, const Error& obstacle) {
+  const RunAgent& order = operation.order;
+  const OpOutcome failure = resource_refusal(obstacle);
+  const bool unable = fitness_.doubts_execution();
+  if (operation.cancelled) return conclude(operation, cancelled_outcome());
+  // Nothing was started, so it is no failure of the resource and needs no stop.
+  if (unable && order.not_after) return conclude(operation, voided_outcome(failure.reason));
+  if (is_late(order)) return conclude(operation, failure);
+  if (unable && boot_now() - operation.began >= order.timeout) return conclude(operation, excused(order, failure));
+  if (must_wait(operation)) return postpone(operation, obstacle);
+  if (!unable && obstacle.code == Errc::backend && ++operation.failed_launches >= launch_attempts) {
+    return conclude(operation, failure);
+  }
+  begin_agent(operation);
+}
+
+/// A monitor that could not look has seen no failure. If it reported one, the stop would fail for the same cause and
+/// have the node fenced. That is right only if there is another sign that the service is down.
+OpOutcome Operations::excused(const RunAgent& order, OpOutcome failure) const {
+  const bool recurs = order.action == Action::monitor && order.interval > Duration{0};
+  if (recurs && !suspects_.contains(order.resource)) failure.status = OpStatus::cancelled;
+  return failure;
 }
 
 void Operations::begin_unit(Operation& operation) {
@@ -189,7 +257,12 @@ void Operations::begin_unit(Operation& operation) {
       loop_, *units_, settings_, starts_.in_force(operation.order),
       [this, run = operation.order.run](OpOutcome outcome) {
         const auto found = operations_.find(run);
-        if (found != operations_.end()) conclude(found->second, std::move(outcome));
+        if (found == operations_.end()) return;
+        if (outcome.status == OpStatus::timed_out && fitness_.fitness().lacks(Ability::reach_systemd)) {
+          outcome.reason += "; systemd does not answer";
+          outcome = excused(found->second.order, outcome);
+        }
+        conclude(found->second, std::move(outcome));
       },
       journal_reader(loop_));
 }
@@ -197,8 +270,7 @@ void Operations::begin_unit(Operation& operation) {
 /// To look, to stop and to start again is the same as to wait for the end of what the last process had begun. Only a
 /// start that is too old by now is left as it is (S12).
 void Operations::begin_unit_again(Operation& operation) {
-  const auto& not_after = operation.order.not_after;
-  if (not_after && boot_now() > *not_after) return clear_up_lost(operation.order.run);
+  if (is_late(operation.order)) return clear_up_lost(operation.order.run);
   begin_unit(operation);
 }
 
@@ -206,6 +278,9 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
   const auto found = operations_.find(run);
   if (found == operations_.end()) return;
   Operation& operation = found->second;
+  if (!result && !operation.adopted && !operation.cancelled && Supervised::never_began(operation.place.directory)) {
+    return postpone(operation, {Errc::backend, Supervised::early_end});
+  }
   if (!result) return clear_up_lost(run);
   const RunAgent& order = operation.order;
   // The agent got the parameters of its start, which may have been changed since.
@@ -301,6 +376,7 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
     starts_.note_reload(operation.order);
     starts_.follow(operation.order.resource, operation.place.cgroup);
   }
+  if (outcome.status == OpStatus::done) suspects_.erase(operation.order.resource);
   log_end(operation.order, outcome);
   operation.outcome = outcome;
   const RunEnded ended{operation.order.run, outcome, {}};
@@ -310,7 +386,8 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
     if (!kept) log::write(log::Level::warning, "a result will not survive a restart: " + kept.error().what);
   }
   // After its result is kept: if we are killed in between, the stop is repeated as it was.
-  const bool never_begun = action == Action::start && outcome.status == OpStatus::not_installed;
+  const bool never_begun =
+      action == Action::start && (outcome.status == OpStatus::not_installed || outcome.status == OpStatus::voided);
   if (never_begun || says_down(action, outcome)) starts_.forget(operation.order.resource);
   hooks_.ended(operation.order, outcome);
   hooks_.reply(ended);

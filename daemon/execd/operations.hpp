@@ -8,11 +8,13 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "daemon/execd/agent_log.hpp"
+#include "daemon/execd/fitness_watch.hpp"
 #include "daemon/execd/last_starts.hpp"
 #include "daemon/execd/places.hpp"
 #include "daemon/execd/supervised.hpp"
@@ -31,7 +33,7 @@ class Operations {
  public:
   /// `units` may be null: no systemd here. Everything must outlive the object.
   Operations(Loop& loop, const Settings& settings, Places& places, LastStarts& starts, units::UnitManager* units,
-             OperationHooks hooks);
+             FitnessWatch& fitness, OperationHooks hooks);
   Operations(const Operations&) = delete;
   Operations& operator=(const Operations&) = delete;
 
@@ -44,6 +46,8 @@ class Operations {
   bool cancel(std::uint64_t run);
   bool acknowledge(std::uint64_t run);
   [[nodiscard]] std::vector<KeptRun> kept() const;
+  /// There is a sign that the resource has failed.
+  void suspect(const ObjectId& resource) { suspects_.insert(resource); }
 
  private:
   struct Operation {
@@ -57,6 +61,9 @@ class Operations {
     bool cancelled = false;
     bool adopted = false;   ///< begun by an earlier process of duet-execd
     bool repeated = false;  ///< a stop whose result was lost is run once more
+    Instant began;
+    std::optional<Error> obstacle;  ///< why its agent is not launched yet
+    int failed_launches = 0;        ///< while other agents could run
   };
   Result<Place> make_place(const RunAgent& order);
   /// Whether it is to wait until fewer agents run. Only monitors and probes ever do (L9).
@@ -64,7 +71,12 @@ class Operations {
   void begin_waiting();
   void drop_process(Operation& operation);
   void begin(Operation& operation);
-  Result<void> begin_agent(Operation& operation);
+  void begin_agent(Operation& operation);
+  void postpone(Operation& operation, Error obstacle);
+  void resume_postponed();
+  void resume(Operation& operation, const Error& obstacle);
+  /// The outcome of an operation that this node was unable to carry out.
+  [[nodiscard]] OpOutcome excused(const RunAgent& order, OpOutcome failure) const;
   void begin_unit(Operation& operation);
   void begin_unit_again(Operation& operation);
   void take_result(std::uint64_t run, std::optional<RunResult> result);
@@ -79,7 +91,10 @@ class Operations {
   Places& places_;
   LastStarts& starts_;
   units::UnitManager* units_;
+  FitnessWatch& fitness_;
   OperationHooks hooks_;
+  Timer resume_;
+  std::set<ObjectId> suspects_;  ///< until an agent or systemd has told their state
   AgentLog agent_log_;
   std::map<std::uint64_t, Operation> operations_;
   std::deque<std::uint64_t> waiting_;  ///< not begun; at most one for each resource and interval, as duetd gives them

@@ -14,6 +14,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "daemon/execd/own_space.hpp"
 #include "daemon/execd/run_protocol.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
@@ -93,6 +94,8 @@ Result<std::unique_ptr<Places>> Places::open(Loop& loop, const Settings& setting
   }
   remove_directory(settings.operations() + '/' + bin_name);
   std::unique_ptr<Places> places{new Places{loop, settings.operations()}};
+  if (settings.is_service) places->without_space_ = {settings.operations(), settings.services()};
+  places->claim_space();
   if (auto tree = CgroupTree::create(settings.cgroup)) places->cgroups_ = std::move(*tree);
   if (places->cgroups_) {
     for (const std::string& name : places->cgroups_->list()) {
@@ -102,6 +105,16 @@ Result<std::unique_ptr<Places>> Places::open(Loop& loop, const Settings& setting
   }
   if (!places->busy_cgroups_.empty()) places->sweep_timer_.arm_in(sweep_pause);
   return places;
+}
+
+/// After an upgrade, this has to wait for a moment without runs.
+void Places::claim_space() {
+  std::erase_if(without_space_, [](const std::string& directory) {
+    const auto given = give_own_space(directory);
+    if (!given && given.error().code == Errc::busy) return false;
+    if (!given) log::write(log::Level::warning, given.error().what + "; operations need free space in /run");
+    return true;
+  });
 }
 
 Place Places::place_named(const std::string& name) const {
@@ -166,6 +179,7 @@ void Places::discard(const Place& place) {
   const std::string bin = directory_ + '/' + bin_name;
   const bool moved = rename(place.directory.c_str(), bin.c_str()) == 0;
   remove_directory(moved ? bin : place.directory);
+  claim_space();
   if (place.cgroup.empty() || CgroupTree::remove(place.cgroup)) return;
   busy_cgroups_.insert(place.name);
   if (!sweep_timer_.armed()) sweep_timer_.arm_in(sweep_pause);

@@ -53,10 +53,12 @@ class Places {
   bool kill_once(const Place& place) const;
   void continue_kills();
   void sweep();
+  void claim_space();
 
   Loop& loop_;
   std::string directory_;
   std::optional<CgroupTree> cgroups_;
+  std::vector<std::string> without_space_;  ///< directories that are still to get a tmpfs
   std::vector<Kill> kills_;
   std::set<std::string> busy_cgroups_;
   Timer kill_timer_;

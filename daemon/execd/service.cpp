@@ -59,15 +59,17 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       last_starts_{settings.services()} {
   const auto send = [this](const ExecReply& message) { reply(message); };
   units_ = std::make_unique<units::UnitManager>(loop_);
+  fitness_ = std::make_unique<FitnessWatch>(loop_, settings_, *places_, *units_, send);
   watches_ = std::make_unique<Watches>(loop_, units_.get(), settings_, last_starts_,
                                        [this](const ResourceHint& hint) { reply(hint); });
   operations_ = std::make_unique<Operations>(
-      loop_, settings_, *places_, last_starts_, units_.get(),
+      loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
       OperationHooks{.reply = send,
                      .began = [this](const RunAgent& order) { watches_->operation_began(order); },
                      .ended = [this](const RunAgent& order,
                                      const OpOutcome& outcome) { watches_->operation_ended(order, outcome); }});
-  transient_ = std::make_unique<TransientRuns>(loop_, settings_, *places_, units_.get(), send);
+  transient_ = std::make_unique<TransientRuns>(loop_, settings_, *places_, units_.get(), send,
+                                               [this] { fitness_->test_execution(); });
   reloads_ = std::make_unique<Reloads>(loop_, settings_, *places_, last_starts_, *operations_, send);
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;
 }
@@ -152,6 +154,7 @@ void Service::disconnected(const std::string& why) {
 
 void Service::reply(const ExecReply& message) {
   if (trace_) trace_->answered(message);
+  if (const auto* hint = std::get_if<ResourceHint>(&message)) operations_->suspect(hint->resource);
   // What ends while nobody is connected is kept where it must be, and told in the next welcome.
   if (client_ && greeted_) server_->send(*client_, encode(message));
 }
@@ -177,6 +180,7 @@ void Service::take(const ExecHello& hello) {
   welcome.runs = operations_->kept();
   greeted_ = true;
   reply(welcome);
+  if (!fitness_->fitness().impairments.empty()) reply(fitness_->fitness());
 }
 
 void Service::take(const RunAgent& order) {

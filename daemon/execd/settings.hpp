@@ -33,6 +33,7 @@ struct Settings {
   /// What a kernel panic is written to. main() names it, and only for a service of systemd: without it no drill harms
   /// this machine in any way, so that no test can.
   std::string sysrq_trigger = {};
+  bool is_service = false;  ///< of systemd: only then does it mount file systems and look after systemd and corosync
 
   [[nodiscard]] std::string operations() const { return run_directory + "/ops"; }
   /// One file for each resource that was started here and not stopped since: see LastStarts.

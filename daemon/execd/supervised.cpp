@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/file.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -157,6 +158,12 @@ Result<std::unique_ptr<Supervised>> Supervised::adopt(Loop& loop, const std::str
   std::unique_ptr<Supervised> made{new Supervised{loop, directory, std::move(ended)}};
   made->again_.arm(Instant{});
   return made;
+}
+
+/// The lock file shows that nobody has emptied the directory.
+bool Supervised::never_began(const std::string& directory) {
+  return access((directory + '/' + run::pid_file).c_str(), F_OK) != 0 && errno == ENOENT &&
+         access((directory + '/' + run::lock_file).c_str(), F_OK) == 0;
 }
 
 bool Supervised::watch(UniqueFd pidfd) {

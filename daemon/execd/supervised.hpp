@@ -51,6 +51,11 @@ class Supervised {
   /// Nothing: the result was lost, duet-run was killed.
   using Ended = std::function<void(std::optional<RunResult>)>;
 
+  static constexpr const char* early_end =
+      "duet-run ended before it could run the agent: it is damaged, or lacks processes, memory or space";
+  /// Of a run without a result: whether its agent is known not to have been executed.
+  [[nodiscard]] static bool never_began(const std::string& directory);
+
   /// Starts duet-run in the existing, empty `directory`. `cgroup` may be empty. `ended` is called once, from the loop.
   /// Error: backend.
   static Result<std::unique_ptr<Supervised>> start(Loop& loop, const std::string& supervisor,

@@ -45,8 +45,13 @@ OpOutcome success() {
 }  // namespace
 
 TransientRuns::TransientRuns(Loop& loop, const Settings& settings, Places& places, units::UnitManager* units,
-                             std::function<void(const ExecReply&)> reply)
-    : loop_{loop}, settings_{settings}, places_{places}, units_{units}, reply_{std::move(reply)} {}
+                             std::function<void(const ExecReply&)> reply, std::function<void()> not_launched)
+    : loop_{loop},
+      settings_{settings},
+      places_{places},
+      units_{units},
+      reply_{std::move(reply)},
+      not_launched_{std::move(not_launched)} {}
 
 void TransientRuns::end_left_over(const Place& place) {
   const std::uint64_t id = next_id_++;
@@ -68,12 +73,16 @@ TransientRuns::Run* TransientRuns::start(std::uint64_t number, Result<AgentComma
   };
   if (!command) return refuse(command.error());
   auto place = places_.make('f', number);
-  if (!place) return refuse(place.error());
+  if (!place) {
+    not_launched_();
+    return refuse(place.error());
+  }
   const std::uint64_t id = next_id_++;
   auto process = Supervised::start(loop_, settings_.supervisor, place->directory, place->cgroup, *command,
                                    [this, id](const std::optional<RunResult>& result) { take_result(id, result); });
   if (!process) {
     places_.discard(*place);
+    not_launched_();
     return refuse(process.error());
   }
   Run& run = runs_[id];
@@ -91,6 +100,7 @@ void TransientRuns::take_result(std::uint64_t id, std::optional<RunResult> resul
   const Run run = std::move(found->second);
   runs_.erase(found);
   const Place place = run.place;
+  const bool ended_early = !result && !run.cancelled && Supervised::never_began(place.directory);
   if (result) {
     places_.discard(place);
   } else {
@@ -105,6 +115,9 @@ void TransientRuns::take_result(std::uint64_t id, std::optional<RunResult> resul
     ended.output = run.tells_errors && failed ? result->err + result->out : result->out;
     // Together, or with longer words in place of secrets, they may be more than duetd takes in one answer.
     if (ended.output.size() > limits::agent_output_large) ended.output.resize(limits::agent_output_large);
+  } else if (ended_early) {
+    not_launched_();
+    ended.outcome = refusal({Errc::backend, Supervised::early_end});
   } else {
     ended.outcome = run.cancelled ? cancelled_outcome() : lost_outcome();
   }

@@ -21,8 +21,9 @@ namespace duet::execd {
 
 class TransientRuns {
  public:
-  TransientRuns(Loop& loop, const Settings& settings, Places& places, units::UnitManager* units,
-                std::function<void(const ExecReply&)> reply);
+  TransientRuns(
+      Loop& loop, const Settings& settings, Places& places, units::UnitManager* units,
+      std::function<void(const ExecReply&)> reply, std::function<void()> not_launched = [] {});
   TransientRuns(const TransientRuns&) = delete;
   TransientRuns& operator=(const TransientRuns&) = delete;
 
@@ -59,6 +60,7 @@ class TransientRuns {
   Places& places_;
   units::UnitManager* units_;
   std::function<void(const ExecReply&)> reply_;
+  std::function<void()> not_launched_;
   std::map<std::uint64_t, Run> runs_;  ///< by our own number: those of two connections may be equal
   AgentLog agent_log_;
   std::uint64_t next_id_ = 1;

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstring>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
@@ -20,6 +21,7 @@
 #include "core/base/escape.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/log/log.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -67,7 +69,9 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
   const auto present = read_file(path, 64 * 1024);
   if (present && *present == text) return DropIn::present;
   for (const std::string& part : {settings.drop_in_directory, directory}) {
-    if (mkdir(part.c_str(), 0755) != 0 && errno != EEXIST) return fail(Errc::storage, "cannot create " + part);
+    if (mkdir(part.c_str(), 0755) != 0 && errno != EEXIST) {
+      return fail(Errc::storage, "cannot create " + part + ": " + std::strerror(errno));
+    }
     if (chmod(part.c_str(), 0755) != 0) return fail(Errc::storage, "cannot set the mode of " + part);
   }
   if (auto written = replace_file(AT_FDCWD, path, text); !written) return tl::unexpected{written.error()};
@@ -181,7 +185,8 @@ void UnitOperation::take_state(const Result<units::UnitState>& state) {
 }
 
 void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
-  if (order_.action == Action::probe && !reloaded_) {
+  // A monitor makes up for a start that found no space for it.
+  if ((order_.action == Action::probe || is_up(state)) && !reloaded_) {
     reloaded_ = true;
     const auto drop_in = write_drop_in(settings_, unit_);
     owes_reload_ = drop_in && *drop_in == DropIn::written;
@@ -210,12 +215,14 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
   // It is there, and without its file systemd would not start it.
   if (!state.has_file()) return take_state_after_start(state);
   const auto drop_in = write_drop_in(settings_, unit_);
-  if (!drop_in) return finish(OpStatus::error, code(OcfExit::generic), drop_in.error().what);
-  const bool due = *drop_in == DropIn::written || state.needs_reload;
+  // Safe without it: systemd restarts the unit only here, and not after a stop.
+  if (!drop_in) log::write(log::Level::warning, unit_ + " starts without its drop-in: " + drop_in.error().what);
+  const bool due = drop_in == DropIn::written || state.needs_reload;
   if (!due || reloaded_) return begin_job(units::JobKind::start);
   reloaded_ = true;  // once: a unit whose file somebody else has changed again must not keep us here
   units_.reload(guarded([this](const Result<void>& done) {
-    if (!done) return take_error(done.error());
+    if (!done && done.error().code != Errc::storage) return take_error(done.error());
+    if (!done) log::write(log::Level::warning, unit_ + " starts as systemd last read it: " + done.error().what);
     begin_job(units::JobKind::start);
   }));
 }

@@ -36,6 +36,29 @@ results.
 For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
 automatically.
 
+If corosync ends while duetd runs, duet-execd starts it again after 12 seconds.
+
+# FAULTS OF THE NODE
+
+Full /run
+	duet-execd mounts a tmpfs on each of its two directories of records, so operations and fencing need no space in
+	_/run_. Where it may not mount, it logs a warning. A unit whose drop-in cannot be written or loaded starts without it,
+	and gets it once there is space. An agent or service that needs space itself can still fail.
+
+Hung D-Bus
+	duet-execd uses the private socket of systemd. It falls back to the system bus if that socket stays unavailable.
+
+Hung systemd
+	After 4 to 6 seconds without an answer, both nodes show that this node cannot reach systemd.
+
+Agents cannot be launched
+	If *duet-run* is damaged or no process can be created, both nodes show that within 10 seconds, and nothing more is
+	moved to this node. A start that was already ordered is void, and a probe follows it.
+	Other operations are retried until their timeout.
+
+In the last two cases a recurring monitor that cannot run counts as failed only if duet-execd has seen the resource's
+process or address disappear. A probe or stop that reaches its timeout fails as usual.
+
 # AGENT OUTPUT
 
 When an agent ends, what it wrote to standard error or with *ocf_log* is logged as _RESOURCE ACTION: text_; see

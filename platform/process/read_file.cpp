@@ -35,7 +35,9 @@ Result<std::string> read_file(const std::string& path, std::size_t limit) {
 Result<void> replace_file(int directory, const std::string& path, std::string_view content) {
   const std::string fresh = path + ".new";
   const auto failed = [&](const char* call) {
-    return fail(Errc::storage, std::string{call} + ' ' + path + ": " + std::strerror(errno));
+    const int error = errno;
+    unlinkat(directory, fresh.c_str(), 0);
+    return fail(Errc::storage, std::string{call} + ' ' + path + ": " + std::strerror(error));
   };
   UniqueFd fd{openat(directory, fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)};
   if (!fd) return failed("open");

@@ -3,9 +3,11 @@
 #include "platform/units/bus.hpp"
 
 #include <systemd/sd-bus.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <vector>
 
@@ -16,6 +18,18 @@ namespace {
 constexpr const char* systemd_name = "org.freedesktop.systemd1";
 constexpr Duration retry_first{50ms};
 constexpr Duration retry_max{2s};
+
+/// Only root may use the private socket, and an address in the environment takes precedence.
+bool prefers_private_socket() {
+  return geteuid() == 0 && std::getenv("DBUS_SYSTEM_BUS_ADDRESS") == nullptr;
+}
+
+sd_bus* open_private_socket() {
+  sd_bus* bus = nullptr;
+  if (sd_bus_new(&bus) < 0) return nullptr;
+  if (sd_bus_set_address(bus, "unix:path=/run/systemd/private") >= 0 && sd_bus_start(bus) >= 0) return bus;
+  return sd_bus_close_unref(bus);
+}
 
 bool is_passing(int code) {
   return code == ENOTCONN || code == ECONNRESET || code == ENOBUFS || code == ENOMEM;
@@ -38,6 +52,7 @@ Error error_of(const sd_bus_error& error) {
     if (name == passing) code = Errc::try_again;
   }
   if (name == "org.freedesktop.systemd1.AlreadySubscribed") code = Errc::busy;
+  if (name == "org.freedesktop.systemd1.DiskFull") code = Errc::storage;
   return Error{code, error.message != nullptr ? error.message : std::string{name}};
 }
 
@@ -60,7 +75,12 @@ void Bus::connect() {
     reconnect_.arm_in(retry_);
     retry_ = std::min(retry_ * 2, retry_max);
   };
-  if (sd_bus_open_system(&bus_) < 0) {
+  if (prefers_private_socket()) {
+    bus_ = open_private_socket();
+    // It is away for a moment while systemd executes itself anew.
+    if (bus_ == nullptr && retry_ < retry_max) return retry();
+  }
+  if (bus_ == nullptr && sd_bus_open_system(&bus_) < 0) {
     bus_ = nullptr;
     return retry();
   }

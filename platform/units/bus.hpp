@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Bus: the system bus (sd-bus) on the loop. Asynchronous only; connects again by itself after the connection was lost,
-// as when dbus-daemon is restarted.
+// Bus: the connection to systemd (sd-bus) on the loop: its private socket, which needs no dbus-daemon, or else the
+// system bus. Asynchronous only; connects again by itself after the connection was lost.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ namespace duet::units {
 
 /// Answer to a call. The message is valid during the callback only. Errors: not_found (systemd: no such unit, its file
 /// cannot be loaded or its name is wrong), try_again (connection lost, no reply: systemd executes itself anew, no
-/// memory or room in a queue for now), busy (subscribed already), backend.
+/// memory or room in a queue for now), busy (subscribed already), storage (/run is too full), backend.
 using Answer = std::function<void(Result<sd_bus_message*>)>;
 
 /// A call to org.freedesktop.systemd1.

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <memory>
 
+#include "platform/units/blocking_bus.hpp"
 #include "platform/units/bus_values.hpp"
 
 namespace duet::units {
@@ -60,7 +61,8 @@ UnitInspector::~UnitInspector() {
 
 std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) {
   if (bus_ == nullptr && !unreachable_) {
-    unreachable_ = sd_bus_open_system(&bus_) < 0 || sd_bus_set_method_call_timeout(bus_, inspection_timeout) < 0;
+    bus_ = open_blocking_bus(inspection_timeout);
+    unreachable_ = bus_ == nullptr;
   }
   char* encoded = nullptr;
   if (unreachable_ || sd_bus_path_encode("/org/freedesktop/systemd1/unit", unit.c_str(), &encoded) < 0) {

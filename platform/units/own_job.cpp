@@ -9,6 +9,8 @@
 #include <memory>
 #include <string_view>
 
+#include "platform/units/blocking_bus.hpp"
+
 namespace duet::units {
 
 namespace {
@@ -28,10 +30,8 @@ struct Release {
 }  // namespace
 
 bool is_being_restarted() {
-  sd_bus* opened = nullptr;
-  if (sd_bus_open_system(&opened) < 0) return false;
-  const std::unique_ptr<sd_bus, Release<sd_bus_close_unref>> bus{opened};
-  sd_bus_set_method_call_timeout(bus.get(), patience);
+  const std::unique_ptr<sd_bus, Release<sd_bus_close_unref>> bus{open_blocking_bus(patience)};
+  if (!bus) return false;
   sd_bus_message* answer = nullptr;
   if (sd_bus_get_property(bus.get(), manager, own_unit, "org.freedesktop.systemd1.Unit", "Job", nullptr, &answer,
                           "(uo)") < 0) {

@@ -31,6 +31,7 @@ constexpr const char* change_of_owner =
     "type='signal',sender='org.freedesktop.DBus',interface='org.freedesktop.DBus',member='NameOwnerChanged',"
     "arg0='org.freedesktop.systemd1'";
 constexpr Duration subscribe_pause{200ms};
+constexpr Duration refused_reload_pause{10s};
 
 /// Properties of a unit that are of interest, as a{sv} brings them.
 struct Properties {
@@ -105,6 +106,7 @@ int append_files(sd_bus_message* message, const std::vector<std::string>& units,
 
 UnitManager::UnitManager(Loop& loop)
     : subscribe_again_{loop, [this] { subscribe(); }},
+      reload_again_{loop, [this] { reload([](const Result<void>&) {}); }},
       bus_{loop,
            {.connected =
                 [this] {
@@ -288,6 +290,11 @@ void UnitManager::reload(std::function<void(const Result<void>&)> done) {
   if (!reload_runs_) run_reload();
 }
 
+void UnitManager::ping(std::function<void(const Result<void>&)> done) {
+  bus_.call({manager_path, "org.freedesktop.DBus.Peer", "Ping"},
+            [done = std::move(done)](const Result<sd_bus_message*>& answer) { done(without_value(answer)); });
+}
+
 void UnitManager::run_reload() {
   reload_runs_ = true;
   auto waiting = std::make_shared<std::vector<std::function<void(const Result<void>&)>>>();
@@ -299,6 +306,7 @@ void UnitManager::run_reload() {
     // Those that came after this one began may have written their files too late for it.
     if (!reload_waiting_.empty()) run_reload();
     const Result<void> result = without_value(answer);
+    if (!result && result.error().code == Errc::storage) reload_again_.arm_in(refused_reload_pause);
     for (const auto& done : *waiting) done(result);
   });
 }

@@ -85,7 +85,10 @@ class UnitManager {
   void enable(const std::vector<std::string>& units, std::function<void(const Result<void>&)> done);
   void disable(const std::vector<std::string>& units, std::function<void(const Result<void>&)> done);
   /// Has systemd read its files again. Requests that come while one runs are served together by the next.
+  /// Error storage: /run is too full; the reload is then repeated until it succeeds.
   void reload(std::function<void(const Result<void>&)> done);
+  /// Whether systemd itself answers.
+  void ping(std::function<void(const Result<void>&)> done);
   [[nodiscard]] bool connected() const { return bus_.connected(); }
 
   /// The observer is called until the returned handle goes.
@@ -107,6 +110,7 @@ class UnitManager {
   bool reload_runs_ = false;
   bool missed_signals_ = false;  ///< there was a time in which systemd sent none
   Timer subscribe_again_;
+  Timer reload_again_;
   Bus bus_;
 };
 

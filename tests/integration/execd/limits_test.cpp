@@ -127,6 +127,38 @@ TEST_CASE("execd: where there is no room for what an agent says, its result is k
   CHECK(outcome.exit_code == 0);
 }
 
+TEST_CASE("execd: while no agent can be launched, a start is void, a monitor sees nothing and a stop waits",
+          "[execd]") {
+  Executor executor;
+  executor.install("ocf/test", "service", "exit 0");
+  const std::string repaired = executor.scratch("repaired");
+  executor.install_supervisor("[ -e " + repaired + " ] && exec " DUET_RUN " \"$@\"");
+  executor.start();
+  const auto is_unable = [](Client& client) {
+    const ExecReply told = client.wait_for([](const ExecReply& one) { return std::holds_alternative<Fitness>(one); });
+    return std::get<Fitness>(told).lacks(Ability::execute);
+  };
+  {
+    Client client{executor};
+    RunAgent start = order(1, "service", Action::start);
+    start.not_after = boot_now() + long_timeout;
+    CHECK(client.run(start).outcome.status == OpStatus::voided);
+    CHECK(is_unable(client));
+  }
+  Client client{executor};
+  CHECK(is_unable(client));
+  client.send(order(2, "service", Action::stop));
+  RunAgent monitor = order(3, "service", Action::monitor);
+  monitor.interval = monitor.timeout = 100ms;
+  CHECK(client.run(monitor).outcome.status == OpStatus::cancelled);
+  RunAgent probe = order(4, "service", Action::probe);
+  probe.timeout = 100ms;
+  CHECK(client.run(probe).outcome.status == OpStatus::error);
+  std::ofstream{repaired} << "yes";
+  CHECK(client.wait_for_end(2).outcome.status == OpStatus::done);
+  CHECK_FALSE(is_unable(client));
+}
+
 TEST_CASE("execd: a stop needs no cgroup", "[execd][S2]") {
   Executor executor;
   executor.install("ocf/test", "service", "exit 0");

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// See fitness_watch.hpp.
+#include "daemon/execd/fitness_watch.hpp"
+
+#include <utility>
+
+#include "core/base/escape.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+constexpr Duration execution_test_pause = 1s;
+constexpr Duration routine_test_interval = 10s;  ///< an idle node must know before something is moved to it
+constexpr Duration execution_test_timeout = 10s;
+constexpr Duration ping_interval = 2s;
+constexpr int pings_until_unreachable = 2;
+
+}  // namespace
+
+FitnessWatch::FitnessWatch(Loop& loop, const Settings& settings, Places& places, units::UnitManager& units,
+                           std::function<void(const Fitness&)> changed)
+    : loop_{loop},
+      settings_{settings},
+      places_{places},
+      units_{units},
+      changed_{std::move(changed)},
+      next_test_{loop, [this] { test_execution(); }},
+      next_ping_{loop, [this] { ping_systemd(); }} {
+  if (!settings.is_service) return;
+  next_test_.arm(Instant{});
+  next_ping_.arm_in(ping_interval);
+}
+
+void FitnessWatch::test_execution() {
+  if (test_) return;
+  if (const auto launched = launch_test(); !launched) end_test(launched.error().what);
+}
+
+Result<void> FitnessWatch::launch_test() {
+  auto program = open_agent("/bin", "true");
+  if (!program && program.error().code != Errc::backend) return {};  // this says nothing about other programs
+  if (!program) return tl::unexpected{program.error()};
+  const auto place = places_.make('t', 0);
+  if (!place) return tl::unexpected{place.error()};
+  AgentCommand command;
+  command.file = std::move(*program);
+  command.timeout = execution_test_timeout;
+  command.output_limit = 1;
+  auto process = Supervised::start(loop_, settings_.supervisor, place->directory, "", command,
+                                   [this, used = *place](const std::optional<RunResult>& result) {
+                                     places_.discard(used);
+                                     end_test(result ? "" : Supervised::early_end);
+                                   });
+  if (!process) {
+    places_.discard(*place);
+    return tl::unexpected{process.error()};
+  }
+  test_ = std::move(*process);
+  return {};
+}
+
+void FitnessWatch::end_test(const std::string& fault) {
+  test_.reset();
+  if (!fault.empty()) {
+    next_test_.arm_in(execution_test_pause);
+  } else if (settings_.is_service) {
+    next_test_.arm_in(routine_test_interval);
+  }
+  set(Ability::execute, fault);
+}
+
+void FitnessWatch::ping_systemd() {
+  next_ping_.arm_in(ping_interval);
+  if (unanswered_ < pings_until_unreachable) {
+    ++unanswered_;
+  } else {
+    set(Ability::reach_systemd, units_.connected() ? "it does not answer" : "it accepts no connection");
+  }
+  units_.ping([this](const Result<void>& answer) {
+    if (!answer) return;
+    unanswered_ = 0;
+    set(Ability::reach_systemd, "");
+  });
+}
+
+void FitnessWatch::set(Ability ability, const std::string& fault) {
+  Fitness next = fitness_;
+  std::erase_if(next.impairments, [ability](const Impairment& one) { return one.ability == ability; });
+  if (!fault.empty()) next.add({ability, escape_line(fault, Fitness::why_length - 3)});  // "..." may follow
+  if (std::exchange(fitness_, next) != next) changed_(fitness_);
+}
+
+}  // namespace duet::execd

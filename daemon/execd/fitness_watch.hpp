@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// FitnessWatch: whether duet-execd can run agents and reach systemd.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "core/model/fitness.hpp"
+#include "daemon/execd/places.hpp"
+#include "daemon/execd/supervised.hpp"
+#include "platform/units/unit_manager.hpp"
+
+namespace duet::execd {
+
+class FitnessWatch {
+ public:
+  /// All that is given must outlive the object.
+  FitnessWatch(Loop& loop, const Settings& settings, Places& places, units::UnitManager& units,
+               std::function<void(const Fitness&)> changed);
+
+  [[nodiscard]] const Fitness& fitness() const { return fitness_; }
+  /// An agent could not be launched. A trivial program shows whether that holds for all; it is tried until it runs.
+  void test_execution();
+  [[nodiscard]] bool doubts_execution() const { return test_ || fitness_.lacks(Ability::execute); }
+
+ private:
+  Result<void> launch_test();
+  void end_test(const std::string& fault);
+  void ping_systemd();
+  /// An empty `fault` means that the node has the ability.
+  void set(Ability ability, const std::string& fault);
+
+  Loop& loop_;
+  const Settings& settings_;
+  Places& places_;
+  units::UnitManager& units_;
+  std::function<void(const Fitness&)> changed_;
+  Fitness fitness_;
+  std::unique_ptr<Supervised> test_;
+  int unanswered_ = 0;  ///< counted, not timed: a pause of the whole machine is not systemd's silence
+  Timer next_test_;
+  Timer next_ping_;
+};
+
+}  // namespace duet::execd

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// See own_space.hpp.
+#include "daemon/execd/own_space.hpp"
+
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <system_error>
+#include <vector>
+
+#include "platform/loop/unique_fd.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+/// Only a limit: memory is taken as it is used. A thousand results with the longest output need half of it.
+constexpr const char* own_space_size = "256m";
+
+UniqueFd detached_tmpfs() {
+  const UniqueFd context{fsopen("tmpfs", FSOPEN_CLOEXEC)};
+  const auto set = [&](const char* key, const char* value) {
+    return fsconfig(context.get(), FSCONFIG_SET_STRING, key, value, 0) == 0;
+  };
+  if (!context || !set("source", "tmpfs") || !set("size", own_space_size) || !set("mode", "0700") ||
+      fsconfig(context.get(), FSCONFIG_CMD_CREATE, nullptr, nullptr, 0) != 0) {
+    return {};
+  }
+  return UniqueFd{fsmount(context.get(), FSMOUNT_CLOEXEC, MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV | MOUNT_ATTR_NOEXEC)};
+}
+
+}  // namespace
+
+Result<void> give_own_space(const std::string& directory) {
+  const auto failed = [&](int number) {
+    return fail(Errc::storage, "cannot mount a tmpfs on " + directory + ": " + std::generic_category().message(number));
+  };
+  const UniqueFd covered{open(directory.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
+  struct stat own {};
+  struct stat parent {};
+  if (!covered || fstat(covered.get(), &own) != 0 || fstatat(covered.get(), "..", &parent, 0) != 0)
+    return failed(errno);
+  if (own.st_dev != parent.st_dev) return {};
+  std::vector<std::string> names;
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator{directory, error}) {
+    if (!entry.is_regular_file(error)) return fail(Errc::busy, directory + " is in use");
+    names.push_back(entry.path().filename());
+  }
+  if (error) return failed(error.value());
+  const UniqueFd space = detached_tmpfs();
+  if (!space) return failed(errno);
+  for (const std::string& name : names) {
+    const auto content = read_file(covered.get(), name);
+    if (!content) return fail(Errc::storage, content.error().what);
+    if (auto copied = replace_file(space.get(), name, *content); !copied) return copied;
+  }
+  if (move_mount(space.get(), "", AT_FDCWD, directory.c_str(), MOVE_MOUNT_F_EMPTY_PATH) != 0) return failed(errno);
+  for (const std::string& name : names) unlinkat(covered.get(), name.c_str(), 0);
+  return {};
+}
+
+}  // namespace duet::execd
