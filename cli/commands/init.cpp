@@ -9,6 +9,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/table.hpp"
 #include "cli/grammar/words.hpp"
+#include "core/model/service_check.hpp"
 
 namespace duet::cli {
 
@@ -57,7 +58,14 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
   }
   if (const auto unit = call.value("service")) {
     const std::string id = unit_id(*unit);
-    steps.push_back({"resource", "create", id, "systemd:" + id, "op", "monitor", "interval=60s", "--group=" + group});
+    Words service{"resource", "create", id, "systemd:" + id, "op", "monitor", "interval=60s"};
+    if (const auto url = call.value("check-url")) {
+      const auto check = parse_check({{check_url_name, *url}});
+      if (!check) return usage_failure(check.error().what, check.error().fix);
+      service.insert(service.end(), {"meta", "check-url=" + *url});
+    }
+    service.push_back("--group=" + group);
+    steps.push_back(std::move(service));
   }
   return {};
 }
@@ -68,6 +76,7 @@ Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
     return usage_failure("fencing and resources need a running cluster", "leave out --no-start");
   }
   if (call.has("nic") && !call.has("vip")) return usage_failure("'--nic' needs '--vip'");
+  if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
   std::vector<Words> steps;
   add_cluster(steps, call, shell.machine().host_name);
   if (const auto map = call.value("fence-map")) add_fencing(steps, *map);
@@ -110,6 +119,10 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
       why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
     }
     return failure(std::move(why));
+  }
+  if (const auto unit = call.value("service"); unit && !call.has("check-url")) {
+    shell.note(
+        fmt::format("To have {0} restarted when it hangs: duet resource meta {0} check-url=URL\n", unit_id(*unit)));
   }
   if (!call.has("fence-map")) {
     shell.warn("without a fence device no resource starts", "duet help fencing; duet stonith create --help");

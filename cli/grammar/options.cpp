@@ -109,6 +109,8 @@ constexpr std::array known_options{
                "virtual IP address that moves with the service"},
     OptionInfo{"nic", "", 0, Arity::required, if_listed, "INTERFACE", "network interface for the virtual IP address"},
     OptionInfo{"service", "", 0, Arity::required, if_listed, "UNIT", "systemd unit that the cluster runs"},
+    OptionInfo{"check-url", "", 0, Arity::required, if_listed, "URL",
+               "restart the service when this URL stops answering"},
     OptionInfo{"fix", "", 0, Arity::none, if_listed, "", "apply the fixes that can be made automatically"},
     OptionInfo{"fail-on", "", 0, Arity::required, if_listed, "warning|error",
                "lowest severity that causes a non-zero exit code"},

@@ -1,55 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 // See probe.hpp. Attempts overlap: one that hangs, as while an address is on its way, does not keep the next from being
 // the first that is answered.
+#include "cli/shell/http_probe.hpp"
+
+#include <fcntl.h>
 #include <fmt/core.h>
-#include <netdb.h>
-#include <poll.h>
-#include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
+#include <condition_variable>
+#include <csignal>
 #include <cstring>
-#include <list>
 #include <mutex>
 #include <optional>
 #include <thread>
-#include <vector>
 
-#include "cli/shell/probe.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/service_check.hpp"
 #include "platform/clock/clock.hpp"
-#include "platform/loop/unique_fd.hpp"
+#include "platform/process/child.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-constexpr Duration every = 10ms;        // each end of a gap is known so well
-constexpr Duration attempt_limit = 1s;  // so that at most 100 are under way
-
-struct Target {
-  sockaddr_storage address{};
-  socklen_t length = 0;
-  int family = AF_UNSPEC;
-  std::string request;
-};
-
-struct Attempt {
-  UniqueFd fd;
-  Instant began;
-  bool asked = false;
-};
-
-/// "HTTP/1.1 200 ..."
-bool is_answer(const char* text, ssize_t size) {
-  constexpr std::size_t place = 9;
-  return size > static_cast<ssize_t>(place) && std::memcmp(text, "HTTP/1.", 7) == 0 && text[place] >= '1' &&
-         text[place] < '5';
-}
+constexpr Duration every = 10ms;  // each end of a gap is known so well
+constexpr Duration first_report_limit = 20s;
 
 class HttpProbe final : public Probe {
  public:
-  explicit HttpProbe(Target target)
-      : target_{std::move(target)}, worker_{[this](const std::stop_token& stop) { run(stop); }} {}
+  HttpProbe(Child checker, UniqueFd output)
+      : checker_{std::move(checker)}, output_{std::move(output)}, reader_{[this] { read_reports(); }} {}
+
+  ~HttpProbe() override {
+    static_cast<void>(send_signal(checker_.pidfd, SIGKILL));
+    ::waitpid(checker_.pid, nullptr, 0);
+  }
 
   [[nodiscard]] ProbeFinding seen() const override {
     const std::lock_guard lock{mutex_};
@@ -60,112 +47,77 @@ class HttpProbe final : public Probe {
     return now;
   }
 
+  CheckReport first_report() {
+    std::unique_lock lock{mutex_};
+    reported_.wait_for(lock, first_report_limit, [this] { return first_.has_value(); });
+    return first_.value_or(CheckReport{CheckVerdict::impossible, {}, {}, "duet-service-check reports nothing"});
+  }
+
  private:
-  void run(const std::stop_token& stop) {
-    std::list<Attempt> attempts;
-    Instant next = boot_now();
-    while (!stop.stop_requested()) {
-      const Instant now = boot_now();
-      if (now >= next) {
-        asks(now);
-        begin(attempts, now);
-        next = now + every;
-      }
-      attempts.remove_if([&](const Attempt& attempt) { return now - attempt.began > attempt_limit; });
-      wait(attempts, static_cast<int>((next - now) / 1ms) + 1);
-      attempts.remove_if([this](Attempt& attempt) { return advance(attempt); });
+  void read_reports() {
+    std::string text;
+    std::array<char, 4096> buffer{};
+    ssize_t size = 0;
+    while ((size = TEMP_FAILURE_RETRY(::read(output_.get(), buffer.data(), buffer.size()))) > 0) {
+      text.append(buffer.data(), static_cast<std::size_t>(size));
+      while (const auto report = take_check_report(text)) take(*report);
     }
   }
 
-  void begin(std::list<Attempt>& attempts, Instant now) const {
-    UniqueFd fd{::socket(target_.family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
-    if (!fd) return;
-    const auto* address = reinterpret_cast<const sockaddr*>(&target_.address);  // NOLINT: as connect(2) wants it
-    if (::connect(fd.get(), address, target_.length) != 0 && errno != EINPROGRESS) return;
-    attempts.push_back({std::move(fd), now});
-  }
-
-  static void wait(const std::list<Attempt>& attempts, int limit_ms) {
-    std::vector<pollfd> fds;
-    for (const Attempt& attempt : attempts) {
-      fds.push_back({attempt.fd.get(), static_cast<short>(attempt.asked ? POLLIN : POLLOUT), 0});
+  void take(const CheckReport& report) {
+    const std::lock_guard lock{mutex_};
+    if (report.verdict == CheckVerdict::begun) {
+      if (!asked_) asked_ = report.began;
+      return;
     }
-    ::poll(fds.data(), fds.size(), limit_ms);
-  }
-
-  /// True: it has ended, one way or the other. Both calls say EAGAIN while there is nothing to do, and what is wrong
-  /// with the connection otherwise.
-  bool advance(Attempt& attempt) {
-    if (!attempt.asked) {
-      const ssize_t sent = ::send(attempt.fd.get(), target_.request.data(), target_.request.size(), MSG_NOSIGNAL);
-      attempt.asked = sent > 0;
-      if (sent < 0 && errno == ECONNREFUSED) refused_ = std::max(refused_, attempt.began);
-      return sent <= 0 && errno != EAGAIN && errno != ENOTCONN;
-    }
-    std::array<char, 64> text{};
-    const ssize_t size = ::recv(attempt.fd.get(), text.data(), text.size(), 0);
-    if (size < 0 && errno == EAGAIN) return false;
+    if (!first_) first_ = report;
+    reported_.notify_one();
+    if (report.verdict == CheckVerdict::refused) refused_ = std::max(refused_, report.began);
     // When its address is back the kernel sends what a service had said before its end: that ends no gap.
-    if (is_answer(text.data(), size) && attempt.began > refused_) answered();
-    return true;
-  }
-
-  void asks(Instant now) {
-    const std::lock_guard lock{mutex_};
-    if (!asked_) asked_ = now;
-  }
-
-  void answered() {
-    const std::lock_guard lock{mutex_};
+    if (report.verdict != CheckVerdict::passed || report.began <= refused_) return;
     if (finding_.answers++ > 0 && asked_) {
-      finding_.longest_ms = std::max<std::int64_t>(finding_.longest_ms, (boot_now() - *asked_) / 1ms);
+      finding_.longest_ms = std::max<std::int64_t>(finding_.longest_ms, (report.ended - *asked_) / 1ms);
     }
     asked_.reset();
   }
 
-  const Target target_;
-  Instant refused_;  // begin of the newest attempt that nobody listened for; the worker's own
+  Child checker_;
+  UniqueFd output_;
   mutable std::mutex mutex_;
+  std::condition_variable reported_;
+  std::optional<CheckReport> first_;
   ProbeFinding finding_;
+  Instant refused_;               // begin of the newest attempt that nobody listened for
   std::optional<Instant> asked_;  // the first question since the last answer
-  std::jthread worker_;           // last: it uses the others
+  std::jthread reader_;           // last: it uses the others
 };
-
-tl::unexpected<Failure> not_such(const std::string& url) {
-  return usage_failure(fmt::format("--probe={} is not a valid HTTP URL", url), "--probe=http://HOST[:PORT][/PATH]");
-}
 
 }  // namespace
 
 Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url) {
-  constexpr std::string_view scheme = "http://";
-  const bool printable = std::all_of(url.begin(), url.end(), [](char c) { return c > ' ' && c < '\x7f'; });
-  if (!url.starts_with(scheme) || !printable) return not_such(url);
-  const std::string rest = url.substr(scheme.size());
-  const std::string host_port = rest.substr(0, rest.find('/'));
-  const std::string path = rest.substr(host_port.size());
-  const bool bracketed = host_port.starts_with('[');
-  const std::size_t end = bracketed ? host_port.find(']') : host_port.find(':');
-  const std::string host = host_port.substr(bracketed ? 1 : 0, bracketed ? end - 1 : end);
-  const std::size_t colon = host_port.find(':', bracketed ? end : 0);
-  const std::string port = colon == std::string::npos ? "80" : host_port.substr(colon + 1);
-  if (host.empty() || (bracketed && end == std::string::npos)) return not_such(url);
+  return probe_with(check_program, url);
+}
 
-  addrinfo wanted{};
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  const int error = ::getaddrinfo(host.c_str(), port.c_str(), &wanted, &found);
-  if (error != 0) {
-    return failure({.code = Exit::not_found, .what = "cannot probe " + url, .why = ::gai_strerror(error)});
+Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std::string& url) {
+  if (const auto check = parse_check({{check_url_name, url}}); !check) {
+    return usage_failure(fmt::format("--probe={} is not a valid URL", url), check.error().fix);
   }
-  Target target;
-  std::memcpy(&target.address, found->ai_addr, found->ai_addrlen);
-  target.length = found->ai_addrlen;
-  target.family = found->ai_family;
-  ::freeaddrinfo(found);
-  target.request = fmt::format("GET {} HTTP/1.0\r\nHost: {}\r\nUser-Agent: duet\r\nConnection: close\r\n\r\n",
-                               path.empty() ? "/" : path, host_port);
-  return std::unique_ptr<Probe>{std::make_unique<HttpProbe>(std::move(target))};
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0)
+    return failure({.what = "cannot probe " + url, .why = std::strerror(errno)});
+  UniqueFd output{ends[0]};
+  auto checker = spawn({program,
+                        {program, "--overlap", "check-url=" + url, "check-status=200-499",
+                         "check-interval=" + format_duration(every), "check-verify=false"},
+                        {},
+                        {{1, ends[1]}, {2, ends[1]}}});
+  ::close(ends[1]);
+  if (!checker) return failure({.what = "cannot probe " + url, .why = checker.error().what});
+  auto probe = std::make_unique<HttpProbe>(std::move(*checker), std::move(output));
+  if (const CheckReport first = probe->first_report(); first.verdict == CheckVerdict::impossible) {
+    return failure({.code = Exit::not_found, .what = "cannot probe " + url, .why = first.why});
+  }
+  return std::unique_ptr<Probe>{std::move(probe)};
 }
 
 }  // namespace duet::cli

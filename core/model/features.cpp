@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/service_check.hpp"
 #include "core/model/without_effect.hpp"
 
 namespace duet {
@@ -54,7 +55,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::further_unit_types, "target, swap or automount units", 2, has_further_unit_types},
     {Feature::power_state_check, "the property power-state-check", 2,
      [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); }, OlderNode::keeps},
-    {Feature::service_checks, "service checks", 3},
+    {Feature::service_checks, "service checks", 3, has_service_checks, OlderNode::keeps},
 
     {Feature::lone_start, "the start of a lone node", 3},
 });

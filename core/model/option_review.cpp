@@ -11,6 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/option_tables.hpp"
+#include "core/model/service_check.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
 #include "core/model/without_effect.hpp"
@@ -156,11 +157,19 @@ class OptionReview {
            (primitive != nullptr && primitive->agent.standard != "ocf");
   }
 
+  void check_setting(std::string_view owner, const CheckOption& option, std::string_view value) {
+    if (!option.allows(value)) return unreadable(owner, option.name, value, option.allowed);
+    const std::string_view why = why_check_is_idle(config_, owner, option.name);
+    if (!why.empty()) no_effect(owner, option.name, why);
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const AttributeInfo* option = option_named(known_meta_attributes(), name);
       if (option_named(known_clone_attributes(), name) != nullptr) {
         clone_option(owner, name);
+      } else if (const CheckOption* of_check = check_option(name)) {
+        check_setting(owner, *of_check, value);
       } else if (option == nullptr) {
         unknown_meta(owner, name);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {

@@ -2,18 +2,36 @@
 // See monitor_scheduler.hpp.
 #include "core/node/monitor_scheduler.hpp"
 
-#include <set>
+#include <algorithm>
+#include <tuple>
+#include <utility>
 
+#include "core/model/clone.hpp"
+#include "core/model/maintenance.hpp"
+#include "core/model/service_check.hpp"
 #include "core/node/operations.hpp"
 
 namespace duet::node {
 
+namespace {
+
+/// Two ticks. With the half second between two polls it stays below the time that duet-execd waits for a carrier.
+constexpr Duration carrier_silence = 2s;
+/// Of the monitor of a unit that runs on the other node. It exists for hints, which run it at once.
+constexpr Duration stray_interval = 24h;
+
+}  // namespace
+
 void MonitorScheduler::poll() {
-  if (!plan_status_.is_new()) return;
-  const std::vector<MonitorDue> monitors = wanted_monitors(config_.effective(), state_, self());
-  update_watches(monitors);
+  const bool heard_before = std::exchange(hears_peer_, hears_peer());
+  if (!plan_status_.is_new() && hears_peer_ == heard_before) return;
+  std::vector<MonitorDue> monitors = wanted_monitors(config_.effective(), state_, self());
+  Watches watches = watches_of_active(monitors);
+  const bool outside = state_.node(self()).membership == Membership::absent || channel_.receives_snapshot();
+  if (!outside) watch_idle(watches, monitors);
+  update_watches(std::move(watches));
   // Outside the cluster the monitors continue as they are, and their results wait for the stream.
-  if (state_.node(self()).membership == Membership::absent || channel_.receives_snapshot()) return;
+  if (outside) return;
   std::vector<WantedMonitor> wanted;
   for (const MonitorDue& monitor : monitors) {
     const Primitive& primitive = *config_.effective().primitive(monitor.resource);
@@ -27,29 +45,76 @@ void MonitorScheduler::poll() {
   executor_.want_monitors(std::move(wanted), now());
 }
 
-/// A hint makes a monitor run at once, so a resource without a monitor is not watched.
-void MonitorScheduler::update_watches(const std::vector<MonitorDue>& monitors) {
-  if (!executor_.is_connected()) return;
-  std::set<ObjectId> wanted;
-  for (const MonitorDue& monitor : monitors) {
-    const ObjectId& id = monitor.resource;
-    const ResourceOnNode* on = state_.find(id, self());
-    if (on == nullptr || on->activity != Activity::running || !wanted.insert(id).second) continue;
-    const Primitive& primitive = *config_.effective().primitive(id);
-    const auto known = watched_.find(id);
-    if (known != watched_.end() && known->second.agent == primitive.agent &&
-        known->second.parameters == primitive.parameters) {
-      continue;
-    }
-    const WatchResource watch{id, primitive.agent, primitive.parameters};
-    step_.execute(watch);
-    watched_.insert_or_assign(id, watch);
+/// A lost carrier counts only while the peer is heard. If the cluster's own cable was pulled, a failure would count
+/// against this node in the choice of the survivor; and without a peer the address has nowhere to go.
+bool MonitorScheduler::hears_peer() const {
+  const auto other = config_.peer();
+  const auto heard = other ? peer_.last_heard(*other) : std::nullopt;
+  return heard && now() - *heard < carrier_silence;
+}
+
+Attributes MonitorScheduler::check_of(const Primitive& primitive, const ResourceOnNode& on) const {
+  Attributes settings = check_settings(primitive.meta);
+  if (!settings.empty() && is_promotable(config_.effective(), primitive.id)) {
+    const auto check = parse_check(settings);
+    const ResourceRole other_role = on.promotion == Promotion::none ? ResourceRole::promoted : ResourceRole::unpromoted;
+    if (check && check->role == other_role) settings.clear();
   }
-  std::erase_if(watched_, [&](const auto& item) {
-    if (wanted.contains(item.first)) return false;
-    step_.execute(UnwatchResource{item.first});
-    return true;
-  });
+  if (hears_peer_ && checks_carrier(primitive)) settings.emplace(check_carrier_name, "true");
+  return settings;
+}
+
+/// A hint makes a monitor run at once, so a resource without a monitor is not watched.
+MonitorScheduler::Watches MonitorScheduler::watches_of_active(const std::vector<MonitorDue>& monitors) const {
+  Watches watches;
+  for (const MonitorDue& monitor : monitors) {
+    const Primitive& primitive = *config_.effective().primitive(monitor.resource);
+    const ResourceOnNode& on = *state_.find(primitive.id, self());
+    Attributes check = check_of(primitive, on);
+    // One that has failed is monitored only if it is unmanaged. Without its check it would seem to have recovered.
+    if (on.activity != Activity::running && (on.activity != Activity::failed || check.empty())) continue;
+    watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, std::move(check)});
+  }
+  return watches;
+}
+
+bool MonitorScheduler::would_be_second_copy(const Primitive& primitive) const {
+  const auto other = config_.peer();
+  const ResourceOnNode* there = other ? state_.find(primitive.id, *other) : nullptr;
+  return there != nullptr && there->activity == Activity::running && !state_.resources.at(primitive.id).cloned &&
+         state_.allows(Feature::refined_results) &&
+         !is_left_alone(config_.effective(), config_.options(), primitive.id, self()) &&
+         !node_options(*config_.effective().node(*other)).maintenance;
+}
+
+/// Units that somebody might start a second time, and failed addresses whose network might return.
+void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& monitors) const {
+  for (const Primitive& primitive : config_.effective().primitives) {
+    const bool unit = primitive.agent.standard == "systemd" || primitive.agent.standard == "service";
+    if (!unit && !primitive.parameters.contains("ip")) continue;
+    const ResourceOnNode* on = state_.find(primitive.id, self());
+    if (on == nullptr || !is_idle(*on) || !on->probed || on->pending) continue;
+    if (unit ? on->unavailable || !would_be_second_copy(primitive) : on->failures.empty()) continue;
+    watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, {}, true});
+    if (unit && std::ranges::count(monitors, primitive.id, &MonitorDue::resource) == 0) {
+      monitors.push_back({primitive.id, stray_interval, {}, stray_interval, 0, {}});
+    }
+  }
+}
+
+void MonitorScheduler::update_watches(Watches wanted) {
+  if (!executor_.is_connected()) return;
+  const auto content = [](const WatchResource& one) {
+    return std::tie(one.agent, one.parameters, one.check, one.stopped);
+  };
+  for (const auto& [id, watch] : wanted) {
+    const auto known = watched_.find(id);
+    if (known == watched_.end() || content(known->second) != content(watch)) step_.execute(watch);
+  }
+  for (const auto& [id, watch] : watched_) {
+    if (!wanted.contains(id)) step_.execute(UnwatchResource{id});
+  }
+  watched_ = std::move(wanted);
 }
 
 void MonitorScheduler::on_executor_connected(const ExecWelcome& /*welcome*/) {

@@ -21,11 +21,18 @@ class MonitorScheduler : public Component {
   void add_use(ResourceUse& use) const override { use.watches += watched_.size(); }
 
  private:
-  void update_watches(const std::vector<MonitorDue>& monitors);
+  using Watches = std::map<ObjectId, WatchResource>;
+  [[nodiscard]] bool hears_peer() const;
+  [[nodiscard]] Attributes check_of(const Primitive& primitive, const ResourceOnNode& on) const;
+  [[nodiscard]] Watches watches_of_active(const std::vector<MonitorDue>& monitors) const;
+  [[nodiscard]] bool would_be_second_copy(const Primitive& primitive) const;
+  void watch_idle(Watches& watches, std::vector<MonitorDue>& monitors) const;
+  void update_watches(Watches wanted);
 
   Executor& executor_;
   const LocalResources& resources_;
-  std::map<ObjectId, WatchResource> watched_;  ///< as sent to the current duet-execd
+  bool hears_peer_ = false;
+  Watches watched_;  ///< as sent to the current duet-execd
 };
 
 }  // namespace duet::node

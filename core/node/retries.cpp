@@ -15,8 +15,9 @@ namespace {
 constexpr Duration network_hint_lasts = 10s;
 constexpr Duration resend_after = 5s;
 
-bool is_banned_by_failure(const ResourceOnNode& place) {
-  return place.hard_ban || place.unavailable ||
+bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& options) {
+  const bool at_threshold = options.migration_threshold > 0 && place.fail_count() >= options.migration_threshold;
+  return at_threshold || place.hard_ban || place.unavailable ||
          std::ranges::count(place.failures, Action::start, &FailureRecord::action) > 0;
 }
 
@@ -68,7 +69,8 @@ void RetryTimers::poll() {
     if (on == nullptr || primitive == nullptr || now() > hint.second) return true;
     // Any other on-fail asks for an administrator.
     const auto on_fail = worst_on_fail(config_.effective(), *primitive, *on);
-    return on_fail.value_or(OnFail::restart) == OnFail::restart && is_banned_by_failure(*on) &&
+    return on_fail.value_or(OnFail::restart) == OnFail::restart &&
+           is_banned_by_failure(*on, resource_options(config_.effective(), *primitive)) &&
            channel_.send(FailureExpired{hint.first, self(), FailureExpired::Cause::network_back});
   });
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-webhook: posts one notification (webhook_call.hpp). The only program that loads libcurl; duet-alertd kills it at
+// duet-webhook: posts one notification (webhook_call.hpp). It keeps libcurl out of duet-alertd, which kills it at
 // the alert's timeout. The certificate and the host name are always verified, and redirects are not followed.
 #include <curl/curl.h>
 #include <fmt/core.h>

@@ -6,7 +6,7 @@ duet_library(execd LAYER 7
   SOURCES agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
-          unit_parts.cpp watches.cpp
+          unit_parts.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
           network_returns.cpp reloads.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process service setup trace units xvm
   LINKS fmt::fmt)

@@ -55,6 +55,18 @@ void NetworkReturns::operation_ended(const RunAgent& order, const OpOutcome& out
   }
 }
 
+void NetworkReturns::await(const ObjectId& resource, const net::IpAddress& address, const std::string& nic) {
+  awaited_.insert_or_assign(resource, Needed{address, nic});
+}
+
+void NetworkReturns::await_if_missing(const WatchResource& failed) {
+  RunAgent start;
+  start.action = Action::start;
+  start.parameters = failed.parameters;
+  const auto needed = needed_by(start);
+  if (needed && is_missing(*needed)) awaited_.try_emplace(failed.resource, *needed);
+}
+
 void NetworkReturns::look() {
   if (awaited_.empty()) return;
   const auto network = read_();

@@ -24,6 +24,10 @@ class NetworkReturns {
 
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
+  /// It has failed for want of this interface.
+  void await(const ObjectId& resource, const net::IpAddress& address, const std::string& nic);
+  /// It has failed here, perhaps before this process began.
+  void await_if_missing(const WatchResource& failed);
   /// Links or addresses have changed.
   void look();
   /// The caller must watch the network while this is true.

@@ -301,11 +301,12 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
     starts_.note_reload(operation.order);
     starts_.follow(operation.order.resource, operation.place.cgroup);
   }
+  const bool overruled = hooks_.overrule && hooks_.overrule(operation.order, outcome);
   log_end(operation.order, outcome);
   operation.outcome = outcome;
   const RunEnded ended{operation.order.run, outcome, {}};
   const bool follows = why.empty() && access((operation.place.directory + '/' + run::result_file).c_str(), F_OK) == 0;
-  if (!follows) {
+  if (!follows || overruled) {
     const auto kept = replace_file(AT_FDCWD, operation.place.directory + ended_file, text_of(encode(ExecReply{ended})));
     if (!kept) log::write(log::Level::warning, "a result will not survive a restart: " + kept.error().what);
   }

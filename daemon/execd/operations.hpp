@@ -25,6 +25,8 @@ struct OperationHooks {
   std::function<void(const ExecReply&)> reply;  ///< to duetd, if it is connected
   std::function<void(const RunAgent&)> began;
   std::function<void(const RunAgent&, const OpOutcome&)> ended;
+  /// May turn a success into a failure, for what the agent does not see. True if it did.
+  std::function<bool(const RunAgent&, OpOutcome&)> overrule = {};
 };
 
 class Operations {

@@ -59,14 +59,16 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       last_starts_{settings.services()} {
   const auto send = [this](const ExecReply& message) { reply(message); };
   units_ = std::make_unique<units::UnitManager>(loop_);
-  watches_ = std::make_unique<Watches>(loop_, units_.get(), settings_, last_starts_,
-                                       [this](const ResourceHint& hint) { reply(hint); });
+  watches_ = std::make_unique<Watches>(
+      loop_, units_.get(), settings_, last_starts_, [this](const ResourceHint& hint) { reply(hint); }, send);
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(),
       OperationHooks{.reply = send,
                      .began = [this](const RunAgent& order) { watches_->operation_began(order); },
                      .ended = [this](const RunAgent& order,
-                                     const OpOutcome& outcome) { watches_->operation_ended(order, outcome); }});
+                                     const OpOutcome& outcome) { watches_->operation_ended(order, outcome); },
+                     .overrule = [this](const RunAgent& order,
+                                        OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
   transient_ = std::make_unique<TransientRuns>(loop_, settings_, *places_, units_.get(), send);
   reloads_ = std::make_unique<Reloads>(loop_, settings_, *places_, last_starts_, *operations_, send);
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;

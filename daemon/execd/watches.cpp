@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/agentapi/ocf_agent.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "platform/log/log.hpp"
 #include "platform/net/network.hpp"
@@ -39,13 +40,20 @@ std::optional<net::IpAddress> address_of(const Attributes& parameters) {
 
 }  // namespace
 
-Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint)
+Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint,
+                 std::function<void(const Fitness&)> fitness)
     : loop_{loop},
       units_{units},
       settings_{settings},
       starts_{starts},
       hint_{std::move(hint)},
       returns_{hint_, [] { return net::read_network(); }},
+      carriers_{loop, returns_, hint_, [] { return net::read_network(); }},
+      checks_{
+          loop,
+          check_program,
+          {hint_, std::move(fitness), [this](const RunAgent& order, int signal) { signal_service(order, signal); }}},
+      strays_{units, hint_},
       open_again_{loop, [this] { open_address_watch_again(); }} {
   if (units_ == nullptr) return;
   observer_ = units_->observe({.job_removed = [](const std::string&, const std::string&) {},
@@ -61,6 +69,16 @@ Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings
 }
 
 void Watches::watch(const WatchResource& request) {
+  if (request.stopped) return watch_stopped(request);
+  strays_.unwatch(request.resource);
+  checks_.set(request.resource, check_settings(request.check));
+  const auto carried = request.check.contains(check_carrier_name) ? address_of(request.parameters) : std::nullopt;
+  if (carried && !addresses_ && !open_again_.armed()) open_address_watch();
+  carriers_.set(request.resource, carried);
+  if (const auto known = entries_.find(request.resource); known != entries_.end()) {
+    const WatchResource& before = known->second.request;
+    if (before.agent == request.agent && before.parameters == request.parameters) return;
+  }
   Entry entry{request, ServiceOfAgent{}, false, next_generation_++};
   if (!aim(entry)) return;
   // duetd has seen the unit active, and it is active that is watched. What agents call running may be something else
@@ -68,6 +86,42 @@ void Watches::watch(const WatchResource& request) {
   entry.present = std::holds_alternative<UnitWatch>(entry.target) && changing_.count(request.resource) == 0;
   entries_.insert_or_assign(request.resource, std::move(entry));
   refresh(request.resource);
+}
+
+void Watches::watch_stopped(const WatchResource& request) {
+  unwatch(request.resource);
+  if (const auto unit = unit_of(request.agent)) return strays_.watch(request.resource, *unit);
+  if (!addresses_ && !open_again_.armed()) open_address_watch();
+  returns_.await_if_missing(request);
+}
+
+std::optional<std::string> Watches::unit_of(const AgentRef& agent) const {
+  const auto name = unit_name(agent.type);
+  return units_ != nullptr && name && carrier_of(agent, settings_) == Carrier::unit ? std::optional{*name}
+                                                                                    : std::nullopt;
+}
+
+void Watches::signal_service(const RunAgent& order, int signal) {
+  const LastStarts::Start* const start = starts_.find(order.resource);
+  if (const auto unit = unit_of(starts_.in_force(order).agent)) {
+    const auto ignore = [](const Result<void>&) {};  // the operation reports what is wrong with the unit
+    units_->kill(*unit, ignore, signal);
+  } else if (start != nullptr && !start->cgroup.empty()) {
+    CgroupTree::signal(start->cgroup, signal);
+  }
+}
+
+bool Watches::overrule(const RunAgent& order, OpOutcome& outcome) {
+  const auto said = static_cast<OcfExit>(outcome.exit_code);
+  const bool promoted = said == OcfExit::running_promoted || said == OcfExit::degraded_promoted;
+  const bool runs = promoted || said == OcfExit::success || said == OcfExit::degraded;
+  if (outcome.status != OpStatus::done || !runs) return false;
+  std::string why = carriers_.objection(order);
+  if (why.empty()) why = checks_.objection(order);
+  if (why.empty()) return false;
+  outcome.exit_code = code(promoted ? OcfExit::failed_promoted : OcfExit::generic);
+  outcome.reason = std::move(why);
+  return true;
 }
 
 /// What there is to watch follows from what the last start was given.
@@ -91,10 +145,16 @@ bool Watches::aim(Entry& entry) {
 
 void Watches::unwatch(const ObjectId& resource) {
   entries_.erase(resource);
+  carriers_.set(resource, std::nullopt);
+  checks_.set(resource, {});
+  strays_.unwatch(resource);
 }
 
 void Watches::clear() {
   entries_.clear();
+  carriers_.clear();
+  checks_.clear();
+  strays_.clear();
 }
 
 std::optional<Watches::Lifeline> Watches::lifeline(const ObjectId& resource) const {
@@ -111,6 +171,7 @@ std::optional<Watches::Lifeline> Watches::lifeline(const ObjectId& resource) con
 
 void Watches::operation_began(const RunAgent& order) {
   returns_.operation_began(order);
+  checks_.operation_began(order);
   if (!may_replace_processes(order.action)) return;
   changing_.insert(order.resource);
   const auto found = entries_.find(order.resource);
@@ -121,6 +182,8 @@ void Watches::operation_began(const RunAgent& order) {
 
 void Watches::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
   returns_.operation_ended(order, outcome);
+  carriers_.operation_ended(order);
+  checks_.operation_ended(order, outcome);
   if (returns_.is_waiting() && !addresses_ && !open_again_.armed()) open_address_watch();
   returns_.look();
   if (may_replace_processes(order.action)) changing_.erase(order.resource);
@@ -260,6 +323,7 @@ void Watches::open_address_watch_again() {
 /// What happened meanwhile went unseen.
 void Watches::refresh_addresses() {
   returns_.look();
+  carriers_.look();
   for (const auto& [resource, entry] : entries_) {
     if (std::holds_alternative<AddressOfResource>(entry.target)) refresh_address(resource);
   }
@@ -291,6 +355,7 @@ void Watches::read_address_events() {
   }
   for (const net::NetEvent& event : *events) take_address_event(event);
   returns_.look();
+  carriers_.look();
 }
 
 void Watches::take_address_event(const net::NetEvent& event) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Watches: sees at once when a resource that should run goes away by itself: its unit or main process ends, the unit is
 // restarted, its address or the link under it goes, the last process that its agent started ends. Only a hint is given;
-// a monitor then finds out. What our own operations do gives none.
+// a monitor then finds out. What our own operations do gives none. It also drives the watches for what an agent
+// does not see: service checks, lost carriers and stray units.
 #pragma once
 
 #include <functional>
@@ -14,9 +15,12 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/last_starts.hpp"
+#include "daemon/execd/lost_carriers.hpp"
 #include "daemon/execd/network_returns.hpp"
 #include "daemon/execd/process_watch.hpp"
+#include "daemon/execd/service_checks.hpp"
 #include "daemon/execd/settings.hpp"
+#include "daemon/execd/stray_units.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/address_watch.hpp"
 #include "platform/units/unit_manager.hpp"
@@ -27,7 +31,8 @@ class Watches {
  public:
   using Hint = std::function<void(const ResourceHint&)>;
   /// `units` may be null. All must outlive the object.
-  Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint);
+  Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint,
+          std::function<void(const Fitness&)> fitness = {});
   Watches(const Watches&) = delete;
   Watches& operator=(const Watches&) = delete;
 
@@ -39,6 +44,8 @@ class Watches {
   /// Also for resources that are not watched (yet).
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
+  /// Turns "it runs" into a failure if its check fails or its carrier is lost. Before operation_ended().
+  bool overrule(const RunAgent& order, OpOutcome& outcome);
 
   /// By what a resource that runs here lives: one of the three. For drills, which take it away.
   struct Lifeline {
@@ -71,6 +78,9 @@ class Watches {
     bool present = false;          ///< it was seen here, and we have not begun to stop it
     std::uint64_t generation = 0;  ///< answers for an earlier watch of the same resource are dropped
   };
+  void watch_stopped(const WatchResource& request);
+  [[nodiscard]] std::optional<std::string> unit_of(const AgentRef& agent) const;
+  void signal_service(const RunAgent& order, int signal);
   bool aim(Entry& entry);
   void refresh(const ObjectId& resource);
   void refresh_unit(const ObjectId& resource);
@@ -93,6 +103,9 @@ class Watches {
   const LastStarts& starts_;
   Hint hint_;
   NetworkReturns returns_;
+  LostCarriers carriers_;
+  ServiceChecks checks_;
+  StrayUnits strays_;
   std::map<ObjectId, Entry> entries_;
   std::set<ObjectId> changing_;  ///< a start or stop of ours runs: nothing that changes is worth a hint
   std::uint64_t next_generation_ = 1;

@@ -36,6 +36,9 @@ results.
 For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
 automatically.
 
+For each running resource with a *check-url* (*duet-options*(7)), one *duet-service-check* asks the service as the user
+duet-check. When the check keeps failing, so does the resource's monitor.
+
 # AGENT OUTPUT
 
 When an agent ends, what it wrote to standard error or with *ocf_log* is logged as _RESOURCE ACTION: text_; see
@@ -130,6 +133,9 @@ _/etc/init.d_
 
 _/usr/libexec/duet/duet-run_
 	The supervisor of an agent.
+
+_/usr/libexec/duet/duet-service-check_
+	The client of service checks.
 
 _/run/duet/execd.sock_
 	Socket for duetd. Owner root, group duet, mode 0660.

@@ -110,7 +110,8 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	*duetd* (that daemon is killed), and *resource* (the processes of one resource are killed, or its address is
 	removed). If the fault leaves the machine running, the machine reverts it automatically after one minute.
 
-	With *--probe*, the URL is polled 50 times a second and the longest outage is reported. With *--repeat*, resources
+	With *--probe*, the URL (http, https or tcp) is polled 100 times a second and the longest outage is reported. Any
+	status below 500 is an answer, and certificates are not verified. With *--repeat*, resources
 	that failed over are moved back before each further round. *--sync* flushes the disks of _NODE_ before a panic or
 	power-off. When run as root, the command saves its report as JSON in _/var/lib/duet/drills_, which keeps the last
 	100; *--list* shows them. Exit codes: 0 PASS, 1 FAIL, 107 refused.
@@ -571,7 +572,7 @@ Alerts report failovers, failures and changes of health. *duet-alertd*(8) delive
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
-*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_] [--group=_G_] [--no-start]
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_]] [--group=_G_] [--no-start]
 	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
 	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
 	on both nodes and creates the fence device. It puts the address and the unit in one group. If a step fails, the
@@ -897,6 +898,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *--vip*=_ADDRESS_/_LENGTH_, *--nic*=_INTERFACE_, *--service*=_UNIT_
 	The virtual IP address that moves with the service, its network interface, and the systemd unit that the cluster
 	runs.
+
+*--check-url*=_URL_
+	Restart the service when this URL stops answering; see SERVICE CHECKS in *duet-options*(7).
 
 *--off*
 	Leave the fenced node powered off.

@@ -10,6 +10,7 @@
 
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
+#include "core/model/service_check.hpp"
 
 namespace {
 
@@ -63,6 +64,10 @@ int main() {
       "inherits the group's values unless it has its own. *duet resource defaults* sets defaults for all resources.\n\n"
       "An attribute that is not listed here is stored and passed to the agent.",
       duet::known_meta_attributes());
+  fmt::print(
+      "# SERVICE CHECKS\n\nMeta attributes of a single resource; they are not inherited. A check that keeps failing "
+      "fails the resource's recurring monitor. One that cannot run is a warning of the health.\n\n");
+  for (const auto& row : duet::check_options()) item(row.name, "", row.allowed, row.default_value, row.help);
   table("META ATTRIBUTES OF CLONES",
         "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
         "also takes the meta attributes of resources, and passes them on to what it contains.",

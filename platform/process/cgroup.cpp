@@ -153,6 +153,13 @@ void CgroupTree::kill(const std::string& directory) {
   for (const std::string& lower : below_cgroup(directory)) kill(lower);
 }
 
+void CgroupTree::signal(const std::string& directory, int number) {
+  for (const pid_t pid : processes(directory)) {
+    if (pid > 0) ::kill(pid, number);
+  }
+  for (const std::string& lower : below_cgroup(directory)) signal(lower, number);
+}
+
 bool CgroupTree::is_empty(const std::string& directory) {
   // Version 2 knows of what is below, version 1 has no such file.
   if (const auto events = read_file(directory + "/cgroup.events", 4096)) {

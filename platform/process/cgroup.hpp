@@ -34,6 +34,8 @@ class CgroupTree {
   Result<std::string> make(const std::string& name);
   /// Sends SIGKILL to everything in it. Call again until is_empty(): on version 1 a fork may slip through.
   static void kill(const std::string& directory);
+  /// Sends the signal once to each process in it.
+  static void signal(const std::string& directory, int number);
   /// True if it holds no process, or does not exist.
   [[nodiscard]] static bool is_empty(const std::string& directory);
   /// Removes what is empty; false if something lives in it.

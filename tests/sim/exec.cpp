@@ -94,6 +94,7 @@ void SimExec::handle(const AckResult& ack) {
 }
 
 void SimExec::handle(const WatchResource& watch) {
+  if (watch.stopped) return handle(UnwatchResource{watch.resource});
   watched_.insert(watch.resource);
 }
 

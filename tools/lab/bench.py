@@ -17,6 +17,8 @@ PUPPET = "/usr/lib/ocf/resource.d/labtest/Puppet"  # a test agent that is slow o
 DEVICE = ["vmfence", "fence_xvm", "pcmk_host_map=server1:Node1;server4:Node4", "op", "monitor", "interval=30s"]
 ADDRESS = ["VIP", "ocf:heartbeat:IPaddr2", f"ip={VIP}", "cidr_netmask=24", "op", "monitor", "interval=30s"]
 SERVICE = ["haproxy", "systemd:haproxy", "op", "monitor", "interval=60s"]
+CHECK = {"check-url": "http://127.0.0.2/alive", "check-start-period": "0s", "check-kill-after": "500ms"}  # cluster.sh
+HANG_LIMIT = 20  # seconds
 RESOURCES = [["stonith", "create", *DEVICE], ["resource", "create", *ADDRESS], ["resource", "create", *SERVICE],
              ["resource", "group", "add", "hagroup", "VIP", "haproxy"]]
 
@@ -408,8 +410,21 @@ class Bench:
         """haproxy dies."""
         self.outage("haproxy killed", self.kill_service)
 
+    def service_hung(self) -> None:
+        """haproxy is stopped by a signal. A manager that does not notice gets the limit as its figure."""
+        def hang(node: Node) -> None:
+            began = time.time()
+            node.run(["systemctl", "kill", "--signal=STOP", "haproxy"])
+            time.sleep(2)  # until the client has recorded a timeout
+            while time.time() - began < HANG_LIMIT and not self._served_since(began):
+                time.sleep(0.2)
+            node.run(["systemctl", "kill", "--signal=CONT", "haproxy"], check=False)
+        self.tool("server1", "resource", "meta", "haproxy", *(f"{name}={value}" for name, value in CHECK.items()))
+        self.outage(f"haproxy hung (continued by hand after {HANG_LIMIT} s)", hang)
+        self.tool("server1", "resource", "meta", "haproxy", *(f"{name}=" for name in CHECK))
+
     ONCE = ("memory", "status_time", "questions_and_changes")  # while the history still has its first commit
-    EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "standby", "standby_own_agent",
+    EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "service_hung", "standby", "standby_own_agent",
                   "power_cut", "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
     LAST = ("many_resources", "forming")
 

@@ -40,8 +40,7 @@ class Functions:
     _SYSRQ = ("daemon/execd/main.cpp", "/proc/sysrq-trigger")
     # R24: duetd, duet-execd and the agents never wait for a name server. These may, or ask for numbers only.
     _LOOKUP = re.compile(r"\b(?:getaddrinfo|gethostbyname\w*|res_n?query)\s*\(")
-    _MAY_LOOK_UP = ("cli/shell/http_probe.cpp", "daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp",
-                    "platform/tls/endpoint.cpp")
+    _MAY_LOOK_UP = ("daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
     BAD = [
         ({"daemon/duetd/x.cpp": "::getaddrinfo(name, 0, 0, &found);\n"}, "daemon/duetd/x.cpp:1: a look-up of names"),
         ({"core/a/x.cpp": 'void f() { system("ls"); }\n'}, "core/a/x.cpp:1: system()"),

@@ -137,7 +137,7 @@ class Borders:
         "CLI/": ("cli",),
         "nlohmann/": ("cli", "status", "daemon/alertd", "daemon/webd", "core/trace", "core/agentapi"),
         "microhttpd.h": ("platform/http",),
-        "curl/": ("daemon/alertd",),
+        "curl/": ("agents/service_check", "daemon/alertd"),
         "libvirt/": ("platform/virt",),
         "openssl/ssl.h": ("platform/tls",),
     }

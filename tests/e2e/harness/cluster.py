@@ -183,7 +183,8 @@ class Cluster:
         script = f"{example.IN_NODE}/cluster.sh"
         if self.lab.settings.vm:  # a shell agent for the address would need seconds on an emulated processor
             self.duet(where, f"resource op defaults timeout={20 * self.patience}s")
-            script = f"sed s/ocf:heartbeat:/ocf:duet:/ {script} | sh && duet {LIFE}"
+            slow = f"s/check-start-period=0s/check-timeout={5 * self.patience}s check-interval=10s/"
+            script = f"sed -e s/ocf:heartbeat:/ocf:duet:/ -e '{slow}' {script} | sh && duet {LIFE}"
         self.sh(where, script, timeout=120)
         self.wait(lambda: self.where("haproxy", where), 30, "haproxy started")
         if self.where("haproxy", where) != where:

@@ -18,4 +18,6 @@ target_compile_definitions(cli_test PRIVATE
 # The page of all options is made by the build.
 set_source_files_properties(manual_test.cpp PROPERTIES
   COMPILE_DEFINITIONS DUET_OPTIONS_PAGE="${PROJECT_BINARY_DIR}/docs/man/duet-options.7.scd")
-add_dependencies(cli_test duet_man)
+set_source_files_properties(http_probe_test.cpp PROPERTIES
+  COMPILE_DEFINITIONS DUET_SERVICE_CHECK="$<TARGET_FILE:duet-service-check>")
+add_dependencies(cli_test duet_man duet-service-check)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The probe of `crash-test --probe` against a server of the test that answers, falls silent, and answers again.
+#include "cli/shell/http_probe.hpp"
+
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -8,7 +10,6 @@
 #include <atomic>
 #include <thread>
 
-#include "cli/shell/probe.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "tests/catch.hpp"
@@ -65,7 +66,7 @@ bool comes_true(Condition condition) {
 
 TEST_CASE("probe: an error of the service is none of its answers, and the gap is told", "[cli][drill]") {
   Server server;
-  const auto probe = http_probe(server.url());
+  const auto probe = probe_with(DUET_SERVICE_CHECK, server.url());
   REQUIRE(probe);
   REQUIRE(comes_true([&] { return (*probe)->seen().answers > 2; }));
   server.answer = "HTTP/1.1 503 Service Unavailable\r\n\r\n";
@@ -77,13 +78,13 @@ TEST_CASE("probe: an error of the service is none of its answers, and the gap is
 }
 
 TEST_CASE("probe: only addresses that it can ask are taken", "[cli][drill]") {
-  for (const char* url :
-       {"https://10.0.0.1/", "10.0.0.1", "http://", "http:///x", "http://[::1", "http://a b/", "http://a\r\nX: y/"}) {
+  for (const char* url : {"ftp://10.0.0.1/", "http://127.0.0.1:x/", "10.0.0.1", "http://", "http:///x", "http://[::1",
+                          "http://a b/", "http://a\r\nX: y/"}) {
     const auto probe = http_probe(url);
     REQUIRE_FALSE(probe);
     CHECK(probe.error().code == Exit::usage);
   }
-  CHECK(http_probe("http://127.0.0.1:x/").error().code == Exit::not_found);
+  CHECK(probe_with("/bin/echo", "http://a/").error().code == Exit::not_found);  // it reports no verdict
 }
 
 }  // namespace duet::cli

@@ -208,6 +208,15 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
   CHECK(daemon.view.effective.devices.size() == 1);
 }
 
+TEST_CASE("init: --check-url gives the service a check", "[cli][init]") {
+  FakeDaemon daemon;
+  const std::string line = "init TestCluster server4 --dry-run --check-url=";
+  CHECK_THAT(duet(daemon, line + "tcp://a:1 --service=web").out,
+             Catch::Contains("60s meta check-url=tcp://a:1 --group"));
+  CHECK_THAT(duet(daemon, line + "a:1 --service=web").err, Catch::Contains("not a value of check-url"));
+  CHECK_THAT(duet(daemon, line + "tcp://a:1").err, Catch::Contains("needs '--service'"));
+}
+
 TEST_CASE("init: stops at the first step that fails, and says that it can go on", "[cli][init]") {
   FakeDaemon daemon;
   daemon.view = empty_view();

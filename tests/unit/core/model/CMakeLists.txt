@@ -8,5 +8,5 @@ duet_test(model_test LABEL unit
           option_review_test.cpp
           alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
           node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp
-          power_state_test.cpp
+          power_state_test.cpp service_check_test.cpp
   DEPENDS model)

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: Apache-2.0
+# agents/service_check: asks a service over TCP or HTTP(S). A program of its own, so that root parses no answer and
+# neither duet-execd nor duet loads libcurl.
+duet_library(service_check LAYER 6 SOURCES attempt.cpp DEPENDS base clock model LINKS PkgConfig::CURL)
+duet_program(duet-service-check DESTINATION libexec/duet SOURCES main.cpp DEPENDS service_check LINKS PkgConfig::CURL)
+target_link_options(duet-service-check PRIVATE -Wl,--as-needed,--gc-sections)

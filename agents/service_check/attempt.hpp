@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Attempt: one new connection to the service, and what its answer means.
+#pragma once
+
+#include <curl/curl.h>
+
+#include <array>
+#include <optional>
+#include <string>
+
+#include "core/model/service_check.hpp"
+
+namespace duet::service_check {
+
+class Attempt {
+ public:
+  /// Both must outlive the object.
+  Attempt(CURLM* transfers, const ServiceCheck& check);
+  Attempt(const Attempt&) = delete;
+  Attempt& operator=(const Attempt&) = delete;
+  ~Attempt();
+
+  /// Ignores the messages of other transfers.
+  void take(const CURLMsg& message);
+  /// The report, once it has ended.
+  [[nodiscard]] std::optional<CheckReport> advance();
+  /// Where a TCP server's text is awaited, which libcurl does not wait for; else CURL_SOCKET_BAD.
+  [[nodiscard]] curl_socket_t awaited_socket() const;
+  [[nodiscard]] Instant deadline() const { return began_ + check_.timeout; }
+
+ private:
+  CURLcode configure();
+  static std::size_t take_body(char* data, std::size_t size, std::size_t count, void* attempt);
+  static int note_socket(void* attempt, curl_socket_t socket, curlsocktype purpose);
+  [[nodiscard]] bool has_text() const { return received_.find(check_.text) != std::string::npos; }
+  [[nodiscard]] bool wants_more() const;
+  [[nodiscard]] bool receive_greeting();
+  [[nodiscard]] CheckReport judge() const;
+
+  CURLM* transfers_;
+  const ServiceCheck& check_;
+  CURL* handle_ = curl_easy_init();
+  Instant began_;
+  bool had_socket_ = false;
+  std::optional<CURLcode> result_;
+  std::string received_;
+  std::array<char, CURL_ERROR_SIZE> error_{};
+};
+
+}  // namespace duet::service_check

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Service checks: the meta attributes that ask for one, and the lines in which duet-service-check reports.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/model/config.hpp"
+
+namespace duet {
+
+inline constexpr const char* check_url_name = "check-url";
+inline constexpr const char* check_carrier_name = "check-carrier";
+inline constexpr const char* check_program = "/usr/libexec/duet/duet-service-check";
+
+/// The defaults are those of check_options().
+struct ServiceCheck {
+  std::string url;
+  std::vector<std::pair<unsigned, unsigned>> statuses;  ///< closed ranges
+  std::string text;
+  Duration interval{};
+  Duration timeout{};
+  unsigned failures = 0;
+  Duration start_period{};
+  Duration kill_after{};  ///< 0: never
+  ResourceRole role = ResourceRole::started;
+  std::string ca_file;
+  bool verify = true;
+
+  [[nodiscard]] bool is_tcp() const { return url.starts_with("tcp://"); }
+  [[nodiscard]] bool accepts(long status) const;
+};
+
+struct CheckOption {
+  std::string_view name;
+  std::string_view default_value;
+  std::string_view allowed;
+  std::string_view help;
+  bool (*read)(std::string_view value, ServiceCheck& into);  ///< false: the value is not allowed
+
+  [[nodiscard]] bool allows(std::string_view value) const;
+};
+[[nodiscard]] std::span<const CheckOption> check_options();
+/// Null if there is none of that name.
+[[nodiscard]] const CheckOption* check_option(std::string_view name);
+
+/// Those of a resource's meta attributes that configure its TCP or HTTP check; none without a URL.
+[[nodiscard]] Attributes check_settings(const Attributes& meta);
+/// Error: invalid_argument.
+[[nodiscard]] Result<ServiceCheck> parse_check(const Attributes& settings);
+/// Whether duet-execd watches the carrier for an address agent that does not look at it.
+[[nodiscard]] bool checks_carrier(const Primitive& primitive);
+/// Why the option `name` does nothing on the object `owner`; empty if it has an effect.
+[[nodiscard]] std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view owner,
+                                                 std::string_view name);
+[[nodiscard]] bool has_service_checks(const ClusterConfig& config);
+
+enum class CheckVerdict : std::uint8_t {
+  passed,
+  failed,
+  refused,     ///< a failure too: nothing listens
+  impossible,  ///< says nothing about the service, as when its name cannot be resolved
+  begun,       ///< no verdict yet; reported only for attempts that overlap
+};
+
+/// The result of one attempt.
+struct CheckReport {
+  CheckVerdict verdict{};
+  Instant began;
+  Instant ended;
+  std::string why;
+};
+[[nodiscard]] std::string check_report_line(const CheckReport& report);
+/// Removes the first complete line from `output`. One that cannot be read is reported as `impossible`.
+[[nodiscard]] std::optional<CheckReport> take_check_report(std::string& output);
+
+}  // namespace duet

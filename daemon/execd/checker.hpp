@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checker: keeps one duet-service-check running, and concludes from its reports whether the service has failed.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "core/model/service_check.hpp"
+#include "platform/loop/loop.hpp"
+#include "platform/process/child.hpp"
+
+namespace duet::execd {
+
+/// Pure.
+class CheckTally {
+ public:
+  CheckTally(const ServiceCheck& check, Instant now)
+      : url_{check.url}, limit_{check.failures}, counts_from_{now + check.start_period} {}
+
+  void take(const CheckReport& report);
+  /// Why the service counts as failed; empty if it does not.
+  [[nodiscard]] const std::string& failure() const { return failure_; }
+  /// Why nothing is known about it; empty if the check works.
+  [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+
+ private:
+  std::string url_;
+  unsigned limit_;
+  Instant counts_from_;
+  unsigned in_a_row_ = 0;
+  std::string failure_;
+  std::string obstacle_;
+};
+
+class Checker {
+ public:
+  struct Hooks {
+    std::function<void()> verdict_changed;
+    std::function<void()> obstacle_changed;
+    std::function<void(UniqueFd pidfd)> killed;  ///< the process is still to be reaped
+  };
+  /// Begins from the loop. The hooks must not destroy the object.
+  Checker(Loop& loop, const std::string& program, const Attributes& settings, Hooks hooks);
+  Checker(const Checker&) = delete;
+  Checker& operator=(const Checker&) = delete;
+  ~Checker() { end_process(); }
+
+  [[nodiscard]] const CheckTally& tally() const { return tally_; }
+
+ private:
+  void begin_process();
+  void end_process();
+  void read_reports();
+  void take(const CheckReport& report);
+  void expect_report();
+  void notice_silence();
+  void retry_later(const std::string& why);
+
+  Loop& loop_;
+  Hooks hooks_;
+  std::vector<std::string> command_;
+  Result<ServiceCheck> check_;
+  CheckTally tally_;
+  UniqueFd process_;
+  UniqueFd output_;
+  FdWatch readable_;
+  std::string unread_;
+  bool overdue_ = false;
+  Timer begin_;
+  Timer silence_;
+};
+
+}  // namespace duet::execd

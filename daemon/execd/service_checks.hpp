@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// ServiceChecks: a Checker for each watched resource that has a check, except while an operation changes the resource;
+// and the signals that let a hung service stop.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/message/exec.hpp"
+#include "daemon/execd/checker.hpp"
+
+namespace duet::execd {
+
+class ServiceChecks {
+ public:
+  struct Hooks {
+    std::function<void(const ResourceHint&)> hint;
+    std::function<void(const Fitness&)> fitness;              ///< a warning while a check cannot run
+    std::function<void(const RunAgent&, int signal)> signal;  ///< to all processes of the service
+  };
+  ServiceChecks(Loop& loop, std::string program, Hooks hooks);
+
+  /// Empty settings end the check; the same as before change nothing.
+  void set(const ObjectId& resource, const Attributes& settings);
+  void clear();
+  void operation_began(const RunAgent& order);
+  void operation_ended(const RunAgent& order, const OpOutcome& outcome);
+  /// Why this operation fails although its agent is content; empty if it does not.
+  [[nodiscard]] std::string objection(const RunAgent& order) const;
+
+ private:
+  void begin_checker(const ObjectId& resource);
+  void take_verdict(const ObjectId& resource);
+  void report_obstacles();
+  void help_to_stop(const RunAgent& order);
+  void reap_killed();
+
+  Loop& loop_;
+  std::string program_;
+  Hooks hooks_;
+  std::map<ObjectId, Attributes> wanted_;
+  std::set<ObjectId> changing_;
+  std::set<ObjectId> failed_;  ///< outlasts the watch, which ends before the stop begins
+  std::map<ObjectId, Timer> kills_;
+  Fitness reported_;
+  std::vector<UniqueFd> killed_;
+  Timer reap_;
+  std::map<ObjectId, Checker> checkers_;  ///< last: their ends use the others
+};
+
+}  // namespace duet::execd
