@@ -6,8 +6,8 @@
 
 namespace duet::cli {
 
-/// As http_probe(), with the path of duet-service-check. It also takes https:// and tcp:// URLs, and verifies no
-/// certificate, because only the time of an answer matters.
+/// As http_probe(), with the path of duet-service-check. No certificate is verified, because only the time of an
+/// answer matters.
 [[nodiscard]] Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std::string& url);
 
 }  // namespace duet::cli

@@ -27,7 +27,7 @@ class Probe {
   [[nodiscard]] virtual ProbeFinding seen() const = 0;
 };
 
-/// Begins at once and ends with the object. `url`: http://HOST[:PORT][/PATH]; an answer is any HTTP status below 500.
+/// Begins at once and ends with the object. `url`: as for check-url; an answer is any HTTP status below 500.
 /// Errors: usage (another form of address), not_found (no such host).
 [[nodiscard]] Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url);
 

@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """What an agent does not see is noticed: a hung service, a second copy of a unit, a lost carrier."""
 
+import re
 import time
 
+from harness import checkers
 from harness.runner import expect
+from lab import procs
 from lab.settings import BACKENDS
 
 MAIN = "$(systemctl show -P MainPID haproxy)"
@@ -84,10 +87,10 @@ def test_kinds_of_check(c):
     """TCP, HTTP and HTTPS with statuses, texts and certificates, against servers on the node's loopback."""
     c.ready("server1")
     c.server1.write("/run/server.py", SERVER)
-    c.sh("server1", "openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost -keyout /run/k.pem -out /run/c.pem;"
-                    "chmod 644 /run/c.pem; cat /run/c.pem >>/run/k.pem;"
-                    "systemd-run -u plain python3 /run/server.py 8001;"
-                    "systemd-run -u secure python3 /run/server.py 8002 /run/k.pem")
+    c.server1.write("/run/c.pem", procs.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj",
+                                             "/CN=localhost", "-keyout", "-"]).stdout)
+    c.sh("server1", "systemd-run -u plain python3 /run/server.py 8001;"
+                    "systemd-run -u secure python3 /run/server.py 8002 /run/c.pem")
     try:
         c.wait(lambda: all(port in c.sh("server1", "ss -Hltn") for port in (":8001", ":8002")), 20, "they listen", 0.3)
         for settings, verdict in (("tcp://127.0.0.1:8001", "passed"),
@@ -130,6 +133,11 @@ def test_second_copy(c):
         c.wait(lambda: c.sh("server4", "systemctl show -P ActiveState haproxy") == "inactive", 10, "it is stopped", 0.2)
         c.wait_settled()
         c.wait_served("server1")
+    try:
+        checkers.judge(c)
+    except AssertionError as found:  # the two copies that this test made, and nothing else
+        expect(re.findall(r"(\w+) at [\d.]+: (\w+)", str(found)) == [("S1a", "haproxy")] * 2, str(found))
+    c.fresh()
 
 
 def test_lost_carrier(c):
