@@ -55,7 +55,7 @@ class Judge {
     switches();
     corosync();
     fencing();
-    fitness(Ability::fence, Ability::unfence);  // after the devices, whose own errors say more
+    fitness(Ability::fence, Ability::check);  // after the devices, whose own errors say more
     crash_loops();
     barred();
     for (const auto& override_request : view_.overrides) {

@@ -26,6 +26,7 @@ constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
     {"join", "join the cluster", "df -h /var/lib/duet /var/lib/corosync /dev/shm"},
     {"fence", "fence the other node", "duet stonith status"},
     {"unfence", "unfence itself", "duet stonith status"},
+    {"check", "check a service", "duet resource config"},
 }};
 
 const AbilityWords& words_for(Ability ability) {

@@ -19,6 +19,7 @@ enum class Ability : std::uint8_t {
   join,
   fence,
   unfence,
+  check,  ///< the TCP or HTTP check of a resource
 };
 
 struct Impairment {
@@ -31,7 +32,7 @@ struct Impairment {
 struct Fitness {
   /// It travels with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
-  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::unfence) + 1;
+  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::check) + 1;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
 

@@ -20,6 +20,8 @@ class FitnessWatch {
                std::function<void(const Fitness&)> changed);
 
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
+  /// An empty fault restores the ability.
+  void set(Ability ability, const std::string& fault);
   /// An agent could not be launched. A trivial program shows whether that holds for all; it is tried until it runs.
   void test_execution();
   [[nodiscard]] bool doubts_execution() const { return test_ || fitness_.lacks(Ability::execute); }
@@ -28,8 +30,6 @@ class FitnessWatch {
   Result<void> launch_test();
   void end_test(const std::string& fault);
   void ping_systemd();
-  /// An empty `fault` means that the node has the ability.
-  void set(Ability ability, const std::string& fault);
 
   Loop& loop_;
   const Settings& settings_;
