@@ -118,8 +118,7 @@ void Driver::crash_after(std::uint32_t commands, bool with_node) {
 
 void Driver::connect_corosync() {
   if (attached_) return;
-  const bool lacks_boot = start_ == 0 && !node_.exec()->running();  // duetd then stays out of the group
-  if (lacks_boot || !node_.world().corosync.running(node_.index())) {
+  if (!node_.world().corosync.running(node_.index())) {
     return in_process(node_.rng.between(50ms, 200ms), [this] { connect_corosync(); });
   }
   attached_ = true;

@@ -114,6 +114,11 @@ void SimNode::start_duetd() {
   start_wanted_ = stopping_ && driver_ != nullptr;
   if (!booted() || driver_ != nullptr) return;
   stopping_ = false;
+  // duetd has no core, and stays out of the group, until duet-execd has answered.
+  if (!exec()->running()) {
+    in_boot(100ms, [this] { start_duetd(); });
+    return;
+  }
   driver_ = std::make_shared<Driver>(*this, ++pids_);
   driver_->start();
 }
