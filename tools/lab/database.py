@@ -16,17 +16,18 @@ AGENTS_PATH = "PATH=/usr/libexec/duet/tools:$PATH"  # where there is no such dir
 
 
 class Database:
-    """`tool` is "duet" or "pcs"."""
+    """`tool` is "duet" or "pcs"; `address` is the floating address of the primary."""
 
-    def __init__(self, lab: Lab, tool: str) -> None:
-        self.lab, self.tool = lab, tool
+    def __init__(self, lab: Lab, tool: str, address: str = VIP) -> None:
+        self.lab, self.tool, self.address = lab, tool, address
 
     def set_up(self, synchronous: bool) -> None:
         """Follows the example's page in a cluster that has a fence device; server1 is the primary."""
         first, second = self.lab.nodes.values()
         for node in (first, second):
-            example.run(node, f"{example.DATABASE_IN_NODE}/prepare.sh", self.tool, own=node.spec.address)
-        example.run(first, f"{example.DATABASE_IN_NODE}/cluster.sh", self.tool, other=second.name)
+            example.run(node, f"{example.DATABASE_IN_NODE}/prepare.sh", self.tool, own=node.spec.address,
+                        ip=self.address)
+        example.run(first, f"{example.DATABASE_IN_NODE}/cluster.sh", self.tool, other=second.name, ip=self.address)
         self.sql(first, "create table rows (id bigint)")
         self.copy_to(second)
         if synchronous:
@@ -38,18 +39,16 @@ class Database:
 
     def copy_to(self, node: Node) -> None:
         """Replaces the node's data by that of the primary."""
-        example.run(node, f"{example.DATABASE_IN_NODE}/copy.sh", self.tool)
+        example.run(node, f"{example.DATABASE_IN_NODE}/copy.sh", self.tool, ip=self.address)
 
-    @staticmethod
-    def sql(node: Node, text: str) -> str:
+    def sql(self, node: Node, text: str) -> str:
         """The answer of the primary to a client on that node."""
-        return str(node.run(["psql", "-h", VIP, "-U", "postgres", "-Atc", text], timeout=20).stdout).strip()
+        return str(node.run(["psql", "-h", self.address, "-U", "postgres", "-Atc", text], timeout=20).stdout).strip()
 
-    @staticmethod
-    def wait_for_standby(node: Node) -> None:
+    def wait_for_standby(self, node: Node) -> None:
         """Until the node streams from the primary, and has the score with which it can take over."""
         script = (f"{AGENTS_PATH} crm_attribute -N {node.name} -l forever -n master-db -G -q; "
-                  f"psql -h {VIP} -U postgres -Atc 'select application_name from pg_stat_replication'")
+                  f"psql -h {self.address} -U postgres -Atc 'select application_name from pg_stat_replication'")
         procs.wait_until(lambda: node.sh(script, check=False).split() == ["1000", node.name], 90,
                          f"{node.name} can take over", 0.5)
 

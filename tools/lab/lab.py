@@ -70,13 +70,15 @@ class Lab:
         journal.lock(self.settings.id)
         return journal
 
-    def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None, packages=None):
+    def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None, packages=None,
+           prepare=()):
         """Makes everything and boots both nodes. `journal` comes from lock(). An older lab of this id is undone first.
 
         build_dir: a built tree of Duet, whose packages are installed; or None. cluster: write corosync.conf and key.
         enable: the cluster at boot.
         files: {path in the node: (path here, mode)} that both nodes get before they boot.
-        packages: debs.Packages that the nodes get in place of those of build_dir.
+        packages: debs.Packages that the nodes get in place of those of build_dir; without build_dir, the host too.
+        prepare: more command lines for hypervisor.start().
         """
         settings = self.settings
         recipe = "vm" if settings.vm else recipe
@@ -89,7 +91,7 @@ class Lab:
         journal.add("data", path=settings.data)
         os.makedirs(settings.logs, exist_ok=True)
         layers = [root]
-        if build_dir:
+        if build_dir or packages:
             with self.progress.step("Duet's packages"):
                 layers.insert(0, self._install_duet(root, recipe, build_dir, packages))
         with self.progress.step("network, libvirtd, fence host, web back ends"):
@@ -97,7 +99,7 @@ class Lab:
             network.create(settings, journal)
             hypervisor.make_partition(settings, journal)
             hypervisor.favour_process(settings, os.getpid())  # what is run in a node begins as a child of this process
-            prepare = layer.preparation(enable) if build_dir else ()
+            prepare = [*(layer.preparation(enable) if build_dir or packages else ()), *prepare]
             if settings.vm:
                 machine.start(settings, journal, layers, prepare)
             else:
@@ -114,7 +116,7 @@ class Lab:
 
     def _install_duet(self, root, recipe, build_dir, packages):
         """The packages in the nodes' root, as a layer over it; duet-virtd also where this machine finds it."""
-        made = debs.make(build_dir, tell=lambda text: self.progress.say("  " + text))
+        made = debs.make(build_dir, tell=lambda text: self.progress.say("  " + text)) if build_dir else packages
         target = os.path.join(self.settings.data, "duet")
         layer.install(root, recipe, packages or made, target)
         procs.run(["dpkg-deb", "-x", made.files["duet-virtd"], fencehost.unpacked(self.settings)])

@@ -138,6 +138,7 @@ def _full() -> list[Stage]:
     return [Stage([_ALL, _build(release, "release", options=_RELEASE_OPTIONS)], [_NODE_ROOT, *_RELEASES]),
             Stage(waiting, computing),
             Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1),
+                   Part("soak", (release,), parts.soak),
                    _end_to_end("end to end on Debian 13", (release, DEBIAN_13_BUILD), "release", "debian13", 1)])]
 
 

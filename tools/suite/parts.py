@@ -264,6 +264,19 @@ def mutants():
     return Count(len(verdicts) - len(survivors), len(survivors), survivors)
 
 
+def soak() -> Count:
+    """The fixed schedule of tools/soak on the release build; each round is a test."""
+    ended = command.run("soak", [os.path.join(ROOT, "tools/soak"), "--build", os.path.join(ROOT, "build/release"),
+                                 "--schedule", os.path.join(ROOT, "tools/soaking/short.schedule"), "--keep-going",
+                                 "--id", "soaktest", "--output", os.path.join(command.LOGS, "soak")], 1800)
+    passed = len(re.findall(r"^PASS  ", ended.output, re.MULTILINE))
+    causes = re.findall(r"^FAIL  (.*(?:\n      .*)*)", ended.output, re.MULTILINE)
+    if not ended.ok:
+        last_words = _show_failure("soak", ended, r"^FAIL  ")
+        causes = causes or [last_words]
+    return Count(passed, len(causes), causes)
+
+
 def end_to_end(name, preset, part, labs):
     """Real nodes, with the packages of a preset's build. So many labs each take the next file of tests."""
     runner = [os.path.join(ROOT, "tests/e2e/run"), "--part", part, "--build", os.path.join(ROOT, "build", preset)]

@@ -1,0 +1,174 @@
+# SPDX-License-Identifier: Apache-2.0
+"""tools/soak without nodes: each judge fails on a record just outside what it allows, and schedules can be replayed."""
+
+import itertools
+import os
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from lab.build import ROOT
+from lab.settings import LabError
+from soaking import actions, disk, judges, kinds, schedule
+from soaking.record import Answer, Applied, Event, Record, Span
+
+
+def step(kind, node="a", begin=10, end=100):
+    return Applied(kind, node, begin, end)
+
+
+def health(at, status=0):
+    return [Answer("b", "duet status --check", at, at + 0.5, status, "")]
+
+
+class Judges(unittest.TestCase):
+    def border(self, judge, good, *changes):
+        """The good record passes all judges; with each of the changes it fails this one only."""
+        self.assertEqual(judges.judge(Record(**good)), [])
+        for change in changes:
+            with self.subTest(change):
+                self.assertEqual([name for name, _ in judges.judge(Record(**good | change))], [judge])
+
+    def test_one_sample_on_both_nodes_fails_even_in_a_stall(self):
+        self.border("twice", dict(stalls=[Span(0, 9)]), dict(doubles={"the primary": [Span(5, 5)]}))
+
+    def test_only_the_planted_copy_is_excused(self):
+        self.border("twice", dict(steps=[step("second-copy")], doubles={"haproxy": [Span(11, 99)]}), dict(steps=[]),
+                    dict(doubles={"haproxy": [Span(11, 101)]}), dict(doubles={"haproxy": [Span(9, 99)]}),
+                    dict(doubles={"10.77.0.100": [Span(11, 99)]}))
+
+    def test_rows_may_be_stored_without_acknowledgement_but_not_the_reverse(self):
+        self.border("lost-write", dict(acknowledged=[1, 2], stored=[1, 2, 3]), dict(stored=[1, 3]), dict(stored=[]))
+
+    def test_a_cause_has_its_node_and_its_time(self):
+        self.border("fencing", dict(steps=[step("break-duetd")], fenced=[Event("a", 36)]),
+                    dict(fenced=[Event("b", 36)]), dict(fenced=[Event("a", 34)]), dict(fenced=[Event("a", 131)]),
+                    dict(steps=[step("break-duetd", end=30)]))
+
+    def test_a_cut_is_a_cause_for_either_node_and_housekeeping_for_none(self):
+        harmless = ("full-run", "full-disk", "hang-disk", "hang-journal", "hang-dbus", "reloads", "stop-duetd")
+        self.border("fencing", dict(steps=[step("cut")], fenced=[Event("b", 50)]),
+                    *(dict(steps=[step(kind, "b")]) for kind in harmless))
+
+    def test_a_reboot_takes_a_node_down_without_fencing(self):
+        self.border("fencing", dict(steps=[step("reboot")], went_down=[Event("a", 12)]),
+                    dict(fenced=[Event("a", 12)]), dict(went_down=[Event("b", 12)]))
+
+    def test_a_duetd_that_restarts_on_a_hung_disk_stays_away(self):
+        killed = step("kill-duetd", end=10)
+        self.border("fencing", dict(steps=[killed, step("hang-disk")], fenced=[Event("a", 40)]),
+                    dict(steps=[killed, step("hang-disk", "b")]), dict(steps=[killed, step("hang-disk", end=20)]))
+
+    def test_a_dead_fence_host_postpones_a_fencing(self):
+        killed = step("kill-corosync", end=10)
+        self.border("fencing", dict(steps=[killed, step("kill-virtd")], fenced=[Event("a", 159)]),
+                    dict(steps=[killed]), dict(steps=[step("kill-virtd")]), dict(fenced=[Event("a", 161)]))
+
+    def test_a_stall_explains_only_the_fencing_that_follows_it(self):
+        self.border("fencing", dict(stalls=[Span(5, 9)], fenced=[Event("a", 23)]),
+                    dict(fenced=[Event("a", 25)]), dict(fenced=[Event("a", 4)]))
+
+    def test_the_bound_grows_by_the_delays_of_the_steps_that_have_begun(self):
+        self.border("outage", dict(steps=[step("break-execd")], outages={"web": [Span(10, 84)]}),
+                    dict(outages={"web": [Span(10, 86)]}), dict(steps=[step("break-execd", begin=90)]))
+
+    def test_time_without_a_fit_node_does_not_count(self):
+        self.border("outage", dict(steps=[step("full-run"), step("standby", "b")], outages={"web": [Span(10, 149)]}),
+                    dict(outages={"web": [Span(10, 151)]}), dict(steps=[step("full-run"), step("standby")]),
+                    dict(steps=[step("full-run"), step("hang-journal", "b")]))
+
+    def test_overlapping_excuses_count_once(self):
+        self.border("outage", dict(stalls=[Span(0, 6), Span(2, 4), Span(50, 60)], outages={"web": [Span(0, 25)]}),
+                    dict(outages={"web": [Span(0, 27)]}))
+
+    def test_ok_is_wrong_from_five_seconds_until_the_last_failed_request(self):
+        for allowed in (health(14.9), health(19.6), health(16, 1), health(16, None)):
+            self.border("health", dict(outages={"database": [Span(10, 20)]}, health=allowed),
+                        dict(health=health(15)), dict(health=health(19.4)))
+
+    def test_a_stall_gives_the_health_more_time(self):
+        self.border("health", dict(outages={"web": [Span(10, 20)]}, stalls=[Span(11, 13)], health=health(16)),
+                    dict(health=health(17)))
+
+    def test_a_second_copy_must_be_noticed(self):
+        self.border("health", dict(steps=[step("second-copy")], doubles={"haproxy": [Span(11, 99)]}, health=health(20)),
+                    dict(health=health(21)))
+
+    def test_a_sick_disk_may_refuse_a_change_but_not_standby(self):
+        refused = Answer("a", "duet node attribute a x=1", 11, 12, 1, "full")
+        self.border("command", dict(steps=[step("full-disk"), step("changes")], commands=[refused]),
+                    dict(commands=[refused._replace(status=None)]),
+                    dict(commands=[refused._replace(command="duet node standby a")]))
+
+    def test_a_lost_node_need_not_answer(self):
+        unanswered = Answer("a", "duet resource refresh", 11, 51, None, "")
+        self.border("command", dict(steps=[step("pause"), step("refresh")], commands=[unanswered]),
+                    dict(steps=[step("refresh")]))
+
+    def test_the_pair_must_recover(self):
+        self.border("recovery", {}, dict(unrecovered="a stays offline"))
+
+
+def drawn(seed, count=500):
+    return list(itertools.islice(schedule.draw(seed), count))
+
+
+class Schedules(unittest.TestCase):
+    def test_the_seed_decides(self):
+        self.assertEqual(drawn(1), drawn(1))
+        self.assertNotEqual(drawn(1), drawn(2))
+
+    def test_what_is_printed_reads_back(self):
+        for separator in (";", " # a comment; with a semicolon\n\n"):
+            self.assertEqual(schedule.parse(separator.join(map(str, drawn(3)))), drawn(3))
+
+    def test_the_second_step_begins_while_the_first_lasts(self):
+        for _, (first, second) in drawn(4):
+            self.assertLess(second.at, first.at + (first.seconds or 2))
+
+    def test_each_fault_comes_early_and_each_command_in_time(self):
+        def names(count):
+            return {one.kind for plan in drawn(5, count) for one in plan.steps}
+        self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
+        self.assertEqual(set(kinds.KINDS), names(500))
+
+    def test_mistakes_are_named(self):
+        for text, words in (("", "no round"), ("web=primary", "no round"), ("0:move@primary", "no round"),
+                            ("web=primary 0:move@server1", "no step"), ("web=primary 0:melt@primary", "unknown kind"),
+                            ("web=primary 0:cut@primary", "needs a duration"),
+                            ("web=primary 0+5:move@primary", "has no duration")):
+            with self.subTest(text), self.assertRaisesRegex(schedule.ScheduleError, words):
+                schedule.parse(text)
+
+    def test_the_fixed_schedule_is_valid(self):
+        self.assertTrue(schedule.parse(Path(ROOT, "tools/soaking/short.schedule").read_text(encoding="utf-8")))
+
+    def test_each_kind_has_an_action_and_is_documented_with_its_allowances(self):
+        self.assertEqual(set(actions.ACTIONS), set(kinds.KINDS))
+        lines = Path(ROOT, "docs/soak.md").read_text(encoding="utf-8").splitlines()
+        rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in lines if line.count("|") == 7]
+        documented = {name.strip("` "): row[2:] for row in rows[2:] for name in row[0].split(",")}
+        self.assertEqual(documented, {
+            name: ["yes" if kind.lasts else "", kind.place.value if kind.impairs else "",
+                   "" if kind.fence_after is None else f"{kind.fence_after} s", f"{kind.delay} s" if kind.delay else ""]
+            for name, kind in kinds.KINDS.items()})
+
+
+class Disks(unittest.TestCase):
+    def test_a_folder_on_another_file_system_is_refused(self):
+        harm = AssertionError("the fault was applied")
+        with (tempfile.TemporaryDirectory() as folder, mock.patch("subprocess.Popen", side_effect=harm),
+              mock.patch("os.posix_fallocate", side_effect=harm)):
+            Path(folder, "root/var/lib/duet").mkdir(parents=True)
+            lab = mock.Mock()
+            lab.settings.node_dir.return_value = folder
+            lab.journal().last_process.return_value = (os.getpid(), 0)
+            foreign = disk.Disk(lab, mock.Mock())
+            for fault in (foreign.full, foreign.read_only, foreign.hung):
+                with self.assertRaisesRegex(LabError, "not on the file system that the soak made"), fault():
+                    pass
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,220 @@
+# SPDX-License-Identifier: Apache-2.0
+"""How each kind of step is applied and undone. An action raises LabError if it cannot be applied."""
+
+import contextlib
+import os
+import secrets
+import signal
+import threading
+import time
+from functools import partial
+from typing import Callable
+
+from lab import fencehost, procs
+from lab.node import Node
+from lab.settings import PREFIX, VIP, LabError
+
+from .observer import Observer
+from .pair import holds
+
+_ANSWER_WITHIN = 40  # seconds; Duet promises 30
+_HELPERS = "duet-admind duet-alertd duet-webd"
+
+
+class Target:
+    """The node of one step. Leaving the stack `undo` undoes the step; hold() waits until that is due."""
+
+    def __init__(self, observer: Observer, node: Node, seconds: float, cancelled: threading.Event) -> None:
+        self.observer, self.pair, self.node = observer, observer.pair, node
+        self.peer, self.disk = self.pair.peer(node), self.pair.disks[node.name]
+        self.undo = contextlib.ExitStack()
+        self._end, self._cancelled = time.monotonic() + seconds, cancelled
+
+    def hold(self, at_most: float = float("inf")) -> bool:
+        """Returns whether the step has time left."""
+        return not self._cancelled.wait(min(at_most, self._end - time.monotonic())) and time.monotonic() < self._end
+
+    def undo_in_this_boot(self, repair: Callable[[], object]) -> None:
+        """For a fault that a reboot ends. A repair that fails shows when the pair does not recover."""
+        init = self.node.init()
+
+        def attempt() -> None:
+            with contextlib.suppress(LabError):
+                if self.node.init() == init:
+                    repair()
+        self.undo.callback(attempt)
+
+    def shell(self, script: str, repair: str = "") -> None:
+        """A fault that a script makes in the node."""
+        if repair:
+            self.undo_in_this_boot(partial(self.node.sh, repair))
+        self.node.sh(script)
+
+    def command(self, text: str, node: Node | None = None) -> bool:
+        """An administrator's command, which may be refused. Returns whether it succeeded."""
+        answer = self.observer.ask(node or self.node, text, _ANSWER_WITHIN)
+        self.observer.record.commands.append(answer)
+        return answer.status == 0
+
+
+def _kill(programs: str, target: Target) -> None:
+    target.shell(f"pids=$(pidof {programs}) || {{ echo it does not run there; exit 1; }}; kill -KILL $pids; true")
+
+
+def _stop(programs: str, target: Target) -> None:
+    target.shell(f"pids=$(pidof {programs}) || {{ echo it does not run there; exit 1; }}; kill -STOP $pids; true",
+                 f"kill -CONT $(pidof {programs})")
+
+
+def _break(daemon: str, target: Target) -> None:
+    """It dies and cannot start again, as with a damaged library."""
+    target.shell(f"pids=$(pidof {daemon}); mount --bind /bin/false /usr/sbin/{daemon} && kill -KILL $pids",
+                 f"umount -l /usr/sbin/{daemon}; systemctl reset-failed; systemctl start --no-block {daemon}")
+
+
+def _hang_journal(target: Target) -> None:
+    _stop("systemd-journald", target)
+    target.shell("for _ in 1 2 3; do seq 600 | timeout 0.3 logger; done; "
+                 "seq 600 | timeout 0.3 logger -d -u /run/systemd/journal/socket; true")  # fills both queues
+
+
+def _full_run(target: Target) -> None:
+    if os.stat(f"/proc/{target.node.init()}/root/run").st_dev == os.stat("/run").st_dev:
+        raise LabError("the node has no /run of its own yet")
+    target.shell('[ "$(findmnt -no FSTYPE /run)" = tmpfs ] && mount -o remount,size=32m /run && '
+                 "! head -c 33M /dev/zero >/run/ballast", "rm /run/ballast && mount -o remount,size=400m /run")
+
+
+def _second_copy(target: Target) -> None:
+    def remove() -> None:
+        if not holds(target.node, VIP):
+            target.node.sh("systemctl stop haproxy")
+    target.undo_in_this_boot(remove)
+    target.shell("systemctl restart haproxy")
+
+
+def _drop(match: str, target: Target, undo: contextlib.ExitStack | None = None) -> None:
+    """The bridge drops packets between the nodes; both still reach the host and the clients."""
+    table = f"table bridge soak{threading.get_native_id()}"
+    rule = match.format(address=target.node.spec.address)
+    target.pair.lab.host(["nft", f"{table} {{ chain lose {{ type filter hook forward priority 0; {rule} drop; }}; }}"])
+    (undo or target.undo).callback(target.pair.lab.host, ["nft", f"delete {table}"])
+
+
+def _flap(target: Target) -> None:
+    while True:
+        with contextlib.ExitStack() as undo:
+            _drop("ether type ip", target, undo)
+            target.hold(1.5)
+        if not target.hold(1.5):
+            return
+
+
+def _unplug(target: Target) -> None:
+    target.undo_in_this_boot(target.node.plug)
+    target.node.unplug()
+
+
+def _pause(target: Target) -> None:
+    target.undo_in_this_boot(target.node.thaw)
+    target.node.freeze()
+
+
+def _power_cut(target: Target) -> None:
+    target.undo.callback(target.node.start)
+    target.node.crash()
+
+
+def _kill_virtd(target: Target) -> None:
+    target.undo.callback(fencehost.start, target.pair.lab.settings, target.pair.journal)
+    fencehost.stop(target.pair.journal)
+
+
+def _stop_virtd(target: Target) -> None:
+    process = target.pair.journal.last_process("fence_virtd")
+    if process is None:
+        raise LabError("duet-virtd does not run")
+    target.undo.callback(procs.kill, *process, signal.SIGCONT)
+    procs.kill(*process, signal.SIGSTOP)
+
+
+def _standby(target: Target) -> None:
+    def end() -> None:
+        for node in (target.node, target.peer):
+            with contextlib.suppress(LabError):
+                if target.command(f"duet node unstandby {target.node.name}", node):
+                    return
+    target.command(f"duet node standby {target.node.name}")
+    target.undo.callback(end)
+
+
+def _changes(target: Target) -> None:
+    """Large enough to need new blocks on the disk, and full-sized packets."""
+    for number in range(10):
+        value = "$(head -c 2000 /dev/urandom | base64 -w0)"
+        if not target.command(f"duet node attribute {target.node.name} text{number}={value}"):
+            return
+
+
+def _reloads(target: Target) -> None:
+    for _ in range(6):
+        target.command("systemctl reload duetd")
+        time.sleep(1.5)
+
+
+def _cluster_stop(target: Target) -> None:
+    target.undo_in_this_boot(partial(target.node.sh, "systemctl start --no-block corosync duetd"))
+    target.command("duet cluster stop")
+
+
+def _fence(target: Target) -> None:
+    target.undo.callback(target.node.start)
+    target.command(f"duet stonith fence {target.node.name} --off --yes", target.peer)
+
+
+ACTIONS: dict[str, Callable[[Target], object]] = {
+    "kill-haproxy": partial(_kill, "haproxy"),
+    "stop-haproxy": partial(_stop, "haproxy"),
+    "kill-postgres": lambda target: target.pair.database.kill_postmaster(target.node),
+    "delete-address": lambda target: target.shell(f"ip address delete {VIP}/{PREFIX} dev eth0"),
+    "second-copy": _second_copy,
+    "lose-carrier": lambda target: target.shell("ip link set switch0 down", "ip link set switch0 up"),
+    "kill-duetd": partial(_kill, "duetd"),
+    "stop-duetd": partial(_stop, "duetd"),
+    "break-duetd": partial(_break, "duetd"),
+    "kill-execd": partial(_kill, "duet-execd"),
+    "stop-execd": partial(_stop, "duet-execd"),
+    "break-execd": partial(_break, "duet-execd"),
+    "kill-corosync": partial(_kill, "corosync"),
+    "stop-corosync": partial(_stop, "corosync"),
+    "kill-helpers": partial(_kill, _HELPERS),
+    "stop-helpers": partial(_stop, _HELPERS),
+    "kill-virtd": _kill_virtd,
+    "stop-virtd": _stop_virtd,
+    "hang-journal": _hang_journal,
+    "hang-dbus": partial(_stop, "dbus-daemon"),
+    "full-run": _full_run,
+    "full-disk": lambda target: target.undo.enter_context(target.disk.full()),
+    "read-only-disk": lambda target: target.undo.enter_context(target.disk.read_only()),
+    "hang-disk": lambda target: target.undo.enter_context(target.disk.hung()),
+    "cut": partial(_drop, "ether type ip"),
+    "one-way-cut": partial(_drop, "ip saddr {address}"),
+    "loss": partial(_drop, "numgen random mod 100 < 20"),
+    "flap": _flap,
+    "small-mtu": partial(_drop, "ip length > 1000"),
+    "unplug": _unplug,
+    "pause": _pause,
+    "power-cut": _power_cut,
+    "standby": _standby,
+    "move": lambda target: target.command("duet resource move hagroup --wait=30"),
+    "switchover": lambda target: target.command("duet resource move db-clone --promoted --wait=30"),
+    "restart": lambda target: target.command("duet resource restart haproxy --wait=30"),
+    "refresh": lambda target: target.command("duet resource refresh"),
+    "changes": _changes,
+    "secret": lambda target: target.command(f"echo {secrets.token_hex(8)} | duet resource update login password=-"),
+    "reloads": _reloads,
+    "daemon-reload": lambda target: target.command("systemctl daemon-reload"),
+    "cluster-stop": _cluster_stop,
+    "reboot": lambda target: target.command("systemctl start --no-block --job-mode=replace-irreversibly reboot.target"),
+    "fence": _fence,
+}

@@ -1,0 +1,125 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The judges: each reads the record of a round and yields what is wrong with it. All times are seconds."""
+
+from itertools import combinations
+from typing import Iterable, Iterator
+
+from .kinds import KINDS, Place
+from .record import Applied, Event, Record, Span
+
+BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # of an outage, before the steps' delays are added
+UNSERVED_AT_OK = 5.0
+SECOND_COPY_AT_OK = 10.0
+AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
+AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
+
+
+def _without(span: Span, excused: Iterable[Span]) -> float:
+    """The length of what the excused spans, which may overlap, leave of the span."""
+    left, reached = 0.0, span.begin
+    for begin, end in sorted(one for one in excused if one.begin < min(one.end, span.end)):
+        left += max(0.0, begin - reached)
+        reached = max(reached, end)
+    return left + max(0.0, span.end - reached)
+
+
+def never_twice(record: Record) -> Iterator[str]:
+    """No address, haproxy or primary is on both nodes, except for a copy that the soak itself started."""
+    planted = [step for step in record.steps if step.kind == "second-copy"]
+    for what, spans in record.doubles.items():
+        for begin, end in spans:
+            if what != "haproxy" or not any(step.begin <= begin and end <= step.end for step in planted):
+                yield f"{what} was on both nodes from {begin:.2f} s to {end:.2f} s"
+
+
+def no_write_lost(record: Record) -> Iterator[str]:
+    """Replication is synchronous, so each acknowledged row was on both nodes."""
+    if record.stored is not None and (lost := set(record.acknowledged) - set(record.stored)):
+        yield f"{len(lost)} of {len(record.acknowledged)} acknowledged rows are missing, first row {min(lost)}"
+
+
+def _is_cause(step: Applied, event: Event, record: Record) -> bool:
+    kind = KINDS[step.kind]
+    after, end = kind.fence_after, step.end
+    for other in record.steps:
+        if kind.restarts_duetd and other.kind == "hang-disk" and other.node == step.node:
+            # duetd cannot start without its store, so it stays away.
+            after, end = KINDS["break-duetd"].fence_after, max(end, other.end)
+    if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):
+        return False
+    postponed = [other.end + KINDS[other.kind].delay for other in record.steps if KINDS[other.kind].place is Place.HOST]
+    return step.begin + after <= event.at <= max([end, *postponed]) + AFTERMATH
+
+
+def fenced_with_cause(record: Record) -> Iterator[str]:
+    """A node is fenced, or goes down by itself, only for a cause. A reboot is no cause for fencing."""
+    def explained(event: Event) -> bool:
+        return (any(_is_cause(step, event, record) for step in record.steps)
+                or any(stall.begin <= event.at <= stall.end + AFTER_STALL for stall in record.stalls))
+
+    wrongly = [event for event in record.fenced if not explained(event)]
+    for event in wrongly:
+        yield f"{event.node} was fenced at {event.at:.1f} s without a cause"
+    known = {event.node for event in wrongly} | {step.node for step in record.steps if step.kind == "reboot"}
+    for event in record.went_down:
+        if event.node not in known and not explained(event):
+            yield f"{event.node} went down at {event.at:.1f} s without a cause"
+
+
+def _no_fit_node(record: Record) -> Iterator[Span]:
+    """While two different places are impaired, there may be no node that can safely run a service."""
+    def place(step: Applied) -> str | Place:
+        return step.node if KINDS[step.kind].place is Place.NODE else KINDS[step.kind].place
+
+    for one, other in combinations([step for step in record.steps if KINDS[step.kind].impairs], 2):
+        if place(one) != place(other):
+            yield Span(max(one.begin, other.begin), min(one.end, other.end) + AFTERMATH)
+
+
+def back_in_time(record: Record) -> Iterator[str]:
+    """An outage ends within its bound, not counting the time without a fit node."""
+    excused = [*record.stalls, *_no_fit_node(record)]
+    for service, outages in record.outages.items():
+        for outage in outages:
+            bound = BOUNDS[service] + sum(KINDS[step.kind].delay for step in record.steps if step.begin <= outage.end)
+            if (counted := _without(outage, excused)) > bound:
+                yield (f"{service} was unserved from {outage.begin:.1f} s to {outage.end:.1f} s; "
+                       f"{counted:.1f} s of that count, and the bound is {bound:.0f} s")
+
+
+def honest_health(record: Record) -> Iterator[str]:
+    """No node says OK about a trouble that was old enough before the question and outlasted the answer."""
+    troubles = [(f"{service} had been unserved", span, UNSERVED_AT_OK)
+                for service, spans in record.outages.items() for span in spans]
+    troubles += [("haproxy had run twice", span, SECOND_COPY_AT_OK) for span in record.doubles.get("haproxy", [])]
+    for what, span, limit in troubles:
+        wrong = [answer for answer in record.health if answer.status == 0 and answer.end <= span.end
+                 and _without(Span(span.begin, answer.begin), record.stalls) >= limit]
+        for node, last in {answer.node: answer for answer in wrong}.items():
+            yield f"{node} said OK at {last.begin:.1f} s, when {what} for {last.begin - span.begin:.1f} s"
+
+
+def commands_answered(record: Record) -> Iterator[str]:
+    """Beside faults of housekeeping alone, a command gets an answer, and standby is accepted."""
+    if record.stalls or sum(not KINDS[step.kind].housekeeping for step in record.steps) > 1:
+        return
+    for answer in record.commands:
+        if answer.status is None:
+            yield f"`{answer.command}` on {answer.node} got no answer in {answer.end - answer.begin:.0f} s"
+        elif answer.status != 0 and answer.command.startswith("duet node standby"):
+            yield f"`{answer.command}` on {answer.node} was refused: {answer.text}"
+
+
+def recovered(record: Record) -> Iterator[str]:
+    """With all faults undone, the pair becomes healthy."""
+    if record.unrecovered:
+        yield record.unrecovered
+
+
+JUDGES = {"twice": never_twice, "lost-write": no_write_lost, "fencing": fenced_with_cause, "outage": back_in_time,
+          "health": honest_health, "command": commands_answered, "recovery": recovered}
+
+
+def judge(record: Record) -> list[tuple[str, str]]:
+    """All findings, each with the name of its judge."""
+    return [(name, finding) for name, function in JUDGES.items() for finding in function(record)]

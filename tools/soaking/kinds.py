@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The faults and commands of a soak, and what the judges allow for each. docs/soak.md states the same for people."""
+
+from enum import Enum
+from typing import NamedTuple
+
+
+class Place(Enum):
+    """What a step affects."""
+    NODE = "node"
+    LINK = "link"  # between the nodes, so either of them may be fenced
+    HOST = "host"
+
+
+class Kind(NamedTuple):
+    """All times are seconds."""
+    lasts: bool = False  # until it is undone
+    impairs: bool = False  # its place cannot be relied on for a takeover
+    fence_after: float | None = None  # once it has lasted so long, it is a cause for fencing
+    delay: float = 0  # added to the bound of an outage
+    place: Place = Place.NODE
+    housekeeping: bool = False  # duetd must go on answering
+    restarts_duetd: bool = False
+
+
+_SICK = Kind(lasts=True, impairs=True, housekeeping=True)
+_LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
+_BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
+_WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
+
+FAULTS = {
+    "kill-haproxy": Kind(),
+    "stop-haproxy": Kind(lasts=True),
+    "kill-postgres": Kind(impairs=True),
+    "delete-address": Kind(),
+    "second-copy": Kind(lasts=True),
+    "lose-carrier": Kind(lasts=True, impairs=True),
+    "kill-duetd": Kind(restarts_duetd=True),
+    "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, restarts_duetd=True),
+    "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, restarts_duetd=True),
+    "kill-execd": Kind(),
+    "stop-execd": Kind(lasts=True, delay=_WATCHDOG),
+    "break-execd": Kind(lasts=True, impairs=True, fence_after=20, delay=55),
+    "kill-corosync": Kind(impairs=True, fence_after=0, delay=10),
+    "stop-corosync": _LOST,
+    "kill-helpers": Kind(housekeeping=True),
+    "stop-helpers": Kind(lasts=True),
+    "kill-virtd": Kind(lasts=True, impairs=True, delay=30, place=Place.HOST),
+    "stop-virtd": Kind(lasts=True, impairs=True, delay=30, place=Place.HOST),
+    "hang-journal": Kind(lasts=True, housekeeping=True),
+    "hang-dbus": _SICK,
+    "full-run": _SICK,
+    "full-disk": _SICK,
+    "read-only-disk": _SICK,
+    "hang-disk": _SICK,
+    "cut": _BAD_LINK,
+    "one-way-cut": _BAD_LINK,
+    "loss": _BAD_LINK,
+    "flap": _BAD_LINK,
+    "small-mtu": _BAD_LINK,
+    "unplug": _LOST,
+    "pause": _LOST,
+    "power-cut": Kind(lasts=True, impairs=True, fence_after=0),
+}
+COMMANDS = {
+    "standby": Kind(lasts=True, impairs=True),
+    "move": Kind(),
+    "switchover": Kind(),
+    "restart": Kind(),
+    "refresh": Kind(),
+    "changes": Kind(),
+    "secret": Kind(),
+    "reloads": Kind(delay=10, restarts_duetd=True),
+    "daemon-reload": Kind(),
+    "cluster-stop": Kind(lasts=True, impairs=True),
+    "reboot": Kind(impairs=True),
+    "fence": Kind(lasts=True, impairs=True, fence_after=0),
+}
+KINDS = FAULTS | COMMANDS

@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The two nodes of a soak with the haproxy and PostgreSQL examples: set-up, repair after a round, and evidence."""
+
+import contextlib
+import shutil
+import time
+from pathlib import Path
+
+from lab import example, fencehost, procs
+from lab.database import Database
+from lab.lab import Lab
+from lab.node import Node
+from lab.settings import VIP, LabError
+
+from . import disk
+from .software import Software
+
+DATABASE_ADDRESS = "10.77.0.101"
+FRONT_ADDRESS = "10.88.0.100"  # on an interface that can lose its carrier while corosync's link lives
+_HEALTHY_WITHIN = 60  # seconds
+_STREAMS_WITHIN = 15
+_HERE = Path(__file__).resolve().parent
+_FILES = {"/usr/lib/ocf/resource.d/lab/login": (str(_HERE / "node/login"), 0o755),
+          "/usr/local/sbin/soak-rejoin": (str(_HERE / "node/rejoin"), 0o755)}
+_AT_BOOT = ("[Unit]\nBefore=duetd.service\n[Install]\nWantedBy=multi-user.target\n"
+            "[Service]\nType=oneshot\nRemainAfterExit=yes\n")
+_UNITS = {
+    "late": "[Unit]\nAfter=multi-user.target\n[Service]\nExecStart=sleep infinity\n",
+    "soak-rejoin": _AT_BOOT + f"Environment=ip={DATABASE_ADDRESS}\nExecStart=/usr/local/sbin/soak-rejoin\n",
+    "soak-front": _AT_BOOT + "".join(f"ExecStart=ip {words}\n" for words in (
+        "link add svc0 type veth peer name switch0", "address add 10.88.0.1/24 dev svc0", "link set svc0 up",
+        "link set switch0 up")),
+}
+_MORE_RESOURCES = f"""set -e
+duet resource create front ocf:heartbeat:IPaddr2 ip={FRONT_ADDRESS} cidr_netmask=24 op monitor interval=30s \
+    --group hagroup
+duet resource create late systemd:late --group hagroup
+echo first | duet resource create login ocf:lab:login password=- --group hagroup --before VIP"""
+
+
+def holds(node: Node, address: str) -> bool:
+    """Whether the node has the address."""
+    return bool(node.sh(f"ip -o address show to {address}"))
+
+
+class Pair:
+    """Owns a lab from its construction until down()."""
+
+    def __init__(self, lab_id: str, software: Software) -> None:
+        self.lab, self.software = Lab(lab_id), software
+        self.journal = self.lab.lock()
+        self.nodes: list[Node] = list(self.lab.nodes.values())
+        self.database = Database(self.lab, "duet", DATABASE_ADDRESS)
+        self.disks = {node.name: disk.Disk(self.lab, node) for node in self.nodes}
+        self.acknowledged: list[int] = []
+
+    def build(self) -> None:
+        """From nothing, or in place of the present nodes."""
+        self.acknowledged = []
+        self.lab.up(self.journal, "database", packages=self.software.packages, files=self.software.files | _FILES,
+                    prepare=disk.PREPARATION)
+        first, second = self.nodes
+        for node in self.nodes:
+            for name, text in _UNITS.items():
+                node.write(f"/etc/systemd/system/{name}.service", text)
+            node.sh("systemctl enable --now soak-front duet-webd")
+        self._bring_online()
+        if first.run(["duet", "pcsd", "status"], check=False).returncode != 0:
+            first.run(["duet", "cluster", "auth", second.name, f"--token={second.sh('duet token')}"])
+        example.run(first, f"{example.IN_NODE}/cluster.sh", "duet")
+        first.sh(_MORE_RESOURCES)
+        self.database.set_up(synchronous=True)
+        for node in self.nodes:
+            node.sh("systemctl enable soak-rejoin duetd")
+        self._wait_healthy()
+
+    def down(self) -> None:
+        """Removes the lab."""
+        self.lab.down()
+
+    def peer(self, node: Node) -> Node:
+        """The other node."""
+        return self.nodes[1 - self.nodes.index(node)]
+
+    def roles(self) -> dict[str, Node]:
+        """The nodes by the names that a schedule uses."""
+        primary = procs.wait_until(lambda: next((node for node in self.nodes if holds(node, DATABASE_ADDRESS)), None),
+                                   _HEALTHY_WITHIN, "a node has the database's address", 1)
+        return {"primary": primary, "replica": self.peer(primary)}
+
+    def move_web(self, node: Node) -> None:
+        """Until the haproxy group runs there."""
+        if not holds(node, VIP):
+            node.sh(f"duet resource move hagroup {node.name} --wait=40")
+
+    def power_on(self) -> None:
+        """Starts each node that is off."""
+        for node in self.nodes:
+            if not node.is_on():
+                node.start()
+
+    def repair(self) -> None:
+        """What an administrator does after an incident. LabError if the pair does not become healthy by that."""
+        self._bring_online()
+        for node in self.nodes:
+            node.sh("systemctl reset-failed")  # or crashes of separate rounds would add up to a start limit
+        self._insist("duet resource clear hagroup && duet resource clear db-clone && duet resource cleanup",
+                     self.nodes[0])
+        try:
+            procs.wait_until(self._streams, _STREAMS_WITHIN, "the replica streams", 1)
+        except LabError:  # a former primary may have log records that the new one lacks
+            replica = self.roles()["replica"]
+            replica.sh(f"duet node standby {replica.name} --wait=50 && rm -rf /var/lib/postgresql/*/main.old.*")
+            self.database.copy_to(replica)
+            replica.sh(f"duet node unstandby {replica.name}")
+        self.database.wait_for_standby(self.roles()["replica"])
+        self._wait_healthy()
+
+    def _streams(self) -> bool:
+        with contextlib.suppress(LabError):
+            return self.database.sql(self.nodes[0], "select state from pg_stat_replication") == "streaming"
+        return False
+
+    def _insist(self, script: str, node: Node) -> None:
+        """Repeats the script until it succeeds."""
+        end = time.monotonic() + _HEALTHY_WITHIN
+        while True:
+            try:
+                self.power_on()
+                done = node.run(["sh", "-c", script], check=False)
+                if done.returncode == 0:
+                    return
+                said = (done.stderr or done.stdout).strip()
+            except LabError as error:
+                said = str(error)
+            if time.monotonic() > end:
+                raise LabError(f"`{script}` on {node.name} still fails after {_HEALTHY_WITHIN} s: {said}")
+            time.sleep(1)
+
+    def _bring_online(self) -> None:
+        names = " ".join(node.name for node in self.nodes)
+        for node in self.nodes:
+            self._insist(f"duet node unstandby --all && duet status | grep -F 'Online: [ {names} ]'", node)
+
+    def _wait_healthy(self) -> None:
+        for node in self.nodes:
+            self._insist("duet status --check", node)
+
+    def rows(self) -> list[int]:
+        """All that the primary has."""
+        return [int(row) for row in self.database.sql(self.nodes[0], "select id from rows").split()]
+
+    def statuses(self) -> str:
+        """What both nodes say now."""
+        text = ""
+        for node in self.nodes:
+            try:
+                said = node.sh("exec 2>&1; timeout 3 duet status --full && timeout 3 duet events -n 80", check=False)
+            except LabError as error:
+                said = str(error)
+            text += f"==== {node.name}\n{said}\n"
+        return text
+
+    def keep_evidence(self, folder: Path, since: float) -> None:
+        """The journals from that time of the wall clock on, also of a node that is off, and the statuses."""
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / "status-at-end.txt").write_text(self.statuses(), encoding="utf-8")
+        with contextlib.suppress(FileNotFoundError):
+            shutil.copy(fencehost.log_path(self.lab.settings), folder / "fence-host.log")
+        for node in self.nodes:
+            with contextlib.suppress(LabError):
+                if not node.is_on():
+                    node.start()
+                    node.wait_booted()
+                journal = node.sh(f"journalctl -o short-precise --since @{since:.0f}")
+                (folder / f"{node.name}.journal").write_text(journal + "\n", encoding="utf-8")

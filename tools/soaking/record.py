@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What was done and seen in one round. Times are seconds since the record began."""
+
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+
+class Span(NamedTuple):
+    """A stretch of time."""
+    begin: float
+    end: float
+
+
+class Applied(NamedTuple):
+    """A step as it took place; it ends when it has been undone."""
+    kind: str
+    node: str
+    begin: float
+    end: float
+
+
+class Answer(NamedTuple):
+    """Of a command in a node. `status` is None if it did not end in time."""
+    node: str
+    command: str
+    begin: float
+    end: float
+    status: int | None
+    text: str
+
+
+class Event(NamedTuple):
+    """Something that happened to a node."""
+    node: str
+    at: float
+
+
+@dataclass
+class Record:
+    """The only input of the judges."""
+    steps: list[Applied] = field(default_factory=list)
+    skipped: list[str] = field(default_factory=list)  # steps that could not be applied, with the reason
+    outages: dict[str, list[Span]] = field(default_factory=dict)  # by service: first to last failed request
+    doubles: dict[str, list[Span]] = field(default_factory=dict)  # by what was active on both nodes
+    health: list[Answer] = field(default_factory=list)
+    commands: list[Answer] = field(default_factory=list)
+    fenced: list[Event] = field(default_factory=list)  # the host powered off a running node
+    went_down: list[Event] = field(default_factory=list)  # for any reason
+    stalls: list[Span] = field(default_factory=list)  # of the machine that runs the soak
+    acknowledged: list[int] = field(default_factory=list)  # rows, since the pair was built
+    stored: list[int] | None = None  # None if no primary answered at the end
+    unrecovered: str = ""  # why the pair did not become healthy again

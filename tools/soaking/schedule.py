@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rounds of overlapping steps: drawn from a seed, printed as a line each, and read back."""
+
+import random
+import re
+from typing import Iterator, NamedTuple
+
+from .judges import BOUNDS
+from .kinds import FAULTS, KINDS
+
+# Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
+ROLES = ("primary", "replica")
+_NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address")
+_STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
+
+
+class ScheduleError(ValueError):
+    """The text is no schedule."""
+
+
+class Step(NamedTuple):
+    """Begins `at` seconds into the round, and is undone `seconds` later."""
+    at: int
+    seconds: int
+    kind: str
+    role: str
+
+    def __str__(self) -> str:
+        return f"{self.at}{f'+{self.seconds}' if self.seconds else ''}:{self.kind}@{self.role}"
+
+
+class Round(NamedTuple):
+    """`web` is the node on which the haproxy group begins."""
+    web: str
+    steps: tuple[Step, ...]
+
+    def __str__(self) -> str:
+        return " ".join([f"web={self.web}", *map(str, self.steps)])
+
+
+def draw(seed: int) -> Iterator[Round]:
+    """Endless rounds of a fault and another step, in either order. Each fault has its turn before one repeats."""
+    dice = random.Random(seed)
+    while True:
+        for fault in dice.sample(sorted(FAULTS), len(FAULTS)):
+            other = dice.choice([name for name in sorted(KINDS) if not _conflict(name, fault)])
+            first, second = sorted(dice.sample([fault, other], 2), key=lambda name: not KINDS[name].lasts)
+            at = dice.randint(0, 6 if KINDS[first].lasts else 1)
+            # Only a fault that outlasts the bound shows whether the service returns without its repair.
+            beyond_bound = int(BOUNDS["web"] + KINDS[first].delay + KINDS[second].delay) + 5
+            overlap = beyond_bound if dice.random() < 0.4 else dice.randint(1, 12)
+            web, steps = dice.choice(ROLES), []
+            for begin, name in ((0, first), (at, second)):
+                seconds = at - begin + overlap + dice.randint(0, 3) if KINDS[name].lasts else 0
+                steps.append(Step(begin, seconds, name, web if name in _NEED_THE_GROUP else dice.choice(ROLES)))
+            yield Round(web, tuple(steps))
+
+
+def _conflict(one: str, other: str) -> bool:
+    """Two faults of one disk or daemon would prevent or undo each other. Two power cuts do not."""
+    subject = one.rpartition("-")[2]
+    return subject == other.rpartition("-")[2] and subject != "cut"
+
+
+def parse(text: str) -> list[Round]:
+    """Rounds are separated by newlines or semicolons; # begins a comment."""
+    rounds = []
+    for line in filter(str.strip, re.split(r"[;\n]", re.sub(r"#.*", "", text))):
+        web, *steps = line.split()
+        if web not in [f"web={role}" for role in ROLES] or not steps:
+            raise ScheduleError(f"'{line.strip()}' is no round: write web=primary or web=replica, then the steps")
+        rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps))))
+    if not rounds:
+        raise ScheduleError("the schedule has no round; an example: web=primary 0:kill-haproxy@primary")
+    return rounds
+
+
+def _parse_step(word: str) -> Step:
+    match = _STEP.fullmatch(word)
+    if not match:
+        raise ScheduleError(f"'{word}' is no step: write START[+SECONDS]:KIND@primary or @replica")
+    step = Step(int(match[1]), int(match[2] or 0), match[3], match[4])
+    if step.kind not in KINDS:
+        raise ScheduleError(f"'{word}': unknown kind; choose one of {', '.join(KINDS)}")
+    if KINDS[step.kind].lasts != (step.seconds > 0):
+        right = step._replace(seconds=0 if step.seconds else 10)
+        raise ScheduleError(f"'{word}': {step.kind} {'has no' if step.seconds else 'needs a'} duration; write {right}")
+    return step
