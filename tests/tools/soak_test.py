@@ -98,7 +98,7 @@ class Judges(unittest.TestCase):
     def test_a_sick_disk_may_refuse_a_change_but_not_standby(self):
         refused = Answer("a", "duet node attribute a x=1", 11, 12, 1, "full")
         self.border("command", dict(steps=[step("full-disk"), step("changes")], commands=[refused]),
-                    dict(commands=[refused._replace(status=None)]),
+                    dict(commands=[refused._replace(status=None)]), dict(steps=[step("hang-journal"), step("changes")]),
                     dict(commands=[refused._replace(command="duet node standby a")]))
 
     def test_a_lost_node_need_not_answer(self):

@@ -90,7 +90,7 @@ def _second_copy(target: Target) -> None:
         if not holds(target.node, VIP):
             target.node.sh("systemctl stop haproxy")
     target.undo_in_this_boot(remove)
-    target.shell("systemctl restart haproxy")
+    target.shell("systemctl restart --no-block haproxy")  # Duet may cancel the job
 
 
 def _drop(match: str, target: Target, undo: contextlib.ExitStack | None = None) -> None:
@@ -134,8 +134,9 @@ def _stop_virtd(target: Target) -> None:
     process = target.pair.journal.last_process("fence_virtd")
     if process is None:
         raise LabError("duet-virtd does not run")
-    target.undo.callback(procs.kill, *process, signal.SIGCONT)
-    procs.kill(*process, signal.SIGSTOP)
+    pid, start = process
+    target.undo.callback(procs.kill, pid, start, signal.SIGCONT)
+    procs.kill(pid, start, signal.SIGSTOP)
 
 
 def _standby(target: Target) -> None:

@@ -100,13 +100,16 @@ def honest_health(record: Record) -> Iterator[str]:
 
 
 def commands_answered(record: Record) -> Iterator[str]:
-    """Beside faults of housekeeping alone, a command gets an answer, and standby is accepted."""
+    """Beside faults of housekeeping alone, a command gets an answer. Only a sick disk may refuse a change, and not
+    that of standby."""
     if record.stalls or sum(not KINDS[step.kind].housekeeping for step in record.steps) > 1:
         return
+    sick_disk = any(step.kind.endswith("-disk") for step in record.steps)
+    required = "duet node standby" if sick_disk else "duet node"
     for answer in record.commands:
         if answer.status is None:
             yield f"`{answer.command}` on {answer.node} got no answer in {answer.end - answer.begin:.0f} s"
-        elif answer.status != 0 and answer.command.startswith("duet node standby"):
+        elif answer.status != 0 and answer.command.startswith(required):
             yield f"`{answer.command}` on {answer.node} was refused: {answer.text}"
 
 

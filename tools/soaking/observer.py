@@ -141,8 +141,9 @@ class Observer:
 
     def _sample(self, insides: list[_Inside], log: Tail) -> None:
         at = self.now()
-        for domain in filter(None, map(fencehost.switched_off, log.lines())):
-            self.record.fenced.append(Event(node_spec(domain).name, at))
+        for line in log.lines():
+            if domain := fencehost.switched_off(line):
+                self.record.fenced.append(Event(node_spec(domain).name, at))
         for inside in insides:
             if inside.has_ended():
                 self.record.went_down.append(Event(inside.node.name, at))
