@@ -55,9 +55,10 @@ class Judges(unittest.TestCase):
         self.border("fencing", dict(steps=[step("reboot")], went_down=[Event("a", 12)]),
                     dict(fenced=[Event("a", 12)]), dict(went_down=[Event("b", 12)]))
 
-    def test_a_duetd_that_restarts_on_a_hung_disk_stays_away(self):
+    def test_a_duetd_that_crashes_on_a_hung_disk_stays_away_but_a_reload_is_no_cause(self):
         killed = step("kill-duetd", end=10)
         self.border("fencing", dict(steps=[killed, step("hang-disk")], fenced=[Event("a", 40)]),
+                    dict(steps=[step("reloads"), step("hang-disk")]), dict(steps=[killed, step("full-disk")]),
                     dict(steps=[killed, step("hang-disk", "b")]), dict(steps=[killed, step("hang-disk", end=20)]))
 
     def test_a_dead_fence_host_postpones_a_fencing(self):

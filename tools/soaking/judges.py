@@ -42,7 +42,7 @@ def _is_cause(step: Applied, event: Event, record: Record) -> bool:
     kind = KINDS[step.kind]
     after, end = kind.fence_after, step.end
     for other in record.steps:
-        if kind.restarts_duetd and other.kind == "hang-disk" and other.node == step.node:
+        if kind.kills_duetd and other.kind in ("hang-disk", "read-only-disk") and other.node == step.node:
             # duetd cannot start without its store, so it stays away.
             after, end = KINDS["break-duetd"].fence_after, max(end, other.end)
     if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):

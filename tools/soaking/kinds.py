@@ -20,7 +20,7 @@ class Kind(NamedTuple):
     delay: float = 0  # added to the bound of an outage
     place: Place = Place.NODE
     housekeeping: bool = False  # duetd must go on answering
-    restarts_duetd: bool = False
+    kills_duetd: bool = False
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -35,9 +35,9 @@ FAULTS = {
     "delete-address": Kind(),
     "second-copy": Kind(lasts=True),
     "lose-carrier": Kind(lasts=True, impairs=True),
-    "kill-duetd": Kind(restarts_duetd=True),
-    "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, restarts_duetd=True),
-    "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, restarts_duetd=True),
+    "kill-duetd": Kind(kills_duetd=True),
+    "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, kills_duetd=True),
+    "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, kills_duetd=True),
     "kill-execd": Kind(),
     "stop-execd": Kind(lasts=True, delay=_WATCHDOG),
     "break-execd": Kind(lasts=True, impairs=True, fence_after=20, delay=55),
@@ -70,7 +70,7 @@ COMMANDS = {
     "refresh": Kind(),
     "changes": Kind(),
     "secret": Kind(),
-    "reloads": Kind(delay=10, restarts_duetd=True),
+    "reloads": Kind(delay=10),
     "daemon-reload": Kind(),
     "cluster-stop": Kind(lasts=True, impairs=True),
     "reboot": Kind(impairs=True),
