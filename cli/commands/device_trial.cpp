@@ -43,9 +43,10 @@ std::string between(std::string_view text, std::string_view before, std::string_
 
 /// What fence_xvm's error output says. Fields that the output does not contain are empty.
 struct XvmDiagnosis {
-  enum class Kind : std::uint8_t { other, no_callback, wrong_key, unknown_domain };
+  enum class Kind : std::uint8_t { other, no_callback, callback_dropped, wrong_key, unknown_domain };
   Kind kind = Kind::other;
   std::string seconds_waited;
+  std::string callback_port;
   std::string host;
   std::string visible_domains;
 };
@@ -56,7 +57,10 @@ XvmDiagnosis parse_xvm_output(std::string_view output) {
   using Kind = XvmDiagnosis::Kind;
   const auto says = [&](std::string_view phrase) { return output.find(phrase) != std::string_view::npos; };
   XvmDiagnosis diagnosis;
-  if (says("Timed out waiting for response")) {
+  if (says("drops that connection")) {
+    diagnosis.kind = Kind::callback_dropped;
+    diagnosis.callback_port = between(output, "called back to TCP port ", ",");
+  } else if (says("Timed out waiting for response")) {
     diagnosis.kind = Kind::no_callback;
     diagnosis.seconds_waited = between(output, "No host called back within ", " s.");
   } else if (says("Invalid response to challenge")) {
@@ -105,7 +109,22 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
           .detail = lines_of(trouble.finding.said),
           .why = fmt::format("{} received no answer{}", trouble.where,
                              trouble.everywhere ? "" : "; the other node did, so check the network to the host"),
-          .fix = trouble.fix("on the host: duet-virtd --check")};
+          .fix = trouble.fix(
+              "on the host: duet-virtd --check; if a firewall is in between, set callback_port to an open TCP port")};
+}
+
+/// An agent before 0.3.0 takes any free port unless callback_port is set.
+Failure callback_dropped(const Trouble& trouble, const std::string& port) {
+  std::string wanted = shown(trouble.value("callback_port", "0"));
+  if (wanted == "0") wanted = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
+  const std::string allow = fmt::format("on {}: allow TCP port {} from the host", trouble.where, wanted);
+  const std::string update = fmt::format("callback_port={} on {}", wanted, trouble.device.id);
+  return {
+      .id = "E12",
+      .what = fmt::format("{}: the host's callback does not reach {}", trouble.device.id, trouble.where),
+      .detail = lines_of(trouble.finding.said),
+      .why = fmt::format("a firewall on {} drops connections to TCP port {}", trouble.reporter, shown(port)),
+      .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update))};
 }
 
 Failure other_key(const Trouble& trouble) {
@@ -196,6 +215,8 @@ Failure words_for(const Trouble& trouble) {
   switch (diagnosis.kind) {
     case XvmDiagnosis::Kind::no_callback:
       return nobody_answered(trouble, diagnosis.seconds_waited);
+    case XvmDiagnosis::Kind::callback_dropped:
+      return callback_dropped(trouble, diagnosis.callback_port);
     case XvmDiagnosis::Kind::wrong_key:
       return other_key(trouble);
     case XvmDiagnosis::Kind::unknown_domain:

@@ -64,6 +64,19 @@ void check_membership(const Facts& facts, Report& report) {
   }
 }
 
+void check_fitness(const ClusterView& view, Report& report) {
+  for (const auto& [id, node] : view.state.nodes) {
+    if (id != view.self && node.membership == Membership::absent) continue;
+    const std::string name = view.effective.node_name(id);
+    for (const Impairment& one : node.fitness.impairments) {
+      const Area area = one.ability == Ability::fence || one.ability == Ability::unfence ? Area::fence : Area::system;
+      const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one.ability));
+      if (one.imminent) report.warning(area, name, impairment_text(name, one), fix);
+      if (!one.imminent) report.error(area, name, impairment_text(name, one), fix);
+    }
+  }
+}
+
 void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
   bool good = true;
   visit(conf, [&](std::string_view path, const setup::ConfEntry& entry) {
@@ -190,6 +203,7 @@ void check_cluster(const Facts& facts, Report& report) {
   }
   const ClusterView& view = *facts.view;
   check_membership(facts, report);
+  check_fitness(view, report);
   add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
   for (const std::string& warning : view.warnings) report.warning(Area::system, view.node_name, warning);
   add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/doctor/doctor.hpp"
+#include "core/model/features.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/setup_check.hpp"
 
@@ -49,9 +50,34 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, R
   report.passed(Area::names, at.name, says);
 }
 
-void check_machine(const Machine& machine, const std::vector<Machine>& all, Report& report) {
+/// duet-admind has the address of link 0, unless its error names another. A refusal has crossed the network.
+const LinkFault* link_that_explains(const Machine& machine, const Facts& facts) {
+  const Error& error = machine.facts.error();
+  if (!facts.view || (error.code != Errc::timeout && error.code != Errc::backend)) return nullptr;
+  for (const LinkFault& link : facts.view->links_down) {
+    const bool is_used = link.link == 0 || error.what.find(" " + link.to + ":") != std::string::npos;
+    if (is_used && facts.view->effective.node_name(link.node) == machine.name) return &link;
+  }
+  return nullptr;
+}
+
+/// Version 0.2.0 reports 0.1.0. Only the protocol of its duetd tells them apart.
+std::string version_of(const Machine& machine, const Facts& facts) {
+  if (machine.facts->version != "0.1.0") return machine.facts->version;
+  const bool is_peer = facts.view && machine.name != facts.view->node_name;
+  const std::string_view release = is_peer ? release_of_minor(facts.view->peer_minor) : "";
+  return release.empty() ? "0.1.0 or 0.2.0" : std::string{release};
+}
+
+void check_machine(const Machine& machine, const Facts& facts, Report& report) {
+  const std::vector<Machine>& all = facts.machines;
   if (!machine.facts) {
     const Error& error = machine.facts.error();
+    if (const LinkFault* link = link_that_explains(machine, facts)) {
+      return report.error(Area::network, machine.name,
+                          fmt::format("{}: corosync's link {} is down too", error.what, link->link),
+                          fmt::format("repair the network between {} and {}", link->from, link->to));
+    }
     report.error(Area::firewall, machine.name, error.why.empty() ? error.what : error.what + ": " + error.why,
                  error.fix);
     return;
@@ -77,7 +103,7 @@ void check_machine(const Machine& machine, const std::vector<Machine>& all, Repo
   }
 }
 
-void compare(const Machine& one, const Machine& two, Report& report) {
+void compare(const Machine& one, const Machine& two, const Facts& facts, Report& report) {
   const std::int64_t difference = one.facts->unix_ms - two.facts->unix_ms;
   const std::int64_t apart = (difference < 0 ? -difference : difference) / 1000;
   if (apart >= clock_noticed_s) {
@@ -93,18 +119,19 @@ void compare(const Machine& one, const Machine& two, Report& report) {
   if (one.facts->version == two.facts->version) {
     report.passed(Area::system, "", fmt::format("both have duet {}", one.facts->version));
   } else {
-    report.warning(Area::system, "",
-                   fmt::format("{} has duet {}, {} has {}", one.name, one.facts->version, two.name, two.facts->version),
-                   "install the newer version on both, one node at a time");
+    report.warning(
+        Area::system, "",
+        fmt::format("{} has duet {}, {} has {}", one.name, version_of(one, facts), two.name, version_of(two, facts)),
+        "install the newer version on both, one node at a time");
   }
 }
 
 }  // namespace
 
 void check_machines(const Facts& facts, Report& report) {
-  for (const Machine& machine : facts.machines) check_machine(machine, facts.machines, report);
+  for (const Machine& machine : facts.machines) check_machine(machine, facts, report);
   const bool both = facts.machines.size() == 2 && facts.machines[0].facts && facts.machines[1].facts;
-  if (both) compare(facts.machines[0], facts.machines[1], report);
+  if (both) compare(facts.machines[0], facts.machines[1], facts, report);
 }
 
 }  // namespace duet::doctor

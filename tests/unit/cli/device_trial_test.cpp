@@ -83,4 +83,15 @@ TEST_CASE("stonith: a host map in one of Pacemaker's spellings reaches duetd in 
   CHECK(std::get<CreateDevice>(edits.at(0)).device.parameters.at("pcmk_host_map") == "server1:vm1;server4:vm4");
 }
 
+TEST_CASE("stonith test: a callback that the node drops is not blamed on the host", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.trial[1] = {server4, TrialFault::no_answer, "", "",
+                     "Timed out waiting for response\nThe host 10.0.0.1 received the request and called back to TCP "
+                     "port 40123, but something on this machine drops that connection."};
+  const std::string fix = "on server4: allow TCP port 1229 from the host, and set callback_port=1229 on vmfence";
+  CHECK_THAT(duet(daemon, "stonith test").err, Catch::Contains(fix));
+  CHECK_THAT(duet(daemon, "doctor fence").out, Catch::Contains(fix));
+}
+
 }  // namespace duet::cli::test

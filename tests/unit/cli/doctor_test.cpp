@@ -117,7 +117,7 @@ TEST_CASE("doctor: exit codes, areas and nodes", "[cli][doctor]") {
   const auto bad = pair.run("doctor fence");
   CHECK(bad.code == 2);
   CHECK_THAT(bad.out, Catch::Contains("no host answered on 225.0.0.12:1229"));
-  CHECK_THAT(bad.out, Catch::Contains("fix: on the host: duet-virtd --check\n"));
+  CHECK_THAT(bad.out, Catch::Contains("fix: on the host: duet-virtd --check; ") && Catch::Contains("callback_port"));
   CHECK(pair.run("doctor fense").err == "Error: doctor has no area 'fense'\n  Fix:  did you mean 'fence'?\n");
   CHECK(pair.run("doctor --fail-on=never").code == 64);
 }

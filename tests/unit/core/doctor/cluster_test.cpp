@@ -96,4 +96,16 @@ TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[do
         Lines{"corosync  WARNING this machine is not in a cluster / duet cluster setup NAME NODE NODE"});
 }
 
+TEST_CASE("cluster: what a member cannot do is an error, and what it soon cannot a warning", "[doctor]") {
+  Facts facts = healthy_pair();
+  NodeState& peer = facts.view->state.nodes[NodeId{2}];
+  peer.fitness.impairments = {{Ability::start, "/run is nearly full", true}, {Ability::store, "/var/lib/duet is full"}};
+  CHECK(findings(facts, check_cluster).empty());
+  peer.membership = Membership::joined;
+  const Lines found = findings(facts, check_cluster);
+  REQUIRE(found.size() == 2);
+  CHECK_THAT(found[0], Catch::StartsWith("system server4 WARNING") && Catch::Contains("/run is nearly full"));
+  CHECK_THAT(found[1], Catch::StartsWith("system server4 ERROR") && Catch::Contains("/var/lib/duet is full"));
+}
+
 }  // namespace duet::doctor

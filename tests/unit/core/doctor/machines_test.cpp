@@ -52,4 +52,23 @@ TEST_CASE("machines: one that does not answer", "[doctor]") {
         Lines{"firewall server4 ERROR server4 does not answer: packets are dropped / open the port"});
 }
 
+TEST_CASE("machines: the firewall is not blamed for a link that is down", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.machines[1].facts = fail(Errc::timeout, "no answer", "its firewall", "open the port");
+  facts.view->links_down = {{NodeId{2}, 0, "a", "b"}};
+  CHECK(findings(facts, check_machines) ==
+        Lines{"network server4 ERROR no answer: corosync's link 0 is down too / repair the network between a and b"});
+  facts.view->links_down[0].link = 1;
+  CHECK_THAT(findings(facts, check_machines).at(0), Catch::StartsWith("firewall"));
+}
+
+TEST_CASE("machines: version 0.2.0, which reports 0.1.0", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.machines[1].facts->version = "0.1.0";
+  for (const char* text : {"server4 has 0.1.0 or 0.2.0 /", "server4 has 0.1.0 /", "server4 has 0.2.0 /"}) {
+    CHECK_THAT(findings(facts, check_machines).at(0), Catch::Contains(text));
+    ++facts.view->peer_minor;
+  }
+}
+
 }  // namespace duet::doctor
