@@ -110,6 +110,25 @@ std::string fail_over_sentence(const FailOver& story, const ClusterConfig& confi
                             node_name(*served, config), after(*served));
 }
 
+std::optional<FailOverSummary> missed_fail_over(const std::optional<FailOver>& story, const ClusterView& view) {
+  const FenceEvent* last = nullptr;
+  for (const FenceEvent& event : view.state.fencing) {
+    if (event.outcome == FenceOutcome::succeeded && (last == nullptr || event.unix_ms >= last->unix_ms)) last = &event;
+  }
+  if (last == nullptr || last->target != view.self || (story && story->began_ms > last->unix_ms)) return std::nullopt;
+  return FailOverSummary{last->unix_ms, fmt::format("{0}: {1} was {2} {3}; for the steps, run 'duet events' on {3}",
+                                                    iso_time(last->unix_ms), view.node_name,
+                                                    last->manual ? "confirmed to be off on" : "fenced by",
+                                                    view.effective.node_name(last->by))};
+}
+
+std::optional<FailOverSummary> fail_over_summary(const std::vector<ClusterEvent>& events, const ClusterView& view) {
+  const auto story = last_fail_over(events);
+  if (auto missed = missed_fail_over(story, view); missed || !story) return missed;
+  return FailOverSummary{story->began_ms,
+                         iso_time(story->began_ms) + ": " + fail_over_sentence(*story, view.effective)};
+}
+
 std::string event_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms) {
   const std::string time =
       began_ms == 0 ? iso_time_ms(event.unix_ms) : fmt::format("{:>9}", "+" + seconds_text(event.unix_ms - began_ms));

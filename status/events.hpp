@@ -30,6 +30,18 @@ struct FailOver {
 /// "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s"
 [[nodiscard]] std::string fail_over_sentence(const FailOver& story, const ClusterConfig& config);
 
+struct FailOverSummary {
+  std::int64_t unix_ms = 0;
+  std::string text;  ///< with the time
+};
+/// If the last failover was the fencing of this node. It has no events of that, and `story` is then an older failover
+/// or its own lost race.
+[[nodiscard]] std::optional<FailOverSummary> missed_fail_over(const std::optional<FailOver>& story,
+                                                              const ClusterView& view);
+/// The last failover, whichever node has recorded it.
+[[nodiscard]] std::optional<FailOverSummary> fail_over_summary(const std::vector<ClusterEvent>& events,
+                                                               const ClusterView& view);
+
 /// Columns are as wide as the names of the cluster need. `began_ms`: times count from there; 0: the time of day.
 [[nodiscard]] std::string event_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms = 0);
 [[nodiscard]] std::string fail_over_text(const FailOver& story, const ClusterView& view);

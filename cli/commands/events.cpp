@@ -135,7 +135,10 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
   const bool chosen =
       std::any_of(own_options.begin(), own_options.end(), [&](const char* name) { return call.has(name); });
   if (!chosen) {
-    if (const auto story = last_fail_over(*all)) {
+    const auto story = last_fail_over(*all);
+    if (const auto missed = missed_fail_over(story, **view)) {
+      shell.note("Last failover at " + missed->text + "\n");
+    } else if (story) {
       shell.out(fail_over_text(*story, **view));
       return Exit::ok;
     }

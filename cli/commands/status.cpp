@@ -58,9 +58,8 @@ Exit check_exit(Health health) {
 std::string recent_fail_over(Shell& shell, const StatusModel& model) {
   const auto view = shell.view();
   const auto events = shell.events(0);
-  const auto story = view && events ? last_fail_over(*events) : std::nullopt;
-  if (!story || model.now_unix_ms - story->began_ms > 24h / 1ms) return "";
-  return fmt::format("{}: {}", iso_time(story->began_ms), fail_over_sentence(*story, (*view)->effective));
+  const auto last = view && events ? fail_over_summary(*events, **view) : std::nullopt;
+  return last && model.now_unix_ms - last->unix_ms <= 24h / 1ms ? last->text : "";
 }
 
 Outcome<std::string> whole(Shell& shell, const StatusModel& model, const StatusOptions& options) {

@@ -64,9 +64,7 @@ class Watched {
     options.full = full_;
     options.hide_inactive = hide_inactive_;
     options.color = shell_.color();
-    if (const auto failover = last_fail_over(events_)) {
-      options.last_fail_over = iso_time(failover->began_ms) + ": " + fail_over_sentence(*failover, view.effective);
-    }
+    if (const auto last = fail_over_summary(events_, view)) options.last_fail_over = last->text;
     std::string text = status_text(status_model(view, plan_of(view)), options);
     if (!events_.empty()) text += "\nLatest Events, newest first:\n";
     for (std::size_t age = 0; age < std::min(events_.size(), watched_events); ++age) {

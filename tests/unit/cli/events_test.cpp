@@ -210,4 +210,17 @@ TEST_CASE("status: one object is told with what happened to it last", "[cli][eve
   CHECK(duet(daemon, "status nothing").code == 105);
 }
 
+TEST_CASE("status: a node that was fenced since does not call an older failover the last", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  FenceEvent& fencing = daemon.view.state.fencing.emplace_back();
+  fencing.target = daemon.view.self;
+  fencing.by = fencing.target == server1 ? server4 : server1;
+  fencing.outcome = FenceOutcome::succeeded;
+  fencing.unix_ms = noon - 60'000;
+  CHECK_THAT(duet(daemon, "status").out, Contains("was fenced after"));
+  fencing.unix_ms = noon + 60'000;
+  CHECK_THAT(duet(daemon, "status").out, Contains("was fenced by") && !Contains("was fenced after"));
+  CHECK_THAT(duet(daemon, "events").out, !Contains("Last failover"));
+}
+
 }  // namespace duet::cli::test
