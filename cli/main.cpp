@@ -18,6 +18,8 @@
 #include "cli/agents/catalog.hpp"
 #include "cli/commands/other_names.hpp"
 #include "cli/commands/run.hpp"
+#include "cli/commands/table.hpp"
+#include "cli/grammar/parse.hpp"
 #include "cli/shell/connection.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/shell/setup_connection.hpp"
@@ -149,6 +151,13 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   return machine;
 }
 
+/// Its view lacks the parameters of resources, so other commands would print an incomplete configuration.
+const char* reader_socket_for(const std::vector<std::string>& arguments) {
+  const auto call = parse(command_table(), arguments);
+  if (!call || call->command == nullptr || !call->args.empty()) return "";
+  return call->command->words == "status" || call->command->words == "events" ? "/run/duet/duetd-read.sock" : "";
+}
+
 Outcome<AgentOutput> run_agent(const AgentCall& call) {
   auto output = run_program({.command = call.command,
                              .environment = call.environment,
@@ -182,14 +191,14 @@ int main(int count, char** values) {
   int code = 0;
   {
     const Duration timeout = request_timeout(arguments);
+    const auto own = own_arguments(program, arguments);
     Shell shell{{[&](std::string_view text) { out.write(text); }, out_terminal,
                  wants_color(mode, out_terminal, variable), 80, [&] { out.flush(); }, [&] { return out.broken(); }},
                 {write_err, err_terminal, false, columns()},
                 make_machine(paths, program),
-                socket_connection({.timeout = timeout}),
+                socket_connection({.timeout = timeout, .reader_path = own ? reader_socket_for(*own) : ""}),
                 setup_connection({.path = "/run/duet/admind.sock", .timeout = timeout}),
                 directory_catalog(paths, run_agent)};
-    const auto own = own_arguments(program, arguments);
     if (!own) shell.fail(own.error());
     code = own ? run(shell, *own) : static_cast<int>(own.error().code);
   }

@@ -140,6 +140,10 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
     return std::ranges::all_of(one.items, [](const ItemStatus& item) { return item.active() || item.disabled; });
   };
   const bool any_up = std::ranges::any_of(instances, is_up);
+  // An instance on a lost node may be serving, and may be the promoted one.
+  const bool any_unknown =
+      std::ranges::any_of(instances, [](const GroupStatus& one) { return one.items.front().role == "UNKNOWN"; });
+  const Health unserved = any_unknown ? Health::unknown : Health::down;
   std::vector<HealthReason> reasons;
   for (const GroupStatus& instance : instances) {
     const auto item =
@@ -147,8 +151,9 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
     if (item == instance.items.end() || (item->role == "UNKNOWN" && (any_up || view.state.joined().empty()))) continue;
     const std::string where = instance.instance_node.empty() ? "" : " on " + instance.instance_node;
     const char* state = item->failed ? "failed" : item->role == "Starting" ? "is starting" : "is not running";
+    if (item->role == "UNKNOWN") state = "is in an unknown state";
     const bool has_reason = !item->reason.empty() && item->role != "Starting";
-    reasons.push_back({any_up ? Health::warning : Health::down,
+    reasons.push_back({any_up ? Health::warning : unserved,
                        fmt::format("{} {}{}{}", item->id, state, where,
                                    has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
                        why});
@@ -159,7 +164,9 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
   const std::vector<NodeId> promoted = promoted_nodes(view, id);
   if (promoted.empty()) {
     const std::string reason = escape_line(why_not_promoted(view, plan, id), clone_reason_length);
-    reasons.push_back({Health::down, fmt::format("{} is not promoted: {}", first.clone, reason), why});
+    reasons.push_back({unserved,
+                       fmt::format("{} is not {}promoted: {}", first.clone, any_unknown ? "known to be " : "", reason),
+                       why});
   } else if (promoted.size() > 1 && role->second.instances.empty()) {
     reasons.push_back({Health::down, fmt::format("{} is promoted on both nodes", first.clone), why});
   }

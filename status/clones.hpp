@@ -20,7 +20,8 @@ namespace duet::cli {
 /// In the layout of Pacemaker 2.1, or with `classic` of 1.1.
 [[nodiscard]] std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic);
 
-/// DOWN if no instance runs, or none is promoted; WARNING if one that could run does not.
+/// DOWN if no instance runs, or none is promoted (UNKNOWN if a lost node may have one); WARNING if one that could run
+/// does not.
 [[nodiscard]] std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan,
                                                      std::span<const GroupStatus> instances);
 

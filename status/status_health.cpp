@@ -150,7 +150,8 @@ class Judge {
       const std::string name = whole ? group.id : item->id;
       const bool unsure = item->role == "UNKNOWN" && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
-      add(Health::down, sentence(name, *item), fmt::format("duet why {}", name));
+      add(item->role == "UNKNOWN" ? Health::unknown : Health::down, sentence(name, *item),
+          fmt::format("duet why {}", name));
       const bool with_reason = !item->blocked && item->role != "Starting";
       if (with_reason && stopped_why(view_, plan_, item->id).reason == Reason::no_fencing) no_fencing_reported_ = true;
     }
@@ -159,8 +160,9 @@ class Judge {
   [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item) {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
     if (item.role == "Starting") return fmt::format("{} is starting{}", name, where);
-    const std::string what =
-        item.role == "FAILED" ? fmt::format("{} failed{}", name, where) : fmt::format("{} is not running", name);
+    const std::string what = item.role == "FAILED"    ? fmt::format("{} failed{}", name, where)
+                             : item.role == "UNKNOWN" ? fmt::format("{} is in an unknown state{}", name, where)
+                                                      : fmt::format("{} is not running", name);
     return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, clause_length));
   }
 
@@ -195,7 +197,10 @@ class Judge {
       }
     }
     if (!view_.quorate && !view_.state.joined().empty()) {
-      add(Health::warning, "no quorum: nothing new is started", "duet quorum status");
+      const auto missing = std::ranges::find(model_.nodes, false, &NodeStatus::online);
+      const bool waits = view_.waiting_for_all && missing != model_.nodes.end();
+      add(Health::warning, "no quorum: nothing new is started",
+          waits ? "duet why " + missing->name : "duet quorum status");
     }
   }
 

@@ -13,6 +13,7 @@
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/advice.hpp"
 #include "status/clones.hpp"
 #include "status/join.hpp"
 #include "status/status_lines.hpp"
@@ -59,18 +60,30 @@ std::string places(const ItemStatus& item) {
   return item.nodes.empty() ? "" : " on " + join(item.nodes, " and ");
 }
 
-/// The first attempt to fence the node is running or waits for its delay. `stonith confirm` would be unsafe advice.
-bool is_being_fenced(const ClusterView& view, NodeId node) {
-  return std::any_of(view.fencing.begin(), view.fencing.end(), [&](const FencingProgress& progress) {
-    const bool lacks_device = progress.next_try_ms > 0 && !progress.last_error.empty();
-    return progress.target == node && progress.attempts == 0 && !lacks_device;
-  });
+/// The other reasons name their command themselves.
+std::string blocked_text(const Plan& plan, const std::string& id) {
+  const auto block = plan.blocked.find(id);
+  if (block == plan.blocked.end()) return "";
+  std::string text = fmt::format("  blocked: {}\n", escape_line(block->second.text, 400));
+  if (block->second.reason != Reason::multiple_active) return text;
+  return text + fmt::format("  to resolve: duet resource disable {0} --wait && duet resource enable {0}\n", id);
 }
 
-/// Until corosync stops waiting for that node, not even a confirmation starts anything. Empty if it does not wait.
-std::string lone_boot_advice(const ClusterView& view, NodeId node) {
-  if (view.quorate || !view.waiting_for_all || node == view.self) return "";
-  return fmt::format("start or reconnect {}; if it cannot return: duet quorum unblock", view.effective.node_name(node));
+/// For a resource that is not disabled, and still is not started.
+std::string command_to_resume(const ClusterView& view, const Primitive& primitive, const ItemStatus& item) {
+  const ClusterConfig& config = view.effective;
+  if (item.managed) return "duet property unset stop-all-resources";
+  if (cluster_options(config).maintenance_mode) return "duet property set maintenance-mode=false";
+  const ResourceOptions options = resource_options(config, primitive);
+  if (!options.maintenance && options.managed) {
+    const auto node = std::ranges::find_if(
+        item.nodes, [&](const std::string& name) { return node_options(*config.node(name)).maintenance; });
+    if (node != item.nodes.end()) return "duet node unmaintenance " + *node;
+  }
+  const char* option = options.maintenance ? "maintenance" : "is-managed";
+  const Group* group = config.group_of(item.id);
+  const bool by_group = group != nullptr && group->meta.contains(option) && !primitive.meta.contains(option);
+  return fmt::format("duet resource meta {} {}={}", by_group ? group->id : item.id, option, !options.maintenance);
 }
 
 /// The last line for a resource that should run and does not; empty if no node is to be fenced.
@@ -119,9 +132,10 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
       text += fmt::format("  {:>{}}    {}\n", "", name.size(), failed_action_text(action));
     }
   }
-  if (is_being_fenced(view, node)) return text;
-  const std::string advice = lone_boot_advice(view, node);
-  for (const auto& fix : advice.empty() ? verdict.fix : std::vector{advice})
+  const std::vector<std::string> advice = missing_node_advice(view, node);
+  for (const auto& line : advice) text += fmt::format("  {:>{}}    {}\n", "", name.size(), line);
+  if (!advice.empty() || is_being_fenced(view, node)) return text;
+  for (const auto& fix : verdict.fix)
     text += fmt::format("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
   return text;
 }
@@ -194,9 +208,7 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
           fmt::format("  {}\n", escape_line((own != placed.instances.end() ? own->second : placed.why).text, 400));
     }
   }
-  if (const auto block = plan.blocked.find(primitive.id); block != plan.blocked.end()) {
-    out.text += fmt::format("  blocked: {}\n", escape_line(block->second.text, 400));
-  }
+  out.text += blocked_text(plan, primitive.id);
   if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
     const Explanation promotion = why_role(view, primitive.id, role->second);
     out.as_wanted = out.as_wanted && promotion.as_wanted;
@@ -229,6 +241,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
       out.text +=
           placed == plan.placement.end() ? "" : fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
     }
+    if (!item.disabled) out.text += fmt::format("  to resolve: {}\n", command_to_resume(view, primitive, item));
     return out;
   }
   if (item.active() && item.nodes.size() == 1) {
@@ -246,9 +259,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     return out;
   }
   out.text = fmt::format("{}, it should run{}.\n", name, member);
-  if (const auto block = plan.blocked.find(item.id); block != plan.blocked.end()) {
-    out.text += fmt::format("  blocked: {}\n", escape_line(block->second.text, 400));
-  }
+  out.text += blocked_text(plan, item.id);
   const std::string lost = lost_node_clause(view);
   if (!lost.empty()) out.text += fmt::format("  {}\n", lost);
   if (placed != plan.placement.end()) {
@@ -356,13 +367,8 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
   }
-  if (const std::string advice = lone_boot_advice(view, node); !advice.empty()) {
-    out.text += fmt::format("  to resolve: {}\n", advice);
-  } else if (status.unclean) {
-    out.text += is_being_fenced(view, node)
-                    ? "  No action is needed.\n"
-                    : fmt::format("  if it is certainly off: duet stonith confirm {}\n", status.name);
-  }
+  if (status.unclean && is_being_fenced(view, node)) out.text += "  No action is needed.\n";
+  for (const std::string& line : missing_node_advice(view, node)) out.text += fmt::format("  {}\n", line);
   for (const auto& event : view.state.fencing) {
     if (event.target != node) continue;
     FenceLine line;

@@ -16,6 +16,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/lone_start.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -89,6 +90,12 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
       });
   const auto fencing = values.find("stonith-enabled");
   if (fencing != values.end() && !parse_bool(fencing->second).value_or(true)) warn_of_disabled_fencing(shell, config);
+  if (const auto lone = values.find(lone_start_property); lone != values.end() && parse_bool(lone->second) == true) {
+    shell.warn(
+        "a node that starts alone will power its peer off, even one that is serving behind a network fault, and may "
+        "then run with outdated data and configuration",
+        "to wait for an administrator instead: duet property unset lone-start");
+  }
   if (same && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   if (!values.empty()) edits.emplace_back(SetAttributes{AttributeScope::properties, std::move(values)});
   return submit(shell, call, {.body = std::move(edits)});

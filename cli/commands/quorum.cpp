@@ -2,6 +2,8 @@
 // quorum: options of corosync's vote counting, and the way out for a node that waits for a lost one.
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "cli/commands/administer.hpp"
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change.hpp"
@@ -92,8 +94,15 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   auto result = order(shell, UnblockQuorum{});
   if (!result) return tl::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");
-  shell.note(fmt::format("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n", other,
-                         format_duration(cluster_options((*view)->effective).startup_fence_wait)));
+  const ClusterOptions options = cluster_options((*view)->effective);
+  const bool is_unclean =
+      std::ranges::any_of((*view)->state.nodes, [](const auto& node) { return node.second.unclean; });
+  if (is_unclean && options.stonith_enabled && !options.maintenance_mode) {
+    shell.note(fmt::format("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n",
+                           other, format_duration(options.startup_fence_wait)));
+  } else if (is_unclean) {
+    shell.note(fmt::format("{0} will not be fenced automatically; next: duet why {0}\n", other));
+  }
   return ordered(shell, *result);
 }
 

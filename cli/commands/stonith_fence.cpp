@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/commands/administer.hpp"
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change.hpp"
 #include "cli/commands/device_trial.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
 #include "cli/commands/show.hpp"
+#include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/config_text.hpp"
 #include "cli/render/result_json.hpp"
@@ -91,6 +93,14 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
                   .fix = fmt::format("fencing is retried until it succeeds; duet why {}", name)});
 }
 
+/// corosync withholds quorum from a node that has started alone, even when its peer is known to be off.
+void stop_waiting_for(Shell& shell, const std::string& name) {
+  const auto result = order(shell, UnblockQuorum{});
+  if (result) return shell.note(fmt::format("Quorum unblocked: this node no longer waits for {}\n", name));
+  shell.warn(fmt::format("nothing starts yet, because corosync still waits for {}: {}", name, result.error().what),
+             (result.error().fix.empty() ? "" : result.error().fix + "; then: ") + "duet quorum unblock");
+}
+
 }  // namespace
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
@@ -117,6 +127,7 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   const ClusterAction request = FenceNode{*target, action};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   const Instant start = shell.machine().now();
+  const bool waits_for_all = (*view)->waiting_for_all;
   StepNotes notes{shell, *target, name};
   CallOptions waiting;
   const Duration limit = fence_request_limit((*view)->effective, *node) + fence_margin;
@@ -124,7 +135,9 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   waiting.progress = [&](const ClusterView& now) { notes(now); };
   auto reply = send_change(shell, call, request, false, waiting);
   if (!reply) return tl::unexpected(reply.error());
-  return outcome_of(shell, *target, name, before, start, limit);
+  auto fenced = outcome_of(shell, *target, name, before, start, limit);
+  if (fenced && waits_for_all) stop_waiting_for(shell, name);
+  return fenced;
 }
 
 Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
@@ -152,7 +165,15 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
                       name);
   if (!sure) return tl::unexpected(sure.error());
   shell.yes = true;
-  return submit(shell, call, {.body = request, .stdout_text = fmt::format("Node: {} confirmed fenced\n", name)});
+  const Change change{.body = request, .stdout_text = fmt::format("Node: {} confirmed fenced\n", name)};
+  if (!(*view)->waiting_for_all) return submit(shell, call, change);
+  const auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  Invocation at_once = call;  // without quorum there is nothing to wait for
+  std::erase_if(at_once.options, [](const auto& option) { return option.first == "wait"; });
+  if (auto confirmed = submit(shell, at_once, change); !confirmed) return confirmed;
+  stop_waiting_for(shell, name);
+  return call.has("wait") ? wait_for(shell, Goal{}, *limit) : Exit::ok;
 }
 
 Outcome<Exit> stonith_cancel(Shell& shell, const Invocation& call) {

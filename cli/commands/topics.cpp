@@ -82,6 +82,7 @@ constexpr std::string_view two_node = R"(Two nodes: which node survives when the
   node is still powered on, so that the active node wins. Behind one duet-virtd, with notice=yes, it waits 0.8 s.
   A node that is known to be off takes no part in decisions until it has rejoined.
   A node that starts alone starts no resources until the other node has joined or is known to be off (wait_for_all).
+  With the property lone-start=true, it powers the other node off after startup-fence-wait and then starts them.
   A configuration change is acknowledged once both nodes have it on disk, or once one node has it and the other is
   known to be off.
 )";

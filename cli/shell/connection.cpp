@@ -151,7 +151,10 @@ class SocketConnection final : public Connection {
 Result<ipc::Client> connect_to_daemon(const ConnectionOptions& options) {
   std::vector<uid_t> owners{0};
   if (const auto user = ipc::user_id(options.service_user)) owners.push_back(*user);
-  return ipc::Client::connect(options.path, owners);
+  auto client = ipc::Client::connect(options.path, owners);
+  if (client || client.error().code != Errc::not_permitted || options.reader_path.empty()) return client;
+  auto reader = ipc::Client::connect(options.reader_path, owners);
+  return reader ? std::move(reader) : std::move(client);
 }
 
 std::unique_ptr<Connection> socket_connection(ConnectionOptions options) {

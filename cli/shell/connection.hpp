@@ -14,6 +14,7 @@ struct ConnectionOptions {
   std::string path = "/run/duet/duetd.sock";
   Duration timeout{60s};  ///< for one answer
   std::string service_user = "duet";
+  std::string reader_path = {};  ///< the read-only socket, for a user who may not open `path`; empty: not to be used
 };
 
 /// Connects to a daemon of ours: its socket must belong to root or to the service user. Errors: as ipc::Client.

@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/fence_cover.hpp"
 
 namespace duet {
 
@@ -15,6 +16,10 @@ using Cause = std::optional<FenceRequest>;
 
 /// Slots that the node which is not the coordinator waits when both must be fenced: two more than the other (S5).
 constexpr int mutual_wait_slots = 3;
+
+/// Against one known boot of the peer. This ends a loop in which something powers the fenced node on again, and still
+/// lets a node reboot while its peer is being repaired.
+constexpr int lone_fencings_max = 3;
 
 // ---- what forbids it
 
@@ -103,10 +108,15 @@ Cause silence(const FenceInputs& in, bool holds, const char* why) {
   return request;
 }
 
+/// Its duetd may be stopped on purpose.
+bool is_excused_at_startup(const FenceTarget& target) {
+  return target.in_maintenance && target.in_ring;
+}
+
 /// Cause (e).
 Cause startup_cause(const FenceInputs& in) {
   const bool early = !in.self.quorate_since || in.now - *in.self.quorate_since < in.options.startup_fence_wait;
-  if ((early && !mutant::active("M16")) || (in.target.in_maintenance && in.target.in_ring)) return std::nullopt;
+  if ((early && !mutant::active("M16")) || is_excused_at_startup(in.target)) return std::nullopt;
   FenceRequest request = request_for(in, CauseKind::startup, "peer has not been seen by the cluster");
   wait_for_slot(in.race, request);
   return request;
@@ -185,9 +195,39 @@ FenceDecision decide_fencing(const FenceInputs& in) {
   if (!cause) return {};
   // During a stall nobody knows since when the peer has been alone, so a node that may lose the race waits (S5).
   if (cause->delayed && !in.begun && in.self.stream_stalled) return {std::nullopt, FenceVeto::stream_stalled};
-  cause->action = in.options.stonith_action;
+  // Behind a lasting cut, a peer that is rebooted would start alone in its turn, and fence this node.
+  const bool stays_off = in.lone_start && cause->cause == CauseKind::startup && !in.target.in_ring;
+  cause->action = stays_off ? FenceAction::off : in.options.stonith_action;
   cause->fallback_wait = fallback_wait(in.race, *cause);
   return {std::move(cause)};
+}
+
+std::optional<Instant> startup_fencing_at(const FenceInputs& in) {
+  if (whereabouts_of(in.target) != Whereabouts::never_seen || is_excused_at_startup(in.target)) return std::nullopt;
+  if (!in.self.quorate_since || veto_of_automatic_fencing(in) != FenceVeto::none) return std::nullopt;
+  const Instant due = *in.self.quorate_since + in.options.startup_fence_wait;
+  return in.now < due ? std::optional{due} : std::nullopt;
+}
+
+std::string lone_start_obstacle(const FenceInputs& in, const ClusterConfig& config, const ClusterState& state,
+                                NodeId self) {
+  const Node* own = config.node(self);
+  const Node* peer = config.node(in.target.id);
+  if (own == nullptr || peer == nullptr || in.self.starts_nothing) return "this node cannot start resources";
+  if (!in.options.stonith_enabled) return "fencing is disabled";
+  if (!node_covered(config, *peer, state)) return "no fence device covers " + peer->name;
+  if (in.cancelled) return "the fencing was cancelled";
+  if (in.options.maintenance_mode || in.target.in_maintenance || node_options(*own).maintenance) {
+    return "the cluster or a node is in maintenance";
+  }
+  if (node_options(*own).standby) return "this node is in standby";
+  if (config.primitives.empty() || in.options.stop_all_resources) return "there is nothing to start";
+  const auto earlier = std::ranges::count_if(state.fencing, [&](const FenceEvent& event) {
+    return event.cause == CauseKind::startup && event.outcome == FenceOutcome::succeeded && event.target == peer->id &&
+           event.boot == in.target.state.incarnation.boot;
+  });
+  if (earlier < lone_fencings_max) return {};
+  return peer->name + " has been fenced at " + std::to_string(earlier) + " starts without joining in between";
 }
 
 }  // namespace duet

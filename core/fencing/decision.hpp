@@ -58,6 +58,7 @@ struct FenceInputs {
   const FenceDemand* demand = nullptr;            ///< causes (b) and (d): from the plan
   std::optional<FenceRequest> begun = {};         ///< Fencer::begun()
   bool backs_off = false;                         ///< Fencer::backs_off()
+  bool lone_start = false;                        ///< the property
 };
 
 /// What forbids a fencing, whether or not there is a cause.
@@ -83,5 +84,12 @@ struct FenceDecision {
 
 /// Level-triggered: a cause that has gone cancels its request (S4).
 [[nodiscard]] FenceDecision decide_fencing(const FenceInputs& inputs);
+
+/// When cause (e) will arise if nothing changes; empty if it will not, or has arisen.
+[[nodiscard]] std::optional<Instant> startup_fencing_at(const FenceInputs& inputs);
+
+/// Why a node that corosync keeps waiting for its peer must go on waiting in spite of lone-start; empty if it need not.
+[[nodiscard]] std::string lone_start_obstacle(const FenceInputs& inputs, const ClusterConfig& config,
+                                              const ClusterState& state, NodeId self);
 
 }  // namespace duet

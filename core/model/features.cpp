@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/lone_start.hpp"
 #include "core/model/without_effect.hpp"
 
 namespace duet {
@@ -56,7 +57,8 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
      [](const ClusterConfig& config) { return config.properties.contains("power-state-check"); }, OlderNode::keeps},
     {Feature::service_checks, "service checks", 3},
 
-    {Feature::lone_start, "the start of a lone node", 3},
+    {Feature::lone_start, "the property lone-start", 3,
+     [](const ClusterConfig& config) { return config.properties.contains(lone_start_property); }, OlderNode::keeps},
 });
 
 }  // namespace

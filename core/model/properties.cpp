@@ -6,6 +6,9 @@ namespace duet {
 
 const std::vector<PropertyInfo>& known_properties() {
   static const std::vector<PropertyInfo> properties{
+      {"lone-start", "", "boolean", "false",
+       "A node that starts alone powers its peer off after startup-fence-wait and runs the resources, even if that "
+       "peer is serving behind a network fault"},
       {"maintenance-mode", "", "boolean", "false", "Start and stop nothing; monitors pause"},
       {"no-quorum-policy", "", "stop|freeze|ignore", "freeze",
        "What to do without quorum: stop all resources, keep running ones, or continue as usual"},

@@ -24,6 +24,7 @@ std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view
   if (auto warning = parts.config.commits.warning()) all.push_back(std::move(*warning));
   for (std::string& orphan : parts.config.resources.warnings()) all.push_back(std::move(orphan));
   for (std::string& device : parts.fencing.refuted.warnings()) all.push_back(std::move(device));
+  if (const std::string& lone = parts.members.lone_start.warning(); !lone.empty()) all.push_back(lone);
   if (view.state.fork) all.push_back(*view.state.fork);
   if (const auto other = config.peer(); other && config.fencing_is_cancelled(*other)) {
     all.push_back(

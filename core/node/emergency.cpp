@@ -72,7 +72,8 @@ void EmergencyCommands::cancel_fencing(ClientId client, AdminRequest request, No
   if (config_.fencing_is_cancelled(target)) {
     return answer_error(client, {Errc::unchanged, fmt::format("fencing of {} is already cancelled", name), {}, {}});
   }
-  const auto progress = fencer_.progress(now());
+  auto progress = fencer_.progress(now());
+  if (!progress) progress = facts_.startup_wait(now());
   if (!progress || progress->target != target) {
     return answer_error(client, {Errc::refused, fmt::format("{} is not being fenced", name), {}, "duet status"});
   }

@@ -126,6 +126,8 @@ struct Execute {
 struct FollowNotices {
   std::vector<Attributes> devices;
 };
+/// Ask corosync for quorum although it has not seen the peer. If that works, a QuorumChanged follows.
+struct CancelWaitForAll {};
 struct Answer {
   std::uint64_t client = 0;
   AdminReply reply;
@@ -144,7 +146,7 @@ struct Stopped {
   std::string reason;
 };
 
-using Command =
-    std::variant<Multicast, DiscardUnsent, Persist, Execute, FollowNotices, Answer, LogLine, Trace, Stopped>;
+using Command = std::variant<Multicast, DiscardUnsent, Persist, Execute, FollowNotices, Answer, LogLine, Trace, Stopped,
+                             CancelWaitForAll>;
 
 }  // namespace duet

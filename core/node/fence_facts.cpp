@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/model/lone_start.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -43,22 +44,40 @@ FenceObserver FenceFacts::of_this_node() const {
           .quorate_since = view_.quorate_since()};
 }
 
-std::optional<FenceRequest> FenceFacts::cause() {
+std::optional<FenceInputs> FenceFacts::membership_inputs() const {
   const auto target = config_.peer();
   const auto node = target ? state_.nodes.find(*target) : state_.nodes.end();
   if (node == state_.nodes.end()) return std::nullopt;
-  return decide_fencing({.now = now(),
-                         .options = config_.options(),
-                         .target = of_target(*target, node->second),
-                         .self = of_this_node(),
-                         .race = turns_.race_against(*target),
-                         .ordered = manual_.action_against(*target, node->second.incarnation.boot),
-                         .cancelled = config_.fencing_is_cancelled(*target),
-                         .reported_off = power_.cause(),
-                         .demand = planner_.demand_against(*target),
-                         .begun = fencer_.begun(),
-                         .backs_off = fencer_.backs_off()})
-      .request;
+  return FenceInputs{.now = now(),
+                     .options = config_.options(),
+                     .target = of_target(*target, node->second),
+                     .self = of_this_node(),
+                     .race = {},
+                     .cancelled = config_.fencing_is_cancelled(*target),
+                     .begun = fencer_.begun(),
+                     .backs_off = fencer_.backs_off(),
+                     .lone_start = allows_lone_start(config_.effective())};
+}
+
+std::optional<FenceRequest> FenceFacts::cause() {
+  auto inputs = membership_inputs();
+  if (!inputs) return std::nullopt;
+  const NodeId target = inputs->target.id;
+  inputs->race = turns_.race_against(target);
+  inputs->ordered = manual_.action_against(target, inputs->target.state.incarnation.boot);
+  inputs->reported_off = power_.cause();
+  inputs->demand = planner_.demand_against(target);
+  return decide_fencing(*inputs).request;
+}
+
+std::optional<FencingProgress> FenceFacts::startup_wait(Instant at) const {
+  if (!step_.knows_boot() || fencer_.progress(at)) return std::nullopt;
+  const auto inputs = membership_inputs();
+  if (!inputs) return std::nullopt;
+  const auto due = startup_fencing_at(*inputs);
+  if (!due) return std::nullopt;
+  const std::int64_t left_ms = std::max<std::int64_t>((*due - at) / 1ms, 1);
+  return FencingProgress{inputs->target.id, CauseKind::startup, "startup-fence-wait, unless it joins", 0, {}, left_ms};
 }
 
 void FenceFacts::wake_for_causes(NodeId target) {

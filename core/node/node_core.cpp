@@ -277,6 +277,7 @@ void NodeCore::Impl::poll_fencing() {
   base.heartbeat.report_unfencing(fencing.unfencing.is_pending());
   if (services.step.is_stopped()) return;
   fencing.refuted.poll();
+  members.lone_start.poll();
   // These two may yield a cause.
   fencing.power.poll();
   fencing.overdue.poll(*peer);
@@ -298,6 +299,9 @@ std::optional<Instant> NodeCore::next_wakeup() const {
 }
 ClusterView NodeCore::view(Instant now, WallTime wall) const {
   return node::cluster_view(*impl_, now, wall);
+}
+std::optional<FencingProgress> NodeCore::startup_wait(Instant now) const {
+  return impl_->members.fence_facts.startup_wait(now);
 }
 std::uint64_t NodeCore::generation() const {
   return impl_->services.step.generation();

@@ -44,6 +44,8 @@ class NodeCore {
 
   /// For the local IPC and for status; `generation` grows with each change.
   [[nodiscard]] ClusterView view(Instant now, WallTime wall) const;
+  /// A fencing that has no cause yet, and so is not in view(): it begins when startup-fence-wait is over.
+  [[nodiscard]] std::optional<FencingProgress> startup_wait(Instant now) const;
   [[nodiscard]] std::uint64_t generation() const;
   [[nodiscard]] std::vector<HistoryItem> history(std::uint32_t count) const;
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;

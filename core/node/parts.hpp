@@ -7,6 +7,7 @@
 #include "core/node/failure_expiry.hpp"
 #include "core/node/fencing.hpp"
 #include "core/node/lifetimes.hpp"
+#include "core/node/lone_start.hpp"
 #include "core/node/monitor_scheduler.hpp"
 #include "core/node/operations.hpp"
 #include "core/node/orders.hpp"
@@ -99,6 +100,7 @@ struct MemberParts {
                          base.turns, fencing.manual, fencing.evidence, fencing.power, join};
   FenceController fence_controller{services,        fencing.history,     fencing.evidence,
                                    fencing.devices, fencing.common_host, fence_facts};
+  LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};
 };
 

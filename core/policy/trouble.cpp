@@ -30,7 +30,7 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
       set(Reason::node_down, fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
     } else if (state.unclean) {
       set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
-          fmt::format("duet stonith confirm {}", node.name));
+          fmt::format("duet why {}", node.name));
     } else {
       set(Reason::node_absent, fmt::format("{} is not in the cluster", node.name));
     }
@@ -39,8 +39,7 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
   } else if (state.membership == Membership::present) {
     set(Reason::node_joining, fmt::format("{} is joining: its resources are not all probed yet", node.name));
   } else if (state.unclean) {
-    set(Reason::node_unclean, fmt::format("{} is unclean", node.name),
-        fmt::format("duet stonith confirm {}", node.name));
+    set(Reason::node_unclean, fmt::format("{} is unclean", node.name), fmt::format("duet why {}", node.name));
   } else if (state.leaving) {
     set(Reason::node_leaving, fmt::format("{} is leaving the cluster", node.name));
   } else if (node.options.standby) {

@@ -19,6 +19,7 @@
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/duetd/version.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/corosync/control.hpp"
 #include "platform/log/log.hpp"
 
 namespace duet {
@@ -59,6 +60,22 @@ void log_event_file(const std::string& problem) {
   log::write(log::Level::warning, "the event history on disk is incomplete: " + problem);
 }
 
+std::string unstable_links_text(const std::vector<corosync::UnstableLink>& links, const corosync::ClusterInfo& info) {
+  using corosync::LinkHistory;
+  std::string text;
+  for (const corosync::UnstableLink& link : links) {
+    const auto* const node = info.node(link.node);
+    text += fmt::format("corosync's link {} to {} is unstable: ", link.link,
+                        node == nullptr ? std::to_string(link.node.get()) : node->name);
+    text += link.quality == corosync::LinkQuality::flapping
+                ? fmt::format("it failed {} or more times in the last {}; ", LinkHistory::flapping_failures,
+                              format_duration(LinkHistory::flapping_within))
+                : fmt::format("it lost {} % or more of its pings in the last {}; ", LinkHistory::lossy_percent,
+                              format_duration(LinkHistory::lossy_within));
+  }
+  return text.empty() ? text : text + "check the cables and switches";
+}
+
 std::string host_name() {
   std::array<char, 256> name{};
   if (gethostname(name.data(), name.size() - 1) != 0) return "localhost";
@@ -79,6 +96,7 @@ struct Driver::Performer {
     static_cast<void>(driver.exec_->send(encode(command.request)));
   }
   void operator()(const FollowNotices& command) const { driver.notices_.follow(command.devices); }
+  void operator()(const CancelWaitForAll&) const { corosync::cancel_wait_for_all_in_background(); }
   void operator()(const Answer& command) const { driver.handlers_.answer(command.client, command.reply); }
   void operator()(const LogLine& command) const { log::write(level_of(command.level), command.text); }
   void operator()(const Trace&) const {}  // the tracer has it
@@ -229,6 +247,7 @@ void Driver::view_changed(const corosync::View& view) {
 }
 
 void Driver::quorum_changed(const corosync::QuorumState& state) {
+  if (std::exchange(machines_, state.members.size()) != state.members.size()) health_.members_changed();
   feed(QuorumChanged{state.quorate, votes_.wait_for_all && !state.quorate, state.members, state.ring});
 }
 
@@ -247,7 +266,9 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
 /// Links and stalls are for people: nothing is decided from them.
 void Driver::health_changed(const corosync::Health& health) {
   if (health.gives_up_after != Duration{0}) feed(DetectionChanged{health.gives_up_after});
+  if (health.token != Duration{0}) info_.token = health.token;
   tell_links(health.links_down);
+  warn("unstable links", unstable_links_text(health.unstable_links, info_));
   const std::string stall = fmt::format(
       "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stalls for longer "
       "is fenced; check the load of this machine and of its host",
@@ -341,6 +362,7 @@ ClusterView Driver::view() const {
   ClusterView view;
   if (core_) {
     view = core_->view(boot_now(), wall_now());
+    if (auto wait = core_->startup_wait(boot_now())) view.fencing.push_back(std::move(*wait));
   } else {
     view = stored_view(stored_, node_name_);
     view.version = version_text;

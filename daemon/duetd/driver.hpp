@@ -101,6 +101,7 @@ class Driver {
   DiskWatch disks_;
   corosync::VoteSettings votes_;
   corosync::ClusterInfo info_;
+  std::size_t machines_ = 0;  ///< in corosync's last membership
   std::string node_name_;
   std::string refused_;  ///< why corosync cannot be reached
   std::vector<LinkFault> links_down_;

@@ -349,7 +349,8 @@ An _AGENT_ is one of these:
 *duet stonith confirm* _NODE_ [--yes]
 	Confirm manually that a node is powered off when fencing cannot verify it. When run as root, the command first
 	queries the node's fence devices and is refused if one reports that the node is on, unless
-	*--skip-check=power-state* is given.
+	*--skip-check=power-state* is given. On a node that has started alone, this command and *stonith fence* also
+	unblock the quorum.
 
 *duet stonith cancel* _NODE_
 	Cancel the fencing of an unreachable node. Its state stays unknown, so its resources are not taken over. *stonith
@@ -704,7 +705,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet quorum unblock* [--yes]
 	Stop waiting for the other node, until the next start. This does not declare that node down: it must be fenced, or
-	confirmed to be off, before any resource starts.
+	confirmed to be off, before any resource starts. With the property *lone-start*, a node does this by itself.
 
 *duet quorum device*
 	Explain why Duet does not set up quorum devices: it resolves a split by fencing, not by a third vote. A device that

@@ -100,7 +100,7 @@ _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
 
 _/run/duet/duetd-read.sock_
-	Read-only socket for daemons that report the status and the events. Owner root, group duet-read, mode 0660. It
+	Read-only socket for *duet status*, *duet events* and reporting daemons. Owner root, group duet-read, mode 0660. It
 	accepts no change and reveals neither secrets nor the parameters of resources. Exists only while duetd is running.
 
 _/etc/corosync/corosync.conf_

@@ -5,7 +5,9 @@
 #include <corosync/cfg.h>
 #include <corosync/cmap.h>
 
+#include <atomic>
 #include <string>
+#include <thread>
 
 #include "platform/corosync/cs_error.hpp"
 
@@ -43,6 +45,15 @@ Result<void> cancel_wait_for_all() {
   auto cancelled = check(cmap_set_uint8(handle, "quorum.cancel_wait_for_all", 1), "cmap_set_uint8");
   static_cast<void>(cmap_finalize(handle));
   return cancelled;
+}
+
+void cancel_wait_for_all_in_background() {
+  static std::atomic<bool> asking{false};
+  if (asking.exchange(true)) return;
+  std::thread{[] {
+    static_cast<void>(cancel_wait_for_all());
+    asking = false;
+  }}.detach();
 }
 
 }  // namespace duet::corosync

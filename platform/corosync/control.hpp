@@ -15,4 +15,8 @@ namespace duet::corosync {
 /// This node no longer waits for all others, until corosync starts again. Errors: not_running, backend.
 [[nodiscard]] Result<void> cancel_wait_for_all();
 
+/// The exception: it returns at once, and does nothing while an earlier call is unanswered. Only the quorum shows
+/// whether it has worked.
+void cancel_wait_for_all_in_background();
+
 }  // namespace duet::corosync

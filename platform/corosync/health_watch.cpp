@@ -5,6 +5,7 @@
 #include <corosync/cfg.h>
 
 #include <cmath>
+#include <map>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -38,6 +39,13 @@ Duration gives_up_after(const Cmap& settings) {
   return std::chrono::milliseconds{token && consensus ? *token + *consensus : 0};
 }
 
+LinkCounters link_counters(const Cmap& statistics, NodeId peer, unsigned link, bool connected) {
+  const std::string prefix = "stats.knet.node" + std::to_string(peer.get()) + ".link" + std::to_string(link);
+  return {connected, statistics.number(prefix + ".down_count").value_or(0),
+          statistics.long_number(prefix + ".tx_ping_packets").value_or(0),
+          statistics.long_number(prefix + ".rx_pong_packets").value_or(0)};
+}
+
 }  // namespace
 
 /// Outlives the HealthWatch while a question is open. Its connections are used by one thread at a time.
@@ -47,6 +55,8 @@ struct HealthWatch::Inquiry {
   corosync_cfg_handle_t handle = 0;
   std::unique_ptr<Cmap> statistics;
   std::unique_ptr<Cmap> settings;
+  std::map<std::pair<NodeId, unsigned>, LinkHistory> links;
+  std::uint64_t links_of = 0;  ///< the membership in which they were observed
 
   Inquiry() = default;
   Inquiry(const Inquiry&) = delete;
@@ -61,29 +71,36 @@ struct HealthWatch::Inquiry {
   }
 
   /// Nothing if corosync cannot be asked: then Session knows more about it.
-  Health ask(const std::vector<NodeId>& peers) {
+  Health ask(const std::vector<NodeId>& peers, std::uint64_t membership) {
     Health health;
     if (handle == 0 && !check(corosync_cfg_initialize(&handle, nullptr), "corosync_cfg_initialize")) {
       handle = 0;
       return health;
     }
+    if (statistics == nullptr) statistics = Cmap::connect(Cmap::Map::statistics).value_or(nullptr);
+    if (std::exchange(links_of, membership) != membership) links.clear();
     for (const NodeId peer : peers) {
       corosync_cfg_node_status_v1 status{};
       if (!check(corosync_cfg_node_status_get(handle, peer.get(), CFG_NODE_STATUS_V1, &status), "node_status")) {
         close();
         return {};
       }
-      if (status.reachable == 0) continue;
       for (unsigned link = 0; link < CFG_MAX_LINKS; ++link) {
         const corosync_knet_link_status_v1& one = status.link_status[link];
-        if (one.enabled == 0 || one.connected != 0) continue;
+        if (one.enabled == 0) continue;
+        if (statistics != nullptr) {
+          const LinkCounters counters = link_counters(*statistics, peer, link, one.connected != 0);
+          const LinkQuality quality = links[{peer, link}].add(boot_now(), counters);
+          if (quality != LinkQuality::good) health.unstable_links.push_back({peer, link, quality});
+        }
+        if (status.reachable == 0 || one.connected != 0) continue;
         health.links_down.push_back({peer, link, address(one.src_ipaddr), address(one.dst_ipaddr)});
       }
     }
-    if (statistics == nullptr) statistics = Cmap::connect(Cmap::Map::statistics).value_or(nullptr);
     if (statistics != nullptr) health.stalled = recent_stall(*statistics);
     if (settings == nullptr) settings = Cmap::connect().value_or(nullptr);
     if (settings != nullptr) health.gives_up_after = gives_up_after(*settings);
+    if (settings != nullptr) health.token = settings->number("runtime.config.totem.token").value_or(0) * 1ms;
     health.quorum_device_silent = settings != nullptr && has_quorum_device(*settings) && !quorum_device_votes();
     return health;
   }
@@ -103,6 +120,7 @@ HealthWatch::~HealthWatch() {
 
 void HealthWatch::start(std::vector<NodeId> peers) {
   ++round_;
+  members_changed();
   peers_ = std::move(peers);
   if (!asking_) ask();
 }
@@ -116,8 +134,8 @@ void HealthWatch::stop() {
 
 void HealthWatch::ask() {
   asking_ = true;
-  std::thread{[this, &loop = loop_, inquiry = inquiry_, peers = peers_, round = round_] {
-    Health health = inquiry->ask(peers);
+  std::thread{[this, &loop = loop_, inquiry = inquiry_, peers = peers_, round = round_, membership = membership_] {
+    Health health = inquiry->ask(peers, membership);
     const std::lock_guard lock{inquiry->mutex};
     if (!inquiry->wanted) return;
     loop.post([this, inquiry, health = std::move(health), round] {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // HealthWatch: what costs nothing yet and is seen by nobody, until it is a little worse and a node is fenced: one of
-// two links is down (F07), or corosync did not get the processor for nearly the time of its token (A12).
+// two links is down (F07), a link is unstable, or corosync did not get the processor for nearly the time of its
+// token (A12).
 //
 // The questions wait for corosync's answer without a limit, and a stopped corosync never answers: each is put in a
 // thread of its own, one at a time. It also follows corosync's time-outs, which a reload changes.
@@ -13,6 +14,7 @@
 
 #include "core/base/time.hpp"
 #include "core/model/ids.hpp"
+#include "platform/corosync/link_history.hpp"
 #include "platform/loop/loop.hpp"
 
 namespace duet::corosync {
@@ -25,6 +27,13 @@ struct LinkDown {
   friend bool operator==(const LinkDown&, const LinkDown&) = default;
 };
 
+struct UnstableLink {
+  NodeId node;
+  unsigned link = 0;
+  LinkQuality quality{};
+  friend bool operator==(const UnstableLink&, const UnstableLink&) = default;
+};
+
 /// Long enough for a monitoring system that asks every five minutes.
 constexpr Duration stall_told_for = 10min;
 
@@ -35,6 +44,8 @@ struct Health {
   Duration stalled{0};
   Duration gives_up_after{0};         ///< token and consensus as they are now; 0: not known
   bool quorum_device_silent = false;  ///< one is configured and does not vote for this node
+  Duration token{0};                  ///< as it is now; 0: not known
+  std::vector<UnstableLink> unstable_links;
   friend bool operator==(const Health&, const Health&) = default;
 };
 
@@ -51,6 +62,8 @@ class HealthWatch {
   void start(std::vector<NodeId> peers);
   /// corosync is lost: nothing is known any more.
   void stop();
+  /// The links to a node that leaves or returns have not failed by themselves, so their history is forgotten.
+  void members_changed() { ++membership_; }
 
  private:
   struct Inquiry;
@@ -63,7 +76,8 @@ class HealthWatch {
   Timer again_;
   std::vector<NodeId> peers_;
   Health health_;
-  std::uint64_t round_ = 0;  ///< counts start() and stop(): an answer of an earlier one is not used
+  std::uint64_t round_ = 0;       ///< counts start() and stop(): an answer of an earlier one is not used
+  std::uint64_t membership_ = 0;  ///< counts start() and members_changed()
   bool asking_ = false;
   std::shared_ptr<Inquiry> inquiry_;
 };

@@ -128,7 +128,7 @@ class Replay:
         end = time.monotonic() + PATIENCE
         while time.monotonic() < end:
             output = self.demo(["status"])[1]
-            if BOTH in output and "Health: DOWN" not in output and " says: " in output:
+            if BOTH in output and not re.search("Health: (DOWN|UNKNOWN)", output) and " says: " in output:
                 return
             time.sleep(0.5)
         raise Mismatch(f"the pair did not become well again:\n{output}")

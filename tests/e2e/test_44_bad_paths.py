@@ -41,6 +41,7 @@ def test_flapping_link_in_passive_mode(c):
     _restart_with(c, "/link_mode/d")
     c.ready("server1")
     _flap(c)
+    _restart_with(c, "")  # ends the warning of the unstable link, which would hide those of the next tests
 
 
 def _lose_large_packets(c, active, sender):

@@ -305,6 +305,10 @@ void Driver::perform_one(const Execute& command) {
              });
 }
 
+void Driver::perform_one(const CancelWaitForAll&) {
+  invariant_failed("the simulated administrator does not set lone-start", __FILE__, __LINE__);
+}
+
 void Driver::perform_one(const FollowNotices& command) {
   follows_notices_ = !command.devices.empty();
 }

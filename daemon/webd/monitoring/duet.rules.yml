@@ -17,8 +17,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} is not managing resources"
-          description: "duetd, duet-execd or corosync is down, or the node has not joined. Run: duet status"
+          summary: "{{ $labels.instance }} cannot tell what is running"
+          description: "A daemon is down, the node has not joined, or its lost peer is not fenced. Run: duet status"
 
       - alert: DuetResourceDown
         expr: duet_resource_down == 1

@@ -31,8 +31,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: duet, instance: a, state: unknown, severity: critical}
             exp_annotations:
-              summary: "a is not managing resources"
-              description: "duetd, duet-execd or corosync is down, or the node has not joined. Run: duet status"
+              summary: "a cannot tell what is running"
+              description: "A daemon is down, the node has not joined, or its lost peer is not fenced. Run: duet status"
 
   - interval: 1m
     input_series:

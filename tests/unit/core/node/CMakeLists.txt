@@ -15,6 +15,6 @@ duet_test(node_test LABEL unit
           orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
           solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
           attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
-          live_changes_test.cpp
+          live_changes_test.cpp lone_start_test.cpp
           refuted_devices_test.cpp
   DEPENDS node)

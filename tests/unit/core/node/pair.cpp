@@ -142,6 +142,8 @@ void Pair::perform(NodeId id, const Command& command) {
     node.answers[answer->client] = answer->reply;
   } else if (const auto* line = std::get_if<LogLine>(&command)) {
     node.log.push_back(line->text);
+  } else if (std::holds_alternative<CancelWaitForAll>(command)) {
+    ++node.wait_cancellations;
   } else if (const auto* stopped = std::get_if<Stopped>(&command)) {
     node.stopped = stopped->reason;
   }

@@ -42,6 +42,7 @@ struct PairNode {
   std::map<std::uint64_t, AdminReply> answers;
   std::vector<std::string> log;
   std::optional<std::string> stopped;
+  int wait_cancellations = 0;
   bool rebooted = false;
   bool disk_fails = false;
   bool disk_slow = false;  ///< writes are answered by flush_disk()

@@ -27,7 +27,7 @@ TEST_CASE("verdict: each obstacle has its rule and its way out", "[policy]") {
       {"primitive R\nnode server1 standby=on\n", "standby", "duet node unstandby server1"},
       {"primitive R\nnode server1 maintenance=on\n", "maintenance", "duet node unmaintenance server1"},
       {"property maintenance-mode=true\nprimitive R\n", "maintenance", "duet property set maintenance-mode=false"},
-      {"primitive R\nstate server1 absent unclean\n", "node_unclean", "duet stonith confirm server1"},
+      {"primitive R\nstate server1 absent unclean\n", "node_unclean", "duet why server1"},
       {"primitive R\nstate server1 absent evidence=fenced\n", "node_down", ""},
       {"primitive R\nstate server1 absent\n", "node_absent", ""},
       {"primitive R\nstate server1 present\n", "node_joining", ""},

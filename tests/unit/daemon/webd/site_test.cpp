@@ -135,7 +135,8 @@ TEST_CASE("webd: without duetd, metrics say so, JSON and health fail, and only t
 TEST_CASE("webd: health fails only if a service is down or unknown; unknown paths and parameters are refused",
           "[webd]") {
   CHECK_THAT(Visited{"standby"}.get("/healthz"), Catch::StartsWith("DUET WARNING"));
-  CHECK_THAT(Visited{"down-unfenced"}.get("/healthz", 503), Catch::StartsWith("DUET CRITICAL"));
+  CHECK_THAT(Visited{"down-unfenced"}.get("/healthz", 503), Catch::StartsWith("DUET UNKNOWN"));
+  CHECK_THAT(Visited{"nowhere"}.get("/healthz", 503), Catch::StartsWith("DUET CRITICAL"));
   Visited visited{"no-corosync"};
   CHECK_THAT(visited.get("/metrics"), has_line("duet_up 1") && !Contains("ha_cluster_pacemaker_nodes"));
   CHECK_THAT(visited.get("/../etc/passwd", 404), !Contains("passwd"));

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// See advice.hpp. The return of the node loses nothing, a fencing is verified, and a confirmation is only believed.
+#include "status/advice.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/model/fence_cover.hpp"
+#include "core/model/lone_start.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// With lone-start, a node that is rebooted behind a cut would fence this one.
+std::string fence_command(const ClusterView& view, const Node& node) {
+  return fmt::format("duet stonith fence {}{}", node.name, allows_lone_start(view.effective) ? " --off" : "");
+}
+
+std::vector<std::string> ways_out(const ClusterView& view, const Node& node, const NodeState& state) {
+  const bool waits = view.waiting_for_all && !view.quorate;
+  const bool can_fence = node_covered(view.effective, node, view.state);
+  std::vector<std::string> ways{state.unclean && !state.in_corosync
+                                    ? fmt::format("start or reconnect {}", node.name)
+                                    : fmt::format("once {} is up, run there: duet cluster start", node.name)};
+  const bool holds_nothing = state.evidence ? state.evidence->left_running.empty() : !state.unclean && !state.in_ledger;
+  if (holds_nothing) {
+    if (waits) ways.emplace_back("continue without it: duet quorum unblock");
+    return ways;
+  }
+  const ClusterOptions options = cluster_options(view.effective);
+  // Quorum helps only if a fencing follows from it.
+  if (waits && can_fence && !state.evidence && options.stonith_enabled && !options.maintenance_mode) {
+    ways.emplace_back("have it fenced after startup-fence-wait: duet quorum unblock");
+  }
+  if (can_fence) {
+    const bool has_failed = std::ranges::count(view.fencing, node.id, &FencingProgress::target) > 0;
+    ways.push_back((has_failed ? "repair its fence device, then: " : "fence it now: ") + fence_command(view, node));
+  }
+  ways.push_back("if it is certainly off: duet stonith confirm " + node.name);
+  return ways;
+}
+
+}  // namespace
+
+bool is_being_fenced(const ClusterView& view, NodeId node) {
+  return std::ranges::any_of(view.fencing, [&](const FencingProgress& progress) {
+    const bool lacks_device = progress.next_try_ms > 0 && !progress.last_error.empty();
+    return progress.target == node && progress.attempts == 0 && !lacks_device;
+  });
+}
+
+std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId node) {
+  const Node* config = view.effective.node(node);
+  const auto state = view.state.nodes.find(node);
+  if (config == nullptr || state == view.state.nodes.end()) return {};
+  if (state->second.membership != Membership::absent && !state->second.unclean) return {};
+  // Nothing is known of the peer then, and it may well be serving.
+  if (!view.corosync_connected) return {fmt::format("to resolve: on {}: systemctl start corosync", view.node_name)};
+  if (node == view.self) return {};
+  if (is_being_fenced(view, node)) {
+    const FencingProgress& progress = view.fencing.front();
+    if (progress.cause != CauseKind::startup || progress.next_try_ms == 0) return {};
+    return {"to fence it now: " + fence_command(view, *config)};
+  }
+  std::vector<std::string> lines = ways_out(view, *config, state->second);
+  for (std::string& line : lines) line.insert(0, &line == &lines.front() ? "to resolve: " : "or ");
+  return lines;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// What an administrator can do about a node that is missing, the safest step first.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/message/ipc.hpp"
+
+namespace duet::cli {
+
+/// The first attempt to fence the node is running or waits for its delay. `stonith confirm` would be unsafe advice.
+[[nodiscard]] bool is_being_fenced(const ClusterView& view, NodeId node);
+
+/// Lines without indentation. Each is a way out by itself, and its command ends it. Empty for a node that is in the
+/// cluster.
+[[nodiscard]] std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId node);
+
+}  // namespace duet::cli
