@@ -16,6 +16,7 @@ struct PutExecRequest {
   void operator()(const duet::ExecHello& value) const {
     wire.mutable_hello()->set_major(value.major);
     wire.mutable_hello()->set_pid(value.pid);
+    wire.mutable_hello()->set_knows_fitness(value.knows_fitness);
   }
   void operator()(const duet::RunAgent& value) const {
     RunAgent& out = *wire.mutable_run_agent();
@@ -78,6 +79,7 @@ void take_run(Check& check, std::uint64_t wire, std::uint64_t& out) {
 void take(Check& check, const ExecHello& wire, duet::ExecHello& value) {
   check.number("major", wire.major(), 1, 65535, value.major);
   value.pid = wire.pid();
+  value.knows_fitness = wire.knows_fitness();
 }
 
 void take(Check& check, const RunAgent& wire, duet::RunAgent& value) {

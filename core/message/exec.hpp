@@ -19,6 +19,7 @@ namespace duet {
 struct ExecHello {
   std::uint16_t major = 1;
   std::uint32_t pid = 0;
+  bool knows_fitness = false;  ///< a duetd before 0.3.0 would take that reply for a malformed frame
 };
 
 /// Run one action of a resource agent, systemd unit or init script.
@@ -125,7 +126,7 @@ struct ResourceHint {
   bool network_back = false;
 };
 
-/// A Fitness replaces the one before. After a welcome it is empty, and is not sent until that changes.
+/// A Fitness replaces the one before. It is sent when it changes, and every 2 s as a sign of life.
 using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness>;
 
 }  // namespace duet

@@ -16,10 +16,11 @@ namespace duet::node {
 
 namespace {
 
-constexpr std::size_t ticks_kept = 16;   ///< the peer's comparison arrives within a few ticks
-constexpr Duration tick_soon = 50ms;     ///< so that many results at once cause only one early tick
-constexpr Duration peer_stall = 1500ms;  ///< longer than a slow network can spread ticks that were sent together
-constexpr Duration lasting_stall = 4s;   ///< longer than a change of links, or the usual detection of a loss
+constexpr std::size_t ticks_kept = 16;    ///< the peer's comparison arrives within a few ticks
+constexpr Duration tick_soon = 50ms;      ///< so that many results at once cause only one early tick
+constexpr Duration peer_stall = 1500ms;   ///< longer than a slow network can spread ticks that were sent together
+constexpr Duration lasting_silence = 3s;  ///< of the peer, while own ticks are delivered
+constexpr Duration lasting_stall = 4s;    ///< longer than a change of links, or the usual detection of a loss
 
 }  // namespace
 
@@ -110,19 +111,28 @@ bool Heartbeat::peer_is_stalled() const {
   return peer_position_.last - peer_position_.first > peer_stall;
 }
 
-void Heartbeat::report_stall() {
+std::string Heartbeat::describe_stall() const {
   const auto other = config_.peer();
+  if (!other || !view_.in_group(*other) || channel_.is_solo()) return {};
   const bool here = unanswered_ && now() - unanswered_->sent > lasting_stall;
-  const bool there = peer_is_stalled() && now() - peer_position_.first > lasting_stall;
-  const bool stalled = (here || there) && other && view_.in_group(*other) && !channel_.is_solo();
-  if (stalled != stall_warning_.empty()) return;
+  if (here || (peer_is_stalled() && now() - peer_position_.first > lasting_stall)) {
+    return fmt::format(
+        "corosync's ring is stalled: no message reaches {}, so nothing can be changed or recovered; if both nodes are "
+        "running, check whether the network between them loses large packets (MTU)",
+        name_of(here ? self() : *other));
+  }
+  const auto heard = peer_.last_heard(*other);
+  if (!heard || last_delivery_ - std::max({*heard, stalled_until_, view_.group_changed_at()}) < lasting_silence)
+    return {};
+  return fmt::format("duetd on {} does not answer: failures there are not noticed", name_of(*other));
+}
+
+void Heartbeat::report_stall() {
+  std::string warning = describe_stall();
+  if (warning == stall_warning_) return;
   step_.status_changed();
-  if (!stalled) return stall_warning_.clear();
-  stall_warning_ = fmt::format(
-      "corosync's ring is stalled: no message reaches {}, so nothing can be changed or recovered; if both nodes are "
-      "running, check whether the network between them loses large packets (MTU)",
-      name_of(here ? self() : *other));
-  step_.log(Level::warning, stall_warning_);
+  stall_warning_ = std::move(warning);
+  if (!stall_warning_.empty()) step_.log(Level::warning, stall_warning_);
 }
 
 /// Both nodes took the digest at the same place of the stream: right after the tick that the sender names (S16).

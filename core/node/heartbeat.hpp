@@ -39,7 +39,7 @@ class Heartbeat : public Component {
   [[nodiscard]] bool is_stalled() const;
   /// The peer's ticks arrive, but show that it receives nothing: it waits for a message that the network keeps losing.
   [[nodiscard]] bool peer_is_stalled() const;
-  /// For the health, once a stall of either node has lasted.
+  /// For the health, once a stall of either node or the silence of the peer has lasted.
   [[nodiscard]] const std::string& stall_warning() const { return stall_warning_; }
   [[nodiscard]] Instant stalled_until() const { return stalled_until_; }
   [[nodiscard]] Instant last_delivery() const { return last_delivery_; }
@@ -86,6 +86,7 @@ class Heartbeat : public Component {
   void send_tick();
   void note_peer_position(const Tick& tick);
   void drop_oldest_tick();
+  [[nodiscard]] std::string describe_stall() const;
   void report_stall();
   void compare_digests(NodeId sender, const Tick& tick);
 

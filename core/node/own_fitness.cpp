@@ -15,11 +15,17 @@ namespace duet::node {
 namespace {
 
 constexpr Duration executor_restart = 3s;  ///< far more than systemd needs for one
+constexpr Duration executor_silence = 3500ms;
 constexpr Duration executor_deadline = 15s;
 constexpr Duration join_deadline = 10s;
 constexpr Duration report_deadline = 30s;
 
 }  // namespace
+
+void OwnFitness::executor_reported(const Fitness& fitness) {
+  of_executor_ = fitness;
+  executor_heard_ = now();
+}
 
 void OwnFitness::poll() {
   if (state_.node(self()).membership != Membership::present) {
@@ -48,6 +54,9 @@ Fitness OwnFitness::judge() const {
   Fitness fitness;
   if (executor_lost_ && now() - *executor_lost_ >= executor_restart)
     fitness.add({Ability::execute, "duet-execd is not running"});
+  if (executor_heard_ && now() - *executor_heard_ >= executor_silence) {
+    fitness.add({Ability::execute, executor_lost_ ? "duet-execd is not running" : "duet-execd does not answer"});
+  }
   fitness.add_all(of_executor_);
   fitness.add_all(of_disks_);
   if (const std::string fault = writes_.fault(); !fault.empty()) {
@@ -100,12 +109,14 @@ bool OwnFitness::holds_up_peer() const {
 
 void OwnFitness::on_executor_connected(const ExecWelcome& /*welcome*/) {
   executor_lost_.reset();
+  executor_heard_.reset();
   of_executor_ = {};
 }
 
 /// The whole machine may have been paused, and duet-execd with it.
 void OwnFitness::on_pause() {
   if (executor_lost_) executor_lost_ = now();
+  if (executor_heard_) executor_heard_ = now();
 }
 
 }  // namespace duet::node

@@ -18,7 +18,7 @@ class OwnFitness : public Component {
         heartbeat_{heartbeat},
         devices_{devices} {}
 
-  void executor_reported(const Fitness& fitness) { of_executor_ = fitness; }
+  void executor_reported(const Fitness& fitness);
   void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
   /// May end the process.
   void poll();
@@ -40,6 +40,7 @@ class OwnFitness : public Component {
   Fitness of_executor_;
   Fitness of_disks_;
   std::optional<Instant> executor_lost_;
+  std::optional<Instant> executor_heard_;  ///< empty if it sends no signs of life
   std::optional<Instant> joining_since_;
 };
 

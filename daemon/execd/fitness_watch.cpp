@@ -72,6 +72,7 @@ void FitnessWatch::end_test(const std::string& fault) {
 
 void FitnessWatch::ping_systemd() {
   next_ping_.arm_in(ping_interval);
+  changed_(fitness_);  // a sign of life for duetd
   if (unanswered_ < pings_until_unreachable) {
     ++unanswered_;
   } else {

@@ -158,6 +158,7 @@ void Service::disconnected(const std::string& why) {
 }
 
 void Service::reply(const ExecReply& message) {
+  if (std::holds_alternative<Fitness>(message) && !knows_fitness_) return;
   if (trace_) trace_->answered(message);
   if (const auto* hint = std::get_if<ResourceHint>(&message)) operations_->suspect(hint->resource);
   // What ends while nobody is connected is kept where it must be, and told in the next welcome.
@@ -184,6 +185,7 @@ void Service::take(const ExecHello& hello) {
   welcome.machine_uuid = machine_uuid_;
   welcome.runs = operations_->kept();
   greeted_ = true;
+  knows_fitness_ = hello.knows_fitness;
   reply(welcome);
   if (!fitness_->fitness().impairments.empty()) reply(fitness_->fitness());
 }

@@ -73,6 +73,7 @@ class Service {
   std::optional<uid_t> client_user_;
   std::optional<ipc::ConnectionId> client_;
   bool greeted_ = false;
+  bool knows_fitness_ = false;
 };
 
 }  // namespace duet::execd

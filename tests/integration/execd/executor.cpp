@@ -136,7 +136,7 @@ Client::Client(const Executor& executor) {
     connection_.emplace(std::move(*connection));
     return true;
   }));
-  send(ExecHello{});
+  send(ExecHello{.knows_fitness = true});
   welcome = std::get<ExecWelcome>(
       wait_for([](const ExecReply& reply) { return std::holds_alternative<ExecWelcome>(reply); }));
 }

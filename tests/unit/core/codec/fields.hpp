@@ -143,7 +143,7 @@ DUET_FIELDS(StoreFenceEvent, 1);
 DUET_FIELDS(StoreDevice, 2);
 DUET_FIELDS(StoreFork, 1);
 DUET_FIELDS(StoreCausedFencing, 3);
-DUET_FIELDS(ExecHello, 2);
+DUET_FIELDS(ExecHello, 3);
 DUET_FIELDS(RunAgent, 12);
 DUET_FIELDS(CancelRun, 1);
 DUET_FIELDS(AckResult, 1);

@@ -611,7 +611,7 @@ ExecRequest Generator::exec_request(std::size_t index) {
   const std::uint64_t run = 1 + (u64() >> 1);
   switch (index % std::variant_size_v<ExecRequest>) {
     case 0:
-      return ExecHello{static_cast<std::uint16_t>(1 + below(65535)), u32()};
+      return ExecHello{static_cast<std::uint16_t>(1 + below(65535)), u32(), flip()};
     case 1:
       return run_agent();
     case 2:

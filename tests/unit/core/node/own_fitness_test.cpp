@@ -125,6 +125,19 @@ TEST_CASE("fitness: a joiner that cannot report leaves the group", "[node][L3]")
   CHECK(pair.node(pair.other).stopped);
 }
 
+TEST_CASE("fitness: a hung duet-execd or duetd shows on the peer within 5 s", "[node]") {
+  SickPair pair;
+  pair.step(n1, ExecReplied{Fitness{}});
+  pair.advance(3s);
+  CHECK_FALSE(pair.both_know(n1, Ability::execute));
+  pair.advance(1500ms);
+  CHECK(pair.both_know(n1, Ability::execute));
+  REQUIRE(pair.node(n4).core->view({}, {}).warnings.empty());
+  pair.node(n1).up = false;
+  pair.advance(4500ms);
+  CHECK_THAT(pair.node(n4).core->view({}, {}).warnings.at(0), Catch::StartsWith("duetd on server1 does not answer"));
+}
+
 TEST_CASE("fitness: beside an older version only the node itself shows it", "[node][S17]") {
   SickPair pair;
   pair.stream_minor = 2;
