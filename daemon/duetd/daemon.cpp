@@ -2,6 +2,9 @@
 // Making the parts in their order, and taking them down in the other one.
 #include "daemon/duetd/daemon.hpp"
 
+#include <unistd.h>
+
+#include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <utility>
@@ -12,7 +15,20 @@
 
 namespace duet {
 
+namespace {
+
+/// An exit would use up systemd's start limit within a second, and the node would stay away after the repair.
+void wait_while_read_only(const std::string& directory) {
+  for (bool logged = false; access(directory.c_str(), W_OK) != 0 && errno == EROFS; logged = true) {
+    if (!logged) log::write(log::Level::error, directory + " is read-only: waiting until it can be written");
+    sleep(1);
+  }
+}
+
+}  // namespace
+
 Result<std::unique_ptr<Daemon>> Daemon::create(const DuetdOptions& options) {
+  if (options.socket.empty()) wait_while_read_only(options.state_directory);
   auto loop = Loop::create();
   if (!loop) return tl::unexpected{loop.error()};
   std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop)}};
@@ -99,6 +115,13 @@ void Daemon::terminate() {
 
 void Daemon::make_way() {
   if (terminating_) return;
+  // The next duetd could not open the store or join, and healthy services would be moved or fenced for that.
+  const ClusterView view = driver_->view();
+  if (const Impairment* lack = view.state.node(view.self).fitness.lack_of(Ability::store)) {
+    if (!std::exchange(reload_is_postponed_, true))
+      log::write(log::Level::warning, "the reload is postponed: " + lack->why);
+    return postponed_reload_.arm_in(1s);
+  }
   log::write(log::Level::notice,
              "asked to make way for a new duetd: resources keep running and this node stays in the cluster");
   loop_->stop();

@@ -44,6 +44,8 @@ class Daemon {
   std::unique_ptr<IpcService> ipc_;
   std::unique_ptr<IpcService> readers_;  ///< null without a socket for them
   std::vector<SignalWatch> signals_;
+  Timer postponed_reload_{*loop_, [this] { make_way(); }};
+  bool reload_is_postponed_ = false;
   bool terminating_ = false;
   int status_ = 0;
 };

@@ -3,6 +3,7 @@
 
 from harness.runner import expect
 
+DUETD_PID = "systemctl show -P MainPID duetd"
 BREAK_EXECUTOR = 'mount --bind /bin/false /usr/sbin/duet-execd; kill -9 "$(systemctl show -P MainPID duet-execd)"'
 
 
@@ -33,11 +34,14 @@ def test_standby_with_a_full_disk(c):
     c.fill_store("server1")
     c.duet("server1", "resource move hagroup server1 --wait=20")
     both_say(c, "server1 cannot store changes: /var/lib/duet is full")
+    daemon = c.sh("server1", DUETD_PID + "; systemctl reload duetd")
     done = c.duet("server4", "node standby server1 --wait=20")
     expect("not saved until server1" in done.stdout + done.stderr, done.stdout + done.stderr)
     c.wait_served("server4")
+    expect(c.sh("server1", DUETD_PID) == daemon, "the reload did not wait for the disk")
     c.sh("server1", "mount -o remount,size=64m /var/lib/duet; fallocate -l 52m /var/lib/duet/ballast;"
                     "fallocate -l $(($(df --output=avail /var/lib/duet | tail -1) - 3000))k /var/lib/duet/more")
+    c.wait(lambda: c.sh("server1", DUETD_PID) != daemon, 15, "the reload is carried out")
     both_say(c, "server1 may soon be unable to store changes: /var/lib/duet is almost full")
     c.wait(lambda: "node standby server1" in c.duet("server1", "history").stdout, 15, "the standby is committed")
     c.sh("server1", "rm /var/lib/duet/ballast")
