@@ -3,6 +3,7 @@
 #include "daemon/execd/own_space.hpp"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -63,6 +64,21 @@ Result<void> give_own_space(const std::string& directory) {
   if (move_mount(space.get(), "", AT_FDCWD, directory.c_str(), MOVE_MOUNT_F_EMPTY_PATH) != 0) return failed(errno);
   for (const std::string& name : names) unlinkat(covered.get(), name.c_str(), 0);
   return {};
+}
+
+Result<void> give_agents_own_space() {
+  constexpr const char* directory = "/run/resource-agents";
+  struct stat own {};
+  struct stat parent {};
+  std::error_code error;
+  if (lstat(directory, &own) != 0 || stat("/run", &parent) != 0 || !S_ISDIR(own.st_mode) ||
+      own.st_dev != parent.st_dev || !std::filesystem::is_empty(directory, error))
+    return {};
+  const std::string options =
+      fmt::format("size={},mode={:o},uid={},gid={}", own_space_size, own.st_mode & 07777U, own.st_uid, own.st_gid);
+  if (mount("tmpfs", directory, "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) == 0) return {};
+  return fail(Errc::storage,
+              fmt::format("cannot mount a tmpfs on {}: {}", directory, std::generic_category().message(errno)));
 }
 
 }  // namespace duet::execd

@@ -12,6 +12,7 @@
 #include "core/base/escape.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "daemon/execd/notice_key.hpp"
+#include "daemon/execd/own_space.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
@@ -57,6 +58,9 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       starts_{settings.run_directory + "/duetd-starts", boot_},
       places_{std::move(places)},
       last_starts_{settings.services()} {
+  if (const auto given = settings.is_service ? give_agents_own_space() : Result<void>{}; !given) {
+    log::write(log::Level::warning, given.error().what);
+  }
   const auto send = [this](const ExecReply& message) { reply(message); };
   units_ = std::make_unique<units::UnitManager>(loop_);
   fitness_ = std::make_unique<FitnessWatch>(loop_, settings_, *places_, *units_, send);

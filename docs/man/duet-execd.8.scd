@@ -46,7 +46,8 @@ If corosync ends while duetd runs, duet-execd starts it again after 12 seconds.
 Full /run
 	duet-execd mounts a tmpfs on each of its two directories of records, so operations and fencing need no space in
 	_/run_. Where it may not mount, it logs a warning. A unit whose drop-in cannot be written or loaded starts without it,
-	and gets it once there is space. An agent or service that needs space itself can still fail.
+	and gets it once there is space. The agents' _/run/resource-agents_ gets a tmpfs too, if it is
+	empty when duet-execd starts, as at boot. A service that needs space elsewhere in _/run_ can still fail.
 
 Hung D-Bus
 	duet-execd uses the private socket of systemd. It falls back to the system bus if that socket stays unavailable.

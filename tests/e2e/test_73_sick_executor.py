@@ -36,7 +36,7 @@ def _fault(c, node, cause, repair):
 
 
 def _full_run(c, node, filler):
-    return _fault(c, node, f"{filler}; ! echo x >/run/ballast-more",
+    return _fault(c, node, f"{filler}; ! echo x >/run/ballast-more && echo x >/run/resource-agents/room",
                   "rm /run/ballast*; mount -o remount,size=20%,nr_inodes=800k /run")
 
 
