@@ -146,12 +146,36 @@ def test_failed_and_cancelled_fencing(c):
     c.duet("server1", "stonith update vmfence timeout=")
 
 
+def test_lone_commits_fork(c):
+    """Each node has committed a change while the other was off."""
+    c.ready("server1")
+    c.duet("server1", "resource ban hagroup server4")
+    fencehost.stop(c.journal)
+    for name, other in (("server1", "server4"), ("server4", "server1")):
+        c.nodes[other].crash()
+        if not c.nodes[name].is_on():
+            c.nodes[name].start()
+            c.nodes[name].wait_booted()
+        c.wait(lambda: c.try_status(name) and c.is_online(name, name) and c.node_state(other, name)["unclean"], 20,
+               f"{other} is lost", 0.2)
+        c.duet(name, f"stonith confirm {other} --yes")
+        c.duet(name, f"node attribute {name} rack=1")
+    fencehost.start(c.lab.settings, c.journal)
+    c.server1.start()
+    c.server1.wait_booted()
+    _follow(c, _advice(c, "to be discarded", "health", "server4")[0], on="server4")
+
+
 def test_lone_start(c):
-    """Behind a lasting cut the node that was fenced starts alone, and leaves its peer off. So it does after a power
-    loss of both."""
+    """After a power loss of both, one node serves by itself. Behind a lasting cut the node that was fenced starts
+    alone, and leaves its peer off."""
     c.ready("server1")
     said = c.duet("server1", "property set lone-start=true startup-fence-wait=3s priority-fencing-delay=2s").stderr
     expect("will power its peer off" in said, said)
+    _boot_alone(c)
+    c.wait_served("server1")
+    c.ready("server1")
+    time.sleep(2)  # both know the preferred survivor
     before = c.fencings()
     with links.dropping(c, "udp dport 5405-5412"):
         c.wait(lambda: not c.server1.is_on(), 60, "server1 is fenced in its turn", 0.2)
@@ -159,24 +183,6 @@ def test_lone_start(c):
         time.sleep(5)
         expect(not c.server1.is_on(), "server1 was powered on again")
         expect(c.fencings() == {name: count + 1 for name, count in before.items()}, f"{before}, then {c.fencings()}")
-    c.ready("server1")
-    _boot_alone(c)
-    c.wait_served("server1")
-    c.ready("server1")
-    c.duet("server1", "property unset lone-start startup-fence-wait priority-fencing-delay")
 
 
-def test_fork(c):
-    """Behind a cut, each node was told that the other is off, and has committed a change."""
-    c.ready("server1")
-    c.duet("server1", "resource ban hagroup server4")
-    fencehost.stop(c.journal)
-    with links.dropping(c, "udp dport 5405-5412"):
-        for name, other in (("server1", "server4"), ("server4", "server1")):
-            c.wait(lambda: c.node_state(other, name)["unclean"], 20, f"{other} is lost", 0.2)
-            c.duet(name, f"stonith confirm {other} --yes")
-            c.duet(name, f"node attribute {name} rack=1")
-    fencehost.start(c.lab.settings, c.journal)
-    command = _advice(c, "to be discarded", "health", "server4")[0]
-    c.sh("server1", "systemctl stop haproxy")
-    _follow(c, command, on="server4")
+test_lone_start.fresh = True
