@@ -19,7 +19,12 @@ void Tracer::begin(Instant now, NodeId self, const StoreImage& image) {
     if (entry.position == image.committed) durable(StoreCommitted{entry.position});
   }
   for (const StoreJoin& join : image.joins) durable(join);
-  for (const Evidence& evidence : image.evidence) durable(StoreEvidence{evidence});
+  for (const Evidence& evidence : image.evidence) {
+    auto event = store_.durable(StoreEvidence{evidence});
+    if (!event) continue;
+    event->text["author"] = evidence.author.boot;
+    write(std::move(*event));
+  }
 }
 
 void Tracer::input(Instant now, const Event& event) {

@@ -185,6 +185,8 @@ class OneGoesAlone final : public Checker {
     const std::string boot{event.get("target_boot")};
     if (event.get("step") == "join") down_[event.node].erase(boot);
     if (event.get("step") != "evidence" || !is_proof(event.get("id")) || model_.lied_about(boot)) return;
+    // A real duetd repeats what it finds on its disk, where the evidence of an earlier boot proves nothing (S3e).
+    if (!event.boot.starts_with(event.get("author"))) return;
     // The order was for the last boot that this node knows; a true "off" would have ended the one that runs.
     if (event.get("id").starts_with("E3") && model_.lied_about(model_.node(3 - event.node).boot)) return;
     down_[event.node].insert(boot);

@@ -120,6 +120,20 @@ TEST_CASE("ledger: a device's lie about the boot that runs is no proof against t
   CHECK(violates("S1b", again + lie + both("E5-1")));  // a clean leave is not the device's word
 }
 
+TEST_CASE("ledger: stored evidence lets only the boot that made it go on alone", "[checker][S1b]") {
+  const auto both_alone = [](const std::string& author) {
+    return violated_by(
+               "1 n1/a commit_durable step=join target=2 target_boot=b\n"
+               "1 n2/b commit_durable step=join target=1 target_boot=a\n"
+               "2 n1/a commit_durable step=evidence id=E5-1 target=2 target_boot=b\n"
+               "3 n2/b commit_durable step=evidence id=E5-2 target=1 target_boot=a author=" +
+               author + "\n")
+        .contains("S1b");
+  };
+  CHECK(both_alone("b"));
+  CHECK_FALSE(both_alone("earlier"));
+}
+
 TEST_CASE("ledger: a damaged store excuses only the peer's lost record of a join", "[checker][S20]") {
   const std::string damaged = " store_load damaged=yes\n" + join_done;
   CHECK_FALSE(violates("S20", ledgers_up + recorded_here + recorded_there + "3.5 n2/b" + damaged));

@@ -183,6 +183,7 @@ def test_lone_start(c):
         time.sleep(5)
         expect(not c.server1.is_on(), "server1 was powered on again")
         expect(c.fencings() == {name: count + 1 for name, count in before.items()}, f"{before}, then {c.fencings()}")
+    c.ready("server4")
 
 
 test_lone_start.fresh = True
