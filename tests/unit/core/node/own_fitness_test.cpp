@@ -30,11 +30,12 @@ TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing 
   pair.step(pair.other, full);
   pair.advance(1s);
   CHECK(pair.both_know(pair.other, Ability::start));
-  CHECK(pair.act(n1, MoveResource{"VIP", pair.other}).error);
+  CHECK(pair.act(n1, MoveResource{"hagroup", pair.other}).error);
   pair.step(pair.other, DisksChecked{});
   pair.advance(1s);
-  CHECK_FALSE(pair.act(n1, MoveResource{"VIP", pair.other}).error);
+  CHECK_FALSE(pair.act(n1, MoveResource{"hagroup", pair.other}).error);
   pair.advance(2s);
+  REQUIRE(pair.runs_on("haproxy") == pair.other);
   pair.step(pair.other, full);
   pair.advance(2s);
   CHECK(pair.runs_on("haproxy") == pair.other);
