@@ -107,6 +107,14 @@ def test_records_move_into_their_own_space(c):
     expect(c.sh("server1", digests) == before, "the records differ")
 
 
+def test_own_space_outlasts_the_executor(c):
+    """At shutdown systemd unmounts nothing that a stop may still need."""
+    c.ready("server1")
+    for folder in ("/run/duet/ops", "/run/duet/services", "/run/resource-agents"):
+        later = c.sh("server1", f"mountpoint -q {folder} && systemctl show -P Before {folder}")
+        expect("duet-execd.service" in later.split(), f"{folder} is ordered only before {later}")
+
+
 def test_hung_bus(c):
     """With dbus-daemon stopped, a dead haproxy is restarted, also after systemd has executed itself anew."""
     c.ready("server1")
