@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "core/policy/failure.hpp"
 
 namespace duet::node {
 
@@ -16,8 +17,7 @@ constexpr Duration network_hint_lasts = 10s;
 constexpr Duration resend_after = 5s;
 
 bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& options) {
-  const bool at_threshold = options.migration_threshold > 0 && place.fail_count() >= options.migration_threshold;
-  return at_threshold || place.hard_ban || place.unavailable ||
+  return has_reached_threshold(options, place) || place.hard_ban || place.unavailable ||
          std::ranges::count(place.failures, Action::start, &FailureRecord::action) > 0;
 }
 

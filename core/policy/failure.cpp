@@ -344,6 +344,10 @@ bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& plac
   return place.pending || (place.may_run && !(place.probed && is_misconfigured(resource, place)));
 }
 
+bool has_reached_threshold(const ResourceOptions& options, const ResourceOnNode& place) {
+  return options.migration_threshold > 0 && place.fail_count() >= options.migration_threshold;
+}
+
 std::optional<OnFail> worst_on_fail(const ClusterConfig& config, const Primitive& primitive,
                                     const ResourceOnNode& place) {
   std::optional<OnFail> worst;

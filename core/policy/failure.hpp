@@ -65,6 +65,9 @@ void forget_changed(ResourceState& resource);
 /// neither stop nor probe may go: otherwise a mistyped command could never be taken back.
 [[nodiscard]] bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place);
 
+/// Its fail count bans it from that node. A migration-threshold of 0 never does.
+[[nodiscard]] bool has_reached_threshold(const ResourceOptions& options, const ResourceOnNode& place);
+
 /// The most severe on-fail among the failures on a node, defaults resolved (cluster-semantics 5.1, last line); nullopt
 /// if nothing failed or every failure is ignored.
 [[nodiscard]] std::optional<OnFail> worst_on_fail(const ClusterConfig& config, const Primitive& primitive,

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/policy/failure.hpp"
+
 namespace duet::policy {
 
 namespace {
@@ -24,8 +26,7 @@ bool takes_resources(const NodeInfo& node) {
 
 bool could_start_on(const Picture& picture, const Resource& resource, std::size_t n) {
   const ResourceOnNode& place = *resource.on[n];
-  const std::int32_t threshold = resource.options.migration_threshold;
-  if (place.hard_ban || place.unavailable || place.caused_fencing || (threshold > 0 && place.fail_count() >= threshold))
+  if (place.hard_ban || place.unavailable || place.caused_fencing || has_reached_threshold(resource.options, place))
     return false;
   bool allowed = picture.options.symmetric_cluster || resource.is_role;
   for (const LocationConstraint* location : resource.locations) {

@@ -35,9 +35,7 @@ void failures(const Assessment& facts, std::size_t i, std::size_t node, NodeVerd
   const std::string& name = picture.nodes[node].name;
   const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
   if (place.hard_ban) forbid(verdict, {Reason::hard_failure, last_failure(place, name)}, cleanup);
-  const std::int32_t threshold = resource.options.migration_threshold;
-  const std::int32_t count = place.fail_count();
-  if (threshold > 0 && count >= threshold) {
+  if (has_reached_threshold(resource.options, place)) {
     const FailureRecord* start = failure_with(place, Action::start);
     if (start != nullptr && start->count >= Score::infinite) {
       forbid(verdict,
@@ -46,8 +44,9 @@ void failures(const Assessment& facts, std::size_t i, std::size_t node, NodeVerd
              cleanup);
     } else {
       forbid(verdict,
-             {Reason::migration_threshold, fmt::format("it failed {} times on {}, migration-threshold is {}",
-                                                       Score{count}.text(), name, Score{threshold}.text())},
+             {Reason::migration_threshold,
+              fmt::format("it failed {} times on {}, migration-threshold is {}", Score{place.fail_count()}.text(), name,
+                          Score{resource.options.migration_threshold}.text())},
              cleanup);
     }
   }
