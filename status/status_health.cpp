@@ -303,8 +303,8 @@ class Judge {
     const bool here = std::find(item.nodes.begin(), item.nodes.end(), node->name) != item.nodes.end();
     const ResourceOnNode* sibling = group.instance_node.empty() ? nullptr : view_.state.find(item.id, id);
     if (sibling != nullptr && sibling->activity == Activity::running) return false;
-    // Who must be with another goes where that one goes: what bars it is told of the other.
     if (verdict.why.front().reason == Reason::unfit) return false;  // said of the node
+    // Who must be with another goes where that one goes: what bars it is told of the other.
     if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
     add(Health::warning,
         fmt::format("{} cannot run on {}: {}", group.id.empty() ? item.id : group.id, node->name,

@@ -52,9 +52,9 @@ void OwnFitness::poll() {
 
 Fitness OwnFitness::judge() const {
   Fitness fitness;
-  if (executor_lost_ && now() - *executor_lost_ >= executor_restart)
-    fitness.add({Ability::execute, "duet-execd is not running"});
-  if (executor_heard_ && now() - *executor_heard_ >= executor_silence) {
+  const bool gone = executor_lost_ && now() - *executor_lost_ >= executor_restart;
+  const bool silent = executor_heard_ && now() - *executor_heard_ >= executor_silence;
+  if (gone || silent) {
     fitness.add({Ability::execute, executor_lost_ ? "duet-execd is not running" : "duet-execd does not answer"});
   }
   fitness.add_all(of_executor_);
@@ -101,10 +101,7 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
 /// Resources may run here unobserved, or the peer waits for an operation here, and the peer could do better.
 bool OwnFitness::holds_up_peer() const {
   const PolicyInput input{config_.effective(), state_, view_.may_decide(), {}};
-  if (!policy::can_be_replaced(input, self())) return false;
-  auto unmanaged = left_running(input, self());
-  std::ranges::sort(unmanaged);
-  return may_run_anything(state_, self(), unmanaged);
+  return policy::can_be_replaced(input, self()) && may_run_anything(state_, self(), left_running(input, self()));
 }
 
 void OwnFitness::on_executor_connected(const ExecWelcome& /*welcome*/) {
