@@ -73,7 +73,7 @@ void Watches::watch(const WatchResource& request) {
   strays_.unwatch(request.resource);
   checks_.set(request.resource, check_settings(request.check));
   const auto carried = request.check.contains(check_carrier_name) ? address_of(request.parameters) : std::nullopt;
-  if (carried && !addresses_ && !open_again_.armed()) open_address_watch();
+  if (carried) ensure_address_watch();
   carriers_.set(request.resource, carried);
   if (const auto known = entries_.find(request.resource); known != entries_.end()) {
     const WatchResource& before = known->second.request;
@@ -88,10 +88,14 @@ void Watches::watch(const WatchResource& request) {
   refresh(request.resource);
 }
 
+void Watches::ensure_address_watch() {
+  if (!addresses_ && !open_again_.armed()) open_address_watch();
+}
+
 void Watches::watch_stopped(const WatchResource& request) {
   unwatch(request.resource);
   if (const auto unit = unit_of(request.agent)) return strays_.watch(request.resource, *unit);
-  if (!addresses_ && !open_again_.armed()) open_address_watch();
+  ensure_address_watch();
   returns_.await_if_missing(request);
 }
 
@@ -135,7 +139,7 @@ bool Watches::aim(Entry& entry) {
     if (!name || units_ == nullptr) return false;
     entry.target = UnitWatch{*name, {}, {}, {}};
   } else if (const auto address = address_of(start == nullptr ? entry.request.parameters : start->order.parameters)) {
-    if (!addresses_ && !open_again_.armed()) open_address_watch();
+    ensure_address_watch();
     entry.target = AddressOfResource{*address, 0};
   } else {
     entry.target = ServiceOfAgent{};
@@ -184,7 +188,7 @@ void Watches::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
   returns_.operation_ended(order, outcome);
   carriers_.operation_ended(order);
   checks_.operation_ended(order, outcome);
-  if (returns_.is_waiting() && !addresses_ && !open_again_.armed()) open_address_watch();
+  if (returns_.is_waiting()) ensure_address_watch();
   returns_.look();
   if (may_replace_processes(order.action)) changing_.erase(order.resource);
   const auto found = entries_.find(order.resource);

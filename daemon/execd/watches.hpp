@@ -91,6 +91,7 @@ class Watches {
   void refresh_service(const ObjectId& resource);
   void service_ended(const ObjectId& resource, const char* what);
   void open_address_watch();
+  void ensure_address_watch();
   void open_address_watch_again();
   void refresh_addresses();
   void read_address_events();
