@@ -10,18 +10,8 @@ namespace {
 
 /// The trace follows a join. It must pass with `inside` in place of its "@", and violate `id` with `outside`.
 void check_limit(std::string_view id, const std::string& trace, const std::string& inside, const std::string& outside) {
-  const std::string whole = R"(
-    0 n1/a boot
-    0 n2/b boot
-    1 n1/a proc_start process=duetd
-    1 n2/b proc_start process=duetd
-    2 n1/a view members=1,2 joined=2 ring=3
-    2 n1/a view corosync=1,2 quorate=yes
-    3 n1/a join member=2 member_boot=b step=hello
-    4 n1/a join member=2 member_boot=b step=joined
-)" + trace;
   const auto fails_with = [&](const std::string& text) {
-    std::string script = whole;
+    std::string script = duet::checker::both_up + trace;
     for (auto at = script.find('@'); at != std::string::npos; at = script.find('@')) script.replace(at, 1, text);
     return duet::checker::violates(id, script);
   };

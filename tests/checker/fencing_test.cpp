@@ -3,20 +3,11 @@
 #include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
+using duet::checker::both_up;
 using duet::checker::violated_by;
 
 namespace {
 
-const std::string both_up = R"(
-  0 n1/a boot
-  0 n2/b boot
-  1 n1/a proc_start process=duetd
-  1 n2/b proc_start process=duetd
-  2 n1/a view members=1,2 joined=2 ring=3
-  2 n1/a view corosync=1,2 quorate=yes
-  3 n1/a join member=2 member_boot=b step=hello
-  4 n1/a join member=2 member_boot=b step=joined
-)";
 const std::string peer_lost = "5 n1/a view members=1 left=2 reason=node_down ring=4\n";
 const std::string loss_cause = "5.9 n1/a fence_cause cause=F1 cause_kind=lost target=2 target_boot=b\n";
 const std::string dispatched = "6 n1/a fence_dispatch cause=F1 cause_kind=lost target=2 target_boot=b run=7\n";

@@ -12,6 +12,18 @@
 
 namespace duet::checker {
 
+/// The beginning of a script: n1/a is quorate, and has seen n2/b join at 4 s.
+inline const std::string both_up = R"(
+  0 n1/a boot
+  0 n2/b boot
+  1 n1/a proc_start process=duetd
+  1 n2/b proc_start process=duetd
+  2 n1/a view members=1,2 joined=2 ring=3
+  2 n1/a view corosync=1,2 quorate=yes
+  3 n1/a join member=2 member_boot=b step=hello
+  4 n1/a join member=2 member_boot=b step=joined
+)";
+
 /// The events themselves.
 [[nodiscard]] Trace trace_of(std::string_view script);
 
