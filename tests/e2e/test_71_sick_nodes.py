@@ -69,7 +69,7 @@ def test_advice_after_a_lone_boot(c):
     c.server1.start()
     c.wait(lambda: (c.try_status("server1") or {}).get("waiting_for_all"), 30, "server1 waits for server4")
     advice = c.duet("server1", "why hagroup", check=False).stdout
-    command = re.search(r"to resolve: .*?duet (.*)", advice)
+    command = re.search(r"to resolve: start or reconnect server4\n.*?duet (.*)", advice)
     expect(command, advice)
     c.duet("server1", command.group(1) + " --yes")
     c.wait_served("server1")
