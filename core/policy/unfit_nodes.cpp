@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/policy/failure.hpp"
+#include "core/policy/verdict.hpp"
 
 namespace duet::policy {
 
@@ -24,17 +24,22 @@ bool takes_resources(const NodeInfo& node) {
   return node.joined && !node.options.standby && !node.maintenance && !node.state->leaving;
 }
 
-bool could_start_on(const Picture& picture, const Resource& resource, std::size_t n) {
-  const ResourceOnNode& place = *resource.on[n];
-  if (place.hard_ban || place.unavailable || place.caused_fencing || has_reached_threshold(resource.options, place))
-    return false;
-  bool allowed = picture.options.symmetric_cluster || resource.is_role;
-  for (const LocationConstraint* location : resource.locations) {
-    if (location->node != picture.nodes[n].id) continue;
-    if (location->score.is_minus_infinity()) return false;
-    allowed = true;
+/// The depth is the length of a chain of colocations. `asked`: the units that need no second look.
+bool could_start_on(const Picture& picture, std::size_t unit, std::size_t n, std::vector<bool>& asked) {
+  if (asked[unit]) return true;
+  asked[unit] = true;
+  for (const std::size_t member : picture.units[unit].members) {
+    const Resource& resource = picture.resources[member];
+    if (is_banned_from(picture, resource, n) || inability_to_start(resource, picture.nodes[n]) != nullptr) return false;
+    for (const std::size_t index : resource.colocations) {
+      const ColocationEdge& edge = picture.colocations[index];
+      if (!edge.binds(n)) continue;
+      const Resource& leader = picture.resources[edge.with];
+      if (edge.score.is_minus_infinity() && leader.on[n]->may_run) return false;
+      if (edge.score.is_infinity() && !could_start_on(picture, leader.unit, n, asked)) return false;
+    }
   }
-  return allowed && resource.may_be_on(n) && inability_to_start(resource, picture.nodes[n]) == nullptr;
+  return true;
 }
 
 }  // namespace
@@ -46,9 +51,8 @@ bool is_stuck(const NodeInfo& node) {
 bool has_taker(const Picture& picture, std::size_t resource, std::size_t from) {
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     if (n == from || !takes_resources(picture.nodes[n])) continue;
-    return std::ranges::all_of(picture.units[picture.resources[resource].unit].members, [&](std::size_t member) {
-      return could_start_on(picture, picture.resources[member], n);
-    });
+    std::vector<bool> asked(picture.units.size());
+    return could_start_on(picture, picture.resources[resource].unit, n, asked);
   }
   return false;
 }

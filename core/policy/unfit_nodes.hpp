@@ -8,7 +8,7 @@ namespace duet::policy {
 
 /// It has reported its resources, but cannot complete its join. It is given stops, and no starts.
 [[nodiscard]] bool is_stuck(const NodeInfo& node);
-/// The other node is online and fit, and no member of the resource's group is banned from it.
+/// The other node is online and fit, and neither a ban nor a colocation keeps the resource's group from it.
 [[nodiscard]] bool has_taker(const Picture& picture, std::size_t resource, std::size_t from);
 /// Why the resource is not to be placed on that node; null if its fitness is no obstacle.
 [[nodiscard]] const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::size_t node);

@@ -27,9 +27,7 @@ std::string last_failure(const ResourceOnNode& place, const std::string& node) {
   return place.failures.empty() ? "a failure on " + node : describe(place.failures.back(), node);
 }
 
-void failures(const Assessment& facts, std::size_t i, std::size_t node, NodeVerdict& verdict) {
-  const Picture& picture = facts.picture;
-  const Resource& resource = picture.resources[i];
+void failures(const Picture& picture, const Resource& resource, std::size_t node, bool managed, NodeVerdict& verdict) {
   const ResourceOnNode& place = *resource.on[node];
   if (!place.hard_ban && place.failures.empty()) return;
   const std::string& name = picture.nodes[node].name;
@@ -50,7 +48,7 @@ void failures(const Assessment& facts, std::size_t i, std::size_t node, NodeVerd
              cleanup);
     }
   }
-  const bool banned = !place.failures.empty() && !facts.at(i, node).is_unmanaged() &&
+  const bool banned = !place.failures.empty() && managed &&
                       worst_on_fail(picture.input.config, *resource.primitive, place) == OnFail::ban;
   if (banned) {
     forbid(verdict, {Reason::on_fail_ban, last_failure(place, name) + " (on-fail=ban)"}, cleanup);
@@ -132,6 +130,15 @@ bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t
          !facts.at(i, node).is_unmanaged();
 }
 
+bool is_banned_from(const Picture& picture, const Resource& resource, std::size_t node) {
+  NodeVerdict verdict;
+  verdict.allowed = resource.may_be_on(node);
+  failures(picture, resource, node, true, verdict);
+  lasting_bans(picture, resource, node, false, verdict);
+  locations(picture, resource, node, verdict);
+  return !verdict.allowed;
+}
+
 NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, bool stays_in_crash_loop,
                         bool unscored) {
   const Picture& picture = facts.picture;
@@ -154,7 +161,7 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
   }
   if (const Impairment* lack = unfitness(facts, i, node))
     forbid(verdict, {Reason::unfit, impairment_text(info.name, *lack)});
-  if (!resource.is_role) failures(facts, i, node, verdict);
+  if (!resource.is_role) failures(picture, resource, node, !facts.at(i, node).is_unmanaged(), verdict);
   lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);

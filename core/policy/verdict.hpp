@@ -11,6 +11,9 @@ namespace duet::policy {
 [[nodiscard]] NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node,
                                       bool stays_in_crash_loop = false, bool unscored = false);
 
+/// By its failures or its location constraints, whatever the state of the node.
+[[nodiscard]] bool is_banned_from(const Picture& picture, const Resource& resource, std::size_t node);
+
 /// Adds an obstacle: not allowed any more, score -INFINITY.
 void forbid(NodeVerdict& verdict, Why why, std::string fix = {});
 

@@ -31,6 +31,9 @@ TEST_CASE("unfit nodes: one can be replaced only if the other could run all that
   };
   CHECK(replaceable(""));
   CHECK_FALSE(replaceable("location ban B server1 -INFINITY\n"));
+  CHECK(replaceable("primitive C\ncolocation c G with C INFINITY\n"));
+  CHECK_FALSE(replaceable("primitive C\ncolocation c G with C INFINITY\nlocation ban C server1 -INFINITY\n"));
+  CHECK_FALSE(replaceable("primitive C\ncolocation c G with C -INFINITY\non C server1 running\n"));
   CHECK_FALSE(replaceable("property stonith-enabled=false\n"));
 }
 
