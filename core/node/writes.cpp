@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
 
 namespace duet::node {
 
@@ -24,6 +25,7 @@ void WriteQueue::load(const StoreImage& stored) {
 }
 
 void WriteQueue::note_evidence(const Evidence& evidence) {
+  if (mutant::active("PM31")) return;
   std::erase_if(joins_, [&](const auto& join) { return join.first == evidence.node && join.second == evidence.boot; });
 }
 

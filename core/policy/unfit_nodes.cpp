@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/mutant.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {
@@ -12,7 +13,7 @@ namespace {
 
 const Impairment* inability_to_start(const Resource& resource, const NodeInfo& node) {
   const Fitness& fitness = node.state->fitness;
-  if (fitness.impairments.empty()) return nullptr;
+  if (fitness.impairments.empty() || mutant::active("PM29")) return nullptr;
   for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
     if (fitness.lacks(ability)) return fitness.lack_of(ability);
   }
@@ -66,6 +67,7 @@ const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::
 }
 
 bool can_be_replaced(const PolicyInput& input, NodeId node) {
+  if (mutant::active("PM30")) return true;
   const Picture picture{input};
   const auto from = picture.node_index(node);
   const auto can_fence = [&](const NodeInfo& other) {

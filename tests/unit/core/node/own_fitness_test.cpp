@@ -24,7 +24,7 @@ struct SickPair : Serving {
 
 }  // namespace
 
-TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing leaves one", "[node]") {
+TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing leaves one", "[node][PM29]") {
   SickPair pair;
   const DisksChecked full{{{{Ability::start, "/run is full"}}}};
   pair.step(pair.other, full);
@@ -62,7 +62,7 @@ TEST_CASE("fitness: a node without an executor leaves only if it may run somethi
   CHECK(pair.node(sick).stopped.has_value() == (sick == pair.active));
 }
 
-TEST_CASE("fitness: a node without an executor stays if nobody would take over", "[node]") {
+TEST_CASE("fitness: a node without an executor stays if nobody would take over", "[node][PM30]") {
   SickPair pair;
   SECTION("maintenance") {
     pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
@@ -104,7 +104,7 @@ TEST_CASE("fitness: a node that cannot join hands its resources over", "[node][L
   CHECK(pair.edit(pair.other, timeout_edit("70s")).error.value_or(Error{}).code == Errc::storage);
 }
 
-TEST_CASE("fitness: a disk that holds evidence against the peer's boot admits no join of it", "[node][S20]") {
+TEST_CASE("fitness: a disk that holds evidence against the peer's boot admits no join of it", "[node][S20][PM31]") {
   SickPair pair;
   pair.step(pair.other, StopWanted{});
   pair.advance(2s);
