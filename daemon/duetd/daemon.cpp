@@ -19,7 +19,7 @@ namespace {
 
 /// An exit would use up systemd's start limit within a second, and the node would stay away after the repair.
 void wait_while_read_only(const std::string& directory) {
-  for (bool logged = false; access(directory.c_str(), W_OK) != 0 && errno == EROFS; logged = true) {
+  for (bool logged = false; access(directory.c_str(), W_OK) != 0 && (errno == EROFS || errno == EPERM); logged = true) {
     if (!logged) log::write(log::Level::error, directory + " is read-only: waiting until it can be written");
     sleep(1);
   }

@@ -8,9 +8,11 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <memory>
 #include <system_error>
-#include <thread>
 #include <utility>
+
+#include "platform/loop/worker_pool.hpp"
 
 namespace duet {
 
@@ -85,13 +87,11 @@ void DiskWatch::poll() {
   polls_waited_ = 0;
   const bool writes = --checks_until_write_ <= 0 || reported_.lacks(Ability::store);
   if (writes) checks_until_write_ = checks_between_writes;
-  std::packaged_task<Fitness()> task{[directory = state_directory_, writes] { return check_disks(directory, writes); }};
-  check_ = task.get_future();
-  try {
-    std::thread{std::move(task)}.detach();  // the end of duetd must not wait for a hung disk
-  } catch (const std::system_error&) {
-    check_ = {};  // the next poll tries again
-  }
+  const auto task = std::make_shared<std::packaged_task<Fitness()>>(
+      [directory = state_directory_, writes] { return check_disks(directory, writes); });
+  check_ = task->get_future();
+  static WorkerPool* const checker = new WorkerPool{1, 1};  // never taken down: it may hang with the disk
+  if (!checker->run([task] { (*task)(); })) check_ = {};
 }
 
 void DiskWatch::report(const Fitness& fitness) {
