@@ -3,11 +3,14 @@
 // the first that is answered.
 #include "cli/shell/http_probe.hpp"
 
+#include <arpa/inet.h>
 #include <fcntl.h>
 #include <fmt/core.h>
+#include <netdb.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <condition_variable>
 #include <csignal>
@@ -92,6 +95,21 @@ class HttpProbe final : public Probe {
   std::jthread reader_;           // last: it uses the others
 };
 
+/// The port of a probe may be a name from /etc/services, which libcurl does not take.
+Outcome<std::string> with_port_number(std::string url) {
+  constexpr std::string_view scheme = "http://";
+  const std::size_t end = std::min(url.find('/', scheme.size()), url.size());
+  const std::size_t begin = url.rfind(':', end) + 1;
+  if (!url.starts_with(scheme) || begin <= scheme.size()) return url;
+  const std::string name = url.substr(begin, end - begin);
+  if (name.find_first_not_of("0123456789") == std::string::npos || name.find_first_of("] \r\n") != std::string::npos)
+    return url;
+  const servent* service = ::getservbyname(name.c_str(), "tcp");
+  if (service == nullptr)
+    return failure({.code = Exit::not_found, .what = "cannot probe " + url, .why = "no port has the name " + name});
+  return url.replace(begin, name.size(), std::to_string(ntohs(static_cast<std::uint16_t>(service->s_port))));
+}
+
 }  // namespace
 
 Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url) {
@@ -99,7 +117,9 @@ Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url) {
 }
 
 Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std::string& url) {
-  if (const auto check = parse_check({{check_url_name, url}}); !check) {
+  const auto target = with_port_number(url);
+  if (!target) return tl::unexpected(target.error());
+  if (const auto check = parse_check({{check_url_name, *target}}); !check) {
     return usage_failure(fmt::format("--probe={} is not a valid URL", url), check.error().fix);
   }
   std::array<int, 2> ends{};
@@ -107,7 +127,7 @@ Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std
     return failure({.what = "cannot probe " + url, .why = std::strerror(errno)});
   UniqueFd output{ends[0]};
   auto checker = spawn({program,
-                        {program, "--overlap", "check-url=" + url, "check-status=200-499",
+                        {program, "--overlap", "check-url=" + *target, "check-status=200-499",
                          "check-interval=" + format_duration(every), "check-verify=false"},
                         {},
                         {{1, ends[1]}, {2, ends[1]}}});

@@ -78,13 +78,19 @@ TEST_CASE("probe: an error of the service is none of its answers, and the gap is
 }
 
 TEST_CASE("probe: only addresses that it can ask are taken", "[cli][drill]") {
-  for (const char* url : {"ftp://10.0.0.1/", "http://127.0.0.1:x/", "10.0.0.1", "http://", "http:///x", "http://[::1",
-                          "http://a b/", "http://a\r\nX: y/"}) {
+  for (const char* url :
+       {"ftp://10.0.0.1/", "10.0.0.1", "http://", "http:///x", "http://[::1", "http://a b/", "http://a\r\nX: y/"}) {
     const auto probe = http_probe(url);
     REQUIRE_FALSE(probe);
     CHECK(probe.error().code == Exit::usage);
   }
   CHECK(probe_with("/bin/echo", "http://a/").error().code == Exit::not_found);  // it reports no verdict
+}
+
+TEST_CASE("probe: a port may have a name", "[cli][drill]") {
+  CHECK(http_probe("http://127.0.0.1:x/").error().code == Exit::not_found);
+  // echo reports its arguments.
+  CHECK_THAT(probe_with("/bin/echo", "http://[::1]:http/a:b").error().why, Catch::Contains("=http://[::1]:80/a:b "));
 }
 
 }  // namespace duet::cli
