@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See duetd_questions.hpp. duetd takes every request of ours for an administrator's: this is where only questions pass.
+// See duetd_questions.hpp.
 #include "daemon/admind/duetd_questions.hpp"
 
 #include <unistd.h>

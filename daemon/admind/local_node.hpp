@@ -23,7 +23,7 @@ class LocalNode {
     std::string state_directory;
     /// The files of the cluster may have changed: where we listen depends on them. Any thread.
     std::function<void()> cluster_changed;
-    std::string duetd_socket = "/run/duet/duetd.sock";
+    std::string duetd_socket = "/run/duet/duetd-read.sock";
     /// Has supply_peer() called until it succeeds. Any thread.
     std::function<void(bool announce)> supply_due = [](bool) {};
   };

@@ -56,6 +56,16 @@ def test_faults_without_fencing(c):
         expect(report["served"], f"{resource} was not started again")
 
 
+def test_without_a_local_duetd(c):
+    """A machine that reaches no duetd of its own watches through duet-admind."""
+    c.ready("server1")
+    c.pair()
+    done = c.sh("server4", "unshare --mount sh -ec 'for socket in /run/duet/duetd*.sock; do mount --bind /dev/null "
+                           "$socket; done; duet crash-test server1 --method=resource --resource=haproxy --yes'",
+                check=False, timeout=120)
+    expect(done.returncode == 0 and "PASS" in done.stdout, f"{done.returncode}: {done.stdout}{done.stderr}")
+
+
 def test_refusals(c):
     """No kernel panic in a container, no drill on the own node, none while something is wrong already."""
     c.ready("server1")
