@@ -41,7 +41,8 @@ void Notifier::feed() {
 }
 
 void Notifier::status(const std::string& text) {
-  if (text != status_ && notify_later("STATUS=" + escape_line(text, 200))) status_ = text;
+  // After a hang of systemd, the one message that waits for room in its queue must satisfy the watchdog.
+  if (text != status_ && notify_later("WATCHDOG=1\nSTATUS=" + escape_line(text, 200))) status_ = text;
 }
 
 void Notifier::stopping() {
