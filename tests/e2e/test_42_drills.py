@@ -60,10 +60,10 @@ def test_without_a_local_duetd(c):
     """A machine that reaches no duetd of its own watches through duet-admind."""
     c.ready("server1")
     c.pair()
-    done = c.sh("server4", "unshare --mount sh -ec 'for socket in /run/duet/duetd*.sock; do mount --bind /dev/null "
+    said = c.sh("server4", "unshare --mount sh -ec 'for socket in /run/duet/duetd*.sock; do mount --bind /dev/null "
                            "$socket; done; duet crash-test server1 --method=resource --resource=haproxy --yes'",
-                check=False, timeout=120)
-    expect(done.returncode == 0 and "PASS" in done.stdout, f"{done.returncode}: {done.stdout}{done.stderr}")
+                timeout=120)
+    expect("PASS" in said, said)
 
 
 def test_refusals(c):
