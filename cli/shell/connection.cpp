@@ -90,8 +90,9 @@ class SocketConnection final : public Connection {
   Result<void> send(const IpcRequest& request, Instant deadline) {
     if (!client_) return fail(Errc::disconnected, "not connected to duetd");
     const Bytes bytes = encode(request);
-    if (bytes.size() > limits::ipc_frame_admin) {  // duetd would hang up, and nobody knew what came of it
-      return fail(Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it");
+    if (bytes.size() > limits::change_size) {  // duetd would hang up, and nobody knew what came of it
+      return fail(Errc::limit, "the change is too large for one commit",
+                  fmt::format("at most {} MiB", limits::change_size >> 20U), "split it");
     }
     return client_->send(bytes, deadline);
   }

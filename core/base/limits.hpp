@@ -19,6 +19,9 @@ inline constexpr std::size_t stream_body = 64 * 1024;             ///< security.
 inline constexpr std::size_t snapshot_chunk = 32 * 1024;          ///< protocol.md 11
 inline constexpr std::size_t snapshot_history = 4 * 1024 * 1024;  ///< old commits that a joiner gets; the rest: state
 inline constexpr std::size_t snapshot_total = 16 * 1024 * 1024;   ///< 1,000 resources need about 1 MiB
+inline constexpr std::size_t config_size = 4 * 1024 * 1024;       ///< encoded; a snapshot has room for several
+inline constexpr std::size_t change_size = 3 * config_size;       ///< removes one configuration and adds another
+inline constexpr std::size_t history_page = 1024 * 1024;          ///< of old commits that are decoded at a time
 inline constexpr std::size_t ipc_frame_admin = 1024 * 1024;       ///< security.md SEC-IPC 5
 inline constexpr std::size_t ipc_frame_reader = 64 * 1024;        ///< security.md SEC-IPC 5
 inline constexpr std::size_t agent_output = 64 * 1024;            ///< protocol.md 9
@@ -50,10 +53,11 @@ inline constexpr std::size_t text_length = 4096;            ///< why, detail, no
 inline constexpr std::size_t preview_length = 1024 * 1024;  ///< a line for each operation of 1,000 resources
 inline constexpr std::size_t operations_per_resource = 64;  ///< actions times intervals; a dozen is usual
 inline constexpr std::size_t constraints = 10 * resources;  ///< of each kind
-inline constexpr std::size_t edits_per_request = 1000;      ///< one commit
-inline constexpr std::size_t kept_runs = 10 * resources;    ///< orders and monitors that execd keeps
-inline constexpr Duration duration_max = 24h * 3652;        ///< 10 years, as parse_duration()
-inline constexpr Duration ipc_wait_max = 30s;               ///< GetCluster
+inline constexpr std::size_t edits_per_request = 1000;      ///< in one message; more need Feature::large_changes
+inline constexpr std::size_t edits_per_change = 120 * resources;  ///< from any configuration to any other
+inline constexpr std::size_t kept_runs = 10 * resources;          ///< orders and monitors that execd keeps
+inline constexpr Duration duration_max = 24h * 3652;              ///< 10 years, as parse_duration()
+inline constexpr Duration ipc_wait_max = 30s;                     ///< GetCluster
 
 // --- times -----------------------------------------------------------------------------------------------------------
 inline constexpr Duration tick_interval = 1s;  ///< protocol.md 2

@@ -179,7 +179,7 @@ void take(Check& check, const AdminRequest& wire, duet::AdminRequest& value) {
   if (wire.verdict() != VERDICT_UNSPECIFIED) take_enum(check, "verdict", wire.verdict(), value.verdict);
   switch (wire.body_case()) {
     case AdminRequest::kEdits:
-      return take_list(check, "edits", wire.edits().edits(), limits::edits_per_request,
+      return take_list(check, "edits", wire.edits().edits(), limits::edits_per_change,
                        value.body.emplace<std::vector<duet::ConfigEdit>>());
     case AdminRequest::kAction:
       return take_part(check, "action", wire.action(), value.body.emplace<duet::ClusterAction>());

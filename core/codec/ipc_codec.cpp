@@ -14,12 +14,12 @@ Bytes encode(const IpcRequest& request) {
 }
 
 Result<IpcRequest> decode_ipc_request(ByteView bytes) {
-  return v1::unseal<v1::IpcRequest, IpcRequest>(v1::Kind::ipc_request, bytes, limits::ipc_frame_admin, "request",
+  return v1::unseal<v1::IpcRequest, IpcRequest>(v1::Kind::ipc_request, bytes, limits::change_size, "request",
                                                 Errc::invalid_argument);
 }
 
 std::uint64_t ipc_request_number(ByteView bytes) {
-  const Result<ByteView> body = v1::open_envelope(v1::Kind::ipc_request, bytes, limits::ipc_frame_admin, "request");
+  const Result<ByteView> body = v1::open_envelope(v1::Kind::ipc_request, bytes, limits::change_size, "request");
   v1::IpcRequest wire;
   if (!body || !wire.ParseFromArray(body->data(), static_cast<int>(body->size()))) return 0;
   return wire.number();

@@ -17,7 +17,7 @@ namespace duet {
 inline constexpr std::size_t ipc_reply_max = limits::snapshot_total;
 
 [[nodiscard]] Bytes encode(const IpcRequest& request);
-/// At most limits::ipc_frame_admin bytes; the smaller bound of a reader is the server's to check.
+/// At most limits::change_size bytes; the smaller bound of a reader is the server's to check.
 /// Errors: Errc::malformed (not a request), Errc::invalid_argument (a value in it is refused: syntax, range, text),
 /// Errc::limit; `why` names the field. With ipc_request_number() the server can answer even then.
 [[nodiscard]] Result<IpcRequest> decode_ipc_request(ByteView bytes);

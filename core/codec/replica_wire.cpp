@@ -212,6 +212,20 @@ void take(Check& check, const OpResult& wire, duet::OpResult& value) {
   value.soon_after_start = wire.soon_after_start();
 }
 
+void put(ProposalChunk& wire, const duet::ProposalChunk& value) {
+  wire.set_request(value.request);
+  wire.set_offset(value.offset);
+  wire.set_total(value.total);
+  wire.set_data(value.data.data(), value.data.size());
+}
+
+void take(Check& check, const ProposalChunk& wire, duet::ProposalChunk& value) {
+  if (!check.within("total", wire.total(), limits::change_size)) return;
+  if (!check.within("data", wire.data().size(), limits::snapshot_chunk)) return;
+  if (!check.within("offset", std::size_t{wire.offset()} + wire.data().size(), wire.total())) return;
+  value = {wire.request(), wire.offset(), wire.total(), {wire.data().begin(), wire.data().end()}};
+}
+
 void put(Propose& wire, const duet::Propose& value) {
   wire.set_request(value.request);
   put(*wire.mutable_body(), value.body);

@@ -28,6 +28,8 @@ void put(Order& wire, const duet::Order& value);
 void take(Check& check, const Order& wire, duet::Order& value);
 void put(OpResult& wire, const duet::OpResult& value);
 void take(Check& check, const OpResult& wire, duet::OpResult& value);
+void put(ProposalChunk& wire, const duet::ProposalChunk& value);
+void take(Check& check, const ProposalChunk& wire, duet::ProposalChunk& value);
 void put(Propose& wire, const duet::Propose& value);
 void take(Check& check, const Propose& wire, duet::Propose& value);
 void put(Prepared& wire, const duet::Prepared& value);

@@ -71,6 +71,8 @@ template <>
 struct BodyOf<duet::AttributeStored> : Numbered<StreamType::attribute_stored, AttributeStored> {};
 template <>
 struct BodyOf<duet::AttributeSettled> : Numbered<StreamType::attribute_settled, AttributeSettled> {};
+template <>
+struct BodyOf<duet::ProposalChunk> : Numbered<StreamType::proposal_chunk, ProposalChunk> {};
 
 template <class Body>
 bool take_if(Check& check, std::uint16_t type, ByteView bytes, StreamBody& out) {

@@ -35,6 +35,7 @@ enum class StreamType : std::uint16_t {
   attribute_write = 22,
   attribute_stored = 23,
   attribute_settled = 24,
+  proposal_chunk = 25,
 };
 
 [[nodiscard]] StreamType stream_type(const StreamBody& body);

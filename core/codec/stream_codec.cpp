@@ -124,4 +124,16 @@ Result<StreamMessage> decode_stream(ByteView bytes) {
   return message;
 }
 
+Bytes encode_proposal(const Propose& proposal) {
+  return v1::encode_stream_body(proposal, 0);
+}
+
+Result<Propose> decode_proposal(ByteView bytes) {
+  v1::Check check;
+  StreamBody body;
+  v1::decode_stream_body(check, static_cast<std::uint16_t>(v1::StreamType::propose), bytes, body);
+  if (!check.ok()) return tl::unexpected<Error>{check.error("proposal")};
+  return std::get<Propose>(std::move(body));
+}
+
 }  // namespace duet

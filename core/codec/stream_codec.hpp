@@ -25,4 +25,8 @@ inline constexpr std::size_t stream_message_max = stream_header_size + limits::s
 /// unknown major version or type; `why` names the field), Errc::limit (longer than a bound allows).
 [[nodiscard]] Result<StreamMessage> decode_stream(ByteView bytes);
 
+/// The body alone, of any length: what the parts of a ProposalChunk hold together.
+[[nodiscard]] Bytes encode_proposal(const Propose& proposal);
+[[nodiscard]] Result<Propose> decode_proposal(ByteView bytes);
+
 }  // namespace duet

@@ -126,6 +126,14 @@ struct Propose {
   AdminRequest body;
 };
 
+/// A part of a Propose that does not fit into one message. The last part takes effect as that Propose would.
+struct ProposalChunk {
+  std::uint64_t request = 0;
+  std::uint32_t offset = 0;
+  std::uint32_t total = 0;
+  Bytes data;
+};
+
 /// "This entry is durable here", or, with an error, that it could not be stored: then it is withdrawn on both nodes.
 struct Prepared {
   ConfigPosition position;
@@ -207,10 +215,10 @@ struct AttributeSettled {
   std::string name;
 };
 
-using StreamBody =
-    std::variant<Hello, SnapshotChunk, Tick, JoinReport, JoinRecorded, Order, OpResult, Propose, Prepared, FenceReport,
-                 FailureExpired, LeaveWanted, CleanLeave, LeaveRecorded, NodeLost, JoinRefused, DeviceReport,
-                 TrialWanted, TrialReport, RoleChangeEnd, AttributeWrite, AttributeStored, AttributeSettled>;
+using StreamBody = std::variant<Hello, SnapshotChunk, Tick, JoinReport, JoinRecorded, Order, OpResult, Propose,
+                                Prepared, FenceReport, FailureExpired, LeaveWanted, CleanLeave, LeaveRecorded, NodeLost,
+                                JoinRefused, DeviceReport, TrialWanted, TrialReport, RoleChangeEnd, AttributeWrite,
+                                AttributeStored, AttributeSettled, ProposalChunk>;
 
 struct StreamMessage {
   NodeId sender;

@@ -23,6 +23,7 @@ enum class Feature : std::uint8_t {
   empty_epoch_yields,  ///< in the choice of the donor
   unclone_refuses_starts,
   fitness,  ///< and the provisional standby
+  large_changes,
   // Parts of a configuration.
   alerts,
   clones,

@@ -151,6 +151,9 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const AttributeSettled& settled) { writer.settle_attribute(settled.name); },
                    [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
                    [&](const Propose& proposal) { apply_proposal(sender, proposal); },
+                   [&](const ProposalChunk& chunk) {
+                     if (const auto proposal = config.assembler.add(sender, chunk)) apply_proposal(sender, *proposal);
+                   },
                    [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
                    [&](const FenceReport& report) { fencing.history.apply(report.event); },
                    [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },

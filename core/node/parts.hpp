@@ -6,6 +6,7 @@
 #include "core/node/dampening.hpp"
 #include "core/node/failure_expiry.hpp"
 #include "core/node/fencing.hpp"
+#include "core/node/large_proposals.hpp"
 #include "core/node/lifetimes.hpp"
 #include "core/node/lone_start.hpp"
 #include "core/node/monitor_scheduler.hpp"
@@ -40,6 +41,7 @@ struct ConfigParts {
   LocalResources resources{services};
   FailedStopLedger failed_stops{services};
   RequestTable requests{services};
+  ProposalAssembler assembler{services};
   OverrideCommitter overrides{services, writer, requests};
   ConfigReplicator commits{services, requests, overrides, failed_stops};
   ProvisionalStandby standby{services, requests};

@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/invariant.hpp"
+#include "core/node/large_proposals.hpp"
 #include "core/node/provisional_standby.hpp"
 #include "core/replica/membership.hpp"
 
@@ -40,7 +41,15 @@ void RequestTable::propose_unattended(std::string command, std::vector<ConfigEdi
   request.body = std::move(edits);
   request.verdict = verdict;
   request.based_on = config_.entry().position;
-  channel_.send(Propose{take_number(), std::move(request)});
+  if (const auto sent = propose(take_number(), request); !sent) step_.log(Level::warning, sent.error().what);
+}
+
+Result<bool> RequestTable::propose(std::uint64_t number, const AdminRequest& request) {
+  if (!channel_.can_send()) return false;
+  auto messages = messages_for(state_, {number, request});
+  if (!messages) return tl::unexpected{messages.error()};
+  for (StreamBody& message : *messages) channel_.send(std::move(message));
+  return true;
 }
 
 void RequestTable::poll() {
@@ -62,7 +71,7 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
   if (config_.overrides().empty() && is_provisional(state_, waiting.request)) {
     // Also if it has been prepared: it may be this very write that has revealed the fault.
     const bool due = waiting.accepted ? !waiting.repeated : !waiting.sent;
-    if (due && !channel_.is_merging() && channel_.send(Propose{number, waiting.request})) {
+    if (due && !channel_.is_merging() && propose(number, waiting.request).value_or(false)) {
       waiting.sent = true;
       waiting.repeated = waiting.accepted;
     }
@@ -73,7 +82,12 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
     }
     // Emergency changes were acknowledged before this request, so it must not overtake them (S21).
     const bool overtakes = edit && (!config_.overrides().empty() || follows_provisional(state_, waiting.request));
-    if (!overtakes) waiting.sent = channel_.send(Propose{number, waiting.request});
+    const auto sent = overtakes ? Result<bool>{false} : propose(number, waiting.request);
+    if (!sent) {  // an older node has joined since the request was checked
+      answer_error(waiting.client, sent.error());
+      return true;
+    }
+    waiting.sent = *sent;
   }
   step_.wake_at(waiting.deadline);
   return false;

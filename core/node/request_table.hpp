@@ -70,6 +70,8 @@ class RequestTable : public Component {
     [[nodiscard]] bool is_edit() const { return std::holds_alternative<std::vector<ConfigEdit>>(request.body); }
   };
   [[nodiscard]] Waiting* find(std::uint64_t number);
+  /// False: it cannot be sent now.
+  [[nodiscard]] Result<bool> propose(std::uint64_t number, const AdminRequest& request);
   /// True: it has been answered.
   bool advance(std::uint64_t number, Waiting& waiting);
 

@@ -7,9 +7,11 @@
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
-#include "core/codec/stream_codec.hpp"
+#include "core/base/limits.hpp"
+#include "core/codec/config_codec.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
+#include "core/node/large_proposals.hpp"
 #include "core/node/older_peer.hpp"
 #include "core/node/provisional_standby.hpp"
 
@@ -65,10 +67,12 @@ std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& reque
                                                        const Result<ClusterConfig>& edited) const {
   const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
   if (auto error = too_new_to_commit(state_, config_.committed(), edits, edited)) return error;
-  if (encode(StreamMessage{self(), step_.incarnation(), 1, 1, 1, Propose{1, request}}).size() > stream_message_max) {
-    return Error{Errc::limit, "the change is too large for one commit", "at most 64 KiB", "split it"};
-  }
-  return std::nullopt;
+  if (const auto messages = messages_for(state_, {UINT64_MAX, request}); !messages) return messages.error();
+  // A larger configuration could be neither restored nor given to a node that joins.
+  const std::size_t size = edited ? encode(*edited).size() : 0;
+  if (size <= limits::config_size || size <= encode(config_.effective()).size()) return std::nullopt;
+  return Error{Errc::limit, "the configuration would be too large",
+               fmt::format("at most {} MiB", limits::config_size >> 20U), "keep long values in files on the nodes"};
 }
 
 void RequestHandler::dry_run(ClientId client, const ClusterConfig& edited) {

@@ -64,7 +64,7 @@ Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd list
 std::size_t IpcService::admit(ipc::ConnectionId, const ipc::PeerCredentials& peer) {
   const bool admin = role_ == Role::admin;
   if (role_of(peer, geteuid(), admin_group_, reader_group_) >= role_) {
-    return admin ? limits::ipc_frame_admin : limits::ipc_frame_reader;
+    return admin ? limits::change_size : limits::ipc_frame_reader;
   }
   log::write(log::Level::notice, fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid,
                                              admin ? admin_group : reader_group));

@@ -48,12 +48,12 @@ TEST_CASE("admin wire: a request without a known body is refused", "[codec]") {
 
 TEST_CASE("admin wire: more edits than one commit may have are refused", "[codec]") {
   v1::AdminRequest wire;
-  for (std::size_t i = 0; i < limits::edits_per_request; ++i) {
+  for (std::size_t i = 0; i < limits::edits_per_change; ++i) {
     wire.mutable_edits()->add_edits()->mutable_delete_constraints()->add_ids("x");
   }
   CHECK(why_refused<AdminRequest>(wire).empty());
   wire.mutable_edits()->add_edits()->mutable_delete_constraints();
-  CHECK(why_refused<AdminRequest>(wire) == "edits: 1001 is above the limit of 1000");
+  CHECK(why_refused<AdminRequest>(wire) == "edits: 120001 is above the limit of 120000");
 }
 
 TEST_CASE("admin wire: a typed command that is too long is cut, not refused", "[codec]") {

@@ -120,6 +120,7 @@ DUET_FIELDS(JoinRecorded, 2);
 DUET_FIELDS(Order, 7);
 DUET_FIELDS(OpResult, 7);
 DUET_FIELDS(Propose, 2);
+DUET_FIELDS(ProposalChunk, 4);
 DUET_FIELDS(Prepared, 4);
 DUET_FIELDS(JoinRefused, 3);
 DUET_FIELDS(FenceReport, 1);

@@ -550,6 +550,11 @@ StreamMessage Generator::stream(std::size_t index) {
     case 22:
       out.body = AttributeSettled{name()};
       break;
+    case 23: {
+      const SnapshotChunk part = chunk();
+      out.body = ProposalChunk{u64(), part.offset, part.total, part.data};
+      break;
+    }
     default:
       out.body = TrialReport{node(), u64(), trial_finding()};
       break;

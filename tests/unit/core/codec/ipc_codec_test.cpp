@@ -67,7 +67,7 @@ TEST_CASE("ipc codec: a refused value is the caller's mistake, damaged bytes are
 }
 
 TEST_CASE("ipc codec: a request above the frame of an administrator is refused", "[codec]") {
-  const Bytes bytes(limits::ipc_frame_admin + 1);
+  const Bytes bytes(limits::change_size + 1);
   const auto refused = decode_ipc_request(bytes);
   REQUIRE_FALSE(refused);
   CHECK(refused.error().code == Errc::limit);

@@ -180,6 +180,7 @@ Named<StreamMessage> sample_stream() {
       {"attribute-write", attribute_write()},
       {"attribute-stored", AttributeStored{attribute_write().key, attribute_write().stamp}},
       {"attribute-settled", AttributeSettled{"pingd"}},
+      {"proposal-chunk", ProposalChunk{77, 32'768, 32'771, {1, 2, 255}}},
   };
   Named<StreamMessage> out;
   for (const auto& [name, body] : bodies) {
