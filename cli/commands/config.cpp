@@ -142,7 +142,7 @@ Outcome<Exit> history(Shell& shell, const Invocation& call) {
     if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a positive number", cited(*text)));
     count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
   }
-  auto reply = shell.history(count);
+  auto reply = shell.history(count, true);
   if (!reply) return tl::unexpected(reply.error());
   if (shell.format == Format::json) {
     shell.out(history_json(*reply));

@@ -136,15 +136,21 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
   return &*view_;
 }
 
-Outcome<HistoryReply> Shell::history(std::uint32_t count) {
-  auto reply = call(GetHistory{count});
-  if (!reply) return tl::unexpected(reply.error());
-  auto* history = std::get_if<HistoryReply>(&*reply);
-  if (history == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
-  if (history->items.empty()) {  // a configuration has at least one commit
+Outcome<HistoryReply> Shell::history(std::uint32_t count, bool brief) {
+  HistoryReply all{{}, true};
+  while (all.more) {
+    auto reply = call(GetHistory{count - static_cast<std::uint32_t>(all.items.size()),
+                                 all.items.empty() ? 0 : all.items.front().position.index, brief});
+    if (!reply) return tl::unexpected(reply.error());
+    auto* page = std::get_if<HistoryReply>(&*reply);
+    if (page == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
+    std::ranges::move(all.items, std::back_inserter(page->items));
+    all = std::move(*page);
+  }
+  if (all.items.empty()) {  // a configuration has at least one commit
     if (auto known = view(); !known) return tl::unexpected(known.error());
   }
-  return std::move(*history);
+  return all;
 }
 
 Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {

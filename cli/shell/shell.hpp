@@ -119,7 +119,8 @@ class Shell {
   /// While duetd has no configuration at all, view() fails with 69; `refresh` does not, so that a start can be awaited.
   [[nodiscard]] Outcome<const ClusterView*> view();
   [[nodiscard]] Outcome<const ClusterView*> refresh(Duration wait);
-  [[nodiscard]] Outcome<HistoryReply> history(std::uint32_t count);
+  /// `brief`: without the configurations.
+  [[nodiscard]] Outcome<HistoryReply> history(std::uint32_t count, bool brief = false);
   /// What happened after the event of this number; 0: all that is kept.
   [[nodiscard]] Outcome<std::vector<ClusterEvent>> events(std::uint64_t newer_than);
   [[nodiscard]] Outcome<AdminReply> change(AdminRequest request, const CallOptions& options = {});

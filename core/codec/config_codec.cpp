@@ -93,4 +93,9 @@ Result<void> verify_chain(std::span<const ConfigEntry> entries) {
   return {};
 }
 
+PackedEntry packed(const ConfigEntry& entry) {
+  return {{entry.position, entry.previous_hash, entry.hash, entry.author, entry.command, entry.unix_ms, {}},
+          encode(entry)};
+}
+
 }  // namespace duet

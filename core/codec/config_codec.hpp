@@ -8,6 +8,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
+#include "core/message/ledger.hpp"
 #include "core/model/config.hpp"
 
 namespace duet {
@@ -20,6 +21,8 @@ namespace duet {
 [[nodiscard]] Bytes encode(const ConfigEntry& entry);
 /// As decode_config(). The hash is checked for its form only: see verify_entry().
 [[nodiscard]] Result<ConfigEntry> decode_entry(ByteView bytes);
+
+[[nodiscard]] PackedEntry packed(const ConfigEntry& entry);
 
 /// SHA-256, 64 lower-case hexadecimal digits, over everything in the entry but `hash` itself.
 [[nodiscard]] std::string entry_hash(const ConfigEntry& entry);

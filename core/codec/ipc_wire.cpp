@@ -226,6 +226,8 @@ void put(IpcRequest& wire, const duet::IpcRequest& value) {
     wire.mutable_get_cluster()->set_wait_ms(cluster->wait_ms);
   } else if (const auto* history = std::get_if<duet::GetHistory>(&value.body)) {
     wire.mutable_get_history()->set_count(history->count);
+    wire.mutable_get_history()->set_before(history->before);
+    wire.mutable_get_history()->set_brief(history->brief);
   } else if (const auto* events = std::get_if<duet::GetEvents>(&value.body)) {
     wire.mutable_get_events()->set_newer_than(events->newer_than);
   } else {
@@ -241,7 +243,8 @@ void take(Check& check, const IpcRequest& wire, duet::IpcRequest& value) {
       return take(check, wire.get_cluster(), value.body.emplace<duet::GetCluster>());
     }
     case IpcRequest::kGetHistory:
-      value.body = duet::GetHistory{wire.get_history().count()};
+      value.body =
+          duet::GetHistory{wire.get_history().count(), wire.get_history().before(), wire.get_history().brief()};
       return;
     case IpcRequest::kGetEvents:
       value.body = duet::GetEvents{wire.get_events().newer_than()};
@@ -259,6 +262,7 @@ void put(IpcReply& wire, const duet::IpcReply& value) {
     put(*wire.mutable_cluster(), *cluster);
   } else if (const auto* history = std::get_if<duet::HistoryReply>(&value.body)) {
     put_list(*wire.mutable_history()->mutable_items(), history->items);
+    wire.mutable_history()->set_more(history->more);
   } else if (const auto* events = std::get_if<duet::EventsReply>(&value.body)) {
     put_list(*wire.mutable_events()->mutable_items(), events->items);
   } else {
@@ -275,8 +279,9 @@ void take(Check& check, const IpcReply& wire, duet::IpcReply& value) {
     }
     case IpcReply::kHistory: {
       const Check::Scope scope{check, "history"};
-      return take_list(check, "items", wire.history().items(), history_max,
-                       value.body.emplace<duet::HistoryReply>().items);
+      auto& history = value.body.emplace<duet::HistoryReply>();
+      history.more = wire.history().more();
+      return take_list(check, "items", wire.history().items(), history_max, history.items);
     }
     case IpcReply::kEvents: {
       const Check::Scope scope{check, "events"};

@@ -25,6 +25,8 @@ struct GetCluster {
 /// Commits, newest last.
 struct GetHistory {
   std::uint32_t count = 20;
+  std::uint64_t before = 0;  ///< only commits with a lower index; 0: all
+  bool brief = false;        ///< without their configurations
 };
 
 /// What happened, newest last, as far as this duetd has kept it.
@@ -102,6 +104,7 @@ struct HistoryItem {
 };
 struct HistoryReply {
   std::vector<HistoryItem> items;
+  bool more = false;  ///< older ones were asked for, and did not fit
 };
 
 enum class EventKind : std::uint8_t { node, quorum, fencing, resource, configuration };

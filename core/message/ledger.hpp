@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
 #include "core/model/config.hpp"
 #include "core/model/state.hpp"
@@ -85,6 +86,13 @@ using StoreRecord = std::variant<StoreEntry, StoreCommitted, StoreAbandon, Store
                                  StoreStopFailed, StoreOverride, StoreClearOverrides, StoreFenceEvent, StoreDevice,
                                  StoreFork, StoreCausedFencing, StoreAttribute>;
 
+/// A commit that is kept for the history. Decoded, a configuration takes about ten times the memory.
+struct PackedEntry {
+  ConfigEntry head;  ///< without the configurations
+  Bytes whole;
+  friend bool operator==(const PackedEntry&, const PackedEntry&) = default;
+};
+
 /// The content of the store at start, verified (digests and chain). `damaged` is never empty when something was wrong.
 struct StoreImage {
   std::vector<ConfigEntry> entries;  ///< the chain, ascending, committed and prepared; at most the newest 100
@@ -100,6 +108,8 @@ struct StoreImage {
   std::string damaged;
   std::vector<StoreCausedFencing> caused_fencing = {};
   std::vector<AttributeWrite> attributes = {};
+  /// Commits before `entries`, ascending: those of a long history that exceed limits::history_page.
+  std::vector<PackedEntry> older = {};
 };
 
 }  // namespace duet

@@ -72,15 +72,4 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   return view;
 }
 
-std::vector<HistoryItem> commit_history(const ConfigChain& chain, std::uint32_t count) {
-  const auto& entries = chain.entries();
-  const std::size_t skip = entries.size() > count ? entries.size() - count : 0;
-  std::vector<HistoryItem> items;
-  for (std::size_t i = skip; i < entries.size(); ++i) {
-    const ConfigEntry& entry = entries[i];
-    items.push_back({entry.position, entry.hash, entry.author, entry.command, entry.unix_ms, entry.config});
-  }
-  return items;
-}
-
 }  // namespace duet::node

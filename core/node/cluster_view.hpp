@@ -10,7 +10,5 @@
 namespace duet::node {
 
 [[nodiscard]] ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall);
-/// The newest `count` commits, oldest first.
-[[nodiscard]] std::vector<HistoryItem> commit_history(const ConfigChain& chain, std::uint32_t count);
 
 }  // namespace duet::node

@@ -8,6 +8,7 @@
 #include "core/base/mutant.hpp"
 #include "core/node/cluster_view.hpp"
 #include "core/node/parts.hpp"
+#include "core/replica/history.hpp"
 
 namespace duet {
 
@@ -315,8 +316,8 @@ std::uint64_t NodeCore::generation() const {
 std::vector<ClusterEvent> NodeCore::events(std::uint64_t newer_than) const {
   return impl_->services.events.after(newer_than);
 }
-std::vector<HistoryItem> NodeCore::history(std::uint32_t count) const {
-  return node::commit_history(impl_->services.config.chain(), count);
+HistoryReply NodeCore::history(const GetHistory& wanted) const {
+  return history_page(impl_->services.config.chain().entries(), wanted);
 }
 std::uint64_t NodeCore::state_digest() const {
   return state().digest();

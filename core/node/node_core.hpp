@@ -47,7 +47,7 @@ class NodeCore {
   /// A fencing that has no cause yet, and so is not in view(): it begins when startup-fence-wait is over.
   [[nodiscard]] std::optional<FencingProgress> startup_wait(Instant now) const;
   [[nodiscard]] std::uint64_t generation() const;
-  [[nodiscard]] std::vector<HistoryItem> history(std::uint32_t count) const;
+  [[nodiscard]] HistoryReply history(const GetHistory& wanted) const;
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;
   /// Digest of the shared state; equal on joined nodes at the same place of the stream (S16).
   [[nodiscard]] std::uint64_t state_digest() const;

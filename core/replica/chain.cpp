@@ -23,11 +23,11 @@ ConfigEntry seal(ConfigEntry entry) {
 
 }  // namespace
 
-ConfigChain::ConfigChain(const StoreImage& stored, ClusterConfig genesis) {
+ConfigChain::ConfigChain(const StoreImage& stored, ClusterConfig genesis) : entries_{stored.older} {
   // The epoch of a damaged store would outrank the only good copy (S3f).
   if (stored.damaged.empty()) solo_base_ = {stored.solo.epoch, stored.solo.base.index};
   for (const ConfigEntry& entry : stored.entries) {
-    if (entry.position <= stored.committed) entries_.push_back(entry);
+    if (entry.position <= stored.committed) append(entry);
   }
   if (entries_.empty()) {
     ConfigEntry first;
@@ -35,7 +35,7 @@ ConfigChain::ConfigChain(const StoreImage& stored, ClusterConfig genesis) {
     first.author = "duet";
     first.command = "first configuration, from corosync's node list";
     first.config = std::move(genesis);
-    entries_.push_back(seal(std::move(first)));
+    append(seal(std::move(first)));
   }
 }
 
@@ -71,8 +71,7 @@ bool ConfigChain::follows(const ConfigEntry& entry) const {
 
 void ConfigChain::commit(ConfigEntry entry) {
   DUET_INVARIANT(follows(entry));
-  entries_.push_back(std::move(entry));
-  prune();
+  append(std::move(entry));
 }
 
 void ConfigChain::open_solo(const StoreSolo& record) {
@@ -82,24 +81,26 @@ void ConfigChain::open_solo(const StoreSolo& record) {
 
 ChainRelation ConfigChain::relation_to(const ChainLink& joiner) const {
   if (joiner.position.index <= 1 || mutant::active("M11")) return ChainRelation::prefix;
-  const auto same = std::find_if(entries_.begin(), entries_.end(), [&](const ConfigEntry& entry) {
-    return entry.position.index == joiner.position.index;
+  const auto same = std::find_if(entries_.begin(), entries_.end(), [&](const PackedEntry& entry) {
+    return entry.head.position.index == joiner.position.index;
   });
   // Older than everything that is kept: its hash cannot be compared any more, and it is far behind.
-  if (same == entries_.end() && joiner.position.index < entries_.front().position.index) return ChainRelation::prefix;
-  if (same == entries_.end() || same->hash != joiner.hash) return ChainRelation::fork;
+  if (same == entries_.end() && joiner.position.index < entries_.front().head.position.index)
+    return ChainRelation::prefix;
+  if (same == entries_.end() || same->head.hash != joiner.hash) return ChainRelation::fork;
   return ChainRelation::prefix;
 }
 
 std::vector<ConfigEntry> ConfigChain::missing_after(const ChainLink& joiner) const {
-  std::vector<ConfigEntry> missing;
-  std::size_t size = 0;
-  for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry) {
-    const bool known = entry->position.index <= joiner.position.index && joiner.position.index > 1;
-    size += encode(*entry).size();
-    const bool newest = entry == entries_.rbegin();
-    if (!newest && (known || size > limits::snapshot_history)) break;
-    missing.push_back(*entry);
+  std::vector<ConfigEntry> missing{committed_};
+  std::size_t size = entries_.back().whole.size();
+  for (auto older = std::next(entries_.rbegin()); older != entries_.rend(); ++older) {
+    const bool known = older->head.position.index <= joiner.position.index && joiner.position.index > 1;
+    size += older->whole.size();
+    if (known || size > limits::snapshot_history) break;
+    auto entry = decode_entry(older->whole);
+    if (!entry) break;
+    missing.push_back(std::move(*entry));
   }
   std::reverse(missing.begin(), missing.end());
   return missing;
@@ -121,15 +122,16 @@ std::vector<StoreRecord> ConfigChain::adopt(const std::vector<ConfigEntry>& entr
   if (replaces) entries_.clear();
   for (const ConfigEntry& entry : entries) {
     if (!entries_.empty() && entry.position <= committed().position) continue;
-    entries_.push_back(entry);
+    append(entry);
     records.emplace_back(StoreEntry{entry});
   }
-  prune();
   records.emplace_back(StoreCommitted{committed().position});
   return records;
 }
 
-void ConfigChain::prune() {
+void ConfigChain::append(ConfigEntry entry) {
+  entries_.push_back(packed(entry));
+  committed_ = std::move(entry);
   if (entries_.size() > entries_kept) entries_.erase(entries_.begin(), entries_.end() - entries_kept);
 }
 

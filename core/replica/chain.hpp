@@ -24,7 +24,7 @@ class ConfigChain {
   /// From the store; `genesis` is used when the store holds no entry.
   ConfigChain(const StoreImage& stored, ClusterConfig genesis);
 
-  [[nodiscard]] const ConfigEntry& committed() const { return entries_.back(); }
+  [[nodiscard]] const ConfigEntry& committed() const { return committed_; }
   [[nodiscard]] ChainLink link() const { return {committed().position, committed().hash}; }
   /// {newest epoch, index at which it was opened}.
   [[nodiscard]] ConfigPosition solo_base() const { return solo_base_; }
@@ -32,7 +32,7 @@ class ConfigChain {
   [[nodiscard]] std::uint32_t epoch() const;
   /// Only the entry that every new cluster begins with: nothing was ever acknowledged to an administrator.
   [[nodiscard]] bool is_genesis() const { return committed().position.index == 1; }
-  [[nodiscard]] const std::vector<ConfigEntry>& entries() const { return entries_; }
+  [[nodiscard]] const std::vector<PackedEntry>& entries() const { return entries_; }
 
   /// The entry that would follow if this request has led to `config`, with position, previous hash and hash set.
   [[nodiscard]] ConfigEntry next(ClusterConfig config, const AdminRequest& request) const;
@@ -59,8 +59,9 @@ class ConfigChain {
 
  private:
   [[nodiscard]] std::optional<Unconfirmed> unconfirmed_after(const AdminRequest& request) const;
-  void prune();
-  std::vector<ConfigEntry> entries_;  ///< ascending, at most 100
+  void append(ConfigEntry entry);
+  std::vector<PackedEntry> entries_;  ///< ascending, at most 100
+  ConfigEntry committed_;             ///< the last of them
   ConfigPosition solo_base_;
 };
 

@@ -381,8 +381,8 @@ std::uint64_t Driver::generation() const {
   return core_ ? core_->generation() + 2 : 1;
 }
 
-std::vector<HistoryItem> Driver::history(std::uint32_t count) const {
-  return core_ ? core_->history(count) : stored_history(stored_, count);
+HistoryReply Driver::history(const GetHistory& wanted) const {
+  return core_ ? core_->history(wanted) : stored_history(stored_, wanted);
 }
 
 std::vector<ClusterEvent> Driver::events(std::uint64_t newer_than) const {

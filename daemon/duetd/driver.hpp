@@ -53,7 +53,7 @@ class Driver {
   /// What the core knows, and what only the driver sees (crypto, waiting for corosync).
   [[nodiscard]] ClusterView view() const;
   [[nodiscard]] std::uint64_t generation() const;
-  [[nodiscard]] std::vector<HistoryItem> history(std::uint32_t count) const;
+  [[nodiscard]] HistoryReply history(const GetHistory& wanted) const;
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;
   [[nodiscard]] const std::string& node_name() const { return node_name_; }
   /// No other node is in the cluster with this one: nobody could take over what runs here.

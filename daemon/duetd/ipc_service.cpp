@@ -25,7 +25,6 @@ constexpr const char* reader_group = "duet-read";
 constexpr ipc::ServerOptions reader_bounds{.connections = 16, .connections_per_uid = 4, .unanswered = 2};
 /// Longest wait for a change (core/message/ipc.hpp).
 constexpr std::uint32_t longest_wait_ms = 30'000;
-constexpr std::uint32_t largest_history = 100;
 
 }  // namespace
 
@@ -103,7 +102,7 @@ void IpcService::serve(Caller caller, const GetEvents& request) {
 }
 
 void IpcService::serve(Caller caller, const GetHistory& request) {
-  reply(caller, HistoryReply{driver_.history(std::min(request.count, largest_history))});
+  reply(caller, driver_.history(request));
 }
 
 void IpcService::serve(Caller caller, AdminRequest request) {

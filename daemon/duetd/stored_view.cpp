@@ -7,6 +7,8 @@
 #include <variant>
 
 #include "core/admin/admin.hpp"
+#include "core/replica/chain.hpp"
+#include "core/replica/history.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet {
@@ -37,14 +39,8 @@ const Node* node_of_host(const ClusterConfig& config, std::string_view host_name
 
 }  // namespace
 
-std::vector<HistoryItem> stored_history(const StoreImage& image, std::uint32_t count) {
-  const auto entries = usable_entries(image);
-  std::vector<HistoryItem> items;
-  for (std::size_t i = entries.size() - std::min<std::size_t>(count, entries.size()); i < entries.size(); ++i) {
-    const ConfigEntry& entry = *entries[i];
-    items.push_back({entry.position, entry.hash, entry.author, entry.command, entry.unix_ms, entry.config});
-  }
-  return items;
+HistoryReply stored_history(const StoreImage& image, const GetHistory& wanted) {
+  return usable_entries(image).empty() ? HistoryReply{} : history_page(ConfigChain{image, {}}.entries(), wanted);
 }
 
 ClusterView stored_view(const StoreImage& image, std::string_view host_name) {

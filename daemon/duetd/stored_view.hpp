@@ -12,7 +12,7 @@
 namespace duet {
 
 /// The newest `count` commits, newest last. None of a store that is corrupt or whose branch was discarded.
-[[nodiscard]] std::vector<HistoryItem> stored_history(const StoreImage& image, std::uint32_t count);
+[[nodiscard]] HistoryReply stored_history(const StoreImage& image, const GetHistory& wanted);
 
 /// The stored configuration with its emergency changes; the state of every node and resource is unknown. If
 /// stored_history() is empty, the configuration has no nodes, which tells a client that there is none.

@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
 
@@ -48,31 +49,46 @@ class Reader {
 
 /// Every committed entry must link to the one before it; a prepared one need not, because another may replace its
 /// predecessor. What does not fit is left out with everything committed after it.
-void verify_entries(StoreImage& image) {
-  const auto named = [](const ConfigEntry& entry) {
-    return fmt::format("commit {}.{}", entry.position.epoch, entry.position.index);
+Result<void> read_entries(Rows& rows, Reader& reader, StoreImage& image) {
+  const auto named = [](ConfigPosition position) {
+    return fmt::format("commit {}.{}", position.epoch, position.index);
   };
-  std::vector<ConfigEntry> good;
-  for (ConfigEntry& entry : image.entries) {
+  auto stored = rows.read(Table::entries, Rows::Order::by_key, image.damaged);
+  if (!stored) return tl::unexpected{stored.error()};
+  std::vector<PackedEntry>& good = image.older;
+  for (Row& row : *stored) {
+    const auto record = reader.one<StoreEntry>(Table::entries, std::exchange(row, {}), RecordType::entry);
+    if (!record) continue;
+    const ConfigEntry& entry = record->entry;
     if (const auto verified = verify_entry(entry); !verified) {
-      image.damaged += named(entry) + " does not match its hash; ";
+      image.damaged += named(entry.position) + " does not match its hash; ";
       continue;
     }
-    const bool linked = good.empty() || good.back().hash == entry.previous_hash;
+    const bool linked = good.empty() || good.back().head.hash == entry.previous_hash;
     if (!linked && entry.position <= image.committed) {
-      image.damaged += named(entry) + " does not follow the one before it; ";
+      image.damaged += named(entry.position) + " does not follow the one before it; ";
       break;
     }
-    good.push_back(std::move(entry));
+    good.push_back(packed(entry));
   }
-  image.entries = std::move(good);
-  if (image.committed == ConfigPosition{}) return;
-  const auto newest = std::find_if(image.entries.begin(), image.entries.end(),
-                                   [&image](const ConfigEntry& entry) { return entry.position == image.committed; });
-  if (newest != image.entries.end()) return;
-  image.damaged += fmt::format("commit {}.{} is missing; ", image.committed.epoch, image.committed.index);
+  const auto is_newest = [&](const PackedEntry& entry) { return entry.head.position == image.committed; };
+  if (image.committed == ConfigPosition{} || std::ranges::any_of(good, is_newest)) return {};
+  image.damaged += named(image.committed) + " is missing; ";
   image.committed = {};
-  for (const ConfigEntry& entry : image.entries) image.committed = std::max(image.committed, entry.position);
+  for (const PackedEntry& entry : good) image.committed = std::max(image.committed, entry.head.position);
+  return {};
+}
+
+Result<void> unpack_newest(StoreImage& image) {
+  for (std::size_t size = 0; !image.older.empty(); image.older.pop_back()) {
+    size += image.older.back().whole.size();
+    if (size > limits::history_page && image.older.back().head.position < image.committed) break;
+    auto entry = decode_entry(image.older.back().whole);
+    if (!entry) return tl::unexpected{entry.error()};
+    image.entries.push_back(std::move(*entry));
+  }
+  std::ranges::reverse(image.entries);
+  return {};
 }
 
 Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
@@ -122,10 +138,8 @@ Result<LoadedImage> read_image(Rows& rows) {
   StoreImage& image = loaded.image;
   Reader reader{rows, image.damaged};
   if (auto done = read_marks(rows, reader, loaded); !done) return tl::unexpected{done.error()};
-  auto entries = reader.all<StoreEntry>(Table::entries, Rows::Order::by_key, RecordType::entry);
-  if (!entries) return tl::unexpected{entries.error()};
-  for (StoreEntry& entry : *entries) image.entries.push_back(std::move(entry.entry));
-  verify_entries(image);
+  if (auto done = read_entries(rows, reader, image); !done) return tl::unexpected{done.error()};
+  if (auto done = unpack_newest(image); !done) return tl::unexpected{done.error()};
   auto joins = reader.all<StoreJoin>(Table::joins, Rows::Order::by_key, RecordType::join);
   if (!joins) return tl::unexpected{joins.error()};
   image.joins = std::move(*joins);
@@ -149,6 +163,9 @@ Result<LoadedImage> read_image(Rows& rows) {
 
 std::vector<StoreRecord> records_of(const StoreImage& image) {
   std::vector<StoreRecord> records;
+  for (const PackedEntry& older : image.older) {
+    if (auto entry = decode_entry(older.whole)) records.emplace_back(StoreEntry{std::move(*entry)});
+  }
   for (const ConfigEntry& entry : image.entries) records.emplace_back(StoreEntry{entry});
   if (image.committed != ConfigPosition{}) records.emplace_back(StoreCommitted{image.committed});
   if (image.solo.epoch != 0) records.emplace_back(image.solo);

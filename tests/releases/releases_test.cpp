@@ -152,7 +152,7 @@ TEST_CASE("releases: a store has the configuration and history that its release 
     CAPTURE(release);
     check_keeps_file(release / "export.json", cli::config_json(stored_config(release)));
     HistoryReply history;
-    history.items = stored_history(StoreCopy{release}.open().take_image(), StoreFile::history);
+    history.items = stored_history(StoreCopy{release}.open().take_image(), {StoreFile::history}).items;
     json printed = json::parse(content(release / "history.json"));
     // Commit 1 is derived from corosync.conf, and no version stores it.
     std::erase_if(printed.at("commits").get_ref<json::array_t&>(), [](const json& one) { return one["commit"] == 1; });

@@ -672,7 +672,7 @@ IpcRequest Generator::ipc_request(std::size_t index) {
     case 0:
       return {u64(), GetCluster{u64(), static_cast<std::uint32_t>(below(30'001))}};
     case 1:
-      return {u64(), GetHistory{u32()}};
+      return {u64(), GetHistory{u32(), u64(), flip()}};
     case 2:
       return {u64(), request()};
     default:
@@ -750,7 +750,7 @@ IpcReply Generator::ipc_reply(std::size_t index) {
     case 0:
       return {u64(), view()};
     case 1:
-      return {u64(), HistoryReply{list<HistoryItem>(3, [this] { return history_item(); })}};
+      return {u64(), HistoryReply{list<HistoryItem>(3, [this] { return history_item(); }), flip()}};
     case 2:
       return {u64(), reply()};
     default:

@@ -20,7 +20,7 @@ TEST_CASE("view: grows its number with every change and carries devices, warning
   CHECK(view.devices[0].healthy);
   CHECK(view.devices[1].healthy);
   CHECK(view.warnings.empty());
-  const auto history = core.history(20);
+  const auto history = core.history({20}).items;
   REQUIRE(history.size() == 2);
   CHECK(history[1].command == "tutorial");
   CHECK(history[1].author == "root@server1");

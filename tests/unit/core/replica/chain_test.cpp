@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
+#include "core/replica/history.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;
@@ -28,6 +29,15 @@ AdminRequest asked(const std::string& command) {
   request.author = "root@server1";
   request.command = command;
   return request;
+}
+
+void add_large(ConfigChain& chain, std::size_t size) {
+  ClusterConfig config = cluster();
+  for (std::size_t i = 0; i < size / 8000; ++i) {
+    config.primitives.push_back(
+        {"r" + std::to_string(i), {"lsb", "", "x"}, {{"text", std::string(8000, 'x')}}, {}, {}});
+  }
+  chain.commit(chain.next(config, asked("large")));
 }
 
 void add(ConfigChain& chain, const std::string& name) {
@@ -109,9 +119,9 @@ TEST_CASE("chain: the newest hundred are kept, and whoever is behind them all ta
 
 TEST_CASE("chain: a joiner gets the newest commit always, of the older ones what the limit allows", "[replica][S3]") {
   ConfigChain donor = fresh();
-  for (const char letter : {'a', 'b', 'c'}) add(donor, std::string(limits::snapshot_history / 5, letter));
+  for (int i = 0; i < 3; ++i) add_large(donor, 2 * limits::snapshot_history / 5);
   CHECK(donor.missing_after(fresh().link()).size() == 2);
-  add(donor, std::string(limits::snapshot_history, 'd'));
+  add_large(donor, 2 * limits::snapshot_history);
   const auto missing = donor.missing_after(fresh().link());
   REQUIRE(missing.size() == 1);
   CHECK(missing[0] == donor.committed());
@@ -185,7 +195,7 @@ TEST_CASE("chain: what was stored is what is there after a restart, prepared ent
   ConfigChain chain = fresh();
   add(chain, "one");
   StoreImage image;
-  image.entries = chain.entries();
+  image.entries = chain.missing_after({});
   image.committed = chain.link().position;
   image.entries.push_back(chain.next(cluster(), asked("prepared only")));
   CHECK(ConfigChain(image, ClusterConfig{}).link() == chain.link());
@@ -195,7 +205,7 @@ TEST_CASE("chain: after a restart the prepared entry is found again, if it is th
   ConfigChain chain = fresh();
   add(chain, "one");
   StoreImage image;
-  image.entries = chain.entries();
+  image.entries = chain.missing_after({});
   image.committed = chain.link().position;
   CHECK_FALSE(prepared_tail(image, chain));
   const ConfigEntry prepared = chain.next(cluster(), asked("prepared"));
@@ -228,4 +238,16 @@ TEST_CASE("chain: what is changed while a change is on trial goes back with it, 
   keep.verdict = Verdict::keep;
   chain.commit(chain.next(changed, keep));
   CHECK_FALSE(chain.committed().unconfirmed);
+}
+
+TEST_CASE("chain: a long history is read in pages, or without its configurations", "[replica]") {
+  ConfigChain chain = fresh();
+  for (int i = 0; i < 3; ++i) add_large(chain, 2 * limits::history_page / 5);
+  const HistoryReply first = history_page(chain.entries(), {100});
+  REQUIRE(first.items.size() == 2);
+  CHECK((first.more && first.items.back().config == chain.committed().config));
+  const HistoryReply rest = history_page(chain.entries(), {98, first.items.front().position.index});
+  CHECK((!rest.more && rest.items.size() == 2 && rest.items.back().position.index == 2));
+  const HistoryReply brief = history_page(chain.entries(), {100, 0, true});
+  CHECK((brief.items.size() == 4 && brief.items.back().config.primitives.empty()));
 }

@@ -50,8 +50,8 @@ TEST_CASE("stored view: emergency changes are part of the effective configuratio
 }
 
 TEST_CASE("stored view: the history has the newest commits and no prepared entry", "[duetd]") {
-  CHECK(stored_history(image_with_web(), 20).size() == 2);
-  const auto newest = stored_history(image_with_web(), 1);
+  CHECK(stored_history(image_with_web(), {20}).items.size() == 2);
+  const auto newest = stored_history(image_with_web(), {1}).items;
   REQUIRE(newest.size() == 1);
   CHECK(newest.front().position.index == 2);
 }
@@ -68,7 +68,7 @@ TEST_CASE("stored view: a new, corrupt or discarded store has no configuration",
     image.overrides = {stored_request(ClusterAction{GiveUpBranch{}})};
   }
   CHECK(stored_view(image, "server1").effective.nodes.empty());
-  CHECK(stored_history(image, 20).empty());
+  CHECK(stored_history(image, {20}).items.empty());
 }
 
 }  // namespace
