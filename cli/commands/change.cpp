@@ -295,15 +295,20 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
   if (call.has("dry-run")) return show_preview(shell, call, change);
   auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
   if (!reply) return tl::unexpected(reply.error());
+  return conclude(shell, call, change, *reply, *limit);
+}
+
+Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change, const AdminReply& reply,
+                       Duration limit) {
   const auto tell = [&] {
-    if (!reply->error) return report(shell, call, change, *reply);
+    if (!reply.error) return report(shell, call, change, reply);
     [[maybe_unused]] const auto said = unchanged(shell);
   };
   const bool waits = call.has("wait");
   const bool tell_at_end = waits && shell.format == Format::json;  // one object: the result, or why it did not come
   if (!tell_at_end) tell();
   if (!waits) return Exit::ok;
-  auto reached = wait_for(shell, change.goal, *limit);
+  auto reached = wait_for(shell, change.goal, limit);
   if (reached && tell_at_end) tell();
   return reached;
 }

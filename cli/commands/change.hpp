@@ -37,6 +37,10 @@ struct Change {
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.
 [[nodiscard]] Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change);
 
+/// The end of submit(): reports the reply, and handles --wait.
+[[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
+                                     const AdminReply& reply, Duration limit);
+
 /// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.
 [[nodiscard]] Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change);
 

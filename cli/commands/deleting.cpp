@@ -8,9 +8,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cli/commands/wait.hpp"
+#include "cli/commands/removal.hpp"
 #include "cli/grammar/words.hpp"
-#include "cli/render/result_json.hpp"
 #include "core/admin/admin.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
@@ -33,16 +32,6 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
   return ids;
 }
 
-/// If one of them runs, disables all: one that is stopped may only be waiting for the stop of another.
-std::vector<ConfigEdit> stop_edits(const ClusterView& view, const std::vector<std::string>& ids) {
-  std::vector<ConfigEdit> edits;
-  const auto runs = [&](const std::string& id) { return may_run(view, primitives_of(view.effective, id)); };
-  if (std::ranges::none_of(ids, runs)) return edits;
-  edits.reserve(ids.size());
-  for (const auto& id : ids) edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
-  return edits;
-}
-
 void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std::vector<std::string>& ids) {
   for (const auto& [id, resource] : view.state.resources) {
     const bool goes = std::ranges::any_of(ids, [&, &name = id](const std::string& one) {
@@ -57,55 +46,6 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
 }
 
 }  // namespace
-
-bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives) {
-  return std::any_of(primitives.begin(), primitives.end(), [&](const ObjectId& id) {
-    const auto resource = view.state.resources.find(id);
-    if (resource == view.state.resources.end()) return false;
-    return std::any_of(resource->second.on.begin(), resource->second.on.end(), [&](const auto& entry) {
-      const ResourceOnNode& on = entry.second;
-      if (is_misconfigured(resource->second, on)) return prevents_deletion(resource->second, on);
-      return on.may_run || on.pending || on.activity == Activity::running || on.activity == Activity::failed;
-    });
-  });
-}
-
-Outcome<Exit> stop_first(Shell& shell, const Invocation& call, const std::vector<std::string>& ids,
-                         std::optional<ConfigPosition>& based_on) {
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  const auto say = [&](const std::string& text) {
-    if (shell.format != Format::json) shell.out(text);
-  };
-  Goal goal;
-  goal.stopped = true;
-  goal.named = join(ids, "', '");
-  std::vector<ConfigEdit> edits = stop_edits(**view, ids);
-  for (const auto& id : ids) {
-    for (const auto& member : primitives_of(config, id)) {
-      if (may_run(**view, {member})) goal.ids.push_back(member);
-    }
-  }
-  if (edits.empty()) {
-    for (const auto& id : ids) say(fmt::format("Deleting Resource - {}\n", id));
-    return Exit::ok;
-  }
-  auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
-  // Printed whole at the end: the progress of the wait would otherwise land in the middle of the line.
-  const std::string attempt = fmt::format("Attempting to stop: {}...", join(goal.ids, " "));
-  auto reply = send_change(shell, call, std::move(edits), false, {}, based_on);
-  if (!reply) {
-    say(attempt + "\n");
-    return tl::unexpected(reply.error());
-  }
-  if (based_on && !reply->error) based_on = reply->position;
-  auto stopped = wait_for(shell, goal, *limit);
-  shell.end_live();
-  say(attempt + (stopped ? " Stopped\n" : " Failed\n"));
-  return stopped;
-}
 
 Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config, const std::vector<std::string>& going,
                                 std::string_view verb) {
@@ -132,33 +72,19 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   if (!ids) return tl::unexpected(ids.error());
   if (ids->empty()) return unchanged(shell);
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
-  const std::vector<ConfigEdit> stops = stop_edits(**view, *ids);
-  if (wanted != Wanted::device && !call.has("no-stop") && !stops.empty()) {
-    auto rest = apply_edits(config, edits, true);
-    if (!rest) return failure(to_failure(rest.error()));
-    Change stopping{.body = stops, .based_on = (*view)->committed.position, .then = std::move(*rest)};
-    for (const auto& id : *ids) std::ranges::copy(primitives_of(config, id), std::back_inserter(stopping.goal.ids));
-    if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
-    if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  }
-  if (call.has("dry-run")) return submit(shell, call, {.body = std::move(edits)});
+  const bool dry_run = call.has("dry-run");
   if (wanted == Wanted::device) {
-    if (auto good = check_last_device(shell, config, *ids, "delete"); !good) return tl::unexpected(good.error());
+    if (auto good = dry_run ? Outcome<void>{} : check_last_device(shell, config, *ids, "delete"); !good)
+      return tl::unexpected(good.error());
     return submit(shell, call, {.body = std::move(edits)});
   }
-  warn_of_unconfirmed_stops(shell, **view, *ids);
-  if (!call.has("no-stop")) {
-    std::optional<ConfigPosition> any;
-    auto stopped = stop_first(shell, call, *ids, any);
-    if (!stopped) return stopped;
-    if (*stopped != Exit::ok) return stopped;
+  if (!dry_run) warn_of_unconfirmed_stops(shell, **view, *ids);
+  if (call.has("no-stop")) ids->clear();
+  Change change{.body = std::move(edits)};
+  if (std::ranges::none_of(*ids, [&](const ObjectId& id) { return may_run(**view, primitives_of(config, id)); })) {
+    for (const ObjectId& id : *ids) change.stdout_text += fmt::format("Deleting Resource - {}\n", id);
   }
-  auto reply = send_change(shell, call, std::move(edits), false);
-  if (!reply) return tl::unexpected(reply.error());
-  if (shell.format == Format::json) {
-    shell.out(result_json({.changed = !reply->error, .dry_run = false, .reply = *reply}));
-  }
-  return Exit::ok;
+  return submit_removal(shell, call, {std::move(change), std::move(*ids), {}});
 }
 
 }  // namespace duet::cli

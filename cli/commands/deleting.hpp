@@ -10,14 +10,6 @@ namespace duet::cli {
 /// Stops resources first and waits (as pcs), unless --no-stop; then removes all that was named in one commit.
 [[nodiscard]] Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted);
 
-/// Something is going on with one of these primitives, or it may be running: duetd refuses to delete it.
-[[nodiscard]] bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives);
-
-/// Disables what runs of these and waits until it has stopped. Prints pcs' words. `based_on` as in Change; afterwards
-/// it is the commit that was made here.
-[[nodiscard]] Outcome<Exit> stop_first(Shell& shell, const Invocation& call, const std::vector<std::string>& ids,
-                                       std::optional<ConfigPosition>& based_on);
-
 /// 107 with the consequence if no enabled device would be left while fencing is on.
 [[nodiscard]] Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config,
                                               const std::vector<std::string>& going, std::string_view verb);

@@ -9,10 +9,10 @@
 #include "cli/commands/deleting.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/lookup.hpp"
+#include "cli/commands/temporary_stop.hpp"
 #include "cli/commands/wait.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
-#include "cli/shell/interrupt.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/clone.hpp"
@@ -168,13 +168,6 @@ std::vector<ConfigEdit> put_in_place(const ClusterConfig& config, LocationConstr
   return edits;
 }
 
-/// The half of a restart that is missing must not be found out by the users of the service.
-tl::unexpected<Failure> left_disabled(Failure what, const std::string& id, std::string_view certainty) {
-  what.detail.push_back(
-      fmt::format("{} {} disabled now. To start it again: duet resource enable {}", id, certainty, id));
-  return failure(std::move(what));
-}
-
 Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
   for (const auto& other : view.effective.nodes) {
     if (other.id != node) return other.id;
@@ -225,29 +218,16 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   }
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  Goal goal = goal_of_all(config, {id});
-  goal.stopped = true;
-  std::vector<ConfigEdit> stop{UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}}};
-  if (call.has("dry-run")) {
-    return submit(
-        shell, call,
-        {.body = std::move(stop), .goal = std::move(goal), .based_on = (*view)->committed.position, .then = config});
-  }
-  if (auto safe = check_safe(shell, call, {.body = stop, .goal = goal}); !safe) return tl::unexpected(safe.error());
-  std::optional<HeldInterrupt> held{std::in_place};
-  // With its position no node takes it for an emergency: alone it could stop the service, and not start it again.
-  auto stopped = send_change(shell, call, std::move(stop), false, {}, (*view)->committed.position);
-  if (!stopped && stopped.error().code == Exit::unknown_result) return left_disabled(stopped.error(), id, "may be");
-  if (!stopped) return tl::unexpected(stopped.error());
-  goal.say_where = false;
-  const auto down = wait_for(shell, goal, *limit);
-  std::vector<ConfigEdit> start{UpdateResource{id, {}, {{"target-role", ""}}, {}}};
-  auto started = send_change(shell, call, std::move(start), false);  // also if it did not stop: it is wanted again
-  held.reset();
-  if (!started) return left_disabled(started.error(), id, "is");
-  if (!down) return down;
-  goal.stopped = false;
-  auto up = wait_for(shell, goal, *limit);
+  Change stopping = disabling(**view, {id});
+  stopping.then = config;
+  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
+  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}};
+  if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
+  const auto started = pause->resume();
+  pause.reset();
+  if (!started) return tl::unexpected(started.error());
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id}, *limit);
   if (up && *up == Exit::ok) {
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));

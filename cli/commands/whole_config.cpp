@@ -8,9 +8,9 @@
 #include "cli/commands/arguments.hpp"
 #include "cli/commands/change_review.hpp"
 #include "cli/commands/declared.hpp"
-#include "cli/commands/deleting.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/object_checks.hpp"
+#include "cli/commands/removal.hpp"
 #include "cli/grammar/words.hpp"
 #include "cli/render/cib_xml.hpp"
 #include "cli/render/config_text.hpp"
@@ -22,15 +22,13 @@ namespace duet::cli {
 
 namespace {
 
-/// Resources that are not wanted any more, or are to become something else, if one of them may be running: duetd
-/// deletes nothing that may run, because it could not be stopped any more.
+/// Resources that are not wanted any more, or are to become something else.
 std::vector<std::string> to_stop(const ClusterView& view, const ClusterConfig& asked) {
   std::vector<std::string> ids;
   for (const Primitive& item : view.effective.primitives) {
     const Primitive* same = asked.primitive(item.id);
     if (same == nullptr || same->agent != item.agent) ids.push_back(item.id);
   }
-  if (!may_run(view, ids)) ids.clear();
   return ids;
 }
 
@@ -45,15 +43,6 @@ Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::
   return {};
 }
 
-/// The dry run of a change that first stops `stops`.
-Outcome<Exit> preview_with_stops(Shell& shell, const Invocation& call, const std::vector<std::string>& stops,
-                                 const std::optional<ConfigPosition>& based_on, ClusterConfig asked) {
-  std::vector<ConfigEdit> edits;
-  edits.reserve(stops.size());
-  for (const std::string& id : stops) edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
-  return submit(shell, call, {.body = std::move(edits), .based_on = based_on, .then = std::move(asked)});
-}
-
 /// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
 Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask) {
   auto view = shell.view();
@@ -61,7 +50,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   const ClusterConfig now = (*view)->effective;
   // What was shown is what is done: another administrator's commit, while somebody reads or something stops, is not
   // mixed with it.
-  std::optional<ConfigPosition> based_on = (*view)->committed.position;
+  const ConfigPosition based_on = (*view)->committed.position;
   asked.name = now.name;  // corosync.conf has it: going back does not rename a cluster
   auto edits = edits_between(now, asked);
   if (!edits) return failure(to_failure(edits.error()));
@@ -79,28 +68,15 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
-  const std::vector<std::string> stops = to_stop(**view, asked);
-  if (ask) {
-    if (auto yes = confirm_deletion(shell, call, plan, now); !yes) return tl::unexpected(yes.error());
+  Removal removal{{.body = std::move(*edits), .based_on = based_on, .reviewed = true}, to_stop(**view, asked), {}};
+  if (call.has("safe") && may_run(**view, removal.going)) {
+    std::erase_if(removal.going, [&](const std::string& id) { return !may_run(**view, {id}); });
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("this would stop {}", join(removal.going, ", ")),
+                    .fix = "leave out --safe to proceed"});
   }
-  if (!stops.empty()) {
-    if (call.has("safe")) {
-      std::vector<std::string> running = stops;
-      std::erase_if(running, [&](const std::string& id) { return !may_run(**view, {id}); });
-      return failure({.code = Exit::dangerous,
-                      .what = fmt::format("this would stop {}", join(running, ", ")),
-                      .fix = "leave out --safe to proceed"});
-    }
-    const auto possible = apply_edits(now, *edits, shell.yes || shell.force);
-    if (dry_run) {
-      if (!possible) shell.warn("this needs --yes: " + possible.error().what);
-      return preview_with_stops(shell, call, stops, based_on, std::move(asked));
-    }
-    if (!possible) return failure(to_failure(possible.error()));
-    auto stopped = stop_first(shell, call, stops, based_on);
-    if (!stopped || *stopped != Exit::ok) return stopped;
-  }
-  return submit(shell, call, {.body = std::move(*edits), .based_on = based_on, .reviewed = true});
+  if (ask) removal.ask = [&] { return confirm_deletion(shell, call, plan, now); };
+  return submit_removal(shell, call, std::move(removal));
 }
 
 Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {

@@ -154,6 +154,7 @@ void put(AdminRequest& wire, const duet::AdminRequest& value) {
   wire.set_author(display_text(value.author, limits::name_length));
   wire.set_command(display_text(value.command, limits::command_length));
   wire.set_unix_ms(value.unix_ms);
+  wire.set_stops_first(value.stops_first);
   wire.set_dry_run(value.dry_run);
   wire.set_confirmed(value.confirmed);
   if (value.based_on) put(*wire.mutable_based_on(), *value.based_on);
@@ -170,6 +171,7 @@ void take(Check& check, const AdminRequest& wire, duet::AdminRequest& value) {
   check.name_or_empty("author", wire.author(), value.author);
   check.text("command", wire.command(), limits::command_length, value.command);
   check.wall_time("unix_ms", wire.unix_ms(), value.unix_ms);
+  value.stops_first = wire.stops_first();
   value.dry_run = wire.dry_run();
   value.confirmed = wire.confirmed();
   if (wire.has_based_on()) take_part(check, "based_on", wire.based_on(), value.based_on.emplace());

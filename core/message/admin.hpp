@@ -188,6 +188,7 @@ struct AdminRequest {
   std::optional<Duration> confirm_within = {};
   Verdict verdict = Verdict::none;
   std::variant<std::vector<ConfigEdit>, ClusterAction> body;
+  bool stops_first = false;  ///< of a dry run: the client will stop what the edits delete
 };
 
 enum class TrialFault : std::uint8_t {

@@ -58,8 +58,10 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
     return request.dry_run ? dry_run(client, after) : overrides_.add(client, request, after);
   }
   if (!request.dry_run) return requests_.add(client, request);
-  auto running = commits_.running_obstacle(*edited);
-  running ? answer_error(client, std::move(*running)) : dry_run(client, *edited);
+  auto running =
+      request.stops_first ? clone_obstacle(config_.committed(), state_, *edited) : commits_.running_obstacle(*edited);
+  if (running) return answer_error(client, std::move(*running));
+  request.stops_first ? answer(client, new_reply()) : dry_run(client, *edited);
 }
 
 /// Why the change cannot be sent to the peer.

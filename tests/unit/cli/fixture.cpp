@@ -54,6 +54,7 @@ class FakeConnection final : public Connection {
         return reply;
       }
     }
+    if (request.stops_first) return AdminReply{daemon_.refuse_in_advance, {}, {}, {}};
     daemon_.requests.push_back(request);
     if (daemon_.lose_changes) {
       return cli::failure({.code = Exit::unknown_result,

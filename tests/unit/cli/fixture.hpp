@@ -33,9 +33,10 @@ struct FakeDaemon {
   HistoryReply history;
   EventsReply events;
   std::vector<AdminRequest> requests;
-  std::optional<Error> refuse;     ///< answer of every change
-  std::vector<std::string> notes;  ///< of every change
-  std::vector<FenceDevice> tried;  ///< devices that it was asked to try; not in `requests`
+  std::optional<Error> refuse;             ///< answer of every change
+  std::optional<Error> refuse_in_advance;  ///< answer of the check before a stop, which is not in `requests`
+  std::vector<std::string> notes;          ///< of every change
+  std::vector<FenceDevice> tried;          ///< devices that it was asked to try; not in `requests`
   std::vector<TrialFinding> trial{{server1, TrialFault::none, "", "", ""}, {server4, TrialFault::none, "", "", ""}};
   std::string preview = "Stop VIP server1\nStart VIP server4\n";
   std::vector<std::string> programs;  ///< that were run, with their arguments

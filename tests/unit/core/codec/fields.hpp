@@ -103,7 +103,7 @@ DUET_FIELDS(FenceNode, 2);
 DUET_FIELDS(ConfirmFenced, 1);
 DUET_FIELDS(ClearFenceHistory, 1);
 DUET_FIELDS(StopFencing, 2);
-DUET_FIELDS(AdminRequest, 9);
+DUET_FIELDS(AdminRequest, 10);
 DUET_FIELDS(Error, 5);
 DUET_FIELDS(TryDevice, 1);
 DUET_FIELDS(TrialFinding, 5);

@@ -412,6 +412,7 @@ AdminRequest Generator::request() {
   out.command = text();
   out.unix_ms = wall_time();
   out.dry_run = flip();
+  out.stops_first = flip();
   out.confirmed = flip();
   out.based_on = maybe<ConfigPosition>([this] { return position(); });
   out.confirm_within = maybe<Duration>([this] { return duration(); });
