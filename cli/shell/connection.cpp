@@ -4,6 +4,7 @@
 #include "cli/shell/connection.hpp"
 
 #include <fmt/core.h>
+#include <poll.h>
 #include <pwd.h>
 #include <unistd.h>
 
@@ -72,6 +73,9 @@ class SocketConnection final : public Connection {
 
  private:
   Outcome<void> connect(bool change) {
+    // duetd closes an idle connection, for example while a person thinks about a question.
+    pollfd closed{client_ ? client_->fd() : -1, POLLRDHUP, 0};
+    if (::poll(&closed, 1, 0) > 0) client_.reset();
     if (client_) return {};
     auto client = connect_to_daemon(options_);
     if (client) {
