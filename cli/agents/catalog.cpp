@@ -140,6 +140,7 @@ class DirectoryCatalog final : public AgentCatalog {
     if (agent.standard == "service") {
       return is_program(paths_.init_d + "/" + agent.type) ? script_metadata(agent.type) : unit_metadata(agent.type);
     }
+    if (const auto known = metadata_.find(agent); known != metadata_.end()) return known->second;
     AgentCall call;
     call.environment = plain_environment();
     if (agent.standard == "stonith") {
@@ -161,7 +162,7 @@ class DirectoryCatalog final : public AgentCatalog {
       return failure({.what = fmt::format("{}: {}", agent.text(), parsed.error().what),
                       .fix = "to check the agent, run: " + join(call.command, " ")});
     }
-    return std::move(*parsed);
+    return metadata_[agent] = std::move(*parsed);
   }
 
   Outcome<void> validate(const AgentRef& agent, const std::string& id, const Attributes& parameters) override {
@@ -288,6 +289,7 @@ class DirectoryCatalog final : public AgentCatalog {
 
   AgentPaths paths_;
   AgentRunner runner_;
+  std::map<AgentRef, AgentMetadata> metadata_;
 };
 
 std::vector<std::string> texts(const std::vector<AgentRef>& agents, std::string_view standard) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/commands/change_review.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
@@ -26,13 +27,13 @@ struct Questions {
 
 Questions questions_for(const Shell& shell, const Invocation& call, const Primitive& wanted, const Primitive* before) {
   if (shell.force || call.has("file")) return {};
-  const std::string skipped = call.value("skip-check").value_or("");
   Questions questions;
-  questions.agent = skipped != "agent" && (before == nullptr || before->agent != wanted.agent);
+  questions.agent = !skips_check(shell, call, "agent") && (before == nullptr || before->agent != wanted.agent);
   if (call.has("disabled")) return questions;
-  if (skipped != "address") questions.address = doctor::floating_address(wanted);
+  if (!skips_check(shell, call, "address")) questions.address = doctor::floating_address(wanted);
   if (before != nullptr && doctor::floating_address(*before) == questions.address) questions.address.reset();
-  questions.service = skipped != "service" && before == nullptr && doctor::unit_of(wanted) == tested_unit;
+  questions.service =
+      !skips_check(shell, call, "service") && before == nullptr && doctor::unit_of(wanted) == tested_unit;
   return questions;
 }
 

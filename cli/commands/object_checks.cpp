@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/commands/agent_check.hpp"
 #include "cli/commands/alert_check.hpp"
@@ -37,7 +38,7 @@ Outcome<void> check_object_parameters(Shell& shell, const Invocation& call, cons
 }
 
 Outcome<void> check_changed_resource(Shell& shell, Invocation call, const ClusterView& view, const ClusterConfig& asked,
-                                     const Primitive& wanted) {
+                                     const Primitive& wanted, std::set<AgentRef>& examined) {
   const Primitive* before = view.effective.primitive(wanted.id);
   if (before != nullptr && before->agent != wanted.agent) before = nullptr;
   if (before != nullptr && before->parameters == wanted.parameters) return {};
@@ -47,6 +48,7 @@ Outcome<void> check_changed_resource(Shell& shell, Invocation call, const Cluste
     if (!found && !shell.force) return tl::unexpected(found.error());
     if (!found) shell.warn(fmt::format("{}: {}", wanted.id, found.error().what));
     if (resource_options(asked, wanted).stopped) call.options.emplace_back("disabled", "");
+    if (!examined.insert(wanted.agent).second) call.options.emplace_back("skip-check", "agent");
     warn_if_enabled(shell, wanted.agent, view.node_name);
   }
   if (auto good = check_object_parameters(shell, call, wanted.agent, wanted); !good) return good;
@@ -116,8 +118,10 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   // To the checks -f means "no cluster"; here it only names the input.
   Invocation live = call;
   std::erase_if(live.options, [](const auto& option) { return option.first == "file"; });
+  std::set<AgentRef> examined;  // the nodes are asked about each agent once
   for (const Primitive& wanted : asked.primitives) {
-    if (auto good = naming_object(wanted.id, check_changed_resource(shell, live, view, asked, wanted)); !good) {
+    if (auto good = naming_object(wanted.id, check_changed_resource(shell, live, view, asked, wanted, examined));
+        !good) {
       return good;
     }
   }
