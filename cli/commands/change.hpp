@@ -2,6 +2,7 @@
 // Sending a change and reporting what came of it: one place for --dry-run, --safe, --wait, notes and JSON results.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,13 +13,14 @@ namespace duet::cli {
 
 /// What --wait waits for, and what is said at the end.
 struct Goal {
-  std::vector<ObjectId> ids = {};     ///< primitives; empty: until nothing is to be done any more
-  bool say_where = false;             ///< "resource 'VIP' is running on node 'server1'" when done
-  std::string named = {};             ///< the id that the administrator typed, for that sentence
-  std::optional<NodeId> target = {};  ///< they must run there
-  std::optional<NodeId> leave = {};   ///< they must not run there
-  bool stopped = false;               ///< they must not run anywhere
-  bool promoted = false;              ///< `target` and `leave` are about the promoted role
+  std::vector<ObjectId> ids = {};      ///< primitives; empty: until nothing is to be done any more
+  bool say_where = false;              ///< "resource 'VIP' is running on node 'server1'" when done
+  std::string named = {};              ///< the id that the administrator typed, for that sentence
+  std::optional<NodeId> target = {};   ///< they must run there
+  std::optional<NodeId> leave = {};    ///< they must not run there
+  bool stopped = false;                ///< they must not run anywhere
+  bool promoted = false;               ///< `target` and `leave` are about the promoted role
+  std::set<ObjectId> companions = {};  ///< their operations are awaited too
 };
 
 /// One change. `stdout_text` is printed when it was accepted (the lines that pcs prints).

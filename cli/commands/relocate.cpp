@@ -13,6 +13,7 @@
 #include "cli/grammar/words.hpp"
 #include "cli/render/result_json.hpp"
 #include "core/model/members.hpp"
+#include "core/model/move.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {
@@ -66,9 +67,7 @@ Outcome<std::vector<MoveResource>> moves_to_best(const ClusterView& view, const 
 
 Simulation outlook_of(const ClusterView& view, const std::vector<MoveResource>& moves) {
   ClusterState state = view.state;
-  for (const auto& move : moves) {
-    for (const auto& id : primitives_of(view.effective, move.id)) state.resources[id].preferred = move.target;
-  }
+  for (const auto& move : moves) begin_move(view.effective, state, move.id, move.target);
   Simulation simulation;
   add_outlook(view, view.effective, state, {}, simulation);
   return simulation;

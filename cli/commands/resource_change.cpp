@@ -18,6 +18,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/model/ties.hpp"
 #include "status/clones.hpp"
 
 namespace duet::cli {
@@ -276,8 +277,14 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   }
   Invocation strict = call;  // pcs: fail if other resources would be affected
   if (call.has("strict")) strict.options.emplace_back("safe", "");
-  const ClusterAction request = MoveResource{id, *target};
-  return submit(shell, strict, {.body = request, .goal = std::move(goal)});
+  const MoveResource move{id, *target};
+  // An obstacle on the target is the better reason, and duetd gives it.
+  const ClusterState& state = (*view)->state;
+  if (!move_obstacle(config, state, move, (*view)->quorate)) {
+    if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
+  }
+  goal.companions = moving_together(config, id);
+  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal)});
 }
 
 Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {

@@ -32,6 +32,10 @@ bool concerns(const Goal& goal, std::string_view id) {
   return goal.ids.empty() || std::find(goal.ids.begin(), goal.ids.end(), id) != goal.ids.end();
 }
 
+bool awaits_steps_of(const Goal& goal, const ObjectId& id) {
+  return goal.companions.contains(id) || concerns(goal, id);
+}
+
 struct Seen {
   bool running = false;
   bool failed = false;
@@ -85,14 +89,14 @@ bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitiv
 bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
   for (const auto& [id, resource] : view.state.resources) {
     for (const auto& [node, on] : resource.on) {
-      if (concerns(goal, id) && seen_on(on).pending) return true;
+      if (seen_on(on).pending && awaits_steps_of(goal, id)) return true;
     }
   }
   const bool any_ready = !plan.ended_changes.empty() ||
                          std::any_of(plan.operations.begin(), plan.operations.end(),
                                      [](const PlannedOp& op) { return op.ready && op.action != Action::monitor; });
   const bool concerned = std::any_of(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
-    return concerns(goal, op.resource) && op.action != Action::monitor;
+    return awaits_steps_of(goal, op.resource) && op.action != Action::monitor;
   });
   if (!concerned) return false;
   bool others_pending = false;
@@ -221,7 +225,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
 std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& goal) {
   std::vector<std::string> steps;
   for (const auto& primitive : view.effective.primitives) {
-    if (!concerns(goal, primitive.id)) continue;
+    if (!awaits_steps_of(goal, primitive.id)) continue;
     for (const auto& node : view.effective.nodes) {
       const ResourceOnNode* on = view.state.find(primitive.id, node.id);
       if (on == nullptr || !on->pending) continue;

@@ -53,6 +53,10 @@ namespace duet {
 [[nodiscard]] std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterState& state,
                                                  const MoveResource& move, bool quorate);
 
+/// Why the move of a running resource would not end with it, and all that is tied to it, on the target.
+[[nodiscard]] std::optional<Error> move_in_vain(const ClusterConfig& config, const ClusterState& state,
+                                                const MoveResource& move, bool quorate);
+
 /// Why a clone cannot be changed like this while its instances run.
 [[nodiscard]] std::optional<Error> clone_obstacle(const ClusterConfig& before, const ClusterState& state,
                                                   const ClusterConfig& after);

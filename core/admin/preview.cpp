@@ -8,7 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/move.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
@@ -136,7 +136,7 @@ ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig
 
 std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request, bool quorate) {
   ClusterState asked = state;
-  for (const ObjectId& id : primitives_of(config, request.id)) asked.resources[id].preferred = request.target;
+  begin_move(config, asked, request.id, request.target);
   return describe(config, config, state, forecast({config, asked, quorate, {}}), quorate);
 }
 

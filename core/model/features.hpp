@@ -24,6 +24,7 @@ enum class Feature : std::uint8_t {
   unclone_refuses_starts,
   fitness,  ///< and the provisional standby
   large_changes,
+  lasting_moves,
   // Parts of a configuration.
   alerts,
   clones,

@@ -38,8 +38,8 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   apply_effect(resource, node, action, Duration{0}, outcome, effect);
   if (place.activity == Activity::running) {
     place.may_run = MayRun{state.nodes[node].incarnation.boot, place.highest_op};
-    const bool has_arrived = place.promotion == Promotion::promoted || !is_promotable(config, id);
-    if (resource.preferred == node && has_arrived) resource.preferred.reset();
+    const bool move_is_over = action == Action::demote || !is_promotable(config, id);
+    if (resource.preferred == node && move_is_over) resource.preferred.reset();
   } else if (action == Action::migrate_to) {
     end_migration(state, resource, node, MigrationEnd::succeeded);
   } else if (action != Action::demote) {

@@ -3,6 +3,7 @@
 #include "core/policy/instances.hpp"
 
 #include "core/base/mutant.hpp"
+#include "core/model/move.hpp"
 
 namespace duet::policy {
 
@@ -58,7 +59,7 @@ ResourceState instance_view(const ResourceState& actual, std::optional<NodeId> h
 
 ResourceState promoted_view(const ResourceState& actual, std::optional<NodeId> home) {
   ResourceState view;
-  view.preferred = actual.preferred;
+  if (!holds_moved_role(actual, actual.preferred.value_or(NodeId{}))) view.preferred = actual.preferred;
   view.last_node = actual.last_promoted;
   for (const auto& [node, place] : actual.on) view.on.emplace(node, role_of_instance(place));
   confine(view, home);

@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/move.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/policy/verdict.hpp"
 
@@ -24,6 +25,15 @@ std::optional<Score> agent_score(const Picture& picture, const Unit& unit, const
     if (const auto score = Score::parse(text.value_or(""))) sum = sum.value_or(Score{}) + *score;
   }
   return sum;
+}
+
+/// After a move, a higher score on the other node does not take the role back. A negative score here still does.
+std::optional<Score> counted_score(const Picture& picture, const Unit& unit, const Node& node) {
+  auto score = agent_score(picture, unit, node);
+  const auto was_moved = [&](std::size_t i) { return holds_moved_role(*picture.resources[i].actual, node.id); };
+  if (!score || *score < Score{0} || std::ranges::none_of(unit.members, was_moved)) return score;
+  for (const Node& other : picture.input.config.nodes) score = std::max(score, agent_score(picture, unit, other));
+  return score;
 }
 
 }  // namespace
@@ -51,7 +61,7 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   }
   const Unit& unit = picture.units[resource.unit];
   if (unit.members.front() != role || !verdict.allowed) return;
-  const auto score = unscored ? std::nullopt : agent_score(picture, unit, configured);
+  const auto score = unscored ? std::nullopt : counted_score(picture, unit, configured);
   verdict.score = verdict.score + score.value_or(Score{-1});
   if (mutant::active("RM4")) verdict.score = std::max(verdict.score, Score{});
   if (verdict.score >= Score{0}) return;

@@ -10,6 +10,8 @@
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/migration.hpp"
+#include "core/model/move.hpp"
+#include "core/model/node_attributes.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/replica/membership.hpp"
 
@@ -118,16 +120,6 @@ void probe_dependants_again(const Applied& at) {
   }
 }
 
-/// A move is one decision and not a rule: it is not tried again when the failure is forgotten. A group moves together.
-void give_up_move(const Applied& at) {
-  for (const ObjectId& member : with_its_group(at.config, at.result.resource)) {
-    const auto resource = at.state.resources.find(member);
-    if (resource != at.state.resources.end() && resource->second.preferred == at.node) {
-      resource->second.preferred.reset();
-    }
-  }
-}
-
 /// Evidence E1 and E2: an ordered stop or probe, newer than the last order to start, has found it stopped.
 void accept_proof_of_stop(Applied& at) {
   if (!at.found(Activity::stopped) || !at.was_ordered() || at.on.transit == Transit::expected) return;
@@ -145,7 +137,7 @@ void accept_proof_of_stop(Applied& at) {
 void after_start(Applied& at) {
   if (at.found(Activity::running)) probe_dependants_again(at);
   if (at.effects.meaning.failure && (!at.found(Activity::running) || at.on.promotion == Promotion::failed))
-    give_up_move(at);
+    give_up_move(at.config, at.state, at.result.resource, at.node);
 }
 
 void after_stop(Applied& at) {
@@ -167,10 +159,20 @@ void after_probe(Applied& at) {
   }
 }
 
-/// Agents may raise the score of the new promoted instance only in its first monitor. Until then the role would move
-/// back.
+bool has_lower_promotion_score(const Applied& at) {
+  const auto score_on = [&](const Node& node) {
+    const auto text = node_attribute(at.config, at.state, node, promotion_score_name(at.result.resource));
+    return Score::parse(text.value_or("")).value_or(Score{-1});
+  };
+  const Score own = score_on(*at.config.node(at.node));
+  return std::ranges::any_of(at.config.nodes, [&](const Node& node) { return own < score_on(node); });
+}
+
+/// Agents may raise the score of the new promoted instance only in its first monitor, or never. Until then the role
+/// would move back.
 bool has_arrived(const Applied& at) {
   if (!is_promotable(at.config, at.result.resource)) return true;
+  if (at.state.allows(Feature::lasting_moves) && has_lower_promotion_score(at)) return false;
   const auto is_monitored = [&](const MonitorDue& monitor) { return monitor.resource == at.result.resource; };
   return at.on.promotion == Promotion::promoted &&
          (at.result.action == Action::monitor ||
@@ -184,6 +186,11 @@ void after_any_action(Applied& at) {
   if ((at.found(Activity::running) || at.found(Activity::failed)) && !at.on.may_run) {
     at.on.may_run = MayRun{at.state.nodes[at.node].incarnation.boot, at.on.highest_op};
   }
+  // A role that has been there and leaves again is not drawn back.
+  const bool leaves =
+      at.result.action == Action::demote || (at.effects.meaning.failure && at.effects.meaning.promoted_expected);
+  if (leaves && at.resource.preferred == at.node && at.state.allows(Feature::lasting_moves))
+    at.resource.preferred.reset();
   if (!at.found(Activity::running)) return;
   if (at.outcome.other_parameters) at.on.needs_stop = true;
   if (at.resource.preferred == at.node && has_arrived(at)) at.resource.preferred.reset();

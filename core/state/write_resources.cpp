@@ -7,6 +7,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/migration.hpp"
+#include "core/model/move.hpp"
 #include "core/replica/membership.hpp"
 #include "core/state/writer.hpp"
 
@@ -106,20 +107,7 @@ void StateWriter::mark_caused_fencing(const ObjectId& resource, NodeId node) {
 }
 
 void StateWriter::prefer_node(const ClusterConfig& config, const MoveResource& request) {
-  const auto members = primitives_of(config, request.id);
-  const auto is_disabled = [&](const ObjectId& id) {
-    const Primitive* member = config.primitive(id);
-    return member != nullptr && resource_options(config, *member).stopped;
-  };
-  for (const ObjectId& id : members) {
-    // A preference for the node where it already runs would move it back after a failover.
-    const ResourceOnNode* on = read().find(id, request.target);
-    const bool there = on != nullptr && on->activity == Activity::running &&
-                       (on->promotion == Promotion::promoted || !is_promotable(config, id));
-    // One for a member that alone is disabled would move its group again when it is enabled.
-    const bool idle = is_disabled(id) && !std::ranges::all_of(members, is_disabled);
-    edit().resources[id].preferred = there || idle ? std::nullopt : std::optional{request.target};
-  }
+  begin_move(config, edit(), request.id, request.target);
 }
 
 void StateWriter::clean_up(const ClusterConfig& config, const CleanupResource& request) {

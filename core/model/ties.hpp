@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which resources are tied to which, by groups, clones and constraints.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+/// The primitives that must share a node with `id`, its own included. Of a promotable clone, the promoted role counts.
+[[nodiscard]] std::set<ObjectId> moving_together(const ClusterConfig& config, const ObjectId& id);
+
+/// The primitives that any chain of orders and colocations connects with one of `ids`, their own included.
+[[nodiscard]] std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids);
+
+/// The primitives that the change can start, stop or move. Absent: all.
+[[nodiscard]] std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& before,
+                                                                    const ClusterConfig& after);
+
+}  // namespace duet
