@@ -35,7 +35,7 @@ duet_library(cli LAYER 7
     cib/cib.cpp cib/constraints.cpp cib/defaults.cpp cib/history.cpp cib/locations.cpp cib/properties.cpp
     cib/reading.cpp cib/resources.cpp cib/status.cpp cib/xml_tree.cpp commands/import.cpp commands/other_names.cpp
     commands/resource_sets.cpp render/import_json.cpp
-    commands/removal.cpp commands/temporary_stop.cpp
+    commands/removal.cpp commands/set_gaps.cpp commands/temporary_stop.cpp
     commands/hand_back.cpp commands/pacemaker.cpp commands/take_over.cpp cib/digests.cpp
   DEPENDS base model message agentapi agentmeta codec policy admin fencing setup doctor clock ipc keyfile process xvm
           status

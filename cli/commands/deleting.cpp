@@ -9,6 +9,7 @@
 #include <iterator>
 
 #include "cli/commands/removal.hpp"
+#include "cli/commands/set_gaps.hpp"
 #include "cli/grammar/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/model/fence_cover.hpp"
@@ -78,6 +79,9 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
       return tl::unexpected(good.error());
     return submit(shell, call, {.body = std::move(edits)});
   }
+  std::ranges::move(edits_closing_sets(config, apply_edits(config, edits, true).value_or(config)),
+                    std::back_inserter(edits));
+  if (edits.size() > 1) shell.note("Note: the other members of its resource sets stay tied; see duet constraint\n");
   if (!dry_run) warn_of_unconfirmed_stops(shell, **view, *ids);
   if (call.has("no-stop")) ids->clear();
   Change change{.body = std::move(edits)};
