@@ -100,6 +100,7 @@ std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& befor
     return std::nullopt;
   }
   std::set<ObjectId> affected = related_to_differences(before, after);
+  std::erase_if(affected, [&](const ObjectId& id) { return after.primitive(id) == nullptr; });
   affected.merge(related_to_differences(after, before));
   return affected;
 }

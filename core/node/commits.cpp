@@ -9,6 +9,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/ties.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 
@@ -174,7 +175,8 @@ void ConfigReplicator::commit_prepared(StateWriter& writer) {
                          .commit = prepared.entry.position.index,
                          .author = prepared.entry.author};
   step_.log(Level::info, event_text(facts));
-  events_.record_trigger({.kind = EventKind::configuration, .node = prepared.origin}, facts);
+  events_.record_trigger({.kind = EventKind::configuration, .node = prepared.origin}, facts,
+                         affected_primitives(before, config_.committed()));
   if (!waits) acknowledge();
 }
 

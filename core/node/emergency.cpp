@@ -89,7 +89,7 @@ void EmergencyCommands::cancel_fencing(ClientId client, AdminRequest request, No
     if (!ok) return answer_error(client, not_stored(error));
     config_.add_override(request);
     step_.log(Level::warning, fmt::format("fencing of {} was cancelled by {}", name_of(target), request.author));
-    events_.request(self(), request);
+    events_.request(config_.committed(), self(), request);
     answer(client, new_reply());
   });
 }

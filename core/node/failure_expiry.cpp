@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/model/ties.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -52,7 +53,8 @@ void FailureExpiry::apply(StateWriter& writer, const FailureExpired& expired) {
   if (expired.node == self()) executor_.tell_again(expired.resource);  // it may still be failing
   const bool network = expired.cause == FailureExpired::Cause::network_back;
   events_.record_trigger({.kind = EventKind::resource, .node = expired.node, .subject = expired.resource},
-                         {network ? EventAction::clear : EventAction::expire, EventResult::ok});
+                         {network ? EventAction::clear : EventAction::expire, EventResult::ok},
+                         related_primitives(config_.committed(), {expired.resource}));
 }
 
 }  // namespace duet::node

@@ -61,7 +61,7 @@ bool OperationRunner::is_overridden(const Primitive& primitive, Action action) c
 void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& result) {
   const bool own = sender == self();
   if (const auto effects = writer.apply_result(config_.committed(), sender, result)) {
-    events_.outcome(sender, result, effects->meaning);
+    events_.outcome(config_.committed(), sender, result, effects->meaning);
     if (own && acquires(result.action)) retries_.start_ended(result.resource);
     if (effects->restarts) retries_.restart_is_due(result.resource, sender);
     if (own && effects->stop_failed) failed_stops_.set(result.resource, *effects->stop_failed);

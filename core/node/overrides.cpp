@@ -96,7 +96,7 @@ void OverrideCommitter::add(ClientId client, const AdminRequest& request, const 
 
 void OverrideCommitter::apply_stored(const AdminRequest& request) {
   config_.add_override(request);
-  events_.request(self(), request);
+  events_.request(config_.committed(), self(), request);
   const ClusterConfig before = config_.effective();
   config_.refresh();
   if (present_nodes(state_).size() <= 1) writer_.look_after_maintenance(before, config_.effective());

@@ -59,7 +59,7 @@ void ProvisionalStandby::apply(StateWriter& writer, NodeId origin, const Propose
   const std::vector<Node> before = config_.effective().nodes;
   config_.refresh();
   observers_.notify(&Observer::on_config_changed);
-  if (config_.effective().nodes != before) events_.request(origin, proposal.body);
+  if (config_.effective().nodes != before) events_.request(config_.committed(), origin, proposal.body);
   if (origin != self()) return;
   AdminReply reply = new_reply();
   reply.emergency = true;

@@ -117,7 +117,7 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
 }
 
 void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& proposal, const ClusterAction& action) {
-  events_.request(origin, proposal.body);
+  events_.request(config_.committed(), origin, proposal.body);
   if (const auto* fence = std::get_if<FenceNode>(&action)) return order_fencing(origin, proposal.request, *fence);
   AdminReply reply = new_reply();
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {

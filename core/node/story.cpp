@@ -2,6 +2,8 @@
 // See story.hpp.
 #include "core/node/story.hpp"
 
+#include "core/model/ties.hpp"
+
 namespace duet::node {
 
 namespace {
@@ -74,8 +76,19 @@ std::uint64_t EventLog::record(ClusterEvent event, EventFacts facts) {
   return timeline_.add(std::move(event));
 }
 
-void EventLog::record_trigger(ClusterEvent event, EventFacts facts) {
+void EventLog::record_trigger(ClusterEvent event, EventFacts facts, const std::optional<std::set<ObjectId>>& affected) {
   trigger_ = record(std::move(event), std::move(facts));
+  if (affected) {
+    for (const ObjectId& id : *affected) own_triggers_[id] = trigger_;
+  } else {
+    general_trigger_ = trigger_;
+    own_triggers_.clear();
+  }
+}
+
+std::uint64_t EventLog::trigger_of(const ObjectId& resource) const {
+  const auto own = own_triggers_.find(resource);
+  return own == own_triggers_.end() ? general_trigger_ : own->second;
 }
 
 void EventLog::machine_lost(NodeId node, Duration silence) {
@@ -143,11 +156,11 @@ void EventLog::fencing(const FencerNote& note) {
 }
 
 void EventLog::ordered(const Order& order) {
-  orders_[{order.resource, order.node}] = trigger_;
+  orders_[{order.resource, order.node}] = trigger_of(order.resource);
 }
 
 /// Monitors and probes that find what was expected are not recorded.
-void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect& effect) {
+void EventLog::outcome(const ClusterConfig& config, NodeId node, const OpResult& result, const FailureEffect& effect) {
   ClusterEvent event{
       .took_ms = result.outcome.took_ms, .kind = EventKind::resource, .node = node, .subject = result.resource};
   EventFacts facts{.action = event_action(result.action),
@@ -159,7 +172,7 @@ void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect&
                    .promoted_role = effect.promoted_expected};
   if (result.id.valid()) {
     const auto order = orders_.extract({result.resource, node});
-    event.cause = order ? order.mapped() : trigger_;
+    event.cause = order ? order.mapped() : trigger_of(result.resource);
   }
   const bool looked = result.action == Action::monitor || result.action == Action::probe;
   if (effect.unavailable) {
@@ -175,7 +188,8 @@ void EventLog::outcome(NodeId node, const OpResult& result, const FailureEffect&
   facts.result = EventResult::failed;
   const auto hinted = hints_.find(result.resource);
   if (node == step_.identity().id && looked && hinted != hints_.end()) event.cause = hinted->second.first;
-  record_trigger(std::move(event), std::move(facts));
+  if (effect.on_fail == OnFail::standby) return record_trigger(std::move(event), std::move(facts));
+  record_trigger(std::move(event), std::move(facts), related_primitives(config, {result.resource}));
 }
 
 void EventLog::hint(const ResourceHint& hint) {
@@ -186,17 +200,23 @@ void EventLog::hint(const ResourceHint& hint) {
   hints_[hint.resource] = {number, step_.now()};
 }
 
-void EventLog::request(NodeId origin, const AdminRequest& request) {
+void EventLog::request(const ClusterConfig& config, NodeId origin, const AdminRequest& request) {
   const auto* action = std::get_if<ClusterAction>(&request.body);
   const bool fences = action != nullptr && std::holds_alternative<FenceNode>(*action);
+  std::optional<std::set<ObjectId>> affected;
+  if (const auto* move = std::get_if<MoveResource>(action)) affected = related_primitives(config, {move->id});
+  if (const auto* cleanup = std::get_if<CleanupResource>(action); cleanup != nullptr && cleanup->id)
+    affected = related_primitives(config, {*cleanup->id});
   record_trigger({.kind = fences ? EventKind::fencing : EventKind::configuration, .node = origin},
                  {.action = EventAction::request,
                   .result = EventResult::requested,
                   .detail = request.command,
-                  .author = request.author});
+                  .author = request.author},
+                 affected);
 }
 
 void EventLog::resource_deleted(const ObjectId& resource) {
+  own_triggers_.erase(resource);
   std::erase_if(orders_, [&](const auto& order) { return order.first.first == resource; });
 }
 

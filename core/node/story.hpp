@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,8 +25,9 @@ class EventLog : public Observer {
 
   /// Returns the event's number.
   std::uint64_t record(ClusterEvent event, EventFacts facts);
-  /// For an event that changes what should run where: it is the cause of the operations that are ordered next.
-  void record_trigger(ClusterEvent event, EventFacts facts);
+  /// For an event that changes what should run where: it is the cause of the operations that are ordered next
+  /// for the `affected` primitives; absent: for all.
+  void record_trigger(ClusterEvent event, EventFacts facts, const std::optional<std::set<ObjectId>>& affected = {});
 
   /// `silence`: how long the node had not been heard.
   void machine_lost(NodeId node, Duration silence);
@@ -36,10 +39,10 @@ class EventLog : public Observer {
   void evidence(const Evidence& evidence);
   void fencing(const FencerNote& note);
   void ordered(const Order& order);
-  void outcome(NodeId node, const OpResult& result, const FailureEffect& effect);
+  void outcome(const ClusterConfig& config, NodeId node, const OpResult& result, const FailureEffect& effect);
   void hint(const ResourceHint& hint);
   /// For actions and emergency changes; a commit has its own event.
-  void request(NodeId origin, const AdminRequest& request);
+  void request(const ClusterConfig& config, NodeId origin, const AdminRequest& request);
   void resource_deleted(const ObjectId& resource);
 
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const { return timeline_.after(number); }
@@ -51,11 +54,14 @@ class EventLog : public Observer {
     std::uint64_t lost = 0;     ///< its loss, or its request to leave
     std::uint64_t fencing = 0;  ///< the decision to fence it
   };
+  [[nodiscard]] std::uint64_t trigger_of(const ObjectId& resource) const;
   void lost(NodeId node, Duration took, EventFacts facts);
 
   StepContext& step_;
   Timeline timeline_;
-  std::uint64_t trigger_ = 0;  ///< the last event of record_trigger()
+  std::uint64_t trigger_ = 0;                       ///< the last event of record_trigger()
+  std::uint64_t general_trigger_ = 0;               ///< the last of those that affected all resources
+  std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later ones
   std::map<NodeId, NodeEvents> nodes_;
   std::map<std::pair<ObjectId, NodeId>, std::uint64_t> orders_;  ///< the cause of each operation in progress
   std::map<ObjectId, std::pair<std::uint64_t, Instant>> hints_;  ///< number and time of each resource's last hint
