@@ -96,7 +96,7 @@ Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typ
 }
 
 void warn_if_enabled(Shell& shell, const AgentRef& agent, const std::string& node) {
-  if (agent.standard != "systemd" && agent.standard != "service") return;
+  if (!agent.may_be_unit()) return;
   const std::string unit = unit_file_name(agent.type);
   if (!shell.machine().unit_enabled(unit)) return;
   shell.warn(fmt::format("{} is enabled at boot on {}", unit, node), fmt::format("systemctl disable {}", agent.type),

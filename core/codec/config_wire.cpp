@@ -69,7 +69,7 @@ void take(Check& check, const AgentRef& wire, duet::AgentRef& value) {
   } else if (!wire.provider().empty()) {
     check.refuse("provider", wire.provider(), "empty, as it must be for all but ocf");
   }
-  const bool unit = value.standard == "systemd" || value.standard == "service";
+  const bool unit = value.may_be_unit();
   if (unit) {
     take_unit_name(check, "type", wire.type(), value.type);
   } else {

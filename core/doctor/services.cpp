@@ -108,9 +108,8 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
 }  // namespace
 
 std::string unit_of(const Primitive& primitive) {
-  const std::string& standard = primitive.agent.standard;
-  if (standard == "lsb") return primitive.agent.type + ".service";
-  return standard == "systemd" || standard == "service" ? full_unit_name(primitive.agent.type) : std::string{};
+  if (primitive.agent.standard == "lsb") return primitive.agent.type + ".service";
+  return primitive.agent.may_be_unit() ? full_unit_name(primitive.agent.type) : std::string{};
 }
 
 void check_unit(const ClusterConfig& config, const Primitive& primitive, const Machine& machine, const UnitFact& unit,

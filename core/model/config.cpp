@@ -57,7 +57,7 @@ Result<AgentRef> AgentRef::parse(std::string_view text) {
     return bad("the standard is not known");
   }
   agent.type = std::string{rest};
-  const bool unit = agent.standard == "systemd" || agent.standard == "service";  // systemd-escape(1) writes \x2d
+  const bool unit = agent.may_be_unit();  // systemd-escape(1) writes \x2d
   if (!plain_name(agent.type, unit ? "\\:" : "")) return bad("the type is not a plain name");
   return agent;
 }

@@ -25,6 +25,8 @@ struct AgentRef {
   std::string provider;  ///< only for ocf
   std::string type;
   [[nodiscard]] std::string text() const;
+  /// `service` is a unit unless there is an init script of that name.
+  [[nodiscard]] bool may_be_unit() const { return standard == "systemd" || standard == "service"; }
   /// Accepts the old spelling ocf::heartbeat:X. A bare type is an error here: the caller finds the agent first.
   static Result<AgentRef> parse(std::string_view text);
   friend auto operator<=>(const AgentRef&, const AgentRef&) = default;

@@ -29,7 +29,7 @@ bool has_escaped_unit_names(const ClusterConfig& config) {
 bool has_further_unit_types(const ClusterConfig& config) {
   return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
     const AgentRef& agent = primitive.agent;
-    return (agent.standard == "systemd" || agent.standard == "service") &&
+    return agent.may_be_unit() &&
            (agent.type.ends_with(".target") || agent.type.ends_with(".swap") || agent.type.ends_with(".automount"));
   });
 }

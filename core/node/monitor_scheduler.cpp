@@ -90,7 +90,7 @@ bool MonitorScheduler::would_be_second_copy(const Primitive& primitive) const {
 /// Units that somebody might start a second time, and failed addresses whose network might return.
 void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& monitors) const {
   for (const Primitive& primitive : config_.effective().primitives) {
-    const bool unit = primitive.agent.standard == "systemd" || primitive.agent.standard == "service";
+    const bool unit = primitive.agent.may_be_unit();
     if (!unit && !primitive.parameters.contains("ip")) continue;
     const ResourceOnNode* on = state_.find(primitive.id, self());
     if (on == nullptr || !is_idle(*on) || !on->probed || on->pending) continue;

@@ -17,8 +17,7 @@ const Impairment* inability_to_start(const Resource& resource, const NodeInfo& n
   for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
     if (fitness.lacks(ability)) return fitness.lack_of(ability);
   }
-  const std::string& standard = resource.primitive->agent.standard;
-  return standard == "systemd" || standard == "service" ? fitness.lack_of(Ability::reach_systemd) : nullptr;
+  return resource.primitive->agent.may_be_unit() ? fitness.lack_of(Ability::reach_systemd) : nullptr;
 }
 
 bool takes_resources(const NodeInfo& node) {
