@@ -32,6 +32,17 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
   const PlacementDecision& decision = placed->second;
   if (!decision.node) return decision.why;
   if (!lost.text.empty()) return lost;
+  for (const auto& [node, why] : decision.instances) {
+    const ResourceOnNode* instance = view.state.find(id, node);
+    if (!decision.includes(node) || (instance != nullptr && instance->activity == Activity::running)) continue;
+    if (instance == nullptr || instance->fail_count() == 0)
+      return {Reason::instance, fmt::format("it is being started on {}", view.effective.node_name(node))};
+    return {Reason::recover,
+            fmt::format("it is being restarted on {} after a failure", view.effective.node_name(node))};
+  }
+  for (const auto& [node, why] : decision.instances) {
+    if (!decision.includes(node)) return why;
+  }
   // Why it stays on its node does not explain why it is not running there.
   const ResourceOnNode* on = view.state.find(id, *decision.node);
   if (on != nullptr && ((decision.why.reason == Reason::active && on->fail_count() > 0) || is_crash_looping(*on))) {

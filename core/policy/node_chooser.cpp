@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "core/policy/score_cause.hpp"
 #include "core/policy/starting.hpp"
 
 namespace duet::policy {
@@ -230,7 +231,9 @@ std::optional<Choice> by_being_the_only_node(const Contest& contest) {
 
 std::optional<Choice> by_score(const Contest& contest) {
   if (contest.best.size() != 1) return std::nullopt;
-  return contest.choose(contest.best.front(), Reason::score, "{} has the higher score");
+  Choice choice = contest.choose(contest.best.front(), Reason::score, "{} has the higher score");
+  choice.why.text += score_cause(contest.board, contest.chain, choice.node);
+  return choice;
 }
 
 std::optional<Choice> by_current_node(const Contest& contest) {

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// See score_cause.hpp.
+#include "core/policy/score_cause.hpp"
+
+#include <fmt/core.h>
+
+#include <map>
+
+namespace duet::policy {
+
+namespace {
+
+class LargestAdvantage {
+ public:
+  LargestAdvantage(const Board& board, std::size_t node) : board_{board}, node_{node} {}
+
+  /// Of one cause: `score_on` gives its score for each node.
+  template <class ScoreOn>
+  std::int64_t lead(ScoreOn score_on) const {
+    std::int64_t sum = 0;
+    for (std::size_t n = 0; n < board_.nodes(); ++n) sum += std::int64_t{score_on(n).value()} * (n == node_ ? 1 : -1);
+    return sum;
+  }
+
+  void offer(std::int64_t advantage, std::string_view kind, std::string_view id = {}) {
+    if (advantage <= advantage_) return;
+    advantage_ = advantage;
+    kind_ = kind;
+    id_ = id;
+  }
+
+  /// Returns the advantage from all of them.
+  std::int64_t offer_locations(const Resource& resource) {
+    std::map<std::string_view, std::int64_t> by_id;  // a rule has a score for each node
+    for (const LocationConstraint* item : resource.locations) {
+      by_id[item->id] +=
+          lead([&](std::size_t n) { return board_.picture.nodes[n].id == item->node ? item->score : Score{}; });
+    }
+    std::int64_t sum = 0;
+    for (const auto& [id, advantage] : by_id) {
+      offer(advantage, "constraint ", id);
+      sum += advantage;
+    }
+    return sum;
+  }
+
+  void offer_colocations(const Resource& resource) {
+    for (const std::size_t index : resource.colocations) {
+      const ColocationEdge& edge = board_.picture.colocations[index];
+      if (edge.source == nullptr || edge.score.is_infinity() || edge.score.is_minus_infinity()) continue;
+      offer(lead([&](std::size_t n) { return board_.placed[edge.with].node == n ? edge.score : Score{}; }),
+            "constraint ", edge.source->id);
+    }
+    for (const std::size_t index : resource.followers) {
+      const ColocationEdge& edge = board_.picture.colocations[index];
+      if (board_.status(edge.resource).nowhere || !(edge.score > Score{0})) continue;
+      offer(own_lead(edge.resource) * edge.score.value() / Score::infinite, "the scores of its follower ",
+            board_.resource(edge.resource).name());
+    }
+  }
+
+  [[nodiscard]] std::int64_t own_lead(std::size_t i) const {
+    return lead([&](std::size_t n) { return board_.is_allowed(i, n) ? board_.placed[i].verdicts[n].score : Score{}; });
+  }
+
+  [[nodiscard]] std::string text() const {
+    return advantage_ == 0 ? "" : fmt::format(", mainly by {}{} ({})", kind_, id_, Score{advantage_}.text());
+  }
+
+ private:
+  const Board& board_;
+  std::size_t node_;
+  std::int64_t advantage_ = 0;
+  std::string_view kind_;
+  std::string_view id_;
+};
+
+}  // namespace
+
+std::string score_cause(const Board& board, const Chain& chain, std::size_t node) {
+  LargestAdvantage largest{board, node};
+  std::int64_t stickiness = 0;
+  for (const std::size_t i : chain) {
+    const Resource& resource = board.resource(i);
+    const std::int64_t of_locations = largest.offer_locations(resource);
+    largest.offer_colocations(resource);
+    if (resource.is_role && i == chain.front())
+      largest.offer(largest.own_lead(i) - of_locations, "its agent's promotion scores");
+    stickiness += largest.lead(
+        [&](std::size_t n) { return board.facts.at(i, n).is_current ? resource.options.stickiness : Score{}; });
+  }
+  largest.offer(stickiness, "resource-stickiness");
+  return largest.text();
+}
+
+}  // namespace duet::policy
