@@ -227,7 +227,9 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
     const auto pair = name_value(argument);
     const bool hides = pair && is_secret(pair->first) && !pair->second.empty() && pair->second != "-" &&
                        !pair->second.starts_with('@');
-    typed.push_back(escape_line(shell_word(hides ? pair->first + "=<hidden>" : argument), longest_argument));
+    const std::string word = hides ? pair->first + "=<hidden>" : argument;
+    typed.push_back(on_one_line(shell_word(word.substr(0, longest_argument))) +
+                    (word.size() > longest_argument ? "..." : ""));
   }
   call.typed = join(typed, " ");
   const auto& words = parts->words;

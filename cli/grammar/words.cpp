@@ -2,6 +2,8 @@
 // Words: splitting, joining, nearness.
 #include "cli/grammar/words.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "core/base/escape.hpp"
@@ -54,14 +56,20 @@ std::string shell_word(std::string_view word) {
   };
   if (!word.empty() && std::all_of(word.begin(), word.end(), plain)) return std::string{word};
   std::string text = "'";
-  for (const char c : word) {
-    if (c == '\'') {
-      text += "'\\''";
-    } else {
-      text += c;
-    }
+  while (true) {
+    const std::size_t length = printable_length(word, "\n");
+    for (const char c : word.substr(0, length)) text += c == '\'' ? std::string{"'\\''"} : std::string{c};
+    if (length == word.size()) return text + "'";
+    // The terminal must not get this byte, and dash does not know $'...'.
+    text += fmt::format(R"sh('"$(printf '\{:03o}')"')sh", static_cast<unsigned char>(word[length]));
+    word.remove_prefix(length + 1);
   }
-  return text + "'";
+}
+
+std::string on_one_line(std::string_view command) {
+  std::string line;
+  for (const char c : command) line += c == '\n' ? std::string{R"('$'\n'')"} : std::string{c};
+  return line;
 }
 
 bool is_id(std::string_view text) {

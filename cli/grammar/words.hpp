@@ -27,6 +27,8 @@ namespace duet::cli {
 
 /// One word as a shell would need it to be typed again.
 [[nodiscard]] std::string shell_word(std::string_view word);
+/// A command of such words, whose only control characters are quoted newlines, in the form of bash.
+[[nodiscard]] std::string on_one_line(std::string_view command);
 
 /// [A-Za-z_][A-Za-z0-9_.-]{0,63}
 [[nodiscard]] bool is_id(std::string_view text);

@@ -41,7 +41,7 @@ std::string alert_part_lines(const Object& object, const std::string& indent) {
 }
 
 std::string alert_word(const std::string& name, const std::string& value) {
-  return " " + escape_line(shell_word(name + "=" + value));
+  return " " + shell_word(name + "=" + value);
 }
 
 template <class Object>

@@ -10,7 +10,6 @@
 #include "cli/render/config_text.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/model/members.hpp"
 #include "core/model/text.hpp"
 
@@ -22,7 +21,7 @@ std::string pair_words(const Attributes& attributes, Secrets secrets = Secrets::
   std::string text;
   for (const auto& [name, value] : attributes) {
     const bool hidden = secrets == Secrets::hidden && is_secret(name);
-    text += " " + escape_line(shell_word(name + "=" + (hidden ? "-" : value)));
+    text += " " + shell_word(name + "=" + (hidden ? "-" : value));
   }
   return text;
 }
@@ -32,9 +31,8 @@ std::string pair_words(const Attributes& attributes, Secrets secrets = Secrets::
 std::string operation_words(const std::vector<Operation>& operations) {
   std::string text;
   for (const auto& operation : operations) {
-    text += fmt::format(" op {}", operation.action);
-    for (const auto& [name, value] : operation_options(operation))
-      text += " " + escape_line(shell_word(name + "=" + value));
+    text += fmt::format(" op {}", shell_word(operation.action));
+    for (const auto& [name, value] : operation_options(operation)) text += " " + shell_word(name + "=" + value);
   }
   return text;
 }
@@ -64,7 +62,7 @@ class CommandWriter {
     }
     for (const auto& device : config_.devices) {
       if (!wanted(device.id)) continue;
-      std::string text = fmt::format("stonith create {} {}{}{}", device.id, device.agent,
+      std::string text = fmt::format("stonith create {} {}{}{}", device.id, shell_word(device.agent),
                                      pair_words(device.parameters, secrets_), operation_words(device.operations));
       if (!device.meta.empty()) text += " meta" + pair_words(device.meta);
       add(text);
@@ -93,7 +91,8 @@ class CommandWriter {
     if (!config_.operation_defaults.empty())
       add("resource op defaults update" + pair_words(config_.operation_defaults));
     for (const auto& node : config_.nodes) {
-      if (!node.attributes.empty()) add(fmt::format("node attribute {}{}", node.name, pair_words(node.attributes)));
+      if (!node.attributes.empty())
+        add(fmt::format("node attribute {}{}", shell_word(node.name), pair_words(node.attributes)));
     }
   }
 
@@ -106,25 +105,25 @@ class CommandWriter {
 
   void constraints() {
     for (const auto& level : config_.levels) {
-      add(fmt::format("stonith level add {} {} {}", level.level, config_.node_name(level.target),
+      add(fmt::format("stonith level add {} {} {}", level.level, shell_word(config_.node_name(level.target)),
                       join(level.devices, " ")));
     }
     for (const auto& item : config_.locations) {
       if (item.lifetime != Duration{0}) {  // only these two commands give one
         add(fmt::format("resource {} {} {} lifetime={}{}",
                         item.score.is_minus_infinity() ? "ban" : "move-with-constraint", item.resource,
-                        config_.node_name(item.node), format_duration(item.lifetime),
+                        shell_word(config_.node_name(item.node)), format_duration(item.lifetime),
                         item.role == ResourceRole::promoted ? " --promoted" : ""));
         continue;
       }
-      add(fmt::format("constraint location add {} {} {} {}{}", item.id, item.resource, config_.node_name(item.node),
-                      item.score.text(), role_word("role", item.role)));
+      add(fmt::format("constraint location add {} {} {} {}{}", item.id, item.resource,
+                      shell_word(config_.node_name(item.node)), item.score.text(), role_word("role", item.role)));
     }
     for (const auto& item : config_.rules) {
       const std::string score =
           item.score_attribute.empty() ? "score=" + item.score.text() : "score-attribute=" + item.score_attribute;
       add(fmt::format("constraint location {} rule id={}{} {} {}", item.resource, item.id, role_word("role", item.role),
-                      escape_line(shell_word(score)), escape_line(shell_word(item.expression))));
+                      shell_word(score), shell_word(item.expression)));
     }
     for (const auto& item : config_.orders) {
       add(fmt::format("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
@@ -158,7 +157,7 @@ CommandDifference command_difference(const ClusterConfig& before, const ClusterC
                           const std::vector<std::string>& shown) {
     std::vector<std::string> left;
     for (std::size_t i = 0; i < lines.size(); ++i) {
-      if (std::find(others.begin(), others.end(), lines[i]) == others.end()) left.push_back(shown[i]);
+      if (std::find(others.begin(), others.end(), lines[i]) == others.end()) left.push_back(on_one_line(shown[i]));
     }
     return left;
   };

@@ -28,6 +28,11 @@ std::size_t sequence_length(std::string_view text, std::size_t pos) {
   return 0;
 }
 
+/// U+FFFE or U+FFFF
+bool is_foreign_to_xml(std::string_view character) {
+  return character == "\xEF\xBF\xBE" || character == "\xEF\xBF\xBF";
+}
+
 void append_escaped(std::string& out, std::uint8_t byte) {
   constexpr std::string_view digits = "0123456789abcdef";
   switch (byte) {
@@ -59,9 +64,8 @@ std::string escape_line(std::string_view text, std::size_t limit) {
     const std::size_t length = sequence_length(text, pos);
     // U+0080 .. U+009F: a terminal takes U+009B for the beginning of a sequence, as ESC [.
     const bool c1 = length == 2 && byte == 0xC2 && static_cast<std::uint8_t>(text[pos + 1]) < 0xA0;
-    if (c1) {
-      append_escaped(out, byte);
-      append_escaped(out, static_cast<std::uint8_t>(text[pos + 1]));
+    if (c1 || is_foreign_to_xml(text.substr(pos, length))) {
+      for (const char part : text.substr(pos, length)) append_escaped(out, static_cast<std::uint8_t>(part));
       pos += length;
     } else if (length == 0 || byte < 0x20 || byte == 0x7F || byte == '\\') {
       append_escaped(out, byte);
@@ -72,6 +76,17 @@ std::string escape_line(std::string_view text, std::size_t limit) {
     }
   }
   return out;
+}
+
+std::size_t printable_length(std::string_view text, std::string_view also) {
+  std::size_t pos = 0;
+  while (pos < text.size()) {
+    const std::string_view one = text.substr(pos, sequence_length(text, pos));
+    const bool ascii = (text[pos] >= ' ' && text[pos] <= '~') || also.find(text[pos]) != std::string_view::npos;
+    if (!ascii && (one.empty() || escape_line(one) != one)) break;
+    pos += one.size();
+  }
+  return pos;
 }
 
 bool is_utf8(std::string_view text) {

@@ -11,6 +11,9 @@ namespace duet {
 /// bytes of the result are kept, then "..." follows.
 [[nodiscard]] std::string escape_line(std::string_view text, std::size_t limit = 8192);
 
+/// Of the beginning of `text` that has nothing to escape but backslashes and the ASCII characters of `also`.
+[[nodiscard]] std::size_t printable_length(std::string_view text, std::string_view also = {});
+
 /// True if the whole text is valid UTF-8 (no surrogates, no overlong forms, up to U+10FFFF).
 [[nodiscard]] bool is_utf8(std::string_view text);
 
