@@ -17,9 +17,7 @@ namespace {
 /// As it is, unless it has what XML cannot have.
 std::string attribute_text(const std::string& value) {
   const auto is_blank = [](char c) { return c == '\t' || c == '\n' || c == '\r'; };
-  const bool plain = is_utf8(value) && std::none_of(value.begin(), value.end(), [&](char c) {
-                       return (static_cast<unsigned char>(c) < ' ' && !is_blank(c)) || c == '\x7F';
-                     });
+  const bool plain = printable_length(value, "\t\n\r") == value.size();
   // A parser would turn these into spaces.
   std::string text;
   for (const char c : escape_xml(plain ? value : escape_line(value))) {

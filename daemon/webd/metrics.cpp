@@ -11,6 +11,7 @@
 #include <initializer_list>
 #include <iterator>
 #include <limits>
+#include <map>
 #include <utility>
 
 #include "core/base/ascii.hpp"
@@ -51,8 +52,8 @@ class Exposition {
     char separator = '{';
     for (const auto& [label, content] : labels) {
       text_.append(1, std::exchange(separator, ',')).append(label).append("=\"");
-      // Prometheus discards a whole scrape for one byte that is not UTF-8.
-      if (is_utf8(content)) {
+      // Prometheus discards a whole scrape for one byte that is not UTF-8, and people read it on terminals.
+      if (printable_length(content, "\t\n") == content.size()) {
         quote(content);
       } else {
         quote(escape_line(content));
@@ -243,9 +244,12 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
   out.gauge("duet_config_commit", "The number of the last configuration change.", snapshot.model.commit.index);
   if (!snapshot.view.state.joined().empty()) {
     out.family("duet_resource_down", "1 if the resource should run and does not.");
+    std::map<std::string_view, std::pair<bool, bool>> resources;  // of a clone: any instance should run, any does
     for_each_item(snapshot, false, [&](const cli::ItemStatus& item) {
-      out.sample({{"resource", item.id}}, item.should_run && !item.active());
+      resources[item.id].first |= item.should_run;
+      resources[item.id].second |= item.active();
     });
+    for (const auto& [id, seen] : resources) out.sample({{"resource", id}}, seen.first && !seen.second);
   }
   const auto failovers = cli::all_fail_overs(snapshot.events);
   const auto last = std::find_if(failovers.rbegin(), failovers.rend(), [](const auto& one) { return !one.idle; });

@@ -20,7 +20,8 @@ namespace duet::http {
 namespace {
 
 /// Of one connection, most of it for the request's header. The library touches all of it, so a crowd multiplies it.
-constexpr std::size_t connection_memory = std::size_t{8} * 1024;
+/// A sign-on proxy's cookie of 4 KiB must fit twice, because the library copies it.
+constexpr std::size_t connection_memory = std::size_t{12} * 1024;
 /// Displaced connections that the library has not closed yet; it accepts about ten in one run.
 constexpr std::size_t closing_connections = 64;
 constexpr const char* tls_versions = "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2";
