@@ -11,6 +11,7 @@
 #include "cli/grammar/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/url_text.hpp"
 
 namespace duet::cli {
 
@@ -231,7 +232,7 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
     typed.push_back(on_one_line(shell_word(word.substr(0, longest_argument))) +
                     (word.size() > longest_argument ? "..." : ""));
   }
-  call.typed = join(typed, " ");
+  call.typed = hide_webhook_paths(join(typed, " "));
   const auto& words = parts->words;
   if (words.empty()) return call;
   const bool help = call.has("help");

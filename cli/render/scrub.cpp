@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/agentapi/secrets.hpp"
+#include "core/base/url_text.hpp"
 
 namespace duet::cli {
 
@@ -42,6 +43,7 @@ std::set<std::string> secrets_of(const ClusterConfig& config) {
 
 std::string scrub(std::string text, const std::set<std::string>& secrets) {
   text = hide_secrets(std::move(text), {secrets.rbegin(), secrets.rend()});  // the longer of two that begin alike first
+  text = hide_url_paths(std::move(text));
   std::string clean;
   std::size_t done = 0;
   for (std::size_t at = text.find_first_of("=:"); at != std::string::npos; at = text.find_first_of("=:", at + 1)) {

@@ -8,6 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/url_text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/ties.hpp"
 #include "core/policy/failure.hpp"
@@ -171,7 +172,7 @@ void ConfigReplicator::commit_prepared(StateWriter& writer) {
   observers_.notify(&Observer::on_config_changed);
   const EventFacts facts{.action = EventAction::commit,
                          .result = EventResult::ok,
-                         .detail = prepared.entry.command,
+                         .detail = hide_webhook_paths(prepared.entry.command),
                          .commit = prepared.entry.position.index,
                          .author = prepared.entry.author};
   step_.log(Level::info, event_text(facts));

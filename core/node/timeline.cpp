@@ -6,6 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/url_text.hpp"
 
 namespace duet {
 
@@ -29,7 +30,12 @@ void cut_text(std::string& text, std::size_t limit) {
 }  // namespace
 
 Timeline::Timeline(std::vector<ClusterEvent> earlier) {
-  for (ClusterEvent& event : earlier) keep(std::move(event));
+  for (ClusterEvent& event : earlier) {
+    // An older version may have stored it.
+    event.text = hide_webhook_paths(event.text);
+    if (event.facts) event.facts->detail = hide_webhook_paths(event.facts->detail);
+    keep(std::move(event));
+  }
 }
 
 std::uint64_t Timeline::add(ClusterEvent event) {

@@ -3,6 +3,7 @@
 #include "daemon/duetd/reader_view.hpp"
 
 #include "core/agentapi/secrets.hpp"
+#include "core/base/url_text.hpp"
 
 namespace duet {
 
@@ -16,7 +17,8 @@ ClusterView reader_view(ClusterView view) {
   for (auto& [id, device] : view.state.devices) {
     for (auto& [node, seen] : device.seen) seen.fingerprint = 0;
   }
-  view.committed.config = view.effective;  // equal ones are sent once
+  view.committed.config = view.effective;                               // equal ones are sent once
+  view.committed.command = hide_webhook_paths(view.committed.command);  // an older version may have made the commit
   view.committed.hash.clear();
   view.committed.previous_hash.clear();
   if (view.committed.unconfirmed) view.committed.unconfirmed->before = {};
