@@ -41,7 +41,8 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
       continue;
     }
     const std::string name = word.substr(0, word.find('='));
-    const bool of_webhook = name == "url" || name == "secret" || name == "token" || name == "ca-file";
+    const bool of_webhook =
+        name == "url" || name == "format" || name == "secret" || name == "token" || name == "ca-file";
     if (section.empty() && !of_webhook && std::ranges::count(allowed, name) == 0) {
       const std::string guess = did_you_mean(name, allowed);
       return usage_failure(fmt::format("unexpected parameter {}", cited(name)),

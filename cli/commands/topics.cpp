@@ -107,7 +107,8 @@ constexpr std::string_view alerts_topic = R"(Alerts: have the cluster report fai
   duet alert test                                                send a test from this node
 
   Agents run as the user duet-alert, with Pacemaker's CRM_alert_* variables and the alert's options.
-  Webhook options  url, secret (signs the body), token (bearer token), ca-file
+  Webhook options  url, secret (signs the body), token (bearer token), ca-file,
+                   format (duet, slack, teams or alertmanager)
   Meta options     timeout=30s
                    summary=true   one notification for a whole failover or recovery
                    kinds=node,fencing,resource,health   and, if named, attribute

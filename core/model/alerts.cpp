@@ -173,8 +173,10 @@ class AlertCheck {
   void webhook_option(const std::string& name, const std::string& value) {
     if (name == "url") return url(value);
     if (name == "ca-file" && !value.starts_with('/')) refuse("ca-file is not an absolute path", "give the full path");
-    if (name == "ca-file" || name == "secret" || name == "token") return;
-    refuse(fmt::format("a webhook has no option '{}'", escape_line(name, 80)), "url, secret, token or ca-file");
+    if (name == "format" && value != "duet" && value != "slack" && value != "teams" && value != "alertmanager")
+      refuse(fmt::format("there is no format '{}'", escape_line(value, 80)), "duet, slack, teams or alertmanager");
+    if (name == "format" || name == "ca-file" || name == "secret" || name == "token") return;
+    refuse(fmt::format("a webhook has no option '{}'", escape_line(name, 80)), "url, format, secret, token or ca-file");
   }
 
   /// The URL is not repeated: it may hold a password.

@@ -34,6 +34,13 @@ bool has_further_unit_types(const ClusterConfig& config) {
   });
 }
 
+bool has_webhook_formats(const ClusterConfig& config) {
+  const auto has_format = [](const auto& object) { return object.options.contains("format"); };
+  return std::ranges::any_of(config.alerts, [&](const Alert& alert) {
+    return alert.path.empty() && (has_format(alert) || std::ranges::any_of(alert.recipients, has_format));
+  });
+}
+
 constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::device_tests, "tests of fence devices", 1},
     {Feature::refined_results, "the newer rules for results of agents", 2},
@@ -61,6 +68,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::service_checks, "service checks", 3, has_service_checks, OlderNode::keeps},
     {Feature::lone_start, "the property lone-start", 3,
      [](const ClusterConfig& config) { return config.properties.contains(lone_start_property); }, OlderNode::keeps},
+    {Feature::webhook_formats, "the formats of webhooks", 3, has_webhook_formats, OlderNode::keeps},
 });
 
 }  // namespace

@@ -38,6 +38,7 @@ enum class Feature : std::uint8_t {
   power_state_check,
   service_checks,
   lone_start,
+  webhook_formats,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -3,6 +3,7 @@
 // failed.
 #include "daemon/alertd/delivery.hpp"
 
+#include <charconv>
 #include <utility>
 
 #include "core/agentapi/kept_secrets.hpp"
@@ -10,6 +11,7 @@
 #include "core/codec/alert_codec.hpp"
 #include "daemon/alertd/agent_environment.hpp"
 #include "daemon/alertd/child_run.hpp"
+#include "daemon/alertd/webhook_body.hpp"
 #include "daemon/alertd/webhook_call.hpp"
 #include "platform/ipc/channel.hpp"
 
@@ -64,9 +66,16 @@ class RunnerCall {
   ipc::Channel channel_;
 };
 
-Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Done& done) {
-  ChildRun::Call call{settings.webhook_program, settings.webhook_environment, delivery.notification.body,
-                      delivery.to.timeout};
+Duration pause_asked_in(std::string_view output) {
+  std::uint32_t seconds = 0;
+  if (output.starts_with(webhook_pause)) std::from_chars(output.begin() + webhook_pause.size(), output.end(), seconds);
+  return std::chrono::seconds{seconds};
+}
+
+Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Origin& origin,
+                        const Done& done) {
+  ChildRun::Call call{settings.webhook_program, settings.webhook_environment,
+                      webhook_body(delivery.to, delivery.notification, origin), delivery.to.timeout};
   call.environment[webhook_url] = delivery.to.recipient;
   call.environment[webhook_id] = delivery.notification.id;
   for (const auto& [option, name] : {std::pair{"secret", webhook_secret}, std::pair{"token", webhook_token},
@@ -77,7 +86,7 @@ Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Deli
   return std::make_shared<ChildRun>(loop, call, [done](const ChildEnd& end) {
     if (end.exit_code == 0) return done({});
     done({end.exit_code < 0 || end.output.empty() ? end.what : escape_line(end.output, 250),
-          end.exit_code != webhook_rejected});
+          end.exit_code != webhook_rejected, pause_asked_in(end.output)});
   });
 }
 
@@ -91,7 +100,7 @@ Attempt deliver(Loop& loop, const Settings& settings, const Outbox::Delivery& de
     refusal->report({"its secret is not on this node; run 'duet cluster sync' on the node where it was set", true});
     return refusal;
   }
-  if (to.is_webhook()) return post_to_webhook(loop, settings, delivery, done);
+  if (to.is_webhook()) return post_to_webhook(loop, settings, delivery, origin, done);
   const RunAlertAgent run{to.path, agent_environment(to, delivery.notification, origin, sequence), to.timeout};
   return std::make_shared<RunnerCall>(loop, settings, run, done);
 }

@@ -85,7 +85,7 @@ void Outbox::finished(const ObjectId& destination, const DeliveryResult& result,
     queue.failure_is_retried = result.retry;
   }
   if (result.retry) {
-    route.not_before = now + route.backoff;
+    route.not_before = now + std::clamp(result.pause, route.backoff, pause_max);
     route.backoff = std::min(2 * route.backoff, retry_max);
     return;
   }

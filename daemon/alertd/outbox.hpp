@@ -15,6 +15,7 @@ namespace duet::alertd {
 struct DeliveryResult {
   std::string error = {};  ///< empty: delivered
   bool retry = false;      ///< otherwise the notification is discarded
+  Duration pause{0};       ///< before the retry, as the receiver asks
 };
 
 /// What is stored of one destination.
@@ -33,6 +34,7 @@ class Outbox {
   static constexpr std::size_t parallel_max = 32;
   static constexpr Duration retry_first = 1s;  ///< doubled after each failure
   static constexpr Duration retry_max = 5min;
+  static constexpr Duration pause_max = 1h;
 
   struct Delivery {
     AlertDestination to;

@@ -4,6 +4,8 @@
 
 #include <sysexits.h>
 
+#include <string_view>
+
 namespace duet::alertd {
 
 // The environment, which other users cannot read. All but the URL may be missing.
@@ -12,6 +14,9 @@ inline constexpr const char* webhook_secret = "DUET_WEBHOOK_SECRET";
 inline constexpr const char* webhook_token = "DUET_WEBHOOK_TOKEN";
 inline constexpr const char* webhook_ca_file = "DUET_WEBHOOK_CA_FILE";
 inline constexpr const char* webhook_id = "DUET_WEBHOOK_ID";
+
+/// The output begins with this and a number of seconds if the receiver has sent Retry-After.
+inline constexpr std::string_view webhook_pause = "the receiver asks for a pause of ";
 
 /// Exit status when the receiver rejects this notification itself, so that a retry would only block the next ones.
 inline constexpr int webhook_rejected = EX_DATAERR;

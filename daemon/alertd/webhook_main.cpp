@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "core/agentapi/secrets.hpp"
 #include "core/base/digest.hpp"
 #include "daemon/alertd/webhook_call.hpp"
 
@@ -41,9 +42,56 @@ std::string signature(const std::string& secret, const std::string& body) {
   return made ? to_hex(digest) : "";
 }
 
-/// Only the status matters, so the transfer ends at the first byte of the answer's body.
-std::size_t refuse_body(char* /*data*/, std::size_t /*size*/, std::size_t /*count*/, void* /*context*/) {
-  return 0;
+constexpr std::size_t answer_read =
+    16384;  ///< far more than is shown, so that no credential is cut before it is hidden
+constexpr std::size_t answer_shown = 160;
+constexpr std::size_t shortest_credential = 8;
+
+struct Answer {
+  CURL* curl;
+  std::string body;
+};
+
+long status_of(CURL* curl) {
+  long status = 0;
+  curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+  return status;
+}
+
+/// After a success only the status matters, so the transfer ends at the first byte of the body.
+std::size_t keep_error_body(char* data, std::size_t /*size*/, std::size_t count, Answer* answer) {
+  answer->body.append(data, count);
+  return status_of(answer->curl) < 300 || answer->body.size() >= answer_read ? 0 : count;
+}
+
+/// One line. Error pages repeat the request, and the health shows this text to everyone.
+std::string excerpt(std::string body) {
+  const std::string url = setting(webhook_url);
+  const std::string path = url.substr(std::min(url.find_first_of("/?", url.find("//") + 2), url.size()));
+  std::vector<std::string> secrets = secrets_in({{"token", setting(webhook_token)}, {"secret", path}});
+  for (std::size_t at = 0; at < path.size();) {
+    const std::size_t end = std::min(path.find_first_of("/?&=%", at), path.size());
+    if (end - at >= shortest_credential) secrets.push_back(path.substr(at, end - at));
+    at = end + 1;
+  }
+  std::string line;
+  for (const char c : hide_secrets(std::move(body), secrets)) {
+    const bool blank = static_cast<unsigned char>(c) <= ' ';
+    if (line.size() < answer_shown && (!blank || (!line.empty() && line.back() != ' '))) line += blank ? ' ' : c;
+  }
+  if (line.ends_with(' ')) line.pop_back();
+  return line.empty() ? line : ": " + line;
+}
+
+int refused(const Answer& answer) {
+  const long status = status_of(answer.curl);
+  curl_off_t pause = 0;
+  curl_easy_getinfo(answer.curl, CURLINFO_RETRY_AFTER, &pause);
+  const bool rejected = status == 400 || status == 413 || status == 415 || status == 422;
+  const std::string what =
+      pause > 0 && !rejected ? fmt::format("{}{}s", webhook_pause, pause) : "the receiver answered";
+  return failed(fmt::format("{} with HTTP status {}{}", what, status, excerpt(answer.body)),
+                rejected ? webhook_rejected : EX_TEMPFAIL);
 }
 
 int post(const std::vector<std::string>& headers, const std::string& body) {
@@ -73,15 +121,13 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
   set(CURLOPT_HTTPHEADER, list.get());
   set(CURLOPT_POSTFIELDSIZE, static_cast<long>(body.size()));
   set(CURLOPT_POSTFIELDS, body.data());
-  set(CURLOPT_WRITEFUNCTION, refuse_body);
+  Answer answer{curl.get(), {}};
+  set(CURLOPT_WRITEFUNCTION, keep_error_body);
+  set(CURLOPT_WRITEDATA, &answer);
   if (code == CURLE_OK) code = curl_easy_perform(curl.get());
-  long status = 0;
-  curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
+  const long status = status_of(curl.get());
   if (status < 200) return failed(error.front() != '\0' ? error.data() : curl_easy_strerror(code));
-  if (status < 300) return 0;
-  const bool rejected = status == 400 || status == 413 || status == 415 || status == 422;
-  return failed(fmt::format("the receiver answered with HTTP status {}", status),
-                rejected ? webhook_rejected : EX_TEMPFAIL);
+  return status < 300 ? 0 : refused(answer);
 }
 
 }  // namespace

@@ -54,6 +54,9 @@ _/usr/share/doc/duet/alerts.md_ has the variables, the JSON, and which node send
 *token*=@_FILE_
 	Send it as a bearer token, in the header Authorization.
 
+*format*=duet|slack|teams|alertmanager
+	The payload that the receiver expects. The default is duet.
+
 *ca-file*=_PATH_
 	Trust these certificate authorities instead of the system's.
 

@@ -546,7 +546,7 @@ Alerts report failovers, failures and changes of health. *duet-alertd*(8) delive
 	Have an alert agent, such as one of Pacemaker's, called for each event. An agent that the user duet-alert cannot run
 	on both nodes is refused, unless *--skip-check=agent* is given.
 
-*duet alert create* type=webhook url=_URL_ [secret=@_FILE_] [token=@_FILE_] [ca-file=_PATH_] [id=_ID_] [meta _NAME_=_VALUE_...]
+*duet alert create* type=webhook url=_URL_ [format=_NAME_] [secret=@_FILE_] [token=@_FILE_] [ca-file=_PATH_] [id=_ID_] [meta _NAME_=_VALUE_...]
 	Have each event posted to _URL_ as JSON.
 
 *duet alert update* _ID_ [path=_AGENT_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
