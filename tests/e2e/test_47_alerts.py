@@ -12,7 +12,8 @@ import time
 from harness.cluster import HERE
 from harness.runner import expect, figure
 from harness.watch import Watch
-from lab import procs, rootfs
+from lab import network, procs, rootfs
+from lab.settings import HOST_IP
 
 LOG = "/var/log/cluster-alerts.log"
 TOLD = "/var/lib/duet-alert/told"
@@ -167,6 +168,55 @@ def test_webhook(c):
     for node in c.nodes:
         seen = c.sh(node, "(duet config; duet export; journalctl -q --no-pager; cat /var/lib/duet/*) | tr -cd a-z-")
         expect(SECRET not in seen, f"{node} shows the secret")
+
+
+def test_chat_services(c):
+    """Slack and Teams get plain text. The URL's path shows nowhere, and Retry-After is honoured."""
+    _without_alerts(c)
+    _create_webhook(c, "meta kinds=attribute")
+    c.duet("server1", "alert update hook format=slack url=https://127.0.0.1:8443/services/canarypath")
+    c.duet("server1", "alert recipient add hook value=https://127.0.0.1:8443/?sig=canarypath options format=teams")
+    for node in c.nodes:
+        c.duet(node, "alert test")
+        c.sh(node, f"echo 429 >{HOOK}/status; : >{HOOK}/requests; systemctl start duet-webd")
+    began = time.monotonic()
+    c.duet("server1", "node attribute server1 'note=<!channel>'")
+    c.wait(lambda: _reasons(c, "server1").count("429: POST <hidden>") == 2, 15, "the health shows the answers", 0.2)
+    for node in c.nodes:
+        c.sh(node, f"echo 200 >{HOOK}/status")
+    c.wait(lambda: len(_posted(c, "server1") + _posted(c, "server4")) == 2, 30, "both are delivered", 0.3)
+    expect(time.monotonic() - began > 8, "Retry-After was ignored")
+    slack, teams = sorted(_posted(c, "server1") + _posted(c, "server4"), key=lambda body: "type" in body)
+    expect(slack["text"].endswith("&lt;!channel&gt;") and slack["mrkdwn"] is False, f"{slack}")
+    expect(teams["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].endswith("<!channel>"), f"{teams}")
+    for node in c.nodes:
+        seen = c.sh(node, "set -e; curl -sf http://127.0.0.1:9664/; duet events; journalctl -q --no-pager; "
+                          "duet report /root/chat.tar.gz; tar -xOf /root/chat.tar.gz; systemctl stop duet-webd")
+        expect("canarypath" not in seen and SECRET not in seen, f"{node}: {re.findall('.*canary.*', seen)}")
+    c.duet("server1", "node attribute server1 note=")
+
+
+def test_alertmanager(c):
+    """Debian's Alertmanager says why it refuses Duet's own payload, and lists the alert in its format."""
+    _without_alerts(c)
+    settings, url = c.lab.settings, f"http://{HOST_IP}:9093/api/v2/alerts"
+    with open(f"{settings.data}/alertmanager.yml", "w", encoding="utf-8") as out:
+        json.dump({"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}, out)
+    command = ["prometheus-alertmanager", f"--config.file={out.name}", f"--storage.path={settings.data}/alertmanager",
+               f"--web.listen-address={HOST_IP}:9093", "--cluster.listen-address="]
+    server = procs.spawn(network.inside(settings, command), os.path.join(settings.logs, "alertmanager.log"))
+    try:
+        c.wait(lambda: c.sh("server1", f"curl -sf {url}", check=False) == "[]", 30, "Alertmanager answers", 0.3)
+        c.duet("server1", f"alert create id=am type=webhook url={url} meta kinds=fencing")
+        refused = c.duet("server1", "alert test", check=False).stdout
+        expect("HTTP status 400" in refused and "cannot unmarshal" in refused, refused)
+        c.duet("server1", "alert update am format=alertmanager")
+        c.duet("server1", "alert test")
+        [alert] = json.loads(c.sh("server1", f"curl -sf {url}"))
+        expect((alert["labels"]["kind"], alert["annotations"]["summary"]) == ("test", "test alert from server1"), alert)
+    finally:
+        server.terminate()
+        server.wait(60)
 
 
 def test_hung_agent(c):

@@ -8,6 +8,7 @@ import os
 import re
 import subprocess
 import urllib.parse
+from xml.etree import ElementTree
 
 from harness.cluster import HERE
 from harness.runner import expect
@@ -105,6 +106,23 @@ def _check_dashboard(c, ask):
             series = c.wait(lambda query=query: ask("query", query=query)["result"], 10, f"data for {query}", 0.5)
             for label in re.findall(r"\{\{(\w+)\}\}", target["legendFormat"]):
                 expect(label in series[0]["metric"], f"{panel['title']}: its legend needs the label {label}")
+
+
+def test_clones_and_awkward_text(c):
+    """Each series occurs once, and promtool and expat read a status with control characters and U+FFFE."""
+    c.ready("server1")
+    c.duet("server1", "resource create twin ocf:labtest:Puppet clone --wait=20")
+    c.server1.run(["duet", "node", "attribute", "server1", "one=\x1b[2J\"\\", "other=\ufffe<&"])
+    page = c.sh("server1", "systemctl start duet-webd; sleep 2; curl -sf http://127.0.0.1:9664/metrics") + "\n"
+    series = [line.rsplit(" ", 1)[0] for line in page.splitlines() if not line.startswith("#")]
+    expect(len(set(series)) == len(series) and 'duet_resource_down{resource="twin"} 0' in page, page)
+    expect("[2J" in page and "\x1b" not in page, page)
+    checked = subprocess.run(["promtool", "check", "metrics"], input=page, capture_output=True, text=True, check=False)
+    expect(set(checked.stderr.splitlines()) <= INHERITED, checked.stderr)
+    status = ElementTree.fromstring(c.duet("server1", "status xml").stdout)
+    expect(status.find(".//attribute[@name='other']").get("value").endswith("<&"), "the attribute is missing")
+    c.duet("server1", "node attribute server1 one= other=")
+    c.duet("server1", "resource delete twin")
 
 
 def test_promtool_accepts_rules_and_metrics(c):

@@ -3,7 +3,7 @@
 """webhook_receiver.py DIRECTORY: takes HTTPS requests on the loopback address of a lab node, port 8443.
 
 It presents DIRECTORY/server.pem, answers with the status in DIRECTORY/status, and appends each request that it accepts
-to DIRECTORY/requests, as a line of hexadecimal digits.
+to DIRECTORY/requests, as a line of hexadecimal digits. Its answer repeats the request; that of 429 asks for a pause.
 """
 
 import os
@@ -30,7 +30,8 @@ def serve(connection):
         if status == "200":
             with open("requests", "a", encoding="ascii") as log:
                 log.write((head + b"\r\n" + body).hex() + "\n")
-        secure.sendall(f"HTTP/1.1 {status} Status\r\nContent-Length: 2\r\nConnection: close\r\n\r\nok".encode())
+        pause = "Retry-After: 8\r\n" if status == "429" else ""
+        secure.sendall(f"HTTP/1.1 {status} Status\r\n{pause}Content-Length: {len(head)}\r\n\r\n".encode() + head)
 
 
 def main():

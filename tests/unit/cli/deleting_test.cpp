@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deleting resources: stop, wait, remove.
+#include <csignal>
+
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -46,6 +48,46 @@ TEST_CASE("resource delete: what does not stop is not deleted", "[cli][delete]")
   CHECK(done.code == 1);
   CHECK(done.out == "Attempting to stop: haproxy... Failed\n");
   CHECK(daemon.view.effective.primitive("haproxy") != nullptr);
+}
+
+TEST_CASE("resource delete: a refusal comes before the stop, and in the dry run", "[cli][delete]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  SECTION("by duetd") {
+    daemon.refuse_in_advance = Error{Errc::refused, "no"};
+  }
+  SECTION("it is unmanaged") {
+    daemon.view.effective.primitives.back().meta["is-managed"] = "false";
+  }
+  CHECK(duet(daemon, "resource delete hagroup --dry-run").code == 1);
+  CHECK(duet(daemon, "resource delete hagroup").code == 1);
+  CHECK(daemon.requests.empty());
+}
+
+TEST_CASE("resource delete: an interrupt leaves the configuration as it was", "[cli][delete]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.primitives.back().meta["target-role"] = "Started";
+  const ClusterConfig before = daemon.view.effective;
+  daemon.later = [](ClusterView&) { REQUIRE(std::raise(SIGTERM) == 0); };
+  CHECK_THAT(duet(daemon, "resource delete VIP haproxy").err, Catch::Contains("enabled again"));
+  CHECK(daemon.requests.size() == 2);
+  CHECK(daemon.view.effective == before);
+}
+
+TEST_CASE("resource delete: the other members of a set stay tied, those of separate constraints do not",
+          "[cli][delete]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  ClusterConfig& config = daemon.view.effective;
+  for (const char* id : {"a", "b", "c", "d"}) config.primitives.push_back({id, {"systemd", "", id}, {}, {}, {}});
+  for (const char* line : {"constraint colocation set a b c d", "constraint order set a b c d",
+                           "constraint order VIP then b", "resource delete b c"}) {
+    REQUIRE(duet(daemon, line).code == 0);
+  }
+  REQUIRE((config.orders.size() == 1 && config.colocations.size() == 1));
+  CHECK((config.orders[0].first == "a" && config.orders[0].then == "d"));
+  CHECK((config.colocations[0].resource == "d" && config.colocations[0].with == "a"));
 }
 
 }  // namespace duet::cli::test

@@ -108,6 +108,15 @@ TEST_CASE("http: other methods, bodies and oversized requests are refused before
   CHECK(serving.requests.empty());
 }
 
+TEST_CASE("http: the cookie of a sign-on proxy is accepted", "[http]") {
+  Serving serving;
+  REQUIRE(serving.start({}));
+  Visitor visitor =
+      serving.visit("GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\nUser-Agent: " + std::string(1000, 'x') +
+                    "\r\nCookie: a=" + std::string(4094, 'x') + "\r\n\r\n");
+  CHECK_THAT(serving.read(visitor), StartsWith("HTTP/1.1 200"));
+}
+
 TEST_CASE("http: a crowd of slow clients is displaced, oldest first, and delays no new one", "[http][V3]") {
   Serving serving;
   REQUIRE(serving.start({.connections = 5, .deadline = 1h}));

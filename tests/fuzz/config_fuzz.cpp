@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Configuration files, as a CIB or as JSON: what is read and valid survives an export.
+#include <algorithm>
+
+#include "cli/render/config_text.hpp"
+#include "cli/shell/config_file.hpp"
+#include "core/admin/admin.hpp"
+#include "tests/fuzz/fuzz.hpp"
+
+int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace duet;
+  using namespace duet::cli;
+  const std::string text{data, data + size};
+  const auto from_cib = [](const XmlElement& root) {
+    return read_cib(root, {}).map([](const Cib& cib) { return cib.config; });
+  };
+  const auto config = looks_like_xml(text) ? parse_xml(text).and_then(from_cib) : parse_config_json(text);
+  if (!config || std::ranges::any_of(validate(*config), &Finding::error)) return 0;
+  const auto again = parse_config_json(config_json(*config, Secrets::shown));
+  DUET_INVARIANT(again && same_objects(*again, *config));
+  return 0;
+}
