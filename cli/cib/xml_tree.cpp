@@ -6,7 +6,9 @@
 #include <libxml/parser.h>
 
 #include <algorithm>
+#include <charconv>
 #include <memory>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -22,6 +24,7 @@ struct TreeBuilder {
   std::size_t elements = 0;
   std::string refusal;
   std::string comment;
+  std::set<std::string> escaped = {};  ///< attributes of the next element
 
   void refuse(std::string why) {
     if (refusal.empty()) refusal = std::move(why);
@@ -31,6 +34,30 @@ struct TreeBuilder {
 
 const char* chars(const xmlChar* text) {
   return reinterpret_cast<const char*>(text);
+}
+
+std::string unescaped_line(std::string_view text) {
+  std::string value;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view next = text.substr(at, 4);
+    unsigned char byte = 0;
+    if (next.starts_with("\\x") && next.size() == 4 &&
+        std::from_chars(&next[2], next.end(), byte, 16).ptr == next.end()) {
+      value += static_cast<char>(byte);
+      at += 3;
+    } else if (next.starts_with('\\') && next.size() > 1) {
+      value += next[1] == 'n' ? '\n' : next[1] == 't' ? '\t' : next[1];
+      ++at;
+    } else {
+      value += text[at];
+    }
+  }
+  return value;
+}
+
+void keep_instruction(void* user, const xmlChar* target, const xmlChar* data) {
+  if (data != nullptr && chars(target) == escaped_attribute_mark)
+    static_cast<TreeBuilder*>(user)->escaped.emplace(chars(data));
 }
 
 void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, const xmlChar* /*uri*/,
@@ -50,6 +77,10 @@ void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, c
   for (std::size_t at = 0; at < all.size(); at += fields) {
     element.attributes.emplace(chars(all[at]), std::string{chars(all[at + 3]), chars(all[at + 4])});
   }
+  for (auto& [key, value] : element.attributes) {
+    if (builder.escaped.contains(key)) value = unescaped_line(value);
+  }
+  builder.escaped.clear();
 }
 
 void end_element(void* user, const xmlChar* /*name*/, const xmlChar* /*prefix*/, const xmlChar* /*uri*/) {
@@ -114,6 +145,7 @@ Outcome<XmlElement> parse_xml(std::string_view text) {
   handler.startElementNs = begin_element;
   handler.endElementNs = end_element;
   handler.comment = keep_comment;
+  handler.processingInstruction = keep_instruction;
   handler.internalSubset = document_type;
   handler.serror = parser_error;
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.

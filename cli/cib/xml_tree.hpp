@@ -12,6 +12,10 @@
 
 namespace duet::cli {
 
+/// XML has no form for most control characters. This processing instruction, which other readers skip, names an
+/// attribute of the next element that is written as by escape_line().
+inline constexpr std::string_view escaped_attribute_mark = "duet-escaped";
+
 struct XmlElement {
   std::string name;
   Attributes attributes = {};

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/cib/xml_tree.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
@@ -14,13 +15,16 @@ namespace duet::cli {
 
 namespace {
 
+bool fits_xml(const std::string& value) {
+  return printable_length(value, "\t\n\r") == value.size();
+}
+
 /// As it is, unless it has what XML cannot have.
 std::string attribute_text(const std::string& value) {
   const auto is_blank = [](char c) { return c == '\t' || c == '\n' || c == '\r'; };
-  const bool plain = printable_length(value, "\t\n\r") == value.size();
   // A parser would turn these into spaces.
   std::string text;
-  for (const char c : escape_xml(plain ? value : escape_line(value))) {
+  for (const char c : escape_xml(fits_xml(value) ? value : escape_line(value, std::string::npos))) {
     text += is_blank(c) ? fmt::format("&#{};", static_cast<int>(c)) : std::string{c};
   }
   return text;
@@ -54,6 +58,9 @@ std::string XmlWriter::take() {
 }
 
 void XmlWriter::element(std::string_view name, const XmlAttributes& attributes, std::string_view end) {
+  for (const auto& [key, value] : attributes) {
+    if (!fits_xml(value)) text_ += fmt::format("{:{}}<?{} {}?>\n", "", 2 * open_.size(), escaped_attribute_mark, key);
+  }
   text_ += fmt::format("{:{}}<{}", "", 2 * open_.size(), name);
   for (const auto& [key, value] : attributes) {
     text_ += fmt::format(" {}=\"{}\"", key, attribute_text(value));

@@ -73,7 +73,7 @@ class FileConnection final : public Connection {
     const auto again = root ? read_cib(*root, context) : tl::unexpected(root.error());
     if (again && same_objects(again->config, config)) return xml;
     return failure({.what = "a CIB cannot hold this change, so the file was left as it is",
-                    .why = "it has no place for some settings, such as a value with control characters",
+                    .why = "it has no place for some settings",
                     .fix = "make the change in the cluster, or in a file from 'duet export'"});
   }
   void show(ClusterConfig config) {
