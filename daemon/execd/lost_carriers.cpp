@@ -2,6 +2,10 @@
 // See lost_carriers.hpp.
 #include "daemon/execd/lost_carriers.hpp"
 
+#include <algorithm>
+
+#include "platform/clock/clock.hpp"
+
 namespace duet::execd {
 
 namespace {
@@ -34,18 +38,24 @@ void LostCarriers::set(const ObjectId& resource, const std::optional<net::IpAddr
 void LostCarriers::clear() {
   watched_.clear();
   lost_.clear();
+  dead_since_.clear();
 }
 
 void LostCarriers::look() {
-  if (watched_.empty()) return;
+  if (watched_.empty() && dead_since_.empty()) return;
   const auto network = read_();
+  std::erase_if(dead_since_, [&](const auto& dead) {
+    const auto is_still_dead = [&](const net::Link& link) { return link.name == dead.first && !link.usable(); };
+    return !network || std::ranges::none_of(network->links, is_still_dead);
+  });
   for (const auto& [resource, address] : watched_) {
     const std::string link = dead_link_under(network, address);
     if (link.empty()) {
       lost_.erase(resource);
     } else if (!lost_.contains(resource)) {
       const ResourceHint hint{resource, no_carrier_text(link)};
-      lost_.try_emplace(resource, loop_, [this, hint] { hint_(hint); }).first->second.arm_in(grace_);
+      const Instant since = dead_since_.try_emplace(link, boot_now()).first->second;
+      lost_.try_emplace(resource, loop_, [this, hint] { hint_(hint); }).first->second.arm(since + grace_);
     }
   }
 }

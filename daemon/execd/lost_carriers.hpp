@@ -47,8 +47,9 @@ class LostCarriers {
   NetworkReturns::Reader read_;
   Duration grace_;
   std::map<ObjectId, net::IpAddress> watched_;
-  std::map<ObjectId, Timer> lost_;      ///< armed during the grace
-  std::map<ObjectId, Failure> failed_;  ///< until the next start has ended
+  std::map<std::string, Instant> dead_since_;  ///< by link, so that a restart of the address earns no new grace
+  std::map<ObjectId, Timer> lost_;             ///< armed during the grace
+  std::map<ObjectId, Failure> failed_;         ///< until the next start has ended
 };
 
 }  // namespace duet::execd

@@ -88,6 +88,21 @@ TEST_CASE_METHOD(HintBench, "carriers: a flap is ignored; a loss fails the monit
   CHECK(hints.back().network_back);
 }
 
+TEST_CASE_METHOD(HintBench, "carriers: a restart of the address earns no new grace", "[execd]") {
+  const auto address = *net::IpAddress::parse("192.0.2.7");
+  const auto read = [&]() -> Result<net::Network> {
+    return net::Network{{{.index = 2, .name = "svc0"}}, {{2, address, 32}}};
+  };
+  NetworkReturns returns{hint, read};
+  LostCarriers carriers{*loop, returns, hint, read, 500ms};
+  for (int restart = 0; restart < 60; ++restart) {
+    carriers.set("r", address);
+    loop->run_for(10ms);
+    carriers.set("r", std::nullopt);
+  }
+  CHECK_FALSE(hints.empty());
+}
+
 TEST_CASE_METHOD(HintBench, "stray units: each activation gives one hint", "[execd]") {
   test::FakeSystemd systemd{*loop};
   units::UnitManager units{*loop};
