@@ -66,7 +66,7 @@ class Judge {
     switches();
     corosync();
     fencing();
-    fitness(Ability::fence, Ability::check);  // after the devices, whose own errors say more
+    fitness(Ability::fence, Ability::serve);  // after the devices, whose own errors say more
     crash_loops();
     barred();
     for (const auto& override_request : view_.overrides) {
@@ -107,7 +107,7 @@ class Judge {
                                   return on != nullptr && on->may_run;
                                 });
         add(unobserved ? Health::unknown : Health::warning, impairment_text(node.name, one),
-            fmt::format("on {}: {}", node.name, diagnosis_of(one.ability)));
+            fmt::format("on {}: {}", node.name, diagnosis_of(one)));
       }
     }
   }

@@ -70,7 +70,7 @@ void check_fitness(const ClusterView& view, Report& report) {
     const std::string name = view.effective.node_name(id);
     for (const Impairment& one : node.fitness.impairments) {
       const Area area = one.ability == Ability::fence || one.ability == Ability::unfence ? Area::fence : Area::system;
-      const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one.ability));
+      const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one));
       if (one.imminent) report.warning(area, name, impairment_text(name, one), fix);
       if (!one.imminent) report.error(area, name, impairment_text(name, one), fix);
     }

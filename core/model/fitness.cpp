@@ -27,6 +27,7 @@ constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
     {"fence", "fence the other node", "duet stonith status"},
     {"unfence", "unfence itself", "duet stonith status"},
     {"check", "check a service", "duet resource config"},
+    {"serve", "provide a service", "journalctl -e"},
 }};
 
 const AbilityWords& words_for(Ability ability) {
@@ -62,8 +63,11 @@ std::string impairment_text(std::string_view node, const Impairment& impairment)
                      words_for(impairment.ability).verb, impairment.why);
 }
 
-std::string_view diagnosis_of(Ability ability) {
-  return words_for(ability).diagnosis;
+std::string diagnosis_of(const Impairment& impairment) {
+  std::string command{words_for(impairment.ability).diagnosis};
+  if (!command.starts_with("df -h") || impairment.why.find("full") != std::string::npos) return command;
+  if (impairment.why.ends_with("inodes")) return command.replace(0, 5, "df -i");
+  return command.replace(0, 5, "ls -ld") + "; journalctl -e -p warning";
 }
 
 }  // namespace duet

@@ -20,6 +20,7 @@ enum class Ability : std::uint8_t {
   fence,
   unfence,
   check,  ///< the TCP or HTTP check of a resource
+  serve,  ///< that check has not passed yet
 };
 
 struct Impairment {
@@ -32,7 +33,7 @@ struct Impairment {
 struct Fitness {
   /// It travels with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
-  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::check) + 1;
+  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::serve) + 1;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
 
@@ -50,6 +51,6 @@ struct Fitness {
 /// "server1 cannot store changes: /var/lib/duet is full"
 [[nodiscard]] std::string impairment_text(std::string_view node, const Impairment& impairment);
 /// The command that shows the cause, to be run on the impaired node.
-[[nodiscard]] std::string_view diagnosis_of(Ability ability);
+[[nodiscard]] std::string diagnosis_of(const Impairment& impairment);
 
 }  // namespace duet

@@ -32,7 +32,10 @@ void CheckTally::take(const CheckReport& report) {
   if (report.verdict != CheckVerdict::failed && report.verdict != CheckVerdict::refused) {
     in_a_row_ = 0;
     failure_.clear();
-  } else if (failure_.empty() && report.began >= counts_from_ && ++in_a_row_ >= limit_) {
+    not_ready_.clear();
+  } else if (report.began < counts_from_) {
+    if (not_ready_.empty()) not_ready_ = report.why;
+  } else if (failure_.empty() && ++in_a_row_ >= limit_) {
     failure_ = fmt::format("check of {} failed{}: {}", escape_line(url_, 120),
                            limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);
   }
@@ -90,7 +93,7 @@ void Checker::read_reports() {
 void Checker::take(const CheckReport& report) {
   const CheckTally before = tally_;
   tally_.take(report);
-  if (tally_.obstacle() != before.obstacle()) hooks_.obstacle_changed();
+  if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready()) hooks_.warning_changed();
   if (tally_.failure() != before.failure()) hooks_.verdict_changed();
 }
 

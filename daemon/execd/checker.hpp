@@ -22,6 +22,8 @@ class CheckTally {
   [[nodiscard]] const std::string& failure() const { return failure_; }
   /// Why nothing is known about it; empty if the check works.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+  /// Why the attempts of the start period fail; empty once one has passed.
+  [[nodiscard]] const std::string& not_ready() const { return not_ready_; }
 
  private:
   std::string url_;
@@ -30,13 +32,14 @@ class CheckTally {
   unsigned in_a_row_ = 0;
   std::string failure_;
   std::string obstacle_;
+  std::string not_ready_;
 };
 
 class Checker {
  public:
   struct Hooks {
     std::function<void()> verdict_changed;
-    std::function<void()> obstacle_changed;
+    std::function<void()> warning_changed;
     std::function<void(UniqueFd pidfd)> killed;  ///< the process is still to be reaped
   };
   /// Begins from the loop. The hooks must not destroy the object.

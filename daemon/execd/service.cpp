@@ -66,8 +66,9 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
   fitness_ = std::make_unique<FitnessWatch>(loop_, settings_, *places_, *units_, send);
   watches_ =
       std::make_unique<Watches>(loop_, units_.get(), settings_, last_starts_, send, [this](const Fitness& checks) {
-        const Impairment* lack = checks.lack_of(Ability::check);
-        fitness_->set(Ability::check, lack == nullptr ? "" : lack->why);
+        for (const Ability ability : {Ability::check, Ability::serve}) {
+          fitness_->set(ability, checks.lacks(ability) ? checks.lack_of(ability)->why : "");
+        }
       });
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,

@@ -32,20 +32,20 @@ void ServiceChecks::set(const ObjectId& resource, const Attributes& settings) {
   wanted_.erase(resource);
   if (!settings.empty()) wanted_.emplace(resource, settings);
   begin_checker(resource);
-  report_obstacles();
+  report_warnings();
 }
 
 void ServiceChecks::clear() {
   checkers_.clear();
   wanted_.clear();
-  report_obstacles();
+  report_warnings();
 }
 
 void ServiceChecks::begin_checker(const ObjectId& resource) {
   if (!wanted_.contains(resource) || changing_.contains(resource)) return;
   checkers_.try_emplace(resource, loop_, program_, wanted_.at(resource),
                         Checker::Hooks{.verdict_changed = [this, resource] { take_verdict(resource); },
-                                       .obstacle_changed = [this] { report_obstacles(); },
+                                       .warning_changed = [this] { report_warnings(); },
                                        .killed =
                                            [this](UniqueFd process) {
                                              killed_.push_back(std::move(process));
@@ -61,13 +61,17 @@ void ServiceChecks::take_verdict(const ObjectId& resource) {
   hooks_.hint({resource, what});
 }
 
-void ServiceChecks::report_obstacles() {
+void ServiceChecks::report_warnings() {
   constexpr std::size_t cut_mark = 8;
   Fitness fitness;
+  const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const std::string& why) {
+    if (why.empty()) return;
+    fitness.add({ability, escape_line(fmt::format("the check of {} {}: {}", resource, what, why),
+                                      Fitness::why_length - cut_mark)});
+  };
   for (const auto& [resource, checker] : checkers_) {
-    if (checker.tally().obstacle().empty()) continue;
-    const std::string why = fmt::format("the check of {} cannot run: {}", resource, checker.tally().obstacle());
-    fitness.add({Ability::check, escape_line(why, Fitness::why_length - cut_mark)});
+    add(Ability::check, resource, "cannot run", checker.tally().obstacle());
+    add(Ability::serve, resource, "has not passed yet", checker.tally().not_ready());
   }
   if (std::exchange(reported_, fitness) != fitness && hooks_.fitness) hooks_.fitness(fitness);
 }
@@ -76,7 +80,7 @@ void ServiceChecks::operation_began(const RunAgent& order) {
   if (!may_interrupt_service(order.action)) return;
   changing_.insert(order.resource);
   checkers_.erase(order.resource);
-  report_obstacles();
+  report_warnings();
   if (order.action == Action::stop || order.action == Action::demote) help_to_stop(order);
 }
 

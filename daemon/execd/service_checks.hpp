@@ -18,7 +18,7 @@ class ServiceChecks {
  public:
   struct Hooks {
     std::function<void(const ResourceHint&)> hint;
-    std::function<void(const Fitness&)> fitness;              ///< a warning while a check cannot run
+    std::function<void(const Fitness&)> fitness;              ///< while a check cannot run, or has not passed yet
     std::function<void(const RunAgent&, int signal)> signal;  ///< to all processes of the service
   };
   ServiceChecks(Loop& loop, std::string program, Hooks hooks);
@@ -34,7 +34,7 @@ class ServiceChecks {
  private:
   void begin_checker(const ObjectId& resource);
   void take_verdict(const ObjectId& resource);
-  void report_obstacles();
+  void report_warnings();
   void help_to_stop(const RunAgent& order);
   void reap_killed();
 

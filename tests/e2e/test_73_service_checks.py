@@ -42,6 +42,17 @@ def _wait_restarted(c, before):
     c.wait_served("server1", 10)
 
 
+def test_check_that_never_passes(c):
+    """During the start period nothing is restarted, but the health is not OK."""
+    c.ready("server1")
+    before = c.unit_start("server1")
+    c.duet("server1", "resource meta haproxy check-text=absent")
+    _wait_said(c, "WARNING - server1 cannot provide a service: the check of haproxy has not passed yet")
+    c.duet("server1", "resource meta haproxy check-text=")
+    _wait_said(c, "Health: OK")
+    expect(c.unit_start("server1") == before, "haproxy was restarted")
+
+
 def test_hung_haproxy(c):
     """A stopped haproxy is restarted long before its stop would time out, also if it does not react to the stop."""
     c.ready("server1")

@@ -37,8 +37,10 @@ TEST_CASE("checks: failures count in a row, after the start period or the first 
     return !tally.failure().empty();
   };
   CHECK_FALSE(fails_after(9, CheckVerdict::refused));
+  CHECK(tally.not_ready() == "why");
   CHECK(fails_after(3, CheckVerdict::refused, 61s));
   CHECK_FALSE(fails_after(1, CheckVerdict::passed));
+  CHECK(tally.not_ready().empty());
   CHECK_FALSE(fails_after(2, CheckVerdict::failed));
   CHECK_FALSE(fails_after(9, CheckVerdict::impossible));
   CHECK_FALSE(fails_after(2, CheckVerdict::failed));
