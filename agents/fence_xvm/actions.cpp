@@ -226,7 +226,7 @@ int run(const AgentCall& call) {
   if (options.needs_key()) {
     auto read = read_key_file(options.key_file);
     if (!read) {  // V32: nothing is sent, nobody is believed
-      return failed({read.error().what, "No request was sent. Copy the key from the host and set mode 0600."});
+      return failed({read.error().what + ". No request was sent. Copy the key from the host and set mode 0600."});
     }
     key = std::move(*read);
     for (const std::string& warning : key->warnings) warn(warning);

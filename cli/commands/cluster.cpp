@@ -167,6 +167,8 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     return only_shown(shell, preview + fmt::format("Stop duetd and corosync on {}\n", names_text(shell, *which)));
   }
+  for (auto at = preview.find(" would "); at != std::string::npos; at = preview.find(" would ", at))
+    preview.replace(at + 1, 5, "will");
   shell.note(preview);
   StepNotes steps{shell};
   auto result = order(shell, std::move(*which), [&] { steps.look(); });

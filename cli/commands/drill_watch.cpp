@@ -134,8 +134,10 @@ void DrillWatch::judge_service() {
   for (const ObjectId& id : report_.twice) report_.complaints.push_back(fmt::format("{} ran on both nodes", id));
   for (const ObjectId& id : down_) report_.complaints.push_back(fmt::format("{} has not started again", id));
   if (more_interruptions_ > 0) {
-    report_.complaints.emplace_back(report_.stopped.empty() ? "a resource that should have kept running was interrupted"
-                                                            : "a resource was interrupted again after its recovery");
+    report_.complaints.emplace_back(
+        report_.stopped.empty()
+            ? "a resource that should have kept running was interrupted"
+            : "a resource was interrupted again after its recovery; if it moved back, raise its resource-stickiness");
   }
   if (report_.probed.empty()) return;
   if (report_.probe.silent_ms > pause_max_ms) {

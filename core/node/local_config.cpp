@@ -87,6 +87,12 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
     if (node.membership == Membership::present) {
       return Error{Errc::busy, fmt::format("{} is still joining", name), node.why, "try again in a moment"};
     }
+    if (node.evidence && node.evidence->kind == EvidenceKind::fenced) {
+      return Error{
+          Errc::no_quorum, fmt::format("{} is fenced, but this node accepts no changes on its own", name),
+          "it may lack the latest configuration, or has not stored the fencing",
+          fmt::format("start {0}, or continue with this node's configuration: duet stonith confirm {0}", name)};
+    }
     return Error{Errc::no_quorum, fmt::format("{} is unreachable and not confirmed to be off", name),
                  "a change saved on one node only could be lost or conflict with a change on the other",
                  fmt::format("restore fencing, or if {} is really off: duet stonith confirm {}", name, name)};

@@ -19,7 +19,8 @@ Result<NodeFile> own_key(const Tools& tools, FileKind kind) {
   if (!file->exists) {
     const bool fence = kind == FileKind::fence_key;
     return fail(Errc::not_found, tools.nodes.self() + (fence ? " has no fence key" : " has no corosync key"), "",
-                fence ? "duet stonith key generate" : "duet cluster authkey corosync");
+                fence ? "run this command on the other node; only if that has none either: duet stonith key generate"
+                      : "duet cluster authkey corosync");
   }
   return NodeFile{kind, std::move(file->content)};
 }
