@@ -27,6 +27,7 @@ constexpr Duration redraw = 500ms;        // of the live line
 constexpr Duration poll_longest = 5s;
 constexpr Duration settle = 150ms;
 constexpr int hopeless_views = 4;
+constexpr std::ptrdiff_t many_steps = 32;
 
 bool concerns(const Goal& goal, std::string_view id) {
   return goal.ids.empty() || std::find(goal.ids.begin(), goal.ids.end(), id) != goal.ids.end();
@@ -121,6 +122,12 @@ bool clones_are_changing(const ClusterView& view, const Plan& plan) {
   };
   const auto begins = [&](const PlannedOp& op) { return op.ready && view.effective.clone_around(op.resource); };
   return std::ranges::any_of(view.state.resources, is_changing) || std::ranges::any_of(plan.operations, begins);
+}
+
+std::ptrdiff_t steps_pending(const ClusterView& view) {
+  return std::ranges::count_if(view.state.resources, [](const auto& item) {
+    return std::ranges::any_of(item.second.on, [](const auto& place) { return seen_on(place.second).pending; });
+  });
 }
 
 std::string where_text(const ClusterView& view, const Goal& goal) {
@@ -294,6 +301,8 @@ Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
       return failure(std::move(late));
     }
     const Duration pause = hopeless > 0 ? settle : shell.err_terminal() ? redraw : poll_longest;
+    // A view costs duetd time for every resource, and each of the steps would end the wait for a new one.
+    if (steps_pending(**view) > many_steps) shell.machine().sleep(std::min(left, redraw));
     view = shell.refresh(std::min(left, pause));
   }
 }

@@ -132,7 +132,7 @@ void Executor::begin(Lane& lane, RunAgent job, std::vector<ExecRequest>& out) {
 }
 
 void Executor::begin_due_monitor(Lane& lane, Instant now, std::vector<ExecRequest>& out) {
-  if (lane.untold) return;
+  if (lane.untold || monitors_held_) return;
   MonitorSlot* next = nullptr;
   for (auto& [interval, slot] : lane.monitors) {
     const bool due = slot.due <= now || lane.hinted;
@@ -258,7 +258,7 @@ std::optional<Instant> Executor::next_wakeup() const {
   std::optional<Instant> next;
   for (const auto& [resource, lane] : lanes_) {
     if (lane.refused_until && (!next || *lane.refused_until < *next)) next = lane.refused_until;
-    if (lane.running || lane.queued || lane.untold) continue;
+    if (lane.running || lane.queued || lane.untold || monitors_held_) continue;
     for (const auto& [interval, slot] : lane.monitors) {
       if (!next || slot.due < *next) next = slot.due;
     }

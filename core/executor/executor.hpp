@@ -52,6 +52,8 @@ class Executor {
   /// Something happened to this resource: look now instead of at the next interval.
   void hint(const ObjectId& resource, Instant now);
 
+  /// No monitor begins meanwhile.
+  void hold_monitors(bool held) { monitors_held_ = held; }
   /// Begins what may begin. Returns requests for duet-execd in order.
   [[nodiscard]] std::vector<ExecRequest> advance(Instant now);
   [[nodiscard]] std::vector<ExecutorNote> take_notes();
@@ -123,6 +125,7 @@ class Executor {
   void never_begun(Lane& lane);
 
   bool connected_ = false;
+  bool monitors_held_ = false;
   bool adopted_ = false;
   std::uint64_t next_run_ = 1;
   std::map<ObjectId, Lane> lanes_;

@@ -122,6 +122,7 @@ void NodeCore::Impl::ask(const AdminAsked& asked) {
 
 void NodeCore::Impl::apply(const StreamMessage& message) {
   const NodeId sender = message.sender;
+  services.plan_status.set_routine(base.planner.is_routine(message));
   std::visit(Cases{[&](const Tick& tick) { apply_tick(sender, tick); },
                    [&](const Hello& hello) {
                      if (!members.changes.refuses_version(writer, sender, hello))
@@ -161,6 +162,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
                    [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
              message.body);
+  services.plan_status.set_routine(false);
 }
 
 void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {

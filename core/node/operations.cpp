@@ -82,17 +82,19 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
     failed_stops_.set(result.resource, true);
   }
   if (own) executor_.delivered(result);  // last, so that a failed stop is held by now
-  if (result.id.valid()) heartbeat_.send_soon();
+  if (result.id.valid() && !plan_status_.is_postponed()) heartbeat_.send_soon();
 }
 
 void OperationRunner::hinted(const ResourceHint& hint) {
   if (hint.network_back) return retries_.network_is_back(hint.resource);
   step_.log(Level::notice, hint.resource + ": " + hint.what + "; checking");
   events_.hint(hint);
+  if (plan_status_.is_postponed()) plan_status_.invalidate();
   executor_.hint(hint.resource, now());
 }
 
 void OperationRunner::poll() {
+  executor_.hold_monitors(plan_status_.is_postponed());  // they follow the plan, and their resource may have stopped
   for (ExecRequest& request : executor_.advance(now())) step_.execute(std::move(request));
   for (const ExecutorNote& note : executor_.take_notes()) trace(note);
   // Not before the join report: until then nobody waits for a result, and a failed stop would be lost (S2).

@@ -13,6 +13,7 @@ namespace duet::node {
 
 void OrderDispatcher::poll() {
   if (planner_.is_known_to_be_idle() || !undelivered_.empty() || acting_coordinator(state_) != self()) return;
+  if (plan_status_.is_postponed()) return;
   if (!channel_.can_send() || channel_.is_merging() || state_.fork || !config_.is_usable()) return;
   for (const PlannedOp& op : planner_.plan().operations) {
     if (may_give(op)) give(op);

@@ -17,6 +17,9 @@ class Planner : public Component {
       : Component{services}, fencer_{services.fencer}, transport_{transport} {}
 
   [[nodiscard]] PolicyInput input() const;
+  /// A plan costs time for every resource. In a large configuration, one therefore serves many orders and successes
+  /// while enough else is under way. A failure is never routine.
+  [[nodiscard]] bool is_routine(const StreamMessage& message) const;
   /// Discards the answers if the input has changed.
   void poll();
 
@@ -41,6 +44,7 @@ class Planner : public Component {
   std::function<void(const PolicyInput&, const Plan&)> watcher_;
   std::vector<FenceDemand> demands_;  ///< the part of the plan that both nodes need; as of the last poll()
   Instant targeted_until_;            ///< F_max after the plan last demanded the fencing of this node
+  Instant renewed_at_;
   // These three are empty until they are asked for.
   std::optional<Plan> plan_;
   std::optional<NodeId> favoured_;

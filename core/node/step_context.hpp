@@ -69,10 +69,14 @@ class StepContext {
 /// the shared state, and each component those of its own.
 class PlanStatus {
  public:
-  void invalidate() { outdated_ = true; }
+  void invalidate() { (is_routine_ ? postponed_ : outdated_) = true; }
+  /// Changes meanwhile need no new plan at once (Planner::is_routine).
+  void set_routine(bool routine) { is_routine_ = routine; }
+  /// The plan lacks such changes, so nothing may be ordered by it.
+  [[nodiscard]] bool is_postponed() const { return postponed_; }
   [[nodiscard]] bool is_outdated() const { return outdated_; }
   void renewed() {
-    outdated_ = false;
+    outdated_ = postponed_ = false;
     is_new_ = true;
   }
   /// Components skip work that only depends on the policy's input unless this is true.
@@ -82,6 +86,8 @@ class PlanStatus {
 
  private:
   bool outdated_ = true;
+  bool postponed_ = false;
+  bool is_routine_ = false;
   bool is_new_ = true;  ///< the plan was renewed in the current round of polls
 };
 
