@@ -104,7 +104,7 @@ class Pair:
         self._bring_online()
         for node in self.nodes:
             node.sh("systemctl reset-failed")  # or crashes of separate rounds would add up to a start limit
-            node.sh("corosync-cmapctl -C schedmiss")  # a pause leaves a warning for ten minutes
+            node.sh("corosync-cmapctl -C all")  # pauses and flaps leave a warning for minutes
         self._insist("duet resource clear hagroup && duet resource clear db-clone && duet resource cleanup",
                      self.nodes[0])
         try:
