@@ -16,9 +16,9 @@
 #include <thread>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/commands/other_names.hpp"
+#include "cli/commands/pacemaker/other_names.hpp"
 #include "cli/commands/run.hpp"
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/connection.hpp"
 #include "cli/shell/files.hpp"

@@ -10,7 +10,7 @@
 #include <system_error>
 
 #include "cli/agents/by_hand.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/ocf_agent.hpp"

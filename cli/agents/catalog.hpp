@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 #include "core/agentapi/metadata.hpp"
 #include "core/agentapi/ocf_call.hpp"
 #include "core/model/config.hpp"
@@ -21,7 +21,7 @@ struct AgentOutput {
   std::string text;
 };
 
-/// Asks this node only; cli/commands/machine_check.hpp asks both.
+/// Asks this node only; cli/change/machine_check.hpp asks both.
 class AgentCatalog {
  public:
   AgentCatalog() = default;

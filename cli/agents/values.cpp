@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/options.hpp"

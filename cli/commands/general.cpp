@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/commands/change.hpp"
+#include "cli/change/change.hpp"
+#include "cli/commands/completion_scripts.hpp"
 #include "cli/commands/handlers.hpp"
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "cli/commands/topics.hpp"
-#include "cli/completion/scripts.hpp"
 #include "cli/grammar/help.hpp"
-#include "cli/grammar/words.hpp"
 #include "cli/render/simple_json.hpp"
+#include "cli/words/words.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {

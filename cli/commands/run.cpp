@@ -7,16 +7,16 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/commands/arguments.hpp"
-#include "cli/commands/change.hpp"
-#include "cli/commands/declared.hpp"
+#include "cli/change/change.hpp"
+#include "cli/change/declared.hpp"
 #include "cli/commands/handlers.hpp"
-#include "cli/commands/lookup.hpp"
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "cli/grammar/help.hpp"
 #include "cli/grammar/parse.hpp"
-#include "cli/grammar/words.hpp"
 #include "cli/shell/config_file.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
 
 namespace duet::cli {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 
 namespace duet::cli {
 

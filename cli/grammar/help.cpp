@@ -9,7 +9,7 @@
 #include <array>
 
 #include "cli/grammar/parse.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 
 namespace duet::cli {
 

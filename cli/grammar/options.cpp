@@ -5,7 +5,7 @@
 #include <array>
 
 #include "cli/grammar/command.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 
 namespace duet::cli {
 

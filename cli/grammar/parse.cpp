@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/url_text.hpp"

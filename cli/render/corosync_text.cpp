@@ -9,7 +9,7 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "status/json_text.hpp"
 

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "cli/commands/arguments.hpp"
+#include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 

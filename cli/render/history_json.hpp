@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/render/config_text.hpp"
+#include "cli/formats/config_text.hpp"
 #include "core/message/ipc.hpp"
 
 namespace duet::cli {

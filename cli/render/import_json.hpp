@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/cib/cib.hpp"
+#include "cli/formats/cib/cib.hpp"
 
 namespace duet::cli {
 

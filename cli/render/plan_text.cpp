@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "cli/commands/arguments.hpp"
-#include "cli/grammar/words.hpp"
 #include "cli/render/difference.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {

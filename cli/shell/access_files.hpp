@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 
 namespace duet::cli {
 

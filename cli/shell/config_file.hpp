@@ -9,22 +9,12 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/cib/cib.hpp"
+#include "cli/formats/cib/cib.hpp"
+#include "cli/formats/config_json_reader.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {
-
-/// For a file that is to be applied to a cluster.
-struct ConfigContext {
-  std::vector<Node> nodes = {};                       ///< the cluster's; the file may omit them, or their ids
-  std::function<void(const std::string&)> warn = {};  ///< of each key that is ignored
-  std::int64_t unix_ms = 0;                           ///< the present, for what expires in a CIB
-};
-
-/// Error 65: no JSON, another schema, a value of the wrong kind, a name that is not known; says where. What the values
-/// mean is not checked: see validate().
-[[nodiscard]] Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigContext& context = {});
 
 /// `path` may be "-". Errors: 1 it cannot be read, 65 see parse_xml().
 [[nodiscard]] Outcome<XmlElement> read_xml_file(const std::string& path);

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 
 namespace duet::cli {
 

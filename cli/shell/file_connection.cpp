@@ -6,8 +6,8 @@
 
 #include <cerrno>
 
-#include "cli/render/cib_xml.hpp"
-#include "cli/render/config_text.hpp"
+#include "cli/formats/cib/cib_xml.hpp"
+#include "cli/formats/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/admin/admin.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 #include "core/base/result.hpp"
 
 namespace duet::cli {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 
 namespace duet::cli {
 

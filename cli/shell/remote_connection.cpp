@@ -2,7 +2,7 @@
 // See remote_connection.hpp.
 #include "cli/shell/remote_connection.hpp"
 
-#include "cli/commands/administer.hpp"
+#include "cli/shell/setup_failure.hpp"
 #include "core/codec/ipc_codec.hpp"
 
 namespace duet::cli {

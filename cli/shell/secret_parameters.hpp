@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 #include "core/message/admin.hpp"
 
 namespace duet::cli {

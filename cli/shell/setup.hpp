@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-#include "cli/shell/failure.hpp"
+#include "cli/words/failure.hpp"
 #include "core/base/time.hpp"
 #include "core/message/setup.hpp"
 

@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shell/failure.hpp"
 #include "cli/shell/probe.hpp"
 #include "cli/shell/screen.hpp"
 #include "cli/shell/setup.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "cli/words/failure.hpp"
 #include "core/message/alert.hpp"
 #include "core/message/ipc.hpp"
 

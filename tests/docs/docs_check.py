@@ -157,7 +157,7 @@ def prove(checker):
 def duet_table():
     """{words: available} from the tables of the command line, other spellings included."""
     table = {}
-    folder = os.path.join(ROOT, "cli", "commands")
+    folder = os.path.join(ROOT, "cli", "commands", "tables")
     for name in sorted(os.listdir(folder)):
         if not (name.startswith("table_") and name.endswith(".cpp")):
             continue
@@ -205,8 +205,6 @@ def library_layers():
         if found:
             layers[os.path.relpath(place, ROOT)] = max(map(int, found))
     # The sub-folders of the command line are one row, whatever libraries they make.
-    for folder in [name for name in layers if name.startswith("cli/")]:
-        layers["cli"] = max(layers.get("cli", 0), layers.pop(folder))
     return layers
 
 

@@ -2,8 +2,9 @@
 // Configuration files, as a CIB or as JSON: what is read and valid survives an export.
 #include <algorithm>
 
-#include "cli/render/config_text.hpp"
-#include "cli/shell/config_file.hpp"
+#include "cli/formats/cib/cib.hpp"
+#include "cli/formats/config_json_reader.hpp"
+#include "cli/formats/config_text.hpp"
 #include "core/admin/admin.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "cli/render/config_text.hpp"
+#include "cli/formats/config_text.hpp"
 #include "cli/render/history_json.hpp"
 #include "core/codec/event_codec.hpp"
 #include "daemon/alertd/saved_state.hpp"

@@ -68,7 +68,7 @@ class Modes(unittest.TestCase):
 class Changed(unittest.TestCase):
     def test_a_file_selects_the_tests_of_its_folder(self):
         for path, programs, simulator in [("core/policy/trouble.cpp", ["policy_test"], True),
-                                          ("cli/render/drill.cpp", ["cli_test"], False),
+                                          ("cli/commands/drills/drill.cpp", ["cli_test"], False),
                                           ("status/events.cpp", ["cli_test"], False),
                                           ("tests/unit/platform/log/log_test.cpp", ["log_test"], False),
                                           ("proto/state.proto", ["codec_test"], False),

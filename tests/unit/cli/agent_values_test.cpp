@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Values against an agent's metadata, with declarations as Debian's agents have them.
 #include "cli/agents/values.hpp"
-#include "cli/commands/agent_check.hpp"
+#include "cli/change/agent_check.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::cli::test {

@@ -2,8 +2,8 @@
 // import, simulate --cib, and the way of pcs scripts: cluster cib, -f, cib-push.
 #include <nlohmann/json.hpp>
 
-#include "cli/commands/other_names.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/commands/pacemaker/other_names.hpp"
+#include "cli/words/words.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/cib_samples.hpp"
 #include "tests/unit/cli/fixture.hpp"

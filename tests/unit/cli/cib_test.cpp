@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reading a CIB: what it becomes, and that nothing is lost without a note.
-#include "cli/cib/cib.hpp"
+#include "cli/formats/cib/cib.hpp"
 
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/cib_samples.hpp"
 

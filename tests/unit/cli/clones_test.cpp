@@ -2,8 +2,8 @@
 // Clones, roles, rules and sets on the command line: what is stored, exported and shown.
 #include <nlohmann/json.hpp>
 
-#include "cli/commands/drill_watch.hpp"
-#include "cli/commands/wait.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/drills/drill_watch.hpp"
 #include "core/model/node_attributes.hpp"
 #include "status/status_parts.hpp"
 #include "tests/catch.hpp"

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "cli/render/drill.hpp"
+#include "cli/commands/drills/drill.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

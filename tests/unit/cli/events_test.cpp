@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet events: the last fail-over as a whole, choice of events, following; `status ID` with its last events.
-#include "cli/commands/moment.hpp"
+#include "cli/commands/diagnosis/moment.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

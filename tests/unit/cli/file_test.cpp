@@ -7,7 +7,7 @@
 #include <array>
 #include <filesystem>
 
-#include "cli/render/config_text.hpp"
+#include "cli/formats/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/admin/admin.hpp"

@@ -12,7 +12,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/commands/run.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 

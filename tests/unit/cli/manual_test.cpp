@@ -3,7 +3,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 #include "tests/catch.hpp"

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "cli/commands/administer.hpp"
+#include "cli/commands/cluster/administer.hpp"
 #include "core/setup/pairing.hpp"
 #include "core/setup/set_up_addresses.hpp"
 #include "core/setup/setup_check.hpp"

@@ -5,9 +5,9 @@
 #include <set>
 
 #include "cli/commands/run.hpp"
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "cli/grammar/help.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/words/words.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -7,10 +7,10 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/agents/values.hpp"
-#include "cli/commands/arguments.hpp"
-#include "cli/grammar/words.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
 #include "status/time_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/waiting.hpp"

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "cli/commands/table.hpp"
-#include "cli/grammar/words.hpp"
+#include "cli/commands/tables/table.hpp"
+#include "cli/words/words.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"
 #include "tests/unit/cli/plan_file.hpp"

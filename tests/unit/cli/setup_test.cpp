@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `cluster setup` in every spelling that pcs 0.9 to 0.12 know, and `init`.
-#include "cli/commands/setup_words.hpp"
-#include "cli/commands/table.hpp"
+#include "cli/commands/cluster/setup_words.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -3,7 +3,7 @@
 // shown changes nothing.
 #include <set>
 
-#include "cli/commands/table.hpp"
+#include "cli/commands/tables/table.hpp"
 #include "cli/grammar/parse.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"

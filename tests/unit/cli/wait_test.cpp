@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // --wait: what counts as done, as impossible, as under way.
-#include "cli/commands/wait.hpp"
+#include "cli/change/wait.hpp"
 
 #include "core/policy/forecast.hpp"
 #include "status/status_model.hpp"

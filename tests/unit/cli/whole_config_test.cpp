@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/render/config_text.hpp"
+#include "cli/formats/config_text.hpp"
 #include "core/admin/admin.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// The file is completed with what is there, not the other way round: so whatever the file says holds as it stands.
+#include "cli/change/declared.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/formats/config_text.hpp"
+#include "cli/shell/config_file.hpp"
+#include "cli/words/arguments.hpp"
+#include "core/agentapi/secrets.hpp"
+#include "core/base/escape.hpp"
+#include "core/fencing/device_parameters.hpp"
+#include "core/model/alerts.hpp"
+#include "core/model/options.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Puts hidden secrets back. The first one that is not there is kept for the message.
+class Secretary {
+ public:
+  void fill(const std::string& owner, Attributes& asked, const Attributes* now) {
+    for (auto& [name, value] : asked) {
+      if (value != hidden_secret || !is_secret(name)) continue;
+      const auto known = now == nullptr ? Attributes::const_iterator{} : now->find(name);
+      if (now != nullptr && known != now->end()) {
+        value = known->second;
+      } else if (missing.empty()) {
+        missing = fmt::format("{} of {}", escape_line(name, 80), escape_line(owner, 80));
+      }
+    }
+  }
+  std::string missing;
+};
+
+template <class Object>
+void fill_objects(Secretary& secretary, std::vector<Object>& asked, const std::vector<Object>& now) {
+  for (Object& object : asked) {
+    const auto old = std::find_if(now.begin(), now.end(), [&](const Object& item) { return item.id == object.id; });
+    const bool there = old != now.end();
+    if constexpr (requires { object.parameters; }) {
+      secretary.fill(object.id, object.parameters, there ? &old->parameters : nullptr);
+    }
+    secretary.fill(object.id, object.meta, there ? &old->meta : nullptr);
+  }
+}
+
+void fill_alerts(Secretary& secretary, std::vector<Alert>& asked, const ClusterConfig& now) {
+  for (Alert& alert : asked) {
+    const Alert* old = now.alert(alert.id);
+    secretary.fill(alert.id, alert.options, old != nullptr ? &old->options : nullptr);
+    for (AlertRecipient& recipient : alert.recipients) {
+      const Alert* owner = alert_of_recipient(now, recipient.id);
+      secretary.fill(recipient.id, recipient.options,
+                     owner != nullptr
+                         ? &std::ranges::find(owner->recipients, recipient.id, &AlertRecipient::id)->options
+                         : nullptr);
+    }
+  }
+}
+
+/// fencing-enabled and the like are stored under their first name.
+void rename_aliases(Attributes& properties) {
+  for (const PropertyInfo& info : known_properties()) {
+    if (info.alias.empty()) continue;
+    auto second = properties.extract(std::string{info.alias});
+    if (second.empty()) continue;
+    second.key() = std::string{info.name};
+    properties.insert(std::move(second));
+  }
+}
+
+template <class Item>
+void keep_missing(std::vector<Item>& file, const std::vector<Item>& now) {
+  for (const Item& item : now) {
+    const bool there = std::any_of(file.begin(), file.end(), [&](const Item& other) { return other.id == item.id; });
+    if (!there) file.push_back(item);
+  }
+}
+
+/// A member that the file puts into one of its groups leaves its old one.
+void keep_groups(std::vector<Group>& file, const std::vector<Group>& now) {
+  std::vector<Group> kept;
+  for (Group group : now) {
+    const bool there = std::any_of(file.begin(), file.end(), [&](const Group& other) { return other.id == group.id; });
+    std::erase_if(group.members, [&](const ObjectId& member) {
+      return std::any_of(file.begin(), file.end(), [&](const Group& other) {
+        return std::find(other.members.begin(), other.members.end(), member) != other.members.end();
+      });
+    });
+    if (!there && !group.members.empty()) kept.push_back(std::move(group));
+  }
+  file.insert(file.end(), kept.begin(), kept.end());
+}
+
+void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
+  // insert() leaves alone what is there.
+  file.properties.insert(now.properties.begin(), now.properties.end());
+  file.resource_defaults.insert(now.resource_defaults.begin(), now.resource_defaults.end());
+  file.operation_defaults.insert(now.operation_defaults.begin(), now.operation_defaults.end());
+  for (Node& node : file.nodes) {
+    const Attributes& old = now.node(node.id)->attributes;
+    node.attributes.insert(old.begin(), old.end());
+  }
+  keep_missing(file.primitives, now.primitives);
+  keep_groups(file.groups, now.groups);
+  keep_missing(file.devices, now.devices);
+  keep_missing(file.locations, now.locations);
+  keep_missing(file.colocations, now.colocations);
+  keep_missing(file.orders, now.orders);
+  keep_missing(file.alerts, now.alerts);
+  keep_missing(file.clones, now.clones);
+  keep_missing(file.rules, now.rules);
+  for (const FenceLevel& level : now.levels) {
+    const bool there = std::any_of(file.levels.begin(), file.levels.end(), [&](const FenceLevel& other) {
+      return other.target == level.target && other.level == level.level;
+    });
+    if (!there) file.levels.push_back(level);
+  }
+}
+
+}  // namespace
+
+ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {
+  return {std::move(nodes), [&shell](const std::string& warning) { shell.warn(warning); }, shell.machine().unix_ms()};
+}
+
+Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
+  auto read = read_config_file(path, config_context(shell, now.nodes), now);
+  if (!read) return tl::unexpected(read.error());
+  return completed_config(now, std::move(read->config), prune);
+}
+
+Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, bool prune) {
+  for (const Node& node : file.nodes) {
+    const Node* known = now.node(node.name);
+    if (known != nullptr && known->id == node.id) continue;
+    return failure(
+        {.code = Exit::data,
+         .what = fmt::format("the file belongs to a different cluster: this cluster has no node '{}' with id {}",
+                             escape_line(node.name, 80), node.id.get())});
+  }
+  file.name = now.name;
+  std::sort(file.nodes.begin(), file.nodes.end(), [](const Node& a, const Node& b) { return a.id < b.id; });
+
+  for (FenceDevice& device : file.devices) {
+    const FenceDevice* stored = now.device(device.id);
+    // An export of an older spelling must stay "unchanged".
+    if (stored == nullptr || stored->parameters != device.parameters) normalize_device_parameters(device.parameters);
+  }
+
+  Secretary secretary;
+  rename_aliases(file.properties);
+  secretary.fill("the properties", file.properties, &now.properties);
+  secretary.fill("the resource defaults", file.resource_defaults, &now.resource_defaults);
+  secretary.fill("the operation defaults", file.operation_defaults, &now.operation_defaults);
+  for (Node& node : file.nodes) secretary.fill(node.name, node.attributes, &now.node(node.id)->attributes);
+  fill_objects(secretary, file.primitives, now.primitives);
+  fill_objects(secretary, file.groups, now.groups);
+  fill_objects(secretary, file.clones, now.clones);
+  fill_objects(secretary, file.devices, now.devices);
+  fill_alerts(secretary, file.alerts, now);
+  if (!secretary.missing.empty()) {
+    return failure(
+        {.code = Exit::data,
+         .what = fmt::format("{} is masked in the file, and the cluster has no stored value for it", secretary.missing),
+         .fix = "write the secret into the file (mode 0600)"});
+  }
+  if (!prune) keep_rest(file, now);
+  return file;
+}
+
+}  // namespace duet::cli

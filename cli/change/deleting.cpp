@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Deleting: stop, wait, remove. A resource that would vanish from the configuration while it runs could not be stopped
+// any more, so a resource that does not stop is not deleted.
+#include "cli/change/deleting.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "cli/change/removal.hpp"
+#include "cli/change/set_gaps.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
+#include "core/model/options.hpp"
+#include "core/policy/failure.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The named ids that are there; without --if-exists one that is not there is an error.
+Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Invocation& call, Wanted wanted) {
+  std::vector<std::string> ids;
+  for (const auto& id : call.args) {
+    auto found = need(config, id, wanted);
+    if (!found && call.has("if-exists")) continue;
+    if (!found) return tl::unexpected(found.error());
+    if (std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
+  }
+  return ids;
+}
+
+void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std::vector<std::string>& ids) {
+  for (const auto& [id, resource] : view.state.resources) {
+    const bool goes = std::ranges::any_of(ids, [&, &name = id](const std::string& one) {
+      return std::ranges::count(primitives_of(view.effective, one), name) > 0;
+    });
+    for (const auto& [node, on] : resource.on) {
+      if (!goes || !is_misconfigured(resource, on)) continue;
+      shell.warn(fmt::format("{} never started, but its agent cannot confirm that it is stopped on {}: check that node",
+                             id, view.effective.node_name(node)));
+    }
+  }
+}
+
+}  // namespace
+
+Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config, const std::vector<std::string>& going,
+                                std::string_view verb) {
+  if (!cluster_options(config).stonith_enabled) return {};
+  bool some_go = false;
+  for (const auto& device : config.devices) {
+    if (!device_enabled(device)) continue;
+    if (std::find(going.begin(), going.end(), device.id) == going.end()) return {};
+    some_go = true;
+  }
+  if (!some_go) return {};
+  return confirm(shell,
+                 fmt::format("this would {} the last fence device while stonith-enabled=true: "
+                             "nothing could be started any more",
+                             verb),
+                 going.front());
+}
+
+Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig config = (*view)->effective;
+  auto ids = present(config, call, wanted);
+  if (!ids) return tl::unexpected(ids.error());
+  if (ids->empty()) return unchanged(shell);
+  std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
+  const bool dry_run = call.has("dry-run");
+  if (wanted == Wanted::device) {
+    if (auto good = dry_run ? Outcome<void>{} : check_last_device(shell, config, *ids, "delete"); !good)
+      return tl::unexpected(good.error());
+    return submit(shell, call, {.body = std::move(edits)});
+  }
+  std::ranges::move(edits_closing_sets(config, apply_edits(config, edits, true).value_or(config)),
+                    std::back_inserter(edits));
+  if (edits.size() > 1) shell.note("Note: the other members of its resource sets stay tied; see duet constraint\n");
+  if (!dry_run) warn_of_unconfirmed_stops(shell, **view, *ids);
+  if (call.has("no-stop")) ids->clear();
+  Change change{.body = std::move(edits)};
+  if (std::ranges::none_of(*ids, [&](const ObjectId& id) { return may_run(**view, primitives_of(config, id)); })) {
+    for (const ObjectId& id : *ids) change.stdout_text += fmt::format("Deleting Resource - {}\n", id);
+  }
+  return submit_removal(shell, call, {std::move(change), std::move(*ids), {}});
+}
+
+}  // namespace duet::cli

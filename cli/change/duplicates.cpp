@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// See duplicates.hpp. Each resource has a few claims, and no two resources may have the same one.
+#include "cli/change/duplicates.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "core/agentapi/secrets.hpp"
+#include "core/base/escape.hpp"
+#include "core/xvm/address.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+struct Claim {
+  std::string key;    ///< equal for two resources that are one thing
+  std::string shown;  ///< "the address 10.0.0.7"
+  /// Only the agent's default, which often stands for something derived from the resource's id.
+  bool by_default = false;
+};
+
+std::string parameter_or_empty(const Primitive& primitive, const std::string& name) {
+  const auto found = primitive.parameters.find(name);
+  return found == primitive.parameters.end() ? "" : found->second;
+}
+
+/// The same whichever agent adds it, and however it is spelt.
+std::optional<Claim> address_claim(const Primitive& primitive) {
+  const std::string& type = primitive.agent.type;
+  if (primitive.agent.standard != "ocf" || (type != "IPaddr" && type != "IPaddr2" && type != "IPv6addr")) return {};
+  const auto address = xvm::parse_address(parameter_or_empty(primitive, type == "IPv6addr" ? "ipv6addr" : "ip"));
+  if (!address) return {};
+  const std::string text = "the address " + xvm::to_text(*address);
+  return Claim{text, text};
+}
+
+/// systemd also runs init scripts, as the service of the same name.
+Claim unit_claim(const Primitive& primitive) {
+  const std::string text = "the unit " + unit_file_name(primitive.agent.type);
+  return {text, text};
+}
+
+/// The parameters of one unique group count together (OCF 1.1); in OCF 1.0 each is a group of its own.
+std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata& metadata) {
+  std::map<std::string, Claim> groups;
+  for (const AgentParameter& parameter : metadata.parameters) {
+    if (!parameter.unique) continue;
+    const std::string name = parameter.unique_group.empty() ? "=" + parameter.name : parameter.unique_group;
+    Claim& claim = groups.try_emplace(name, Claim{primitive.agent.text(), {}, true}).first->second;
+    const std::string given = parameter_or_empty(primitive, parameter.name);
+    const std::string& value = given.empty() ? parameter.default_value : given;
+    claim.by_default = claim.by_default && given.empty();
+    claim.key += fmt::format("\n{}={}", parameter.name, value);
+    if (value.empty()) continue;
+    claim.shown += fmt::format("{}{}={}", claim.shown.empty() ? "" : " ", parameter.name,
+                               is_secret(parameter.name) ? "<hidden>" : value);
+  }
+  std::vector<Claim> claims;
+  claims.reserve(groups.size());
+  for (auto& group : groups) claims.push_back(std::move(group.second));
+  return claims;
+}
+
+class DuplicateSearch {
+ public:
+  explicit DuplicateSearch(AgentCatalog& agents) : agents_{agents} {}
+
+  /// What both claim, in words.
+  std::vector<std::string> shared(const Primitive& one, const Primitive& other) {
+    // Reading metadata runs the agent, so only where it can matter.
+    const bool same_agent = one.agent == other.agent;
+    const std::vector<Claim> theirs = claims(other, same_agent);
+    std::vector<std::string> found;
+    for (const Claim& claim : claims(one, same_agent)) {
+      const auto same = std::ranges::find(theirs, claim.key, &Claim::key);
+      if (same != theirs.end() && !(claim.by_default && same->by_default)) found.push_back(claim.shown);
+    }
+    return found;
+  }
+
+ private:
+  std::vector<Claim> claims(const Primitive& primitive, bool with_metadata) {
+    if (primitive.agent.standard != "ocf") return {unit_claim(primitive)};
+    std::vector<Claim> all;
+    if (auto address = address_claim(primitive)) all.push_back(std::move(*address));
+    if (!with_metadata) return all;
+    auto known = metadata_.find(primitive.agent);
+    if (known == metadata_.end()) {  // an agent that cannot be asked is reported by the check of its parameters
+      known = metadata_.emplace(primitive.agent, agents_.metadata(primitive.agent).value_or(AgentMetadata{})).first;
+    }
+    for (Claim& claim : unique_claims(primitive, known->second)) all.push_back(std::move(claim));
+    return all;
+  }
+
+  AgentCatalog& agents_;
+  std::map<AgentRef, AgentMetadata> metadata_;
+};
+
+}  // namespace
+
+Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before, const ClusterConfig& after) {
+  DuplicateSearch search{agents};
+  for (const Primitive& changed : after.primitives) {
+    const Primitive* was = before.primitive(changed.id);
+    if (was != nullptr && was->agent == changed.agent && was->parameters == changed.parameters) continue;
+    for (const Primitive& other : after.primitives) {
+      if (&other == &changed) continue;
+      std::vector<std::string> shared = search.shared(changed, other);
+      if (shared.empty()) continue;
+      if (const Primitive* other_was = before.primitive(other.id); was != nullptr && other_was != nullptr) {
+        for (const std::string& old : search.shared(*was, *other_was)) std::erase(shared, old);
+      }
+      if (shared.empty()) continue;
+      return failure(
+          {.id = "E29",
+           .what = fmt::format("{} and {} would both have {}", changed.id, other.id, escape_line(shared.front(), 200)),
+           .why = "two resources are placed independently, so it could be active on both nodes at once",
+           .fix = fmt::format("give {} its own; to skip this check: --skip-check=unique", changed.id),
+           .subject = changed.id});
+    }
+  }
+  return {};
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Two resources for one thing: the cluster would place them independently, so the thing could run on both nodes.
+#pragma once
+
+#include "cli/agents/catalog.hpp"
+#include "cli/words/failure.hpp"
+#include "core/model/config.hpp"
+
+namespace duet::cli {
+
+/// Error 1 if two resources of `after` have the same address or unit, or the same agent and equal values where its
+/// metadata demands unique ones. A duplicate that `before` has already is let through.
+[[nodiscard]] Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before,
+                                             const ClusterConfig& after);
+
+}  // namespace duet::cli

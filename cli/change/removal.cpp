@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// See removal.hpp.
+#include "cli/change/removal.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/temporary_stop.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/policy/failure.hpp"
+#include "core/policy/forecast.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Unmanaged and blocked resources do not stop, and neither do those that wait for them.
+Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping) {
+  const auto is_in_flux = [](const auto& node) {
+    return node.second.unclean || node.second.membership == Membership::present;
+  };
+  if (std::ranges::any_of(view.state.nodes, is_in_flux)) return {};
+  view.effective =
+      apply_edits(view.effective, std::get<std::vector<ConfigEdit>>(stopping.body), true).value_or(view.effective);
+  Forecast rest = forecast({view.effective, view.state, view.quorate, {}});
+  view.state = std::move(rest.end);
+  for (const ObjectId& id : stopping.goal.ids) {
+    if (!rest.settled || !may_run(view, {id})) continue;
+    return failure({.what = fmt::format("resource '{}' would not stop, so nothing was changed", id),
+                    .why = "it is unmanaged, in maintenance or blocked, or waits for a resource that is",
+                    .fix = "duet why " + id,
+                    .subject = id});
+  }
+  return {};
+}
+
+/// Returns the configuration after the change.
+Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const ClusterView& view,
+                                     const Change& change, const Change& stopping) {
+  const auto& edits = std::get<std::vector<ConfigEdit>>(change.body);
+  auto after = apply_edits(view.effective, edits, shell.yes || shell.force);
+  if (!after && after.error().code == Errc::dangerous && call.has("dry-run")) {
+    shell.warn("this needs --yes: " + after.error().what);
+    after = apply_edits(view.effective, edits, true);
+  }
+  if (!after) return failure(to_failure(after.error()));
+  AdminRequest request;
+  request.command = call.typed;
+  request.dry_run = request.stops_first = true;
+  request.based_on = stopping.based_on;
+  request.body = edits;
+  const auto reply = shell.change(std::move(request));
+  if (!reply) return tl::unexpected(reply.error());
+  if (reply->error) return failure(to_failure(*reply->error));
+  if (auto good = check_that_they_stop(view, stopping); !good) return tl::unexpected(good.error());
+  return std::move(*after);
+}
+
+Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const ClusterView& view,
+                                    const Removal& removal, const std::vector<ObjectId>& running) {
+  const Change& change = removal.change;
+  TemporaryStop pause{shell, call, view, removal.going};
+  const auto stopped = pause.stop(change.based_on);
+  // Printed whole at the end: the progress of the wait would otherwise land in the middle of the line.
+  if (shell.format != Format::json)
+    shell.out(fmt::format("Attempting to stop: {}... {}\n", join(running, " "), stopped ? "Stopped" : "Failed"));
+  if (!stopped) return pause.give_up(stopped.error());
+  auto reply =
+      send_change(shell, call, change.body, false, {}, change.based_on ? std::optional{*stopped} : std::nullopt);
+  return reply ? std::move(reply) : pause.give_up(reply.error());
+}
+
+}  // namespace
+
+bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives) {
+  return std::any_of(primitives.begin(), primitives.end(), [&](const ObjectId& id) {
+    const auto resource = view.state.resources.find(id);
+    if (resource == view.state.resources.end()) return false;
+    return std::any_of(resource->second.on.begin(), resource->second.on.end(), [&](const auto& entry) {
+      const ResourceOnNode& on = entry.second;
+      if (is_misconfigured(resource->second, on)) return prevents_deletion(resource->second, on);
+      return on.may_run || on.pending || on.activity == Activity::running || on.activity == Activity::failed;
+    });
+  });
+}
+
+Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal) {
+  if (shell.format == Format::cmd) return no_commands_of_change();
+  const auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  Change stopping = disabling(**view, removal.going);
+  std::vector<ObjectId> running = stopping.goal.ids;
+  std::erase_if(running, [&](const ObjectId& id) { return !may_run(**view, {id}); });
+  if (!running.empty()) {
+    auto after = check_removal(shell, call, **view, removal.change, stopping);
+    if (!after) return tl::unexpected(after.error());
+    stopping.then = std::move(*after);
+  }
+  if (auto yes = removal.ask ? removal.ask() : Outcome<void>{}; !yes) return tl::unexpected(yes.error());
+  if (running.empty()) return submit(shell, call, std::move(removal.change));
+  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
+  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
+  const auto reply = stop_and_commit(shell, call, **view, removal, running);
+  if (!reply) return tl::unexpected(reply.error());
+  return conclude(shell, call, removal.change, *reply, *limit);
+}
+
+}  // namespace duet::cli

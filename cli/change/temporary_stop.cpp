@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// See temporary_stop.hpp.
+#include "cli/change/temporary_stop.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "cli/change/wait.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/members.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration resume_patience = 30s;  // for a restart of duetd, or the fencing of the other node
+
+/// Empty if it has none; absent if there is no such resource.
+std::optional<std::string> own_target_role(const ClusterConfig& config, const ObjectId& id) {
+  const auto role_in = [](const Attributes& meta) {
+    return meta.contains("target-role") ? meta.at("target-role") : "";
+  };
+  if (const Primitive* primitive = config.primitive(id)) return role_in(primitive->meta);
+  if (const Group* group = config.group(id)) return role_in(group->meta);
+  if (const Clone* clone = config.clone(id)) return role_in(clone->meta);
+  return std::nullopt;
+}
+
+}  // namespace
+
+Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids) {
+  Goal goal{.named = join(ids, "', '"), .stopped = true};
+  std::vector<ConfigEdit> edits;
+  for (const ObjectId& id : ids) {
+    edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
+    std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
+  }
+  // With a position no node takes it for an emergency: alone it could stop the service, and not start it again.
+  return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position};
+}
+
+TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view,
+                             const std::vector<ObjectId>& ids)
+    : shell_{shell}, call_{call}, before_{view.effective}, ids_{ids}, disabling_{disabling(view, ids)} {}
+
+Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>& based_on) {
+  const auto limit = wait_limit(call_);
+  if (!limit) return tl::unexpected(limit.error());
+  const auto reply = send_change(shell_, call_, disabling_.body, false, {}, based_on);
+  if (!reply && reply.error().code == Exit::unknown_result) certainty_ = "may be";
+  if (!reply) return tl::unexpected(reply.error());
+  if (!reply->error) certainty_ = "is";
+  const auto stopped = wait_for(shell_, disabling_.goal, *limit);
+  shell_.end_live();
+  if (!stopped) return tl::unexpected(stopped.error());
+  if (HeldInterrupt::came()) return failure({.code = Exit::interrupted, .what = "interrupted", .fix = "duet status"});
+  return reply->error ? *disabling_.based_on : reply->position;
+}
+
+Outcome<AdminReply> TemporaryStop::restore_roles() {
+  shell_.forget_view();
+  const auto view = shell_.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& now = (*view)->effective;
+  std::vector<ConfigEdit> edits;
+  for (const ObjectId& id : ids_) {
+    const Primitive* was = before_.primitive(id);
+    const bool replaced = was != nullptr && (now.primitive(id) == nullptr || now.primitive(id)->agent != was->agent);
+    if (replaced || !own_target_role(now, id)) continue;
+    edits.emplace_back(UpdateResource{id, {}, {{"target-role", own_target_role(before_, id).value_or("")}}, {}});
+  }
+  return send_change(shell_, call_, std::move(edits), false);
+}
+
+Outcome<AdminReply> TemporaryStop::resume() {
+  const Instant deadline = shell_.machine().now() + resume_patience;
+  auto reply = restore_roles();
+  while (!reply && shell_.machine().now() < deadline) {
+    shell_.live(fmt::format("enabling {} again: {}", join(ids_, ", "), reply.error().what));
+    shell_.machine().sleep(1s);
+    reply = restore_roles();
+  }
+  shell_.end_live();
+  if (reply) return reply;
+  for (const ObjectId& id : ids_) {
+    if (own_target_role(before_, id) == "Stopped") continue;
+    reply.error().detail.push_back(
+        fmt::format("{0} {1} disabled now. To start it again: duet resource enable {0}", id, certainty_));
+  }
+  return reply;
+}
+
+tl::unexpected<Failure> TemporaryStop::give_up(Failure why) {
+  if (certainty_.empty()) return failure(std::move(why));
+  const auto resumed = resume();
+  if (!resumed) std::ranges::copy(resumed.error().detail, std::back_inserter(why.detail));
+  if (resumed && !resumed->error) why.detail.emplace_back("What this command had disabled is enabled again.");
+  return failure(std::move(why));
+}
+
+}  // namespace duet::cli

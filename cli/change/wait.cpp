@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: Apache-2.0
+// --wait. Asks the daemon for the next change of the view (it answers at once when there is one) and judges each view
+// by the policy itself: so it knows when nothing more will happen, and need not wait for the time-out.
+#include "cli/change/wait.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+#include "cli/shell/interrupt.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/options.hpp"
+#include "core/model/text.hpp"
+#include "status/clones.hpp"
+#include "status/status_parts.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration wait_default = 60min;  // as pcs
+constexpr Duration redraw = 500ms;        // of the live line
+constexpr Duration poll_longest = 5s;
+constexpr Duration settle = 150ms;
+constexpr int hopeless_views = 4;
+constexpr std::ptrdiff_t many_steps = 32;
+
+bool concerns(const Goal& goal, std::string_view id) {
+  return goal.ids.empty() || std::find(goal.ids.begin(), goal.ids.end(), id) != goal.ids.end();
+}
+
+bool awaits_steps_of(const Goal& goal, const ObjectId& id) {
+  return goal.companions.contains(id) || concerns(goal, id);
+}
+
+struct Seen {
+  bool running = false;
+  bool failed = false;
+  bool pending = false;
+};
+
+Seen seen_on(const ResourceOnNode& on) {
+  Seen seen;
+  seen.running = on.activity == Activity::running;
+  seen.failed = on.activity == Activity::failed || on.stop_failed;
+  seen.pending = on.pending && on.pending->action != Action::monitor;
+  return seen;
+}
+
+/// Nodes of the configuration on which the resource is running.
+std::vector<NodeId> running_on(const ClusterView& view, std::string_view id) {
+  std::vector<NodeId> nodes;
+  for (const auto& node : view.effective.nodes) {
+    const auto state = view.state.nodes.find(node.id);
+    if (state == view.state.nodes.end() || state->second.membership != Membership::joined) continue;
+    const ResourceOnNode* on = view.state.find(id, node.id);
+    if (on != nullptr && on->activity == Activity::running) nodes.push_back(node.id);
+  }
+  return nodes;
+}
+
+/// Stopped, and known to be: after a failed stop, or with a lost result, it may still run.
+bool stopped_everywhere(const ClusterView& view, std::string_view id) {
+  return std::all_of(view.effective.nodes.begin(), view.effective.nodes.end(), [&](const Node& node) {
+    const ResourceOnNode* on = view.state.find(id, node.id);
+    if (on == nullptr) return true;
+    const Seen seen = seen_on(*on);
+    return !seen.running && !seen.failed && !on->may_run;
+  });
+}
+
+bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
+  const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : running_on(view, primitive.id);
+  const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
+  if (goal.stopped || resource_options(view.effective, primitive).stopped) {
+    return stopped_everywhere(view, primitive.id);
+  }
+  if (goal.leave && on(*goal.leave)) return false;
+  if (goal.target) return running.size() == 1 && on(*goal.target);
+  // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
+  const std::size_t most = clone_options(view.effective, primitive.id).value_or(CloneOptions{.max = 1}).max;
+  return goal.ids.empty() || goal.leave || (running.size() <= most && (!running.empty() || most == 0));
+}
+
+/// Something goes on, or may begin, for the resources of the goal.
+bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
+  for (const auto& [id, resource] : view.state.resources) {
+    for (const auto& [node, on] : resource.on) {
+      if (seen_on(on).pending && awaits_steps_of(goal, id)) return true;
+    }
+  }
+  const bool any_ready = !plan.ended_changes.empty() ||
+                         std::any_of(plan.operations.begin(), plan.operations.end(),
+                                     [](const PlannedOp& op) { return op.ready && op.action != Action::monitor; });
+  const bool concerned = std::any_of(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
+    return awaits_steps_of(goal, op.resource) && op.action != Action::monitor;
+  });
+  if (!concerned) return false;
+  bool others_pending = false;
+  for (const auto& [id, resource] : view.state.resources) {
+    for (const auto& [node, on] : resource.on) others_pending = others_pending || seen_on(on).pending;
+  }
+  const bool joining = std::any_of(view.state.nodes.begin(), view.state.nodes.end(),
+                                   [](const auto& node) { return node.second.membership == Membership::present; });
+  const bool unfencing = std::ranges::any_of(plan.operations, [&](const PlannedOp& op) {
+    const auto node = view.state.nodes.find(op.node);
+    return op.action == Action::migrate_from && node != view.state.nodes.end() && node->second.awaits_unfencing;
+  });
+  // A step of ours waits for a step of another resource, for a node that joins or unfences itself, or for a fencing.
+  return any_ready || others_pending || joining || unfencing || !view.fencing.empty() || !plan.fences.empty();
+}
+
+/// The agent of a clone may set a score or another attribute in any operation, so the plan is not final yet.
+bool clones_are_changing(const ClusterView& view, const Plan& plan) {
+  const auto is_changing = [](const auto& item) {
+    const auto pending = [](const auto& place) { return seen_on(place.second).pending; };
+    return item.second.cloned && std::ranges::any_of(item.second.on, pending);
+  };
+  const auto begins = [&](const PlannedOp& op) { return op.ready && view.effective.clone_around(op.resource); };
+  return std::ranges::any_of(view.state.resources, is_changing) || std::ranges::any_of(plan.operations, begins);
+}
+
+std::ptrdiff_t steps_pending(const ClusterView& view) {
+  return std::ranges::count_if(view.state.resources, [](const auto& item) {
+    return std::ranges::any_of(item.second.on, [](const auto& place) { return seen_on(place.second).pending; });
+  });
+}
+
+std::string where_text(const ClusterView& view, const Goal& goal) {
+  std::vector<std::string> names;
+  for (const auto& id : goal.ids) {
+    for (const auto node : goal.promoted ? promoted_nodes(view, id) : running_on(view, id)) {
+      std::string name = fmt::format("'{}'", view.effective.node_name(node));
+      if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
+    }
+  }
+  if (names.empty()) return fmt::format("resource '{}' is not running on any node\n", goal.named);
+  return fmt::format("resource '{}' is {} on node{} {}\n", goal.named, goal.promoted ? "promoted" : "running",
+                     names.size() > 1 ? "s" : "", join(names, ", "));
+}
+
+/// What has changed since the last view, one line per step.
+class StepLog {
+ public:
+  StepLog(Shell& shell, const Goal& goal, Instant start, Duration limit)
+      : shell_{shell}, goal_{goal}, start_{start}, limit_{limit} {}
+
+  void show(const ClusterView& view) {
+    const auto steps = steps_under_way(view, goal_);
+    if (shell_.err_terminal()) {
+      const auto now = shell_.machine().now();
+      std::string line = steps.empty() ? "waiting" : steps.front();
+      if (steps.size() > 1) line += fmt::format(" (+{})", steps.size() - 1);
+      const auto tenths = (now - start_) / 100ms;
+      const std::string limit = limit_ == wait_default ? "" : fmt::format(" (limit {})", format_duration(limit_));
+      shell_.live(fmt::format("{} ... {}.{} s{}", line, tenths / 10, tenths % 10, limit));
+      return;
+    }
+    for (const auto& step : steps) {
+      if (std::find(before_.begin(), before_.end(), step) == before_.end()) shell_.note(step + "\n");
+    }
+    before_ = steps;
+  }
+
+ private:
+  Shell& shell_;
+  const Goal& goal_;
+  Instant start_;
+  Duration limit_;
+  std::vector<std::string> before_;
+};
+
+Failure unreachable(const ClusterView& view, const Goal& goal, const std::string& why) {
+  Failure what;
+  what.why = why;
+  if (goal.named.empty()) {
+    what.what = "the change did not take effect";
+    what.fix = "duet status";
+    return what;
+  }
+  what.subject = goal.named;
+  if (goal.stopped) {
+    what.what = fmt::format("resource '{}' did not stop", goal.named);
+  } else if (goal.target) {
+    what.what = fmt::format("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
+                            view.effective.node_name(*goal.target));
+  } else {
+    what.what = fmt::format("resource '{}' is not running on any node", goal.named);
+  }
+  what.fix = fmt::format("duet why {}", goal.named);
+  return what;
+}
+
+}  // namespace
+
+Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
+  std::string not_yet;
+  for (const auto& primitive : view.effective.primitives) {
+    if (!concerns(goal, primitive.id) || wanted(view, goal, primitive)) continue;
+    not_yet = primitive.id;
+    break;
+  }
+  if (busy(view, plan, goal)) return {Progress::working, ""};
+  if (not_yet.empty()) return {Progress::reached, ""};
+  if (clones_are_changing(view, plan)) return {Progress::working, ""};
+  std::string why = stopped_reason(view, plan, not_yet);
+  // That it is disabled is why it should stop, not why it did not.
+  if (const std::string lost = lost_node_clause(view);
+      !lost.empty() && (goal.stopped || resource_options(view.effective, *view.effective.primitive(not_yet)).stopped)) {
+    why = lost;
+  }
+  for (const FenceDemand& demand : plan.fences) {
+    if (demand.resource != not_yet) continue;
+    why = fmt::format("{}; {} is being fenced", demand.why, view.effective.node_name(demand.target));
+  }
+  if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
+  if (goal.target) {
+    const auto& decisions = goal.promoted ? plan.promotion : plan.placement;
+    if (const auto placed = decisions.find(not_yet); placed != decisions.end()) {
+      const auto verdict = placed->second.verdicts.find(*goal.target);
+      if (verdict != placed->second.verdicts.end() && !verdict->second.why.empty())
+        why = verdict->second.why.front().text;
+    }
+  }
+  return {Progress::unreachable, why};
+}
+
+std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& goal) {
+  std::vector<std::string> steps;
+  for (const auto& primitive : view.effective.primitives) {
+    if (!awaits_steps_of(goal, primitive.id)) continue;
+    for (const auto& node : view.effective.nodes) {
+      const ResourceOnNode* on = view.state.find(primitive.id, node.id);
+      if (on == nullptr || !on->pending) continue;
+      const Action action = on->pending->action;
+      if (action == Action::monitor || action == Action::probe || action == Action::notify) continue;
+      const char* doing = action == Action::start     ? "starting"
+                          : action == Action::stop    ? "stopping"
+                          : action == Action::promote ? "promoting"
+                          : action == Action::demote  ? "demoting"
+                          : action == Action::reload  ? "reloading"
+                                                      : "migrating";
+      steps.push_back(fmt::format("{}: {} on {}", primitive.id, doing, node.name));
+    }
+  }
+  for (const auto& progress : view.fencing) {
+    steps.push_back(fmt::format("{}: fencing{}{}", view.effective.node_name(progress.target),
+                                progress.step.empty() ? "" : ", ", progress.step));
+  }
+  return steps;
+}
+
+Outcome<Duration> wait_limit(const Invocation& call) {
+  const auto text = call.value("wait");
+  if (!text || text->empty()) return wait_default;
+  auto parsed = parse_duration(*text);
+  if (!parsed) {
+    return usage_failure(fmt::format("--wait={} is not a time", *text), "--wait, --wait=30, --wait=2min");
+  }
+  return *parsed;
+}
+
+Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
+  const Instant start = shell.machine().now();
+  StepLog log{shell, goal, start, limit};
+  shell.forget_view();
+  auto view = shell.view();
+  int hopeless = 0;
+  while (true) {
+    if (!view) {
+      shell.end_live();
+      return tl::unexpected(view.error());
+    }
+    const Plan plan = plan_of(**view);
+    const Standing now = standing(**view, plan, goal);
+    if (now.progress == Progress::reached) {
+      shell.end_live();
+      if (goal.say_where && shell.format == Format::text) shell.out(where_text(**view, goal));
+      return Exit::ok;
+    }
+    // Between two messages of the stream nothing may be under way although more will follow: only what stays is
+    // believed.
+    hopeless = now.progress == Progress::unreachable ? hopeless + 1 : 0;
+    if (hopeless >= hopeless_views) return failure(unreachable(**view, goal, now.why));
+    if (HeldInterrupt::came()) {
+      shell.end_live();
+      return failure({.code = Exit::interrupted, .what = "interrupted", .fix = "duet status"});
+    }
+    log.show(**view);
+    const Duration left = limit - (shell.machine().now() - start);
+    if (left <= Duration{0}) {
+      shell.end_live();
+      Failure late{.code = Exit::timeout, .what = fmt::format("not done after {}", format_duration(limit))};
+      const auto steps = steps_under_way(**view, goal);
+      if (!steps.empty()) late.why = "still " + join(steps, "; ");
+      late.fix = "the cluster is still working on it; see duet status";
+      return failure(std::move(late));
+    }
+    const Duration pause = hopeless > 0 ? settle : shell.err_terminal() ? redraw : poll_longest;
+    // A view costs duetd time for every resource, and each of the steps would end the wait for a new one.
+    if (steps_pending(**view) > many_steps) shell.machine().sleep(std::min(left, redraw));
+    view = shell.refresh(std::min(left, pause));
+  }
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+// cluster start, stop, kill, enable, disable, destroy: orders to the nodes through duet-admind.
+#include "cli/commands/cluster/cluster.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+Outcome<ControlNodes> which_nodes(const Invocation& call, ClusterVerb verb) {
+  if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
+  return ControlNodes{verb, call.args, call.has("all")};
+}
+
+std::string names_text(Shell& shell, const ControlNodes& which) {
+  if (which.all) return "all nodes";
+  return which.names.empty() ? shell.machine().host_name : join(which.names, ", ");
+}
+
+/// A verb that needs no more than being said: with its dry run.
+Outcome<Exit> control(Shell& shell, const Invocation& call, ClusterVerb verb, std::string_view would) {
+  auto which = which_nodes(call, verb);
+  if (!which) return tl::unexpected(which.error());
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("{} on {}\n", would, names_text(shell, *which)));
+  return carry_out(shell, std::move(*which));
+}
+
+bool is_joined(const ClusterView& view, NodeId id) {
+  const auto state = view.state.nodes.find(id);
+  return state != view.state.nodes.end() && state->second.membership == Membership::joined;
+}
+
+bool is_joined(const ClusterView& view, const std::string& name) {
+  const auto& nodes = view.effective.nodes;
+  const auto node = std::find_if(nodes.begin(), nodes.end(), [&](const Node& each) { return each.name == name; });
+  return node != nodes.end() && is_joined(view, node->id);
+}
+
+/// Until each of them is in the cluster as this node sees it.
+Outcome<void> wait_until_joined(Shell& shell, std::vector<std::string> names, Duration limit) {
+  const Instant deadline = shell.machine().now() + limit;
+  shell.forget_view();
+  while (true) {
+    auto view = shell.refresh(std::min<Duration>(1s, deadline - shell.machine().now()));
+    // Another node was started, not this one: its daemons said that they are ready, no more can be known here.
+    const bool here = std::find(names.begin(), names.end(), shell.machine().host_name) != names.end();
+    const bool blind = !view && view.error().code == Exit::not_running && !here;
+    if (!view && !blind) return tl::unexpected(view.error());
+    std::erase_if(names, [&](const std::string& name) {
+      if (!blind && !is_joined(**view, name)) return false;
+      if (shell.format == Format::text && !shell.quiet) shell.say(fmt::format("{}: Started\n", name));
+      return true;
+    });
+    if (names.empty()) return {};
+    if (shell.machine().now() >= deadline) {
+      return failure({.code = Exit::timeout,
+                      .what = fmt::format("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),
+                      .fix = "duet status; on that node: journalctl -u duetd -u corosync"});
+    }
+  }
+}
+
+// ---- stop -----------------------------------------------------------------------------------------------------------
+
+/// Ids of groups and single resources that run on these nodes.
+std::vector<std::string> running_on(const ClusterView& view, const std::vector<NodeId>& nodes) {
+  std::vector<std::string> running;
+  for (const auto& primitive : view.effective.primitives) {
+    const bool there = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
+      const ResourceOnNode* on = view.state.find(primitive.id, node);
+      return on != nullptr && on->activity == Activity::running;
+    });
+    if (!there) continue;
+    const Group* group = view.effective.group_of(primitive.id);
+    std::string name = group == nullptr ? primitive.id : group->id;
+    if (std::find(running.begin(), running.end(), name) == running.end()) running.push_back(std::move(name));
+  }
+  return running;
+}
+
+/// E20: a node goes whose resources nobody else could take. Who names all nodes means it.
+Outcome<void> check_last_node(Shell& shell, const ClusterView& view, const std::vector<NodeId>& leaving) {
+  const auto leaves = [&](NodeId node) { return std::find(leaving.begin(), leaving.end(), node) != leaving.end(); };
+  const auto& nodes = view.effective.nodes;
+  const bool all = std::all_of(nodes.begin(), nodes.end(), [&](const Node& node) { return leaves(node.id); });
+  const bool others = std::any_of(nodes.begin(), nodes.end(),
+                                  [&](const Node& node) { return !leaves(node.id) && is_joined(view, node.id); });
+  const auto running = running_on(view, leaving);
+  if (all || others || running.empty() || shell.yes || shell.force) return {};
+  return failure({.code = Exit::dangerous,
+                  .id = "E20",
+                  .what = fmt::format("this would stop {} on the only online node", join(running, ", ")),
+                  .fix = "add --yes to proceed"});
+}
+
+/// Steps of the resources, one line each, while the daemons are stopped.
+class StepNotes {
+ public:
+  explicit StepNotes(Shell& shell) : shell_{shell} {}
+  void look() {
+    if (gone_) return;
+    const auto view = shell_.refresh(Duration{0});
+    gone_ = !view;  // this node's own duetd has stopped
+    if (gone_) return;
+    const auto steps = steps_under_way(**view, {});
+    for (const auto& step : steps) {
+      if (std::find(shown_.begin(), shown_.end(), step) == shown_.end()) shell_.note(step + "\n");
+    }
+    shown_ = steps;
+  }
+
+ private:
+  Shell& shell_;
+  bool gone_ = false;
+  std::vector<std::string> shown_;
+};
+
+}  // namespace
+
+Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNodes which) {
+  auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  auto result = order(shell, std::move(which));
+  if (!result || !call.has("wait")) return result;
+  std::vector<std::string> names;
+  for (const auto& node : result->nodes) names.push_back(node.node);
+  if (auto joined = wait_until_joined(shell, std::move(names), *limit); !joined) return tl::unexpected(joined.error());
+  return result;
+}
+
+Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
+  auto which = which_nodes(call, ClusterVerb::start);
+  if (!which) return tl::unexpected(which.error());
+  if (call.has("dry-run")) {
+    return only_shown(shell, fmt::format("Start corosync and duetd on {}\n", names_text(shell, *which)));
+  }
+  auto result = start_nodes(shell, call, std::move(*which));
+  if (!result) return tl::unexpected(result.error());
+  return ordered(shell, *result);
+}
+
+Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
+  auto which = which_nodes(call, ClusterVerb::stop);
+  if (!which) return tl::unexpected(which.error());
+  auto view = shell.view();
+  if (!view && view.error().code != Exit::not_running) return tl::unexpected(view.error());
+  std::string preview;
+  if (view) {  // else nothing is known of resources here, and nothing of them runs on this node
+    auto leaving = find_nodes(**view, which->names, which->all);
+    if (!leaving) return tl::unexpected(leaving.error());
+    preview = leaving_preview(**view, *leaving);
+    if (!call.has("dry-run")) {
+      if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
+    }
+  }
+  if (call.has("dry-run")) {
+    return only_shown(shell, preview + fmt::format("Stop duetd and corosync on {}\n", names_text(shell, *which)));
+  }
+  for (auto at = preview.find(" would "); at != std::string::npos; at = preview.find(" would ", at))
+    preview.replace(at + 1, 5, "will");
+  shell.note(preview);
+  StepNotes steps{shell};
+  auto result = order(shell, std::move(*which), [&] { steps.look(); });
+  if (!result) return tl::unexpected(result.error());
+  return ordered(shell, *result);
+}
+
+Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
+  return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
+}
+Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
+  return control(shell, call, ClusterVerb::enable, "Start the cluster at boot");
+}
+Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
+  return control(shell, call, ClusterVerb::disable, "Do not start the cluster at boot");
+}
+
+Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
+  auto which = which_nodes(call, ClusterVerb::destroy);
+  if (!which) return tl::unexpected(which.error());
+  const std::string names = names_text(shell, *which);
+  if (call.has("dry-run")) {
+    return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
+  }
+  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
+  if (auto sure = confirm(shell, what, "destroy"); !sure) return tl::unexpected(sure.error());
+  return carry_out(shell, std::move(*which));
+}
+
+}  // namespace duet::cli

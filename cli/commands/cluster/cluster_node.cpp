@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// cluster node remove, add, clear: another machine in the place of one that is gone. The cluster has two places, and
+// both stay in its configuration: a third node, or a cluster of one, does not exist.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/cluster.hpp"
+#include "cli/commands/cluster/corosync_change.hpp"
+#include "cli/commands/cluster/pairing.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/words.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// 105 unless it is one of the two.
+Outcome<void> need_place(Shell& shell, const Invocation& call) {
+  auto conf = load_conf(shell, call);
+  if (!conf) return tl::unexpected(conf.error());
+  std::vector<std::string> names;
+  for (const auto& node : setup::nodes_of(conf->tree)) names.push_back(node.name);
+  const std::string& name = call.args[0];
+  if (std::find(names.begin(), names.end(), name) != names.end()) return {};
+  return failure(
+      {.code = Exit::not_found,
+       .what = fmt::format("{} is not a node of this cluster", cited(name)),
+       .why = fmt::format("its nodes are {}; a replacement machine must take the name of the node it replaces",
+                          join(names, " and ")),
+       .fix = did_you_mean(name, names)});
+}
+
+}  // namespace
+
+Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
+  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  const std::string& name = call.args[0];
+  if (name == shell.machine().host_name) {
+    return failure(
+        {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
+  }
+  if (call.has("dry-run")) {
+    return only_shown(shell,
+                      fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
+  }
+  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
+  if (auto sure = confirm(shell, what, name); !sure) return tl::unexpected(sure.error());
+  auto gone = order(shell, ControlNodes{ClusterVerb::destroy, {name}, false});
+  if (!gone) {
+    Failure why = gone.error();
+    why.detail.push_back(fmt::format("If that machine is permanently lost: duet cluster node clear {}", name));
+    return failure(std::move(why));
+  }
+  return carry_out(shell, ForgetHosts{{name}});
+}
+
+Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
+  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Forget the key of {}\n", call.args[0]));
+  return carry_out(shell, ForgetHosts{{call.args[0]}});
+}
+
+Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
+  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  if (call.has("dry-run")) {
+    return only_shown(shell,
+                      fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n", call.args[0]));
+  }
+  if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
+  // corosync's key is readable for root alone, and leaves its machine never: both get a new one.
+  auto result = order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true});
+  if (!result) return tl::unexpected(result.error());
+  if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
+    auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
+    if (!done) return tl::unexpected(done.error());
+  }
+  if (call.has("start")) {
+    auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});
+    if (!done) return tl::unexpected(done.error());
+  }
+  return ordered(shell, *result);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// cluster setup: from two machines that know each other to a cluster.
+#include <fmt/core.h>
+
+#include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/cluster.hpp"
+#include "cli/commands/cluster/setup_words.hpp"
+#include "cli/commands/handlers.hpp"
+#include "core/base/escape.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The name of the cluster that would go: what the administrator has to type.
+std::string old_cluster(const SetupResult& refused) {
+  for (const auto& node : refused.nodes) {
+    if (node.facts && !node.facts->cluster.empty()) return escape_line(node.facts->cluster, 60);
+  }
+  return "overwrite";
+}
+
+/// A node is in another cluster: `--overwrite`, or the --force of pcs up to 0.11, and then the name of that cluster.
+Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupResult& refused) {
+  Failure what = to_failure(*refused.error);
+  if (!call.has("overwrite") && !shell.force) {
+    if (what.fix.empty()) what.fix = "--overwrite destroys that cluster first";
+    return failure(std::move(what));
+  }
+  return confirm(shell, what.what, old_cluster(refused));
+}
+
+Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster request) {
+  auto result = order_anyway(shell, request);
+  if (result && result->error && result->error->code == Errc::dangerous) {
+    if (auto good = may_overwrite(shell, call, *result); !good) return tl::unexpected(good.error());
+    request.overwrite = true;
+    result = order_anyway(shell, std::move(request));
+  }
+  if (!result) return result;
+  if (auto wrong = failure_of(*result)) return failure(std::move(*wrong));
+  return result;
+}
+
+}  // namespace
+
+Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
+  auto request = parse_setup(call);
+  if (!request) return tl::unexpected(request.error());
+  if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
+  if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+  if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");
+  if (call.has("dry-run")) {
+    request->dry_run = true;
+    auto result = order(shell, std::move(*request));
+    if (!result) return tl::unexpected(result.error());
+    return only_shown(shell, result->text);
+  }
+  auto result = set_up(shell, call, std::move(*request));
+  if (!result) return tl::unexpected(result.error());
+  if (call.has("enable")) {
+    if (auto done = order(shell, ControlNodes{ClusterVerb::enable, {}, true}); !done)
+      return tl::unexpected(done.error());
+  }
+  if (call.has("start")) {
+    if (auto done = start_nodes(shell, call, {ClusterVerb::start, {}, true}); !done)
+      return tl::unexpected(done.error());
+  }
+  return ordered(shell, *result);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changing corosync.conf: load, edit, into force on both nodes.
+#include "cli/commands/cluster/corosync_change.hpp"
+
+#include <fmt/core.h>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/render/corosync_text.hpp"
+#include "cli/shell/files.hpp"
+#include "core/base/digest.hpp"
+
+namespace duet::cli {
+
+Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
+  const auto file = call.value("corosync_conf");
+  auto text = file ? read_small_file(*file) : shell.machine().corosync_conf();
+  if (!text) return tl::unexpected(text.error());
+  auto tree = setup::read_conf(*text);
+  if (!tree) {
+    Failure what = to_failure(tree.error());
+    what.code = Exit::data;
+    return failure(std::move(what));
+  }
+  std::string digest = to_hex(sha256(as_bytes(*text)));
+  return LoadedConf{std::move(*text), std::move(digest), std::move(*tree)};
+}
+
+Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
+                          const std::function<Result<void>(setup::ConfEntry&)>& edit) {
+  auto conf = load_conf(shell, call);
+  if (!conf) return tl::unexpected(conf.error());
+  setup::ConfEntry changed = conf->tree;
+  if (auto done = edit(changed); !done) {
+    if (done.error().code == Errc::unchanged) return unchanged(shell);
+    return failure(to_failure(done.error()));
+  }
+  if (changed == conf->tree) return unchanged(shell);
+  auto text = setup::write_conf(changed);
+  if (!text) return failure(to_failure(text.error()));
+  if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));
+  if (const auto file = call.value("corosync_conf")) {
+    auto written = write_named_file(*file, *text);
+    return written ? Outcome<Exit>{Exit::ok} : failure(to_failure(written.error()));
+  }
+  return carry_out(shell, ChangeCorosync{.conf = std::move(*text), .based_on = std::move(conf->digest)});
+}
+
+}  // namespace duet::cli

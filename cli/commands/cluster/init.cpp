@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// init: from two machines to a service that survives one of them. It only runs other commands and prints each before;
+// all of them can be given again, so what was interrupted or refused goes on where it was.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/commands/tables/table.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/service_check.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+using Words = std::vector<std::string>;
+
+void add_cluster(std::vector<Words>& steps, const Invocation& call, const std::string& self) {
+  const std::string& peer = call.args[1];
+  Words pairing{"cluster", "auth", peer};
+  if (const auto code = call.value("token")) pairing.push_back("--token=" + *code);
+  steps.push_back(std::move(pairing));
+  Words setup{"cluster", "setup", call.args[0], self, peer, "--enable"};
+  if (!call.has("no-start")) setup.insert(setup.end(), {"--start", "--wait=60"});
+  steps.push_back(std::move(setup));
+}
+
+void add_fencing(std::vector<Words>& steps, const std::string& map) {
+  steps.push_back({"stonith", "key", "distribute"});
+  steps.push_back({"stonith", "create", "vmfence", "fence_xvm", "pcmk_host_map=" + map, "notice=yes", "op", "monitor",
+                   "interval=30s"});
+}
+
+/// "haproxy" of "haproxy.service"
+std::string unit_id(const std::string& unit) {
+  constexpr std::string_view suffix = ".service";
+  return unit.ends_with(suffix) ? unit.substr(0, unit.size() - suffix.size()) : unit;
+}
+
+Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
+  const std::string group = call.value("group").value_or("hagroup");
+  if (const auto address = call.value("vip")) {
+    const auto slash = address->find('/');
+    if (slash == std::string::npos || slash == 0 || slash + 1 == address->size()) {
+      return usage_failure(fmt::format("{} has no prefix length", cited(*address)), "--vip=192.168.122.100/24");
+    }
+    Words vip{"resource",
+              "create",
+              "VIP",
+              "ocf:heartbeat:IPaddr2",
+              "ip=" + address->substr(0, slash),
+              "cidr_netmask=" + address->substr(slash + 1)};
+    if (const auto nic = call.value("nic")) vip.push_back("nic=" + *nic);
+    vip.insert(vip.end(), {"op", "monitor", "interval=30s", "--group=" + group});
+    steps.push_back(std::move(vip));
+  }
+  if (const auto unit = call.value("service")) {
+    const std::string id = unit_id(*unit);
+    Words service{"resource", "create", id, "systemd:" + id, "op", "monitor", "interval=60s"};
+    if (const auto url = call.value("check-url")) {
+      const auto check = parse_check({{check_url_name, *url}});
+      if (!check) return usage_failure(check.error().what, check.error().fix);
+      service.insert(service.end(), {"meta", "check-url=" + *url});
+    }
+    service.push_back("--group=" + group);
+    steps.push_back(std::move(service));
+  }
+  return {};
+}
+
+Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
+  const bool more = call.has("vip") || call.has("service") || call.has("fence-map");
+  if (more && call.has("no-start")) {
+    return usage_failure("fencing and resources need a running cluster", "leave out --no-start");
+  }
+  if (call.has("nic") && !call.has("vip")) return usage_failure("'--nic' needs '--vip'");
+  if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
+  std::vector<Words> steps;
+  add_cluster(steps, call, shell.machine().host_name);
+  if (const auto map = call.value("fence-map")) add_fencing(steps, *map);
+  if (auto good = add_resources(steps, call); !good) return tl::unexpected(good.error());
+  return steps;
+}
+
+std::string command_line(const Words& words) {
+  Words quoted;
+  for (const auto& word : words) quoted.push_back(shell_word(word));
+  return "duet " + join(quoted, " ");
+}
+
+Outcome<Exit> run_step(Shell& shell, const Words& words) {
+  auto call = parse(command_table(), words);
+  if (!call) return tl::unexpected(call.error());
+  return call->command->run(shell, *call);
+}
+
+}  // namespace
+
+Outcome<Exit> init(Shell& shell, const Invocation& call) {
+  if (shell.format == Format::json) {
+    return usage_failure("'init' has no JSON output", "the commands that 'duet init --dry-run' prints support it");
+  }
+  auto steps = steps_of(shell, call);
+  if (!steps) return tl::unexpected(steps.error());
+  if (call.has("dry-run")) {
+    std::string preview;
+    for (const auto& step : *steps) preview += command_line(step) + "\n";
+    return only_shown(shell, preview);
+  }
+  for (const auto& step : *steps) {
+    shell.note(command_line(step) + "\n");
+    auto done = run_step(shell, step);
+    if (done && *done == Exit::ok) continue;
+    if (done) return done;
+    Failure why = done.error();
+    if (&step != &steps->front()) {
+      why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
+    }
+    return failure(std::move(why));
+  }
+  if (const auto unit = call.value("service"); unit && !call.has("check-url")) {
+    shell.note(
+        fmt::format("To have {0} restarted when it hangs: duet resource meta {0} check-url=URL\n", unit_id(*unit)));
+  }
+  if (!call.has("fence-map")) {
+    shell.warn("without a fence device no resource starts", "duet help fencing; duet stonith create --help");
+  }
+  return Exit::ok;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// node standby, maintenance, attributes.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/behind.hpp"
+#include "cli/commands/configuration/show.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/node_attributes.hpp"
+#include "core/model/options.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Sets or removes (empty value) one attribute of the named nodes; without a name it is this node, as in pcs.
+Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
+  auto nodes = find_nodes(**view, call.args, call.has("all"));
+  if (!nodes) return tl::unexpected(nodes.error());
+  const auto is_set = [&](NodeId id) {
+    const auto& attributes = (*view)->effective.node(id)->attributes;
+    const auto found = attributes.find(name);
+    return found != attributes.end() && parse_bool(found->second).value_or(false);
+  };
+  const bool nothing =
+      std::all_of(nodes->begin(), nodes->end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
+  if (nothing && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
+  Goal goal;
+  if (name == "standby" && !value.empty() && nodes->size() == 1) {
+    for (const auto& primitive : (*view)->effective.primitives) {
+      if (!resource_options((*view)->effective, primitive).stopped) goal.ids.push_back(primitive.id);
+    }
+    goal.leave = nodes->front();
+  }
+  std::vector<ConfigEdit> edits{SetNodeAttributes{*nodes, {{name, value}}}};
+  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+/// A value that an agent has written hides the configured one. A permanent one is therefore replaced as well.
+Outcome<Exit> set_node_attributes(Shell& shell, const Invocation& call, const ClusterView& view, NodeId node,
+                                  const Attributes& values) {
+  Attributes configured;
+  std::vector<WriteAttribute> writes;
+  for (const auto& [name, value] : values) {
+    if (attribute_in_force(view.state, {AttributeKind::transient, node, name}) != nullptr) {
+      shell.warn(
+          fmt::format("an agent has set {} until the next reboot, and rules use that value", escape_line(name, 80)));
+    }
+    const AttributeKey key{AttributeKind::permanent, node, name};
+    const bool is_written = attribute_in_force(view.state, key) != nullptr && !call.has("dry-run");
+    if (is_written) writes.push_back({key, value.empty() ? std::nullopt : std::optional{value}});
+    if (!is_written || value.empty()) configured.emplace(name, value);
+  }
+  for (const WriteAttribute& write : writes) {
+    const auto written = submit(shell, call, {.body = ClusterAction{write}});
+    if (!written || (configured.empty() && &write == &writes.back())) return written;
+  }
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{SetNodeAttributes{{node}, std::move(configured)}}});
+}
+
+/// `only`: one attribute; empty: all.
+Outcome<Exit> show_attributes(Shell& shell, ClusterConfig config, const std::string& only) {
+  for (auto& node : config.nodes) {
+    std::erase_if(node.attributes, [&](const auto& item) { return !only.empty() && item.first != only; });
+  }
+  if (shell.format == Format::json) {
+    shell.out(config_part_json("duet.attributes/1", config, {"nodes"}));
+    return Exit::ok;
+  }
+  if (shell.format == Format::cmd) {
+    print_commands(shell, config);
+    return Exit::ok;
+  }
+  shell.out("Node Attributes:\n");
+  for (const auto& node : config.nodes) {
+    std::string line;
+    for (const auto& [name, value] : node.attributes) line += fmt::format(" {}={}", name, escape_line(value));
+    if (!line.empty()) shell.out(fmt::format(" {}:{}\n", node.name, line));
+  }
+  return Exit::ok;
+}
+
+}  // namespace
+
+Outcome<Exit> node_standby(Shell& shell, const Invocation& call) {
+  return set_attribute(shell, call, "standby", "on");
+}
+Outcome<Exit> node_unstandby(Shell& shell, const Invocation& call) {
+  return set_attribute(shell, call, "standby", "");
+}
+Outcome<Exit> node_maintenance(Shell& shell, const Invocation& call) {
+  return set_attribute(shell, call, "maintenance", "on");
+}
+Outcome<Exit> node_unmaintenance(Shell& shell, const Invocation& call) {
+  return set_attribute(shell, call, "maintenance", "");
+}
+
+Outcome<Exit> node_attribute(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  std::vector<NodeId> nodes;
+  if (!call.args.empty()) {
+    auto node = find_node(config, call.args[0]);
+    if (!node) return tl::unexpected(node.error());
+    nodes = {*node};
+  }
+  if (call.args.size() > 1) {
+    auto values = parse_attributes({call.args.begin() + 1, call.args.end()});
+    if (!values) return tl::unexpected(values.error());
+    return set_node_attributes(shell, call, **view, nodes.front(), *values);
+  }
+  ClusterConfig shown;
+  for (const auto& node : config.nodes) {
+    if (!nodes.empty() && node.id != nodes.front()) continue;
+    shown.nodes.push_back(node);
+    for (const auto& [key, attribute] : (*view)->state.attributes) {
+      const bool is_its = key.kind == AttributeKind::permanent && key.node == node.id && attribute.in_force;
+      if (is_its && shell.format != Format::cmd) shown.nodes.back().attributes[key.name] = *attribute.in_force;
+    }
+  }
+  return show_attributes(shell, std::move(shown), call.value("name").value_or(""));
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+// alert create, update, delete and config, and the same for recipients, with the words and the generated ids of pcs.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+#include "cli/change/alert_check.hpp"
+#include "cli/change/change.hpp"
+#include "cli/commands/configuration/known_config.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/alert_text.hpp"
+#include "cli/shell/secret_input.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/agentapi/secrets.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/alerts.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+struct AlertWords {
+  Attributes main;
+  Attributes options;
+  Attributes meta;
+
+  [[nodiscard]] std::string value(const char* name, const std::string& otherwise = {}) const {
+    const auto found = main.find(name);
+    return found == main.end() ? otherwise : found->second;
+  }
+};
+
+/// A webhook's options may also stand before `options`.
+Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, const std::vector<std::string>& allowed) {
+  std::map<std::string, std::vector<std::string>> sections;
+  std::string section;
+  for (const std::string& word : words) {
+    if (word == "options" || word == "meta") {
+      section = word;
+      continue;
+    }
+    const std::string name = word.substr(0, word.find('='));
+    const bool of_webhook =
+        name == "url" || name == "format" || name == "secret" || name == "token" || name == "ca-file";
+    if (section.empty() && !of_webhook && std::ranges::count(allowed, name) == 0) {
+      const std::string guess = did_you_mean(name, allowed);
+      return usage_failure(fmt::format("unexpected parameter {}", cited(name)),
+                           guess.empty() ? "expected " + join(allowed, "=, ") + "=, options or meta" : guess);
+    }
+    sections[section.empty() && of_webhook ? "options" : section].push_back(word);
+  }
+  AlertWords parsed;
+  for (const auto& [name, into] :
+       {std::pair{"", &parsed.main}, std::pair{"options", &parsed.options}, std::pair{"meta", &parsed.meta}}) {
+    auto attributes = parse_attributes(sections[name], true);
+    if (!attributes) return tl::unexpected(attributes.error());
+    *into = std::move(*attributes);
+  }
+  return parsed;
+}
+
+/// Reads the secrets, and puts the words into an alert or a recipient.
+template <class Object>
+Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
+  if (auto read = read_secrets(shell, words.options); !read) return read;
+  object.description = words.value("description", object.description);
+  for (const auto& [name, value] : words.options) object.options[name] = value;
+  for (const auto& [name, value] : words.meta) object.meta[name] = value;
+  drop_empty(object.options);
+  drop_empty(object.meta);
+  return {};
+}
+
+/// The configuration holds only references, so whether a secret differs shows when the change is made.
+template <class Object>
+bool same_but_for_secrets(Object one, Object other) {
+  for (Attributes* options : {&one.options, &other.options}) {
+    for (auto& [name, value] : *options) {
+      if (is_secret(name)) value.clear();
+    }
+  }
+  return one == other;
+}
+
+std::string unused_alert_id(const ClusterConfig& config, const std::string& base) {
+  std::string id = base;
+  for (int number = 1; config.alert(id) != nullptr || alert_of_recipient(config, id) != nullptr; ++number) {
+    id = fmt::format("{}-{}", base, number);
+  }
+  return id;
+}
+
+Outcome<Exit> submit_alert(Shell& shell, const Invocation& call, const ClusterView& view, const Alert& alert) {
+  const SetAlert edit{alert};
+  const auto valid = apply_edit(view.effective, edit, true);
+  if (!valid && valid.error().code != Errc::unchanged) return failure(to_failure(valid.error()));
+  if (auto good = check_alert(shell, call, view, alert); !good) return tl::unexpected(good.error());
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}, .based_on = view.committed.position});
+}
+
+tl::unexpected<Failure> exists_differently(const char* kind, const std::string& id) {
+  return failure({.code = Exit::exists,
+                  .id = "E07",
+                  .what = fmt::format("{} {} exists with other settings", kind, cited(id)),
+                  .fix = fmt::format("duet {} update {} ...", kind, id),
+                  .subject = id});
+}
+
+Outcome<void> check_alert_type(const AlertWords& words) {
+  const std::string type = words.value("type");
+  const bool has_path = !words.value("path").empty();
+  if (!type.empty() && type != "webhook") {
+    return usage_failure(fmt::format("there is no alert type {}", cited(type)),
+                         "type=webhook, or path= with an alert agent, such as Pacemaker's alert_smtp.sh for mail");
+  }
+  if (has_path != type.empty())
+    return usage_failure("an alert needs either path=AGENT or type=webhook", "duet alert create --help");
+  return {};
+}
+
+/// As in pcs, the same value twice needs --force.
+Outcome<void> check_recipient_value(const Shell& shell, const Alert& alert, const std::string& value) {
+  if (shell.force || std::ranges::count(alert.recipients, value, &AlertRecipient::value) < 2) return {};
+  return failure({.code = Exit::exists,
+                  .what = fmt::format("recipient {} in alert {} already exists", cited(value), cited(alert.id)),
+                  .fix = "use 'duet alert recipient update', or add it a second time with --force"});
+}
+
+}  // namespace
+
+Outcome<Exit> alert_config(Shell& shell, const Invocation& /*call*/) {
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const std::vector<Alert>& alerts = (*view)->effective.alerts;
+  if (shell.format == Format::cmd) {
+    for (const std::string& line : commands_of_alerts(alerts, Secrets::hidden)) shell.out("duet " + line + "\n");
+  } else {
+    shell.out(shell.format == Format::json ? alerts_json_text(alerts) : alerts_text(alerts));
+  }
+  return Exit::ok;
+}
+
+Outcome<Exit> alert_create(Shell& shell, const Invocation& call) {
+  const auto words = parse_alert_words(call.args, {"id", "path", "type", "description"});
+  if (!words) return tl::unexpected(words.error());
+  if (auto good = check_alert_type(*words); !good) return tl::unexpected(good.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  Alert alert{words->value("id", unused_alert_id(config, "alert")), words->value("path")};
+  if (auto good = take_alert_words(shell, *words, alert); !good) return tl::unexpected(good.error());
+  if (const Alert* now = config.alert(alert.id)) {
+    alert.recipients = now->recipients;
+    if (!same_but_for_secrets(*now, alert)) return exists_differently("alert", alert.id);
+  }
+  auto done = submit_alert(shell, call, **view, alert);
+  if (done && !words->main.contains("id") && !call.has("dry-run"))
+    shell.note(fmt::format("created alert '{}'\n", alert.id));
+  return done;
+}
+
+Outcome<Exit> alert_update(Shell& shell, const Invocation& call) {
+  const auto words = parse_alert_words(call.args_from(1), {"path", "description"});
+  if (!words) return tl::unexpected(words.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const Alert* now = (*view)->effective.alert(call.args[0]);
+  if (now == nullptr) return no_such_alert((*view)->effective, "alert", call.args[0]);
+  Alert alert = *now;
+  alert.path = words->value("path", now->path);
+  if (alert.path.empty() != now->path.empty()) {
+    return usage_failure("an alert cannot change between an agent and a webhook", "delete it and create another one");
+  }
+  if (auto good = take_alert_words(shell, *words, alert); !good) return tl::unexpected(good.error());
+  return submit_alert(shell, call, **view, alert);
+}
+
+Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  DeleteAlerts edit;
+  for (const std::string& id : call.args) {
+    if ((*view)->effective.alert(id) != nullptr) {
+      edit.ids.push_back(id);
+    } else if (!call.has("if-exists")) {
+      return no_such_alert((*view)->effective, "alert", id);
+    }
+  }
+  if (edit.ids.empty()) return unchanged(shell);
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}});
+}
+
+Outcome<Exit> recipient_add(Shell& shell, const Invocation& call) {
+  const auto words = parse_alert_words(call.args_from(1), {"value", "id", "description"});
+  if (!words) return tl::unexpected(words.error());
+  if (words->value("value").empty())
+    return usage_failure("a recipient needs value=VALUE", "duet alert recipient add --help");
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (config.alert(call.args[0]) == nullptr) return no_such_alert(config, "alert", call.args[0]);
+  Alert alert = *config.alert(call.args[0]);
+  const std::string fresh_id = unused_alert_id(config, alert.id.substr(0, 50) + "-recipient");
+  AlertRecipient recipient{words->value("id", fresh_id), words->value("value")};
+  if (auto good = take_alert_words(shell, *words, recipient); !good) return tl::unexpected(good.error());
+  if (const auto now = std::ranges::find(alert.recipients, recipient.id, &AlertRecipient::id);
+      now != alert.recipients.end()) {
+    if (!same_but_for_secrets(*now, recipient)) return exists_differently("alert recipient", recipient.id);
+    *now = recipient;
+  } else {
+    alert.recipients.push_back(recipient);
+    if (auto good = check_recipient_value(shell, alert, recipient.value); !good) return tl::unexpected(good.error());
+  }
+  return submit_alert(shell, call, **view, alert);
+}
+
+Outcome<Exit> recipient_update(Shell& shell, const Invocation& call) {
+  const auto words = parse_alert_words(call.args_from(1), {"value", "description"});
+  if (!words) return tl::unexpected(words.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const Alert* now = alert_of_recipient((*view)->effective, call.args[0]);
+  if (now == nullptr) return no_such_alert((*view)->effective, "recipient", call.args[0]);
+  Alert alert = *now;
+  AlertRecipient& recipient = *std::ranges::find(alert.recipients, call.args[0], &AlertRecipient::id);
+  if (auto good = take_alert_words(shell, *words, recipient); !good) return tl::unexpected(good.error());
+  if (const std::string value = words->value("value", recipient.value); value != recipient.value) {
+    recipient.value = value;
+    if (auto good = check_recipient_value(shell, alert, value); !good) return tl::unexpected(good.error());
+  }
+  return submit_alert(shell, call, **view, alert);
+}
+
+Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  for (const std::string& id : call.args) {
+    if (alert_of_recipient(config, id) == nullptr && !call.has("if-exists"))
+      return no_such_alert(config, "recipient", id);
+  }
+  const auto named = [&](const AlertRecipient& recipient) { return std::ranges::count(call.args, recipient.id) > 0; };
+  std::vector<ConfigEdit> edits;
+  for (Alert alert : config.alerts) {
+    if (std::erase_if(alert.recipients, named) > 0) edits.emplace_back(SetAlert{std::move(alert)});
+  }
+  if (edits.empty()) return unchanged(shell);
+  return submit(shell, call, {.body = std::move(edits), .based_on = (*view)->committed.position});
+}
+
+Outcome<Exit> alert_test(Shell& shell, const Invocation& call) {
+  constexpr Duration alertd_start_limit = 30s;  // of duet-alertd and its helpers, before a test's own timeout
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  const std::string id = call.args.empty() ? "" : call.args[0];
+  if (!call.args.empty() && config.alert(id) == nullptr && alert_of_recipient(config, id) == nullptr) {
+    return no_such_alert(config, "alert or recipient", id);
+  }
+  if (config.alerts.empty())
+    return failure({.code = Exit::not_found, .what = "no alert is configured", .fix = "duet help alerts"});
+  Duration longest{0};
+  for (const Alert& alert : config.alerts) {
+    for (const AlertDestination& to : destinations_of(alert)) longest = std::max(longest, to.timeout);
+  }
+  const auto reply = shell.machine().ask_alertd(TestAlert{id}, longest + alertd_start_limit);
+  if (!reply) {
+    return failure({.code = exit_code(reply.error().code),
+                    .what = "duet-alertd does not answer",
+                    .why = reply.error().what,
+                    .fix = "systemctl status duet-alertd.socket duet-alertd"});
+  }
+  const std::vector<AlertResult>& results = reply->results;
+  if (results.empty()) return failure({.what = "there is no enabled recipient to test", .fix = "duet alert config"});
+  if (results.front().destination.empty())
+    return failure({.what = escape_line(results.front().error), .fix = "journalctl -u duet-alertd"});
+  const std::string& node = (*view)->node_name;
+  shell.out(shell.format == Format::json ? alert_test_json(results, node) : alert_test_text(results, node));
+  return std::ranges::all_of(results, [](const AlertResult& result) { return result.error.empty(); }) ? Exit::ok
+                                                                                                      : Exit::failed;
+}
+
+}  // namespace duet::cli

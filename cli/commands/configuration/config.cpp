@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+// config show, export, backup, history, show, diff.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/declared.hpp"
+#include "cli/commands/configuration/known_config.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/cib_xml.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/render/history_json.hpp"
+#include "cli/shell/files.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "status/time_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::string commit_line(const HistoryItem& item) {
+  return fmt::format("{:>5}  {:<25}  {:<16}  {}\n", item.position.index, iso_time(item.unix_ms),
+                     escape_line(item.author, 80), escape_line(item.command, 300));
+}
+
+/// "- duet ..." and "+ duet ..." lines.
+std::string difference_text(const CommandDifference& difference) {
+  std::string text;
+  for (const auto& line : difference.removed) text += "- " + line + "\n";
+  for (const auto& line : difference.added) text += "+ " + line + "\n";
+  return text;
+}
+
+const HistoryItem* commit_before(const HistoryReply& history, const HistoryItem& commit) {
+  const HistoryItem* before = nullptr;
+  for (const auto& other : history.items) {
+    if (other.position < commit.position && (before == nullptr || before->position < other.position)) before = &other;
+  }
+  return before;
+}
+
+Outcome<Exit> print(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
+  const CommandDifference difference = command_difference(before, after);
+  shell.out(shell.format == Format::json ? difference_json(difference) : difference_text(difference));
+  return difference.removed.empty() && difference.added.empty() ? Exit::ok : Exit::failed;
+}
+
+/// What `apply --prune` of the file would change.
+Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
+  if (!call.args.empty()) return usage_failure("'diff' compares commits or a file, not both", "duet diff -f FILE");
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& now = (*view)->effective;
+  auto asked = declared_config(shell, now, *call.value("file"), true);
+  if (!asked) return tl::unexpected(asked.error());
+  return print(shell, now, *asked);
+}
+
+}  // namespace
+
+Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (shell.format == Format::json) {
+    shell.out(config_json(config));
+  } else if (shell.format == Format::cmd) {
+    for (const auto& line : config_commands(config, {})) shell.out(line + "\n");
+  } else {
+    shell.out(whole_config_text(config));
+  }
+  return Exit::ok;
+}
+
+Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
+  const std::string form = call.args.empty() ? "json" : call.args[0];
+  if (form != "json" && form != "cmd") {
+    return usage_failure(fmt::format("no output format {}", cited(form)), "json or cmd");
+  }
+  if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
+  return config_show(shell, call);
+}
+
+Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
+  std::string file;
+  std::string scope = call.has("config") ? "configuration" : "";
+  for (const std::string& word : call.args) {
+    constexpr std::string_view prefix = "scope=";
+    (word.starts_with(prefix) ? scope : file) = word.starts_with(prefix) ? word.substr(prefix.size()) : word;
+  }
+  if (!scope.empty() && std::find(cib_scopes.begin(), cib_scopes.end(), scope) == cib_scopes.end()) {
+    return usage_failure(fmt::format("no scope {}", cited(scope)), fmt::format("{}", fmt::join(cib_scopes, ", ")));
+  }
+  if (shell.format != Format::text) return config_show(shell, call);
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const std::string xml = cib_xml(**view, scope);
+  if (file.empty()) {
+    shell.out(xml);
+  } else if (auto written = write_named_file(file, xml); !written) {
+    return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+  }
+  return Exit::ok;
+}
+
+Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
+  if (call.args.empty()) return export_config(shell, call);
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  if (auto written = write_named_file(call.args[0], config_json((*view)->effective)); !written) {
+    return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+  }
+  return Exit::ok;
+}
+
+Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterAction request = GiveUpBranch{};
+  if (call.has("dry-run")) return submit(shell, call, {.body = request});
+  if ((*view)->state.fork) {
+    auto sure = confirm(shell,
+                        fmt::format("The changes made only on {0} will be discarded. Resources that exist only in its "
+                                    "configuration keep running on {0}, unmanaged",
+                                    (*view)->node_name),
+                        (*view)->node_name);
+    if (!sure) return tl::unexpected(sure.error());
+  }
+  shell.yes = true;
+  return submit(shell, call,
+                {.body = request,
+                 .stdout_text = fmt::format("{} rejoins with the other node's configuration\n", (*view)->node_name)});
+}
+
+Outcome<Exit> history(Shell& shell, const Invocation& call) {
+  std::uint32_t count = 20;
+  if (const auto text = call.value("count")) {
+    const auto number = whole_number(*text);
+    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a positive number", cited(*text)));
+    count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
+  }
+  auto reply = shell.history(count, true);
+  if (!reply) return tl::unexpected(reply.error());
+  if (shell.format == Format::json) {
+    shell.out(history_json(*reply));
+    return Exit::ok;
+  }
+  for (const auto& item : reply->items) shell.out(commit_line(item));
+  return Exit::ok;
+}
+
+Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
+  auto reply = shell.history(all_commits);
+  if (!reply) return tl::unexpected(reply.error());
+  auto item = find_commit(*reply, call.args[0]);
+  if (!item) return tl::unexpected(item.error());
+  const HistoryItem& commit = **item;
+  const HistoryItem* before = commit_before(*reply, commit);
+  const CommandDifference difference =
+      before == nullptr ? CommandDifference{} : command_difference(before->config, commit.config);
+  if (shell.format == Format::json) {
+    shell.out(commit_json(commit, difference));
+    return Exit::ok;
+  }
+  shell.out(fmt::format("Commit {} (epoch {})\nTime:    {}\nBy:      {}\nCommand: {}\nHash:    {}\n",
+                        commit.position.index, commit.position.epoch, iso_time(commit.unix_ms),
+                        escape_line(commit.author, 80), escape_line(commit.command, 400), commit.hash));
+  if (before != nullptr) shell.out("\n" + difference_text(difference));
+  return Exit::ok;
+}
+
+Outcome<Exit> diff_commits(Shell& shell, const Invocation& call) {
+  if (call.has("file")) return diff_file(shell, call);
+  auto reply = shell.history(all_commits);
+  if (!reply) return tl::unexpected(reply.error());
+  if (reply->items.empty()) return print(shell, {}, {});
+  const HistoryItem* before = reply->items.size() > 1 ? &reply->items[reply->items.size() - 2] : nullptr;
+  const HistoryItem* after = &reply->items.back();
+  if (!call.args.empty()) {
+    auto first = find_commit(*reply, call.args[0]);
+    if (!first) return tl::unexpected(first.error());
+    before = *first;
+  }
+  if (call.args.size() > 1) {
+    auto second = find_commit(*reply, call.args[1]);
+    if (!second) return tl::unexpected(second.error());
+    after = *second;
+  }
+  return print(shell, before == nullptr ? ClusterConfig{} : before->config, after->config);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shared reads.
+#include "cli/commands/configuration/show.hpp"
+
+#include <algorithm>
+
+#include "cli/commands/configuration/known_config.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/words/lookup.hpp"
+#include "core/model/members.hpp"
+#include "status/daemon_lines.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Only these resources, groups with their members, and devices.
+ClusterConfig only_objects(ClusterConfig config, std::vector<std::string> ids) {
+  const auto named = [&](const ObjectId& id) { return std::find(ids.begin(), ids.end(), id) != ids.end(); };
+  std::erase_if(config.clones, [&](const Clone& clone) { return !named(clone.id); });
+  for (const Clone& clone : config.clones) ids.push_back(clone.child);
+  std::erase_if(config.groups, [&](const Group& group) { return !named(group.id); });
+  std::erase_if(config.primitives, [&](const Primitive& item) {
+    return !named(item.id) && config.group_of(item.id) == nullptr;  // of the groups that are left
+  });
+  std::erase_if(config.devices, [&](const FenceDevice& device) { return !named(device.id); });
+  return config;
+}
+
+}  // namespace
+
+ClusterConfig without_content(const ClusterConfig& config) {
+  ClusterConfig bare;
+  bare.name = config.name;
+  for (const auto& node : config.nodes) bare.nodes.push_back({node.id, node.name, {}});
+  return bare;
+}
+
+void print_commands(Shell& shell, const ClusterConfig& config) {
+  for (const auto& line : config_commands(config, {})) shell.out(line + "\n");
+}
+
+Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {
+  auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  for (const auto& id : ids) {
+    auto found = need(config, id, devices ? Wanted::device : Wanted::resource);
+    if (!found) return tl::unexpected(found.error());
+  }
+  std::vector<std::string> shown = ids;
+  if (shown.empty() && devices) {
+    for (const auto& device : config.devices) shown.push_back(device.id);
+  } else if (shown.empty()) {
+    for (const auto& primitive : config.primitives) {
+      const std::string id = outermost(config, primitive.id);
+      if (std::find(shown.begin(), shown.end(), id) == shown.end()) shown.push_back(id);
+    }
+  }
+  if (shell.format == Format::json) {
+    const ClusterConfig part = only_objects(config, shown);
+    shell.out(devices ? config_part_json("duet.devices/1", part, {"devices"})
+                      : config_part_json("duet.resources/1", part, {"resources", "groups", "clones"}));
+    return Exit::ok;
+  }
+  if (shown.empty()) {
+    if (shell.format == Format::text)
+      shell.out(devices ? "NO stonith devices configured\n" : "NO resources configured\n");
+    return Exit::ok;
+  }
+  if (shell.format == Format::cmd) {
+    for (const auto& line : config_commands(config, shown)) shell.out(line + "\n");
+    return Exit::ok;
+  }
+  for (const auto& id : shown) shell.out(object_text(config, id));
+  return Exit::ok;
+}
+
+void keep_only(StatusModel& model, const std::vector<std::string>& ids, const std::string& node) {
+  const auto named = [&](const std::string& id) {
+    return ids.empty() || std::find(ids.begin(), ids.end(), id) != ids.end();
+  };
+  for (auto& group : model.resources) {
+    const bool whole =
+        !ids.empty() && ((!group.id.empty() && named(group.id)) || (!group.clone.empty() && named(group.clone)));
+    std::erase_if(group.items, [&](const ItemStatus& item) {
+      const bool there = node.empty() || std::find(item.nodes.begin(), item.nodes.end(), node) != item.nodes.end();
+      return !there || !(whole || named(item.id));
+    });
+  }
+  std::erase_if(model.resources, [](const GroupStatus& group) { return group.items.empty(); });
+}
+
+std::vector<DaemonLine> daemon_lines(Shell& shell, const StatusModel& model) {
+  return daemon_lines(model, shell.machine().unit_enabled, shell.machine().unit_active);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes of the configuration as a whole: rollback, apply, restore, cib-push. All of them name the configuration that
+// is wanted; core/admin finds the edits that lead there.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/change/change_review.hpp"
+#include "cli/change/declared.hpp"
+#include "cli/change/object_checks.hpp"
+#include "cli/change/removal.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/cib_xml.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/render/plan_text.hpp"
+#include "cli/render/result_json.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Resources that are not wanted any more, or are to become something else.
+std::vector<std::string> to_stop(const ClusterView& view, const ClusterConfig& asked) {
+  std::vector<std::string> ids;
+  for (const Primitive& item : view.effective.primitives) {
+    const Primitive* same = asked.primitive(item.id);
+    if (same == nullptr || same->agent != item.agent) ids.push_back(item.id);
+  }
+  return ids;
+}
+
+Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
+                               const ClusterConfig& now) {
+  const auto gone = std::count_if(plan.begin(), plan.end(), [](const auto& line) { return line.starts_with('-'); });
+  if (gone == 0) return {};
+  const std::string what =
+      fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines");
+  if (!call.has("dry-run")) return confirm(shell, what, now.name);
+  if (!shell.yes && !shell.force) shell.warn("this needs --yes: " + what);
+  return {};
+}
+
+/// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
+Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig now = (*view)->effective;
+  // What was shown is what is done: another administrator's commit, while somebody reads or something stops, is not
+  // mixed with it.
+  const ConfigPosition based_on = (*view)->committed.position;
+  asked.name = now.name;  // corosync.conf has it: going back does not rename a cluster
+  auto edits = edits_between(now, asked);
+  if (!edits) return failure(to_failure(edits.error()));
+  if (edits->empty()) return unchanged(shell);
+
+  const std::vector<std::string> plan = plan_lines(now, asked);
+  const bool dry_run = call.has("dry-run");
+  const std::string text = join(plan, "\n") + "\n";
+  if (dry_run && shell.format != Format::json) {
+    shell.out(text);
+  } else {
+    shell.note(text);
+  }
+  // What will be refused is refused before anything was stopped.
+  if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
+  if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
+  if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
+  Removal removal{{.body = std::move(*edits), .based_on = based_on, .reviewed = true}, to_stop(**view, asked), {}};
+  if (call.has("safe") && may_run(**view, removal.going)) {
+    std::erase_if(removal.going, [&](const std::string& id) { return !may_run(**view, {id}); });
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("this would stop {}", join(removal.going, ", ")),
+                    .fix = "leave out --safe to proceed"});
+  }
+  if (ask) removal.ask = [&] { return confirm_deletion(shell, call, plan, now); };
+  return submit_removal(shell, call, std::move(removal));
+}
+
+Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto asked = declared_config(shell, (*view)->effective, path, prune);
+  if (!asked) return tl::unexpected(asked.error());
+  return change_to(shell, call, *asked, prune);
+}
+
+/// The cluster's configuration with the changes that lead from the original file to `changed`.
+Outcome<ClusterConfig> with_difference(Shell& shell, const ClusterConfig& now, const std::string& original_path,
+                                       const ClusterConfig& changed) {
+  const auto original = declared_config(shell, now, original_path, true);
+  if (!original) return original;
+  const auto edits = edits_between(*original, changed);
+  if (!edits) return failure(to_failure(edits.error()));
+  if (edits->empty()) return now;
+  auto result = apply_edits(now, *edits, true);
+  if (!result)
+    return result.error().code == Errc::unchanged ? Outcome<ClusterConfig>{now} : failure(to_failure(result.error()));
+  // An edit may replace a whole group or list of operations, and with it what others have changed there.
+  const CommandDifference meant = command_difference(*original, changed);
+  std::vector<std::string> lost = command_difference(now, *result).removed;
+  std::erase_if(lost, [&](const std::string& line) { return std::ranges::count(meant.removed, line) > 0; });
+  if (lost.empty()) return std::move(*result);
+  return failure({.code = Exit::exists,
+                  .what = "the push would overwrite what has been changed since the original file was saved",
+                  .detail = std::move(lost),
+                  .fix = "save the CIB again, and repeat your changes"});
+}
+
+}  // namespace
+
+Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
+  auto reply = shell.history(all_commits);
+  if (!reply) return tl::unexpected(reply.error());
+  auto commit = find_commit(*reply, call.args[0]);
+  if (!commit) return tl::unexpected(commit.error());
+  return change_to(shell, call, (*commit)->config, false);
+}
+
+Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = std::vector<ConfigEdit>{};
+  request.verdict = Verdict::keep;
+  auto reply = shell.change(std::move(request));
+  if (!reply) return tl::unexpected(reply.error());
+  if (reply->error) return failure(to_failure(*reply->error));
+  if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = *reply}));
+  shell.note(fmt::format("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
+  return Exit::ok;
+}
+
+Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
+  const auto path = call.value("file");
+  if (!path) return usage_failure("no file to apply", "duet apply -f FILE, or -f - for standard input");
+  return change_to_file(shell, call, *path, call.has("prune"));
+}
+
+Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
+  auto words = take_filters(call.args, {"scope", "diff-against"});
+  if (!words) return tl::unexpected(words.error());
+  if (words->rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
+  const std::string& scope = words->values["scope"];
+  const std::string& original = words->values["diff-against"];
+  if (!scope.empty() && (std::ranges::count(cib_scopes, scope) == 0 || !original.empty())) {
+    return usage_failure(fmt::format("scope {} cannot be pushed", cited(scope)),
+                         fmt::format("without diff-against, one of: {}", fmt::join(cib_scopes, ", ")));
+  }
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& now = (*view)->effective;
+  auto file = read_config_file(words->rest.front(), config_context(shell, now.nodes), now, scope);
+  if (!file) return tl::unexpected(file.error());
+  auto asked = completed_config(now, std::move(file->config), true);
+  if (asked && !original.empty()) asked = with_difference(shell, now, original, *asked);
+  if (!asked) return tl::unexpected(asked.error());
+  // What a copy of the present configuration lacks was deleted from it on purpose. Another file may just not know it.
+  const bool is_current = file->commit == (*view)->committed.position || !original.empty();
+  if (!is_current && file->commit > ConfigPosition{} && !same_objects(now, *asked)) {
+    shell.warn(fmt::format("the file is a copy of commit {}, and replaces the changes made since", file->commit->index),
+               "to push only your own changes: diff-against=ORIGINAL-FILE");
+  }
+  auto done = change_to(shell, call, std::move(*asked), !is_current);
+  if (done && *done == Exit::ok && !call.has("dry-run") && shell.format == Format::text) shell.out("CIB updated\n");
+  return done;
+}
+
+Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {
+  return change_to_file(shell, call, call.args[0], true);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: Apache-2.0
+// constraint location, order, colocation; listing and deleting.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/constraints/constraint_rule.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/constraint_text.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/ascii.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// An id may be there twice: `order delete VIP haproxy` finds the order between the two by each of them.
+Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vector<std::string> ids) {
+  std::sort(ids.begin(), ids.end());
+  ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+  std::vector<ConfigEdit> edits{DeleteConstraints{std::move(ids)}};
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<LocationConstraint> constraints) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const auto& known = (*view)->effective.locations;
+  std::vector<ConfigEdit> edits;
+  for (auto& constraint : constraints) {
+    const auto same =
+        std::find_if(known.begin(), known.end(), [&](const auto& item) { return item.id == constraint.id; });
+    if (same != known.end() && *same == constraint) continue;
+    if (same != known.end()) {
+      return failure({.code = Exit::exists,
+                      .id = "E07",
+                      .what = fmt::format("constraint {} exists with other settings", constraint.id),
+                      .fix = fmt::format("first: duet constraint delete {}", constraint.id),
+                      .subject = constraint.id});
+    }
+    edits.emplace_back(AddLocation{std::move(constraint)});
+  }
+  if (edits.empty()) return unchanged(shell);
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+/// `prefers NODE[=SCORE]...` and `avoids NODE[=SCORE]...`
+Outcome<LocationConstraint> location_of(const ClusterConfig& config, const std::string& resource,
+                                        const std::string& word, bool avoid) {
+  const auto equals = word.find('=');
+  auto node = find_node(config, std::string_view{word}.substr(0, equals));
+  if (!node) return tl::unexpected(node.error());
+  Score score = Score::infinity();
+  if (equals != std::string::npos) {
+    auto parsed = to_score(std::string_view{word}.substr(equals + 1));
+    if (!parsed) return tl::unexpected(parsed.error());
+    score = *parsed;
+  }
+  if (avoid) score = -score;
+  const std::string id = fmt::format("location-{}-{}-{}", resource, config.node_name(*node), score.text());
+  return LocationConstraint{id, resource, *node, score};
+}
+
+}  // namespace
+
+Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
+  if (call.args.empty()) return location_show(shell, call);
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  const std::string& resource = call.args[0];
+  if (call.args.size() > 1 && call.args[1] == "rule") return location_rule(shell, call);
+  if (call.args.size() < 3 || (call.args[1] != "prefers" && call.args[1] != "avoids")) {
+    return usage_failure("a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]",
+                         "duet constraint location VIP prefers server1=100");
+  }
+  if (auto found = need(config, resource, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  const bool avoid = call.args[1] == "avoids";
+  std::vector<LocationConstraint> constraints;
+  for (std::size_t i = 2; i < call.args.size(); ++i) {
+    auto one = location_of(config, resource, call.args[i], avoid);
+    if (!one) return tl::unexpected(one.error());
+    const std::string name = config.node_name(one->node);
+    if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
+      shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
+                             (avoid ? "off " : "to ") + name, name));
+    }
+    constraints.push_back(std::move(*one));
+  }
+  return add_location(shell, call, std::move(constraints));
+}
+
+Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto good = check_id(call.args[0], "constraint"); !good) return tl::unexpected(good.error());
+  if (auto found = need(config, call.args[1], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  auto node = find_node(config, call.args[2]);
+  if (!node) return tl::unexpected(node.error());
+  LocationConstraint constraint{call.args[0], call.args[1], *node, Score::infinity()};
+  for (const std::string& word : call.args_from(3)) {
+    if (word.starts_with("role=")) {
+      const auto role = to_role(word.substr(5));
+      if (!role) return tl::unexpected(role.error());
+      constraint.role = *role;
+      continue;
+    }
+    const auto score = to_score(word.starts_with("score=") ? word.substr(6) : word);
+    if (!score) return tl::unexpected(score.error());
+    constraint.score = *score;
+  }
+  return add_location(shell, call, {std::move(constraint)});
+}
+
+Outcome<Exit> location_delete(Shell& shell, const Invocation& call) {
+  return constraint_delete(shell, call);
+}
+
+namespace {
+
+struct OrderSide {
+  OrderAction action = OrderAction::start;
+  std::string id;
+};
+
+/// [ACTION] ID at `position`, which is moved on.
+Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std::string>& words,
+                              std::size_t& position) {
+  OrderSide side;
+  if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
+  if (const auto action = enum_from_text<OrderAction>(words[position]);
+      action && to_string(*action) == words[position]) {
+    side.action = *action;
+    ++position;
+  }
+  if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
+  side.id = words[position++];
+  if (auto found = need(config, side.id, Wanted::resource); !found) return tl::unexpected(found.error());
+  return side;
+}
+
+Outcome<void> order_options(OrderConstraint& order, const std::vector<std::string>& words) {
+  auto options = parse_attributes(words, true);
+  if (!options) return tl::unexpected(options.error());
+  return set_order_options(order, *options);
+}
+
+/// Takes the roles out of `[ROLE] A with [ROLE] B ... [rsc-role=ROLE] [with-rsc-role=ROLE]`. An id wins over a role.
+Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& words,
+                         ColocationConstraint& constraint) {
+  std::vector<std::string> rest;
+  for (const std::string& word : words) {
+    const auto pair = name_value(word);
+    const bool is_option = pair && (pair->first == "rsc-role" || pair->first == "with-rsc-role");
+    const bool is_word =
+        (rest.empty() || rest.back() == "with") && parse_role(word) && !need(config, word, Wanted::resource);
+    if (!is_option && !is_word) {
+      rest.push_back(word);
+      continue;
+    }
+    const auto role = to_role(is_option ? pair->second : word);
+    if (!role) return tl::unexpected(role.error());
+    ((is_option ? pair->first == "rsc-role" : rest.empty()) ? constraint.role : constraint.with_role) = *role;
+  }
+  words = std::move(rest);
+  return {};
+}
+
+}  // namespace
+
+Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
+  if (call.args.empty()) return order_show(shell, call);
+  if (call.args[0] == "set") return order_sets(shell, call, call.args);
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  std::size_t position = 0;
+  auto first = order_side(config, call.args, position);
+  if (!first) return tl::unexpected(first.error());
+  if (position >= call.args.size() || call.args[position] != "then") {
+    return usage_failure("an order is: [ACTION] A then [ACTION] B", "duet constraint order VIP then haproxy");
+  }
+  ++position;
+  auto then = order_side(config, call.args, position);
+  if (!then) return tl::unexpected(then.error());
+  OrderConstraint order;
+  order.first = first->id;
+  order.then = then->id;
+  order.first_action = first->action;
+  order.then_action = then->action;
+  if (auto good = order_options(order, {call.args.begin() + static_cast<std::ptrdiff_t>(position), call.args.end()});
+      !good) {
+    return tl::unexpected(good.error());
+  }
+  if (order.id.empty()) {
+    order.id = fmt::format("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
+    const auto has_other_actions = [&](const OrderConstraint& known) {
+      return known.id == order.id &&
+             (known.first_action != order.first_action || known.then_action != order.then_action);
+    };
+    if (std::ranges::any_of(config.orders, has_other_actions)) order.id = free_constraint_id(config, order.id);
+  }
+  for (const auto& known : config.orders) {
+    const bool same = known.first == order.first && known.then == order.then &&
+                      known.first_action == order.first_action && known.then_action == order.then_action &&
+                      known.kind == order.kind && known.symmetrical == order.symmetrical;
+    if (same) return unchanged(shell);
+    if (known.id == order.id) {
+      return failure({.code = Exit::exists,
+                      .id = "E07",
+                      .what = fmt::format("constraint {} exists with other settings", order.id),
+                      .fix = fmt::format("first: duet constraint delete {}", order.id),
+                      .subject = order.id});
+    }
+  }
+  const std::string text =
+      fmt::format("Adding {} {} (kind: {}) (Options: first-action={} then-action={})\n", order.first, order.then,
+                  to_string(order.kind), to_string(order.first_action), to_string(order.then_action));
+  std::vector<ConfigEdit> edits{AddOrder{std::move(order)}};
+  return submit(shell, call, {.body = std::move(edits), .stdout_text = text});
+}
+
+Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  std::vector<std::string> ids;
+  for (const auto& order : (*view)->effective.orders) {
+    for (const auto& name : call.args) {
+      if (order.id == name || order.first == name || order.then == name) ids.push_back(order.id);
+    }
+  }
+  if (ids.empty()) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("no order constraint for {}", cited(call.args[0])),
+                    .fix = "duet constraint order --full"});
+  }
+  return delete_constraints(shell, call, std::move(ids));
+}
+
+Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  std::vector<std::string> words = call.args;
+  ColocationConstraint constraint{"", "", "", Score::infinity()};
+  if (auto good = take_roles(config, words, constraint); !good) return tl::unexpected(good.error());
+  // pcs 0.9 also takes "A B".
+  if (words.size() > 1 && words[1] != "with" && need(config, words[1], Wanted::resource)) {
+    words.insert(words.begin() + 1, "with");
+  }
+  if (words.size() < 3 || words[1] != "with") {
+    return usage_failure("a colocation is: A with B [SCORE]", "duet constraint colocation add haproxy with VIP");
+  }
+  for (const auto& id : {words[0], words[2]}) {
+    if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  }
+  constraint.resource = words[0];
+  constraint.with = words[2];
+  for (std::size_t i = 3; i < words.size(); ++i) {
+    std::string text = words[i];
+    if (text.starts_with("id=")) {
+      constraint.id = text.substr(3);
+      if (auto good = check_id(constraint.id, "constraint"); !good) return tl::unexpected(good.error());
+      continue;
+    }
+    if (text.starts_with("score=")) text = text.substr(6);
+    auto score = to_score(text);
+    if (!score) return tl::unexpected(score.error());
+    constraint.score = *score;
+  }
+  if (constraint.id.empty()) {
+    constraint.id = fmt::format("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
+    constraint.id = free_constraint_id(config, constraint.id);
+  }
+  for (const auto& known : config.colocations) {
+    if (known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score &&
+        known.role == constraint.role && known.with_role == constraint.with_role) {
+      return unchanged(shell);
+    }
+  }
+  std::vector<ConfigEdit> edits{AddColocation{std::move(constraint)}};
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  std::vector<std::string> ids;
+  const bool with = call.args.size() == 3 && call.args[1] == "with";
+  const std::string& second = call.args.size() > 1 ? call.args.back() : call.args[0];
+  for (const auto& item : (*view)->effective.colocations) {
+    const bool pair = (with || call.args.size() == 2) && ((item.resource == call.args[0] && item.with == second) ||
+                                                          (item.with == call.args[0] && item.resource == second));
+    if (pair || (call.args.size() == 1 && item.id == call.args[0])) ids.push_back(item.id);
+  }
+  if (ids.empty()) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("no colocation constraint for {}", cited(call.args[0])),
+                    .fix = "duet constraint colocation --full"});
+  }
+  return delete_constraints(shell, call, std::move(ids));
+}
+
+Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const auto known = constraint_ids((*view)->effective);
+  for (const auto& id : call.args) {
+    if (std::find(known.begin(), known.end(), id) != known.end()) continue;
+    const std::string guess = did_you_mean(id, known);
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("no constraint {}", cited(id)),
+                    .fix = guess.empty() ? "all: duet constraint --full" : guess,
+                    .subject = id.substr(0, 64)});
+  }
+  return delete_constraints(shell, call, call.args);
+}
+
+}  // namespace duet::cli

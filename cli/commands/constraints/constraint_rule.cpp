@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Location rules at the command line, and the parts that all constraint commands share.
+#include "cli/commands/constraints/constraint_rule.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/formats/constraint_text.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/rule.hpp"
+#include "core/model/text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// pcs 0.12 takes the expression as one word; before that the shell has split it.
+Outcome<std::string> rule_expression(const std::vector<std::string>& words) {
+  std::string text;
+  for (const std::string& word : words) {
+    const bool is_value = words.size() > 1 && (word.empty() || word.find_first_of(" \t") != std::string::npos);
+    text += (is_value ? rule_word(word) : word) + ' ';
+  }
+  const auto rule = parse_rule(text);
+  if (rule) return rule_text(*rule);
+  return failure({.code = Exit::usage, .what = rule.error().what, .why = rule.error().why, .fix = rule.error().fix});
+}
+
+Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
+  if (options.contains("score") && options.contains("score-attribute")) {
+    return usage_failure("score and score-attribute cannot be used together");
+  }
+  if (options.contains("constraint-id")) options["id"] = options["constraint-id"];
+  for (const auto& [name, value] : options) {
+    if (name == "id" || name == "constraint-id") {
+      if (auto good = check_id(value, "constraint"); !good) return good;
+      rule.id = value;
+    } else if (name == "score") {
+      const auto score = to_score(value);
+      if (!score) return tl::unexpected(score.error());
+      rule.score = *score;
+    } else if (name == "score-attribute") {
+      rule.score_attribute = value;
+    } else if (name == "role") {
+      const auto role = to_role(value);
+      if (!role) return tl::unexpected(role.error());
+      rule.role = *role;
+    } else {
+      return usage_failure(fmt::format("{} is not an option of a rule", cited(name)),
+                           "id, role, score, score-attribute");
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+Outcome<ResourceRole> to_role(std::string_view text) {
+  if (const auto role = parse_role(text)) return *role;
+  return usage_failure(fmt::format("{} is not a role", cited(text)), "Started, Promoted or Unpromoted");
+}
+
+std::string free_constraint_id(const ClusterConfig& config, const std::string& base) {
+  const std::vector<std::string> used = constraint_ids(config);
+  std::string id = base;
+  for (int n = 1; std::ranges::count(used, id) > 0; ++n) id = fmt::format("{}-{}", base, n);
+  return id;
+}
+
+Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options) {
+  for (const auto& [name, value] : options) {
+    if (name == "kind") {
+      const auto kind = enum_from_text<OrderKind>(value);
+      if (!kind)
+        return usage_failure(fmt::format("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
+      order.kind = *kind;
+    } else if (name == "score" && !options.contains("kind")) {
+      const auto score = to_score(value);
+      if (!score) return tl::unexpected(score.error());
+      order.kind = *score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
+    } else if (name == "symmetrical") {
+      const auto on = parse_bool(value);
+      if (!on) return usage_failure(fmt::format("symmetrical {} is neither true nor false", cited(value)));
+      order.symmetrical = *on;
+    } else if (name == "id") {
+      if (auto good = check_id(value, "constraint"); !good) return good;
+      order.id = value;
+    } else {
+      return usage_failure(fmt::format("{} is not an option of an order constraint", cited(name)),
+                           "kind or score, symmetrical, id");
+    }
+  }
+  return {};
+}
+
+Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto found = need(config, call.args[0], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
+  const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
+  auto options = parse_attributes({call.args.begin() + 2, expression_begins}, true);
+  if (!options) return tl::unexpected(options.error());
+  auto expression = rule_expression({expression_begins, call.args.end()});
+  if (!expression) return tl::unexpected(expression.error());
+  LocationRule rule{free_constraint_id(config, "location-" + call.args[0]), call.args[0], std::move(*expression),
+                    Score::infinity()};
+  if (auto good = set_rule_options(rule, std::move(*options)); !good) return tl::unexpected(good.error());
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{AddLocationRule{std::move(rule)}}});
+}
+
+}  // namespace duet::cli

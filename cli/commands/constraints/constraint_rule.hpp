@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// The forms of constraints that have a grammar of their own: location rules and resource sets.
+#pragma once
+
+#include "cli/change/change.hpp"
+
+namespace duet::cli {
+
+/// `constraint location RESOURCE rule [OPTION=VALUE]... EXPRESSION`
+[[nodiscard]] Outcome<Exit> location_rule(Shell& shell, const Invocation& call);
+
+/// `words` begin with "set". A set is stored as the constraints between its members that it stands for.
+[[nodiscard]] Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words);
+[[nodiscard]] Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call,
+                                            const std::vector<std::string>& words);
+
+/// kind, symmetrical and id of an order constraint.
+[[nodiscard]] Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options);
+[[nodiscard]] Outcome<ResourceRole> to_role(std::string_view text);
+/// `base`, or the first of base-1, base-2, ... that no constraint has.
+[[nodiscard]] std::string free_constraint_id(const ClusterConfig& config, const std::string& base);
+
+}  // namespace duet::cli

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// doctor: gathers what duetd, both machines, the fence devices and the agents say, and tells what is wrong with it.
+#include "core/doctor/doctor.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+
+#include "cli/agents/catalog.hpp"
+#include "cli/change/device_trial.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/render/doctor_text.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/similar.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+using doctor::Area;
+using doctor::Check;
+using doctor::Grade;
+
+struct Wish {
+  std::set<Area> areas;
+  std::string node;  ///< empty: all
+  bool warnings_fail = true;
+  [[nodiscard]] bool looks_at(Area area) const { return areas.count(area) != 0; }
+};
+
+Outcome<Wish> read_wish(const Invocation& call) {
+  Wish wish;
+  std::vector<std::string_view> names;
+  for (const Area area : doctor::areas) names.push_back(to_string(area));
+  for (const std::string& word : call.args) {
+    const auto area = doctor::parse_area(word);
+    if (area) {
+      wish.areas.insert(*area);
+      continue;
+    }
+    std::string all;
+    for (const std::string_view name : names) all += (all.empty() ? "" : " ") + std::string{name};
+    const std::string guess = duet::did_you_mean(word, names);
+    return usage_failure(fmt::format("doctor has no area '{}'", escape_line(word, 64)), guess.empty() ? all : guess);
+  }
+  if (wish.areas.empty()) wish.areas.insert(doctor::areas.begin(), doctor::areas.end());
+  wish.node = call.value("node").value_or("");
+  const std::string fail_on = call.value("fail-on").value_or("warning");
+  if (fail_on != "warning" && fail_on != "error") {
+    return usage_failure(fmt::format("--fail-on={} is not valid", escape_line(fail_on, 64)), "warning or error");
+  }
+  wish.warnings_fail = fail_on == "warning";
+  return wish;
+}
+
+/// Facts of the machines through the duet-admind of this one. Without it there are none, and that is the first finding.
+std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
+  shell.live("querying the nodes");
+  auto result = shell.setup(DescribeNodes{{}, doctor::examination_for(facts.view)});
+  shell.end_live();
+  std::vector<doctor::Machine> machines;
+  if (!result || (result->error && result->nodes.empty())) {
+    const Failure why = result ? to_failure(*result->error) : result.error();
+    const std::string& here = shell.machine().host_name;
+    if (!result && why.code == Exit::not_running) {
+      report.mendable(Grade::error, Area::firewall, here, why.what, why.fix);
+    } else {
+      report.error(Area::firewall, here, why.what, why.fix);
+    }
+    return machines;
+  }
+  for (NodeOutcome& node : result->nodes) {
+    if (node.facts) machines.push_back({node.node, std::move(*node.facts)});
+    if (!node.facts) {
+      const Error unknown{Errc::disconnected, node.node + " returned no information"};
+      machines.push_back({node.node, tl::unexpected{node.error.value_or(unknown)}});
+    }
+  }
+  return machines;
+}
+
+/// Both nodes ask each device for the power state of each machine: multicast there and back, key, map, hypervisor.
+void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, doctor::Report& report) {
+  for (const FenceDevice& device : view.effective.devices) {
+    const auto tried = try_device(shell, call, view.effective, device, /*for_commit=*/false);
+    if (tried) {
+      report.passed(Area::fence, "", fmt::format("{} answers and reports the power state of each node", device.id));
+      continue;
+    }
+    const Failure& failure = tried.error();
+    report.error(Area::fence, "", failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
+  }
+}
+
+/// This node's agents, as far as its duet-admind has not reported on them.
+void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
+  const ClusterView& view = *facts.view;
+  std::set<AgentRef> agents;
+  for (const Primitive& primitive : view.effective.primitives) agents.insert(primitive.agent);
+  for (const FenceDevice& device : view.effective.devices) agents.insert({"stonith", "", device.agent});
+  for (const doctor::Machine& machine : facts.machines) {
+    if (machine.name != view.node_name || !machine.facts || !machine.facts->examined) continue;
+    for (const AgentFact& file : machine.facts->examined->agents) {
+      std::erase_if(agents, [&](const AgentRef& agent) { return agent.text() == file.agent; });
+    }
+  }
+  for (const AgentRef& agent : agents) {
+    if (shell.agents().installed(agent)) {
+      report.passed(Area::agents, view.node_name, fmt::format("{} is installed", agent.text()));
+    } else {
+      report.error(Area::agents, view.node_name, fmt::format("agent {} is not installed", agent.text()),
+                   "install its package");
+    }
+  }
+}
+
+std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
+  doctor::Report report;
+  doctor::Facts facts;
+  if (auto view = shell.view()) facts.view = **view;
+  facts.corosync_conf = shell.machine().corosync_conf().value_or("");
+  facts.machines = ask_machines(shell, facts, report);
+  check_machines(facts, report);
+  check_network(facts, report);
+  check_cluster(facts, report);
+  check_services(facts, report);
+  check_agent_files(facts, report);
+  if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
+  if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);
+  std::vector<std::string> names;
+  for (const doctor::Machine& machine : facts.machines) names.push_back(machine.name);
+  std::vector<Check> checks = report.checks(names);
+  std::erase_if(checks, [&](const Check& check) {
+    const bool elsewhere = !wish.node.empty() && !check.node.empty() && check.node != "both" && check.node != wish.node;
+    return !wish.looks_at(check.area) || elsewhere;
+  });
+  return checks;
+}
+
+/// True: yes. Without a terminal it has to be said beforehand.
+Outcome<bool> may_mend(Shell& shell, const std::string& command) {
+  if (shell.yes) return true;
+  if (!shell.machine().input_is_terminal) {
+    return failure({.code = Exit::dangerous,
+                    .what = "nothing was fixed",
+                    .fix = "add --yes to apply all fixes without confirmation"});
+  }
+  shell.note(fmt::format("{}\nRun this command (yes/no)? ", command));
+  return shell.machine().read_line(false) == "yes";
+}
+
+/// Runs "systemctl enable|disable ... UNIT" and looks whether the unit is what it should be then.
+bool carried_out(Shell& shell, const std::string& command) {
+  constexpr const char* systemctl = "/usr/bin/systemctl";
+  std::vector<std::string> words;
+  for (const auto word : split(command, ' ')) words.emplace_back(word);
+  words.erase(words.begin());
+  static_cast<void>(shell.machine().ask(systemctl, words));
+  const auto state = shell.machine().ask(systemctl, {"is-enabled", words.back()});
+  return state && state->starts_with(words.front() + "d");
+}
+
+/// Carries out what loses nothing, on this machine. What is mended is no finding any more.
+Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
+  const auto view = shell.view();
+  const std::string here = view ? (*view)->node_name : shell.machine().host_name;
+  for (Check& check : checks) {
+    if (!check.safe || check.grade == Grade::passed) continue;
+    if (check.node != here && check.node != "both" && check.node != shell.machine().host_name) {
+      shell.note(fmt::format("on {}: duet doctor --fix\n", check.node));
+      continue;
+    }
+    const auto wanted = may_mend(shell, check.fix);
+    if (!wanted) return tl::unexpected(wanted.error());
+    if (!*wanted) continue;
+    if (!carried_out(shell, check.fix)) {
+      shell.warn(fmt::format("'{}' had no effect", check.fix), "run it as root to see the error");
+      continue;
+    }
+    shell.out(fmt::format("done: {}\n", check.fix));
+    if (check.node == "both") {
+      shell.note("on the other node: duet doctor --fix\n");
+    } else {
+      check.grade = Grade::passed;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
+  const auto wish = read_wish(call);
+  if (!wish) return tl::unexpected(wish.error());
+  std::vector<Check> checks = examine(shell, call, *wish);
+  shell.out(shell.format == Format::json ? doctor_json(checks) : doctor_text(checks, shell.verbose, shell.color()));
+  if (call.has("fix")) {
+    if (auto mended = mend(shell, checks); !mended) return tl::unexpected(mended.error());
+  }
+  const auto any = [&](Grade grade) {
+    return std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.grade == grade; });
+  };
+  if (any(Grade::error)) return Exit{2};
+  return any(Grade::warning) && wish->warnings_fail ? Exit{1} : Exit::ok;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// events: the last fail-over step by step, what happened last, what happens from now on.
+#include "status/events.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <limits>
+
+#include "cli/commands/diagnosis/moment.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/shell.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/members.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::array own_options{"count", "since", "until", "resource", "node", "kind"};
+constexpr std::size_t last_ones = 20;      // without options, if no fail-over is known
+constexpr std::size_t before_follow = 10;  // as tail
+
+/// Which events are wanted.
+struct Choice {
+  std::size_t count = std::numeric_limits<std::size_t>::max();
+  std::int64_t since_ms = 0;
+  std::int64_t until_ms = std::numeric_limits<std::int64_t>::max();
+  std::vector<ObjectId> subjects;  ///< empty: all
+  std::optional<NodeId> node;
+  std::optional<EventKind> kind;
+
+  [[nodiscard]] bool takes(const ClusterEvent& event) const {
+    const bool named = subjects.empty() || std::find(subjects.begin(), subjects.end(), event.subject) != subjects.end();
+    return named && event.unix_ms >= since_ms && event.unix_ms <= until_ms && (!node || event.node == node) &&
+           (!kind || event.kind == *kind);
+  }
+  [[nodiscard]] std::vector<ClusterEvent> of(const std::vector<ClusterEvent>& events) const {
+    std::vector<ClusterEvent> chosen;
+    std::copy_if(events.begin(), events.end(), std::back_inserter(chosen), [this](const auto& e) { return takes(e); });
+    if (chosen.size() > count) chosen.erase(chosen.begin(), chosen.end() - static_cast<std::ptrdiff_t>(count));
+    return chosen;
+  }
+};
+
+Outcome<EventKind> to_kind(const std::string& text) {
+  std::vector<std::string> words;
+  for (const EventKind kind : event_kinds) {
+    if (kind_word(kind) == text) return kind;
+    words.emplace_back(kind_word(kind));
+  }
+  return usage_failure(fmt::format("unknown event kind {}", cited(text)), "one of: " + join(words, ", "));
+}
+
+Outcome<void> choose_time(const Invocation& call, std::int64_t now_ms, Choice& choice) {
+  for (const auto& [option, value] : {std::pair{"since", &choice.since_ms}, std::pair{"until", &choice.until_ms}}) {
+    const auto text = call.value(option);
+    if (!text) continue;
+    const auto moment = to_moment(option, *text, now_ms);
+    if (!moment) return tl::unexpected(moment.error());
+    *value = *moment;
+  }
+  return {};
+}
+
+Outcome<Choice> choice_of(const Invocation& call, const ClusterView& view) {
+  Choice choice;
+  if (const auto text = call.value("count")) {
+    const auto number = whole_number(*text);
+    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a number above 0", cited(*text)));
+    choice.count = *number;
+  }
+  if (auto done = choose_time(call, view.now_unix_ms, choice); !done) return tl::unexpected(done.error());
+  if (const auto id = call.value("resource")) {
+    if (auto found = need(view.effective, *id, Wanted::resource_or_device); !found)
+      return tl::unexpected(found.error());
+    choice.subjects = primitives_of(view.effective, *id);
+    if (choice.subjects.empty()) choice.subjects = {*id};
+  }
+  if (const auto name = call.value("node")) {
+    const auto node = find_node(view.effective, *name);
+    if (!node) return tl::unexpected(node.error());
+    choice.node = *node;
+  }
+  if (const auto word = call.value("kind")) {
+    const auto kind = to_kind(*word);
+    if (!kind) return tl::unexpected(kind.error());
+    choice.kind = *kind;
+  }
+  return choice;
+}
+
+std::string line_of(const Shell& shell, const ClusterEvent& event, const ClusterView& view) {
+  return shell.format == Format::json ? event_json_line(event, view.effective) : event_line(event, view.effective);
+}
+
+/// Each change of the view may be an event, and each event is one: nothing is asked again and again.
+Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<ClusterEvent>& known) {
+  std::uint64_t last = known.empty() ? 0 : known.back().number;
+  auto view = shell.view();
+  for (const ClusterEvent& event : choice.of(known)) shell.say(line_of(shell, event, **view));
+  while (!shell.unread()) {
+    view = shell.refresh(30s);
+    if (!view) return tl::unexpected(view.error());
+    const auto news = shell.events(last);
+    if (!news) return tl::unexpected(news.error());
+    for (const ClusterEvent& event : *news) {
+      last = event.number;
+      if (choice.takes(event)) shell.say(line_of(shell, event, **view));
+    }
+  }
+  return Exit::ok;
+}
+
+}  // namespace
+
+Outcome<Exit> events(Shell& shell, const Invocation& call) {
+  auto view = shell.view();  // before the events: what happens between the two is told by the next change
+  if (!view) return tl::unexpected(view.error());
+  auto choice = choice_of(call, **view);
+  if (!choice) return tl::unexpected(choice.error());
+  const auto all = shell.events(0);
+  if (!all) return tl::unexpected(all.error());
+  if (call.has("follow")) {
+    if (!call.has("count")) choice->count = before_follow;
+    return follow(shell, *choice, *all);
+  }
+  if (shell.format == Format::json) {
+    shell.out(events_json(choice->of(*all), *all, **view));
+    return Exit::ok;
+  }
+  const bool chosen =
+      std::any_of(own_options.begin(), own_options.end(), [&](const char* name) { return call.has(name); });
+  if (!chosen) {
+    const auto story = last_fail_over(*all);
+    if (const auto missed = missed_fail_over(story, **view)) {
+      shell.note("Last failover at " + missed->text + "\n");
+    } else if (story) {
+      shell.out(fail_over_text(*story, **view));
+      return Exit::ok;
+    }
+    choice->count = last_ones;
+  }
+  for (const ClusterEvent& event : choice->of(*all)) shell.out(event_line(event, (*view)->effective));
+  return Exit::ok;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// See outlook.hpp.
+#include "cli/commands/diagnosis/outlook.hpp"
+
+#include <fmt/core.h>
+
+#include "core/model/clone.hpp"
+#include "core/model/text.hpp"
+#include "core/policy/forecast.hpp"
+#include "core/policy/plan.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The members of the cluster on which it is active.
+std::vector<std::pair<std::string, bool>> nodes_and_promotion(const ClusterConfig& config, const ClusterState& state,
+                                                              const ObjectId& id) {
+  std::vector<std::pair<std::string, bool>> found;
+  for (const Node& node : config.nodes) {
+    const ResourceOnNode* on = state.find(id, node.id);
+    const auto there = state.nodes.find(node.id);
+    const bool here = there != state.nodes.end() && there->second.membership != Membership::absent;
+    if (on == nullptr || !here || (on->activity != Activity::running && on->activity != Activity::failed)) continue;
+    found.emplace_back(node.name, on->promotion != Promotion::none);
+  }
+  return found;
+}
+
+void add_steps(const ClusterConfig& config, const Forecast& result, const std::set<NodeId>& not_fenced,
+               Simulation& simulation) {
+  for (const auto& demand : result.fences) {
+    const std::string name = config.node_name(demand.target);
+    if (not_fenced.contains(demand.target)) {
+      simulation.waits.push_back(fmt::format("{} would have to be fenced, but cannot be: {}", name, demand.why));
+    } else {
+      simulation.steps.push_back({"fence", "", name, demand.why});
+    }
+  }
+  for (const auto& round : result.rounds) {
+    for (const PlannedOp& step : round) {
+      if (step.action == Action::probe || step.action == Action::migrate_to) continue;
+      simulation.steps.push_back({step.action == Action::migrate_from ? "migrate" : std::string{to_string(step.action)},
+                                  step.resource, config.node_name(step.node), step.why.text});
+    }
+  }
+}
+
+/// Places at rest, with the reasons of the last plan, and what still waits then.
+void add_end(const ClusterView& view, const ClusterConfig& config, const Forecast& result, const Plan& rest,
+             Simulation& simulation) {
+  for (const Primitive& primitive : config.primitives) {
+    auto& roles = simulation.final_roles[primitive.id];
+    for (const auto& [node, is_promoted] : nodes_and_promotion(config, result.end, primitive.id)) {
+      roles[node] = is_promoted ? "Promoted" : is_promotable(config, primitive.id) ? "Unpromoted" : "Started";
+    }
+    const auto decision = rest.placement.find(primitive.id);
+    simulation.places.push_back({primitive.id, place_name(view.effective, view.state, primitive.id),
+                                 place_name(config, result.end, primitive.id),
+                                 decision == rest.placement.end() ? "" : decision->second.why.text});
+  }
+  for (const PlannedOp& step : rest.operations) {
+    if (step.action == Action::probe || step.waits_for.empty()) continue;
+    simulation.waits.push_back(fmt::format("{} {} {}: {}", to_string(step.action), step.resource,
+                                           config.node_name(step.node), step.waits_for.front().text));
+  }
+  for (const auto& [id, why] : rest.blocked) simulation.waits.push_back(fmt::format("{} is blocked: {}", id, why.text));
+}
+
+}  // namespace
+
+std::string place_name(const ClusterConfig& config, const ClusterState& state, const ObjectId& id) {
+  std::string names;
+  for (const auto& [node, is_promoted] : nodes_and_promotion(config, state, id)) {
+    if (config.clone_around(id) == nullptr) return node;
+    names += fmt::format("{}{}{}", names.empty() ? "" : ", ", node, is_promoted ? " (promoted)" : "");
+  }
+  return names;
+}
+
+void add_outlook(const ClusterView& view, const ClusterConfig& config, const ClusterState& state,
+                 const std::set<NodeId>& not_fenced, Simulation& simulation) {
+  const std::string unsafe = view.unsafe.empty() ? "" : view.unsafe.front().text;
+  constexpr std::size_t rounds = 200;  // as a forecast has by default
+  const Forecast result = forecast({config, state, view.quorate, unsafe}, rounds, not_fenced);
+  simulation.settled = result.settled;
+  add_steps(config, result, not_fenced, simulation);
+  add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe, false}), simulation);
+}
+
+}  // namespace duet::cli

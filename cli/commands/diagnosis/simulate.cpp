@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// simulate: the policy of duetd on a copy of the state to which something has happened.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/declared.hpp"
+#include "cli/commands/diagnosis/outlook.hpp"
+#include "cli/commands/diagnosis/suppose.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/status.hpp"
+#include "cli/render/outage.hpp"
+#include "cli/words/lookup.hpp"
+#include "core/admin/admin.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The configuration that -f or --at names; else the one that is there.
+Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const ClusterConfig& now) {
+  const auto path = call.value("file");
+  const auto number = call.value("at");
+  if (path && number) return usage_failure("-f and --at cannot be given together", "give one of them");
+  if (path) return declared_config(shell, now, *path, false);
+  if (!number) return now;
+  auto reply = shell.history(all_commits);
+  if (!reply) return tl::unexpected(reply.error());
+  auto commit = find_commit(*reply, *number);
+  if (!commit) return tl::unexpected(commit.error());
+  return (*commit)->config;
+}
+
+/// A prediction asks no device, so it also holds for the agent that will replace one which duet cannot use.
+void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
+  for (FenceDevice& device : config.devices) {
+    if (device.agent.starts_with("fence_")) continue;
+    simulation.notes.push_back(
+        fmt::format("duet cannot use the stonith plug-in {} of {}; the prediction assumes a fence agent in its place",
+                    device.agent, device.id));
+    device.agent = "fence_assumed";
+  }
+  // Pacemaker sets it when sbd runs. Fencing by the watchdog alone has a property of its own, which stays unsupported.
+  if (const auto watchdog = config.properties.extract("have-watchdog");
+      watchdog && parse_bool(watchdog.mapped()) == true) {
+    simulation.notes.emplace_back("duet does not work with sbd; the prediction assumes fence devices that need none");
+  }
+}
+
+/// From here on the shell sees the cluster of the CIB. False: its configuration is invalid, so there is no prediction.
+Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simulation) {
+  const auto root = read_xml_file(path);
+  if (!root) return tl::unexpected(root.error());
+  const std::int64_t now = shell.machine().unix_ms();
+  auto cib = read_cib(*root, {.unix_ms = now});
+  if (!cib) return tl::unexpected(cib.error());
+  assume_working_devices(cib->config, simulation);
+  review_cib(*cib);
+  simulation.unsupported = cib->texts(Fate::unsupported);
+  if (std::ranges::any_of(validate(cib->config), &Finding::error)) {
+    simulation.notes.emplace_back("there is no prediction, because duet would refuse this configuration");
+    return false;
+  }
+  if (const std::size_t count = cib->texts(Fate::no_effect).size(); count > 0) {
+    simulation.notes.push_back(fmt::format("settings without effect: {}; 'duet import' lists them", count));
+  }
+  shell.connect_to(fixed_connection(cib_view(*root, *cib, now, simulation)));
+  return true;
+}
+
+Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulation) {
+  auto found = shell.view();
+  if (!found) return tl::unexpected(found.error());
+  const ClusterView& view = **found;
+  auto config = wanted_config(shell, call, view.effective);
+  if (!config) return tl::unexpected(config.error());
+
+  for (const Primitive& item : view.effective.primitives) {
+    const std::string place = place_name(view.effective, view.state, item.id);
+    if (config->primitive(item.id) != nullptr || place.empty()) continue;
+    simulation.steps.push_back({"stop", item.id, place, "it is not in that configuration"});
+    simulation.places.push_back({item.id, place, "", "it is not in that configuration"});
+  }
+  ClusterState state = state_after_commit(view.effective, *config, view.state);
+  auto not_fenced = suppose(shell, call, *config, state, simulation);
+  if (!not_fenced) return tl::unexpected(not_fenced.error());
+  add_outlook(view, *config, state, *not_fenced, simulation);
+  std::vector<OutageStep> steps;
+  for (const auto& step : simulation.steps) {
+    if (step.action == "start" || step.action == "stop") steps.push_back({step.action == "start", step.resource});
+  }
+  if (const auto events = shell.events(0)) {
+    std::string outage = expected_outage(steps, *events);
+    if (!outage.empty()) simulation.notes.push_back(outage.substr(0, outage.size() - 1));
+  }
+  return {};
+}
+
+}  // namespace
+
+Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
+  Simulation simulation;
+  const auto cib = call.value("cib");
+  const Outcome<bool> is_valid = cib ? enter_cib(shell, *cib, simulation) : true;
+  if (!is_valid) return tl::unexpected(is_valid.error());
+  if (auto good = *is_valid ? predict(shell, call, simulation) : Outcome<void>{}; !good) {
+    return tl::unexpected(good.error());
+  }
+  shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
+  return (cib ? simulation.unsupported.empty() : simulation.all_served()) ? Exit::ok : Exit::failed;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+// status and what belongs to it.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/configuration/show.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/status_xml.hpp"
+#include "cli/render/simple_json.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/members.hpp"
+#include "status/events.hpp"
+#include "status/status_json.hpp"
+#include "status/status_lines.hpp"
+#include "status/style.hpp"
+#include "status/time_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+StatusOptions options_of(Shell& shell, const Invocation& call, const StatusModel& model) {
+  StatusOptions options;
+  options.full = call.has("full");
+  options.hide_inactive = call.has("hide-inactive");
+  options.color = shell.color();
+  options.daemons = daemon_lines(shell, model);
+  return options;
+}
+
+Outcome<StatusModel> get_model(Shell& shell) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  return status_model(**view, plan_of(**view));
+}
+
+Exit check_exit(Health health) {
+  switch (health) {
+    case Health::ok:
+      return Exit::ok;
+    case Health::warning:
+      return static_cast<Exit>(1);
+    case Health::down:
+      return static_cast<Exit>(2);
+    case Health::unknown:
+      return static_cast<Exit>(3);
+  }
+  return static_cast<Exit>(3);
+}
+
+/// Who looks in the morning shall see what happened in the night.
+std::string recent_fail_over(Shell& shell, const StatusModel& model) {
+  const auto view = shell.view();
+  const auto events = shell.events(0);
+  const auto last = view && events ? fail_over_summary(*events, **view) : std::nullopt;
+  return last && model.now_unix_ms - last->unix_ms <= 24h / 1ms ? last->text : "";
+}
+
+Outcome<std::string> whole(Shell& shell, const StatusModel& model, const StatusOptions& options) {
+  if (shell.format == Format::xml) {
+    auto view = shell.view();
+    if (!view) return tl::unexpected(view.error());
+    return status_xml(**view, model);
+  }
+  if (shell.format == Format::json) return status_json(model, options);
+  const bool classic = shell.format == Format::classic || shell.machine().classic_status;
+  if (classic) return classic_status_text(model, options);
+  StatusOptions more = options;
+  more.last_fail_over = recent_fail_over(shell, model);
+  return status_text(model, more);
+}
+
+/// `-w`: again at each change, until interrupted.
+Outcome<Exit> watch(Shell& shell, const Invocation& call) {
+  while (true) {
+    auto model = get_model(shell);
+    if (!model) return tl::unexpected(model.error());
+    const auto text = whole(shell, *model, options_of(shell, call, *model));
+    if (!text) return tl::unexpected(text.error());
+    shell.say(shell.out_terminal() ? "\033[H\033[2J" + *text : *text + "\n");
+    if (shell.unread()) return Exit::ok;
+    if (auto next = shell.refresh(30s); !next) return tl::unexpected(next.error());
+  }
+}
+
+}  // namespace
+
+Outcome<Exit> status(Shell& shell, const Invocation& call) {
+  if (call.has("watch")) return watch(shell, call);
+  auto model = get_model(shell);
+  if (!model) {
+    if (!call.has("check")) return tl::unexpected(model.error());
+    shell.out(fmt::format("DUET UNKNOWN - {}\n", model.error().what));
+    return static_cast<Exit>(3);
+  }
+  if (call.has("check")) {
+    shell.out(check_line(*model));
+    return check_exit(model->health);
+  }
+  if (!call.args.empty()) return status_of(shell, call.args[0], std::move(*model));
+  const auto text = whole(shell, *model, options_of(shell, call, *model));
+  if (!text) return tl::unexpected(text.error());
+  shell.out(*text);
+  return Exit::ok;
+}
+
+Outcome<Exit> status_resources(Shell& shell, const Invocation& call) {
+  return resource_status(shell, call);
+}
+
+Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
+  auto model = get_model(shell);
+  if (!model) return tl::unexpected(model.error());
+  if (shell.format == Format::json) {
+    shell.out(status_json(*model, {}));
+    return Exit::ok;
+  }
+  const std::string kind = call.args.empty() ? "" : call.args[0];
+  if (!kind.empty() && kind != "corosync" && kind != "both" && kind != "config") {
+    return usage_failure(fmt::format("unknown node list {}", cited(kind)), "corosync, both or config");
+  }
+  std::string online;
+  std::string offline;
+  std::string all;
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  for (const auto& node : (*view)->effective.nodes) {
+    const auto state = (*view)->state.nodes.find(node.id);
+    const bool there = state != (*view)->state.nodes.end() && state->second.in_corosync;
+    (there ? online : offline) += " " + node.name;
+    all += " " + node.name;
+  }
+  if (kind == "corosync" || kind == "both")
+    shell.out(fmt::format("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline));
+  if (kind == "config") shell.out(fmt::format("Corosync Nodes:\n{}\nPacemaker Nodes:\n{}\n", all, all));
+  if (kind.empty() || kind == "both") shell.out(nodes_by_state_text(*model));
+  return Exit::ok;
+}
+
+Outcome<Exit> status_cluster(Shell& shell, const Invocation& call) {
+  auto model = get_model(shell);
+  if (!model) return tl::unexpected(model.error());
+  const StatusOptions options = options_of(shell, call, *model);
+  if (shell.format == Format::json) {
+    shell.out(status_json(*model, options));
+    return Exit::ok;
+  }
+  std::string text = "Cluster Status:\n";
+  const std::string body = health_text(*model, options.color) + summary_text(*model, options) + "Node List:\n" +
+                           node_list_text(*model, options);
+  for (const auto line : split(body, '\n')) text += fmt::format(" {}\n", line);
+  shell.out(text);
+  return Exit::ok;
+}
+
+Outcome<Exit> cluster_status(Shell& shell, const Invocation& call) {
+  return status_cluster(shell, call);
+}
+
+Outcome<Exit> status_groups(Shell& shell, const Invocation& call) {
+  return group_list(shell, call);
+}
+
+Outcome<Exit> status_corosync(Shell& shell, const Invocation& call) {
+  Invocation nodes = call;
+  nodes.args = {"corosync"};
+  return status_nodes(shell, nodes);
+}
+
+Outcome<Exit> status_wait(Shell& shell, const Invocation& call) {
+  Invocation with_limit = call;
+  with_limit.options.emplace_back("wait", call.args.empty() ? "" : call.args[0]);
+  auto limit = wait_limit(with_limit);
+  if (!limit) return tl::unexpected(limit.error());
+  auto rested = wait_for(shell, Goal{}, *limit);
+  if (rested && shell.format == Format::json) shell.out(answer_json(*rested == Exit::ok));
+  return rested;
+}
+
+namespace {
+
+Exit answer(Shell& shell, bool yes) {
+  if (shell.format == Format::json) shell.out(answer_json(yes));
+  shell.note(yes ? "True\n" : "False\n");
+  return yes ? Exit::ok : Exit::failed;
+}
+
+/// One for each instance.
+std::vector<const ItemStatus*> find_items(const StatusModel& model, const std::string& id) {
+  std::vector<const ItemStatus*> items;
+  for (const auto& group : model.resources) {
+    for (const auto& item : group.items) {
+      if (item.id == id) items.push_back(&item);
+    }
+  }
+  return items;
+}
+
+/// The states of pcs 0.12 that we can tell.
+Outcome<bool> has_state(const ItemStatus& item, const std::string& state) {
+  const std::vector<std::string> states{"started",     "stopped",  "failed",    "blocked", "disabled",
+                                        "enabled",     "managed",  "unmanaged", "active",  "pending",
+                                        "maintenance", "promoted", "unpromoted"};
+  if (state == "started") return item.role == "Started";
+  if (state == "promoted") return item.active() && item.promoted;
+  if (state == "unpromoted") return item.active() && item.promotable && !item.promoted;
+  if (state == "stopped") return item.role == "Stopped";
+  if (state == "failed") return item.failed;
+  if (state == "blocked") return item.blocked;
+  if (state == "disabled") return item.disabled;
+  if (state == "enabled") return !item.disabled;
+  if (state == "managed") return item.managed;
+  if (state == "unmanaged") return !item.managed;
+  if (state == "active") return item.role == "Started" || item.role == "FAILED";
+  if (state == "pending") return item.role == "Starting" || item.role == "Stopping";
+  if (state == "maintenance") {
+    return std::find(item.flags.begin(), item.flags.end(), "maintenance") != item.flags.end();
+  }
+  const std::string guess = did_you_mean(state, states);
+  return usage_failure(fmt::format("unknown state {}", cited(state)),
+                       guess.empty() ? "one of: " + join(states, ", ") : guess);
+}
+
+}  // namespace
+
+Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
+  const auto& words = call.args;
+  auto model = get_model(shell);
+  if (!model) return tl::unexpected(model.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  const std::string& id = words[0];
+  const std::string& query = words[1];
+  const bool group = config.group(id) != nullptr;
+  const std::vector<ObjectId> members = primitives_of(config, id);
+  const auto items = find_items(*model, members.empty() ? id : members.back());
+  const ItemStatus* item = items.empty() ? nullptr : items.front();
+  if (query == "exists") return answer(shell, group || item != nullptr);
+  if (item == nullptr) {
+    auto found = need(config, id, Wanted::resource_or_device);
+    if (!found) return tl::unexpected(found.error());
+    return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
+  }
+  if (query == "is-type" && words.size() == 3) {
+    const std::string type = config.clone(id) != nullptr           ? "clone"
+                             : group                               ? "group"
+                             : item->agent.starts_with("stonith:") ? "stonith"
+                                                                   : "primitive";
+    return answer(shell, type == words[2]);
+  }
+  if (query == "is-state" && words.size() >= 3) {
+    const bool on_node = words.size() == 5 && words[3] == "on-node";
+    std::size_t matching = 0;
+    for (const ItemStatus* instance : items) {
+      const auto yes = has_state(*instance, words[2]);
+      if (!yes) return tl::unexpected(yes.error());
+      if (*yes && (!on_node || std::ranges::count(instance->nodes, words[4]) > 0)) ++matching;
+    }
+    // A clone is stopped if all instances are, and in any other state if one is.
+    return answer(shell, words[2] == "stopped" ? matching == items.size() : matching > 0);
+  }
+  if (query == "is-in-group") {
+    const Group* owner = config.group_of(id);
+    return answer(shell, owner != nullptr && (words.size() < 3 || owner->id == words[2]));
+  }
+  return usage_failure(fmt::format("unknown query {}", cited(query)),
+                       "exists, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP]");
+}
+
+}  // namespace duet::cli

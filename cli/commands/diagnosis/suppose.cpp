@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+// See suppose.hpp. Whether a node can be fenced, and which one of two is, comes from the code that duetd runs.
+#include "cli/commands/diagnosis/suppose.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/policy/favoured.hpp"
+#include "core/policy/forecast.hpp"
+#include "core/setup/corosync_conf.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// What serves against `target` while the `silent` devices do not answer: of a level all devices must, and where there
+/// are levels no other device is asked.
+ClusterConfig answering(ClusterConfig config, const std::set<ObjectId>& silent, NodeId target) {
+  std::erase_if(config.levels, [&](const FenceLevel& level) { return level.target != target; });
+  const bool by_levels = !config.levels.empty();
+  std::erase_if(config.levels, [&](const FenceLevel& level) {
+    return std::any_of(level.devices.begin(), level.devices.end(), [&](const auto& id) { return silent.contains(id); });
+  });
+  std::erase_if(config.devices, [&](const FenceDevice& device) {
+    const bool in_level = std::any_of(config.levels.begin(), config.levels.end(), [&](const FenceLevel& level) {
+      return std::find(level.devices.begin(), level.devices.end(), device.id) != level.devices.end();
+    });
+    return silent.contains(device.id) || (by_levels && !in_level);
+  });
+  return config;
+}
+
+class Supposition {
+ public:
+  Supposition(Shell& shell, const ClusterView& view, const Invocation& call, ClusterConfig& config, ClusterState& state,
+              Simulation& simulation)
+      : shell_{shell}, view_{view}, call_{call}, config_{config}, state_{state}, simulation_{simulation} {}
+
+  Outcome<std::set<NodeId>> run() {
+    if (auto good = silence_devices(); !good) return tl::unexpected(good.error());
+    for (const auto& [option, value] : call_.options) {
+      Outcome<void> good;
+      if (option == "fail") good = fail_one(value);
+      if (option == "down" || option == "standby") good = take_node(option, value);
+      if (!good) return tl::unexpected(good.error());
+    }
+    if (call_.has("down-link")) {
+      if (auto good = cut_links(); !good) return tl::unexpected(good.error());
+    }
+    return std::move(not_fenced_);
+  }
+
+ private:
+  /// True: it is known to be off at once, and `state` is that.
+  bool lose(ClusterState& state, NodeId node) const {
+    return lose_node(answering(config_, silent_, node), state, node);
+  }
+
+  /// --fence-host-down: all devices, or the named ones.
+  Outcome<void> silence_devices() {
+    for (const auto& [option, value] : call_.options) {
+      if (option != "fence-host-down") continue;
+      if (!value.empty()) {
+        if (auto found = need(config_, value, Wanted::device); !found) return found;
+        silent_.insert(value);
+        continue;
+      }
+      for (const auto& device : config_.devices) silent_.insert(device.id);
+    }
+    for (const Node& node : config_.nodes) {
+      ClusterState lost = state_;
+      if (lose(lost, node.id)) continue;
+      not_fenced_.insert(node.id);
+      if (silent_.empty()) continue;
+      simulation_.notes.push_back(
+          fmt::format("{} could not be fenced: if it then failed, its resources would not fail over", node.name));
+    }
+    return {};
+  }
+
+  /// "VIP@server1": it must run there.
+  Outcome<void> fail_one(const std::string& what) {
+    const auto at = what.find('@');
+    if (at == std::string::npos) return usage_failure(fmt::format("{} names no node", cited(what)), "--fail=ID@NODE");
+    const std::string id = what.substr(0, at);
+    if (auto found = need(config_, id, Wanted::primitive); !found) return found;
+    auto node = find_node(config_, what.substr(at + 1));
+    if (!node) return tl::unexpected(node.error());
+    const ResourceOnNode* place = view_.state.find(id, *node);
+    if (place == nullptr || place->activity != Activity::running) {
+      return failure({.what = fmt::format("{} is not running on {}", id, config_.node_name(*node)),
+                      .fix = fmt::format("duet status {}", id)});
+    }
+    kill_resource(config_, state_, id, *node);
+    return {};
+  }
+
+  Outcome<void> take_node(std::string_view option, const std::string& name) {
+    auto node = find_node(config_, name);
+    if (!node) return tl::unexpected(node.error());
+    if (option == "standby") {
+      for (auto& item : config_.nodes) {
+        if (item.id == *node) item.attributes["standby"] = "on";
+      }
+    } else if (lose(state_, *node)) {
+      if (cluster_options(config_).stonith_enabled)
+        simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
+    } else {
+      simulation_.waits.push_back(
+          fmt::format("{} is unreachable and cannot be fenced: its resources do not fail over", name));
+    }
+    return {};
+  }
+
+  Outcome<std::set<unsigned>> configured_links() {
+    auto text = shell_.machine().corosync_conf();
+    if (!text) return tl::unexpected(text.error());
+    auto conf = setup::read_conf(*text);
+    if (!conf) return failure(to_failure(conf.error()));
+    std::set<unsigned> links;
+    for (const auto& node : setup::nodes_of(*conf)) {
+      for (const auto& [number, address] : node.addresses) links.insert(number);
+    }
+    return links;
+  }
+
+  Outcome<void> cut_links() {
+    auto links = configured_links();
+    if (!links) return tl::unexpected(links.error());
+    std::set<unsigned> left = *links;
+    for (const auto& fault : view_.links_down) left.erase(fault.link);
+    for (const auto& [option, value] : call_.options) {
+      if (option != "down-link") continue;
+      const auto number = whole_number(value);
+      if (value != "all" && !number)
+        return usage_failure(fmt::format("{} is not a link number", cited(value)), "0 to 7, or all");
+      if (value == "all") {
+        left.clear();
+      } else if (!links->contains(static_cast<unsigned>(*number))) {
+        return failure({.code = Exit::not_found, .what = "there is no link " + value, .fix = "duet cluster config"});
+      } else {
+        left.erase(static_cast<unsigned>(*number));
+      }
+    }
+    const auto together = state_.joined();
+    if (together.size() < 2) {
+      simulation_.notes.emplace_back("only one node is in the cluster: losing a link has no effect");
+    } else if (!left.empty()) {
+      simulation_.notes.push_back(
+          fmt::format("the nodes still reach each other over link {}: the cluster does not split", *left.begin()));
+    } else {
+      part(together[0], together[1]);
+    }
+    return {};
+  }
+
+  /// The nodes lose each other while both run.
+  void part(NodeId one, NodeId other) {
+    if (!cluster_options(config_).stonith_enabled) {
+      simulation_.split = true;
+      simulation_.notes.emplace_back("fencing is disabled: the nodes lose contact and both run all resources");
+      return;
+    }
+    const Favoured first = favoured(config_, state_, one, other);
+    const NodeId second = first.node == one ? other : one;
+    for (const NodeId loser : {second, first.node}) {
+      ClusterState after = state_;
+      if (!lose(after, loser)) continue;
+      state_ = std::move(after);
+      const std::string why = loser == second
+                                  ? first.why.text
+                                  : fmt::format("{} cannot be fenced and keeps running", config_.node_name(second));
+      simulation_.steps.push_back({"fence", "", config_.node_name(loser), "the nodes lose contact; " + why});
+      return;
+    }
+    simulation_.waits.emplace_back(
+        "the nodes lose contact and neither can be fenced: each keeps its resources, nothing fails over");
+  }
+
+  Shell& shell_;
+  const ClusterView& view_;
+  const Invocation& call_;
+  ClusterConfig& config_;
+  ClusterState& state_;
+  Simulation& simulation_;
+  std::set<ObjectId> silent_;  ///< devices that do not answer
+  std::set<NodeId> not_fenced_;
+};
+
+}  // namespace
+
+Outcome<std::set<NodeId>> suppose(Shell& shell, const Invocation& call, ClusterConfig& config, ClusterState& state,
+                                  Simulation& simulation) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  return Supposition{shell, **view, call, config, state, simulation}.run();
+}
+
+}  // namespace duet::cli

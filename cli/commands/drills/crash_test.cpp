@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+// crash-test: harms one node of a healthy pair on purpose and tells what came of it, as the other node saw it.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/drills/drill.hpp"
+#include "cli/commands/drills/drill_checks.hpp"
+#include "cli/commands/drills/drill_watch.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/commands/run.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/kept_drills.hpp"
+#include "cli/shell/shell.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "status/time_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration whole_limit = 10min;  // a machine that was fenced boots, and joins
+constexpr Duration at_rest = 2s;         // whole for so long: a return that moves something does it at once
+constexpr Duration probe_limit = 3s;     // for the first answer, before anything is done
+constexpr std::uint64_t rounds_max = 100;
+
+struct DrillWish {
+  const DrillMethod* method = nullptr;
+  std::string target;
+  ObjectId resource;
+  std::string url;
+  std::uint64_t rounds = 1;
+  bool sync = false;
+};
+
+std::string method_names() {
+  std::vector<std::string> names;
+  for (const DrillMethod& method : drill_methods()) names.emplace_back(method.name);
+  return join(names, ", ");
+}
+
+Outcome<DrillWish> drill_wish(const Invocation& call) {
+  DrillWish wish;
+  if (call.args.empty()) return usage_failure("no node was given", "duet crash-test NODE --method=METHOD");
+  wish.target = call.args[0];
+  const auto method = call.value("method");
+  if (!method) return usage_failure("--method is missing", "one of: " + method_names());
+  wish.method = find_drill_method(*method);
+  if (wish.method == nullptr) {
+    return usage_failure(fmt::format("unknown method {}", cited(*method)), "one of: " + method_names());
+  }
+  wish.resource = call.value("resource").value_or("");
+  if ((wish.method->fault == DrillFault::resource) == wish.resource.empty()) {
+    return usage_failure("--resource=ID and --method=resource must be used together");
+  }
+  wish.url = call.value("probe").value_or("");
+  wish.sync = call.has("sync");
+  const bool ends = wish.method->fault == DrillFault::panic || wish.method->fault == DrillFault::power_off;
+  if (wish.sync && !ends) return usage_failure("--sync applies only to --method=sysrq and --method=poweroff");
+  if (const auto text = call.value("repeat")) {
+    const auto rounds = whole_number(*text);
+    if (!rounds || *rounds == 0 || *rounds > rounds_max) {
+      return usage_failure(fmt::format("--repeat={} is not a number from 1 to {}", *text, rounds_max));
+    }
+    wish.rounds = *rounds;
+  }
+  return wish;
+}
+
+enum class Observer : std::uint8_t { this_node, other_machine };
+
+/// Who watches must outlive the fault. That is the duetd of this node; of a machine that is in no cluster, that of the
+/// node that is not harmed.
+Outcome<Observer> find_observer(Shell& shell, const DrillWish& wish) {
+  const auto here = shell.view();
+  if (here) return Observer::this_node;
+  if (here.error().code != Exit::not_running) return tl::unexpected(here.error());
+  if (wish.rounds > 1) {
+    return usage_failure("--repeat moves the service back each time, which only a node of the cluster can do");
+  }
+  shell.look_from(wish.target);
+  const auto there = shell.view();
+  if (!there) return tl::unexpected(there.error());
+  const auto& nodes = (*there)->effective.nodes;
+  const auto other =
+      std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name != wish.target; });
+  if (other == nodes.end()) return failure({.code = Exit::dangerous, .what = "there is no other node to take over"});
+  shell.look_from(std::string{other->name});
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  return Observer::other_machine;
+}
+
+/// What only a look into both machines finds, as keys that differ.
+Outcome<void> ask_doctor(Shell& shell) {
+  int code = 0;
+  const std::string said = shell.record([&] { code = run(shell, {"doctor", "--fail-on=error"}); });
+  if (code == 0) return {};
+  Failure unwell{.code = Exit::dangerous,
+                 .what = "cannot run a crash test while 'duet doctor' reports errors",
+                 .fix = "duet doctor"};
+  for (const auto line : split(said, '\n')) {
+    if (!line.empty()) unwell.detail.push_back("  " + std::string{line});
+  }
+  return failure(std::move(unwell));
+}
+
+/// Asks the node whether it would do it, or has it done. Returns the civil time at which it agreed. That answer may be
+/// lost with the node: then it is the time of the order, and what is seen afterwards tells whether it was done.
+Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const ClusterView& view, bool only_check) {
+  const auto target = find_node(view.effective, wish.target);
+  if (!target) return tl::unexpected(target.error());
+  const BootId boot = view.state.nodes.at(*target).incarnation.boot;
+  const std::int64_t ordered_ms = shell.machine().unix_ms();
+  const auto result =
+      shell.setup(CauseFaultOn{wish.target, {wish.method->fault, wish.resource, wish.sync, only_check, boot}});
+  auto refused = result ? failure_of(*result) : std::optional{result.error()};
+  if (!refused) return shell.machine().unix_ms();
+  if (!only_check && refused->code == Exit::unknown_result) {
+    shell.warn(fmt::format("{} did not answer: it is not yet known whether the fault was injected", wish.target));
+    return ordered_ms;
+  }
+  if (result) refused->code = Exit::dangerous;
+  return failure(std::move(*refused));
+}
+
+/// "its kernel panics"
+std::string effect_of(const DrillWish& wish) {
+  if (wish.resource.empty()) return std::string{wish.method->effect};
+  return fmt::format("{} is killed there, or its address removed", wish.resource);
+}
+
+std::string announcement(const ClusterView& view, const DrillWish& wish) {
+  const std::vector<ObjectId> running = running_there(view, *find_node(view.effective, wish.target));
+  std::string outcome = "nothing should be interrupted";
+  if (!wish.resource.empty()) outcome = "it should be started again";
+  if (wish.method->fenced) {
+    outcome = fmt::format("{} should fence it{}", view.node_name, running.empty() ? "" : " and take over");
+  }
+  return fmt::format("{} runs {}. Now {}; {}.{}", wish.target, running.empty() ? "nothing" : join(running, ", "),
+                     effect_of(wish), outcome, wish.rounds > 1 ? fmt::format(" {} times.", wish.rounds) : "");
+}
+
+Outcome<std::unique_ptr<Probe>> begin_probe(Shell& shell, const std::string& url) {
+  if (url.empty()) return std::unique_ptr<Probe>{};
+  auto probe = shell.machine().probe(url);
+  if (!probe) return probe;
+  const Instant begin = shell.machine().now();
+  while ((*probe)->seen().answers == 0) {
+    if (shell.machine().now() - begin > probe_limit) {
+      return failure({.code = Exit::dangerous, .what = url + " does not answer even before the test"});
+    }
+    shell.machine().sleep(20ms);
+  }
+  return probe;
+}
+
+/// Waits for news of the cluster, at most a second. `last`: number of the last event that is known.
+void look(Shell& shell, DrillWatch& watch, std::uint64_t& last, std::int64_t began_ms) {
+  const auto view = shell.refresh(1s);
+  const auto news = view ? shell.events(last) : Outcome<std::vector<ClusterEvent>>{};
+  if (!view || !news) return shell.machine().sleep(1s);  // no reason to lose sight of it
+  watch.see(**view, *news);
+  for (const ClusterEvent& event : *news) {
+    last = event.number;
+    if (shell.format == Format::text) shell.say(drill_line(event, (*view)->effective, began_ms));
+  }
+}
+
+Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
+  auto probe = begin_probe(shell, wish.url);
+  if (!probe) return tl::unexpected(probe.error());
+  auto view = shell.refresh(Duration{0});
+  if (!view) return tl::unexpected(view.error());
+  // Somebody may have thought about it for long, or it is not the first round.
+  const auto target = find_node((*view)->effective, wish.target);
+  if (!target) return tl::unexpected(target.error());
+  if (auto good = check_pair(**view, *target); !good) return tl::unexpected(good.error());
+  const std::int64_t clocks_apart = (*view)->now_unix_ms - shell.machine().unix_ms();
+  const auto known = shell.events(0);
+  if (!known) return tl::unexpected(known.error());
+  std::uint64_t last = known->empty() ? 0 : known->back().number;
+  DrillWatch watch{*wish.method, **view, *target, wish.resource};
+  const auto agreed_ms = cause_fault(shell, wish, **view, false);
+  if (!agreed_ms) return tl::unexpected(agreed_ms.error());
+  const std::int64_t began_ms = *agreed_ms + clocks_apart + fault_pause / 1ms;
+  watch.begins(began_ms);
+  if (shell.format == Format::text) shell.say(fmt::format("{:>11}  {}: {}\n", "0.000 s", wish.target, effect_of(wish)));
+
+  const Instant begin = shell.machine().now();
+  Instant not_whole = begin;  // last seen then
+  while (not_whole - begin < whole_limit && shell.machine().now() - not_whole < at_rest) {
+    look(shell, watch, last, began_ms);
+    if (!watch.whole()) not_whole = shell.machine().now();
+  }
+  return watch.end(wish.url, *probe ? (*probe)->seen() : ProbeFinding{});
+}
+
+/// Each round begins as the first one did.
+Outcome<void> move_back(Shell& shell, const DrillReport& last) {
+  for (const ObjectId& id : last.stopped) {
+    int code = 0;
+    const std::string said = shell.record([&] {
+      code = run(shell, {"resource", "move", id, last.target, "--wait=5min"});
+    });
+    if (code != 0) return failure({.what = fmt::format("{} did not move back to {}", id, last.target), .why = said});
+  }
+  return {};
+}
+
+void keep(Shell& shell, const DrillReport& first, const std::string& json) {
+  std::string time = iso_time(first.began_ms).substr(0, 19);
+  std::erase_if(time, [](char c) { return c == ':' || c == '-'; });
+  const std::string name = fmt::format("{}-{}-{}.json", time, first.target, first.method);
+  const auto path = keep_drill(shell.machine().state_directory, name, json);
+  if (path) return shell.note(fmt::format("Report: {}\n", *path));
+  shell.warn(fmt::format("the report could not be saved: {}", path.error().what), "run the command as root to save it");
+}
+
+Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
+  std::vector<DrillReport> reports;
+  Outcome<void> good;
+  for (std::uint64_t round = 1; round <= wish.rounds && good; ++round) {
+    if (round > 1) good = move_back(shell, reports.back());
+    if (!good) break;
+    if (wish.rounds > 1 && shell.format == Format::text) shell.say(fmt::format("{} of {}\n", round, wish.rounds));
+    auto report = carry_out(shell, wish);
+    if (!report) {
+      good = tl::unexpected(report.error());
+      break;
+    }
+    if (shell.format == Format::text) shell.say(drill_picture(*report) + verdict_text(*report));
+    const bool passed = report->complaints.empty();
+    reports.push_back(std::move(*report));
+    if (!passed) break;  // it is to be looked at first
+  }
+  if (reports.empty()) return tl::unexpected(good.error());
+  const auto view = shell.view();
+  const std::string json = drills_json(reports, view ? (*view)->effective : ClusterConfig{});
+  keep(shell, reports.front(), json);
+  if (!good) return tl::unexpected(good.error());
+  if (shell.format == Format::json) shell.out(json);
+  return reports.back().complaints.empty() ? Exit::ok : Exit::failed;
+}
+
+/// Everything that speaks against it, cheap questions first.
+Outcome<void> may_begin(Shell& shell, const DrillWish& wish, const ClusterView& view, Observer observer) {
+  const auto target = find_node(view.effective, wish.target);
+  if (!target) return tl::unexpected(target.error());
+  if (!wish.resource.empty()) {
+    if (auto known = need(view.effective, wish.resource, Wanted::primitive); !known) return known;
+  }
+  if (auto good = check_pair(view, *target); !good) return good;
+  if (auto good = cause_fault(shell, wish, view, true); !good) return tl::unexpected(good.error());
+  return observer == Observer::this_node ? ask_doctor(shell) : Outcome<void>{};
+}
+
+/// The methods are for everybody, what became of earlier drills is for root.
+Outcome<Exit> list(Shell& shell, const Invocation& call) {
+  const auto drills = kept_drills(shell.machine().state_directory);
+  if (shell.format == Format::text) shell.out(drills_text(drills ? *drills : std::vector<std::string>{}));
+  if (!drills && !shell.machine().root) {
+    return failure({.code = Exit::not_permitted,
+                    .what = "only root can read the reports of earlier crash tests",
+                    .why = drills.error().what + ": " + drills.error().why,
+                    .fix = "sudo duet " + call.typed});
+  }
+  if (!drills) return tl::unexpected(drills.error());
+  if (shell.format == Format::json) shell.out(drills_json(*drills));
+  return Exit::ok;
+}
+
+}  // namespace
+
+Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
+  if (call.has("list")) return list(shell, call);
+  const auto wish = drill_wish(call);
+  if (!wish) return tl::unexpected(wish.error());
+  const auto observer = find_observer(shell, *wish);
+  if (!observer) return tl::unexpected(observer.error());
+  const ClusterView view = **shell.view();
+  if (auto good = may_begin(shell, *wish, view, *observer); !good) return tl::unexpected(good.error());
+  const std::string what = announcement(view, *wish);
+  if (call.has("dry-run")) return would(shell, what);
+  if (auto sure = confirm(shell, what, wish->target); !sure) return tl::unexpected(sure.error());
+  if (shell.yes) shell.note(what + "\n");
+  return repeat(shell, *wish);
+}
+
+}  // namespace duet::cli

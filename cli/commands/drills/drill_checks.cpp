@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// See drill_checks.hpp.
+#include "cli/commands/drills/drill_checks.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/commands/diagnosis/outlook.hpp"
+#include "core/model/fence_cover.hpp"
+#include "core/policy/forecast.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// By a device that has answered this very node: that the other one reaches it helps nobody when it is gone.
+bool can_fence(const ClusterView& view, const Node& target) {
+  return std::any_of(view.devices.begin(), view.devices.end(), [&](const DeviceHealth& health) {
+    const FenceDevice* device = view.effective.device(health.device);
+    return health.node == view.self && health.known && health.healthy && device != nullptr &&
+           device_covers(*device, target) && !lists_without(*device, target, view.state);
+  });
+}
+
+Outcome<void> check_health(const ClusterView& view) {
+  const StatusModel status = status_model(view, plan_of(view));
+  if (status.health == Health::ok) return {};
+  Failure unwell{.code = Exit::dangerous, .what = "cannot run a crash test while the cluster is unhealthy"};
+  for (const HealthReason& reason : status.reasons) unwell.detail.push_back("  " + reason.text);
+  unwell.fix = status.reasons.empty() ? "duet status" : status.reasons.front().next;
+  return failure(std::move(unwell));
+}
+
+/// Asks the policy of duetd what would become of everything.
+Outcome<void> check_take_over(const ClusterView& view, const Node& target) {
+  ClusterState lost = view.state;
+  const bool off = lose_node(view.effective, lost, target.id);
+  Simulation after;
+  add_outlook(view, view.effective, lost, {}, after);
+  if (off && after.all_served()) return {};
+  Failure alone{.code = Exit::dangerous,
+                .what = fmt::format("{} could not take over everything from {}", view.node_name, target.name),
+                .fix = "duet simulate --down=" + target.name};
+  for (const Simulation::Place& place : after.places) {
+    if (!place.before.empty() && place.after.empty()) alone.detail.push_back("  " + place.resource + ": " + place.why);
+  }
+  return failure(std::move(alone));
+}
+
+}  // namespace
+
+Outcome<void> check_pair(const ClusterView& view, NodeId target) {
+  const Node& node = *view.effective.node(target);
+  if (view.self == target) {
+    return failure(
+        {.code = Exit::dangerous,
+         .what = fmt::format("{} is this node: a crash test must be observed from the surviving node", node.name),
+         .fix = "run the command on the other node"});
+  }
+  if (auto well = check_health(view); !well) return well;
+  if (!can_fence(view, node)) {
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("{} has not yet verified that it can fence {}", view.node_name, node.name),
+                    .fix = "duet stonith status"});
+  }
+  return check_take_over(view, node);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// See drill_watch.hpp.
+#include "cli/commands/drills/drill_watch.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/message/ipc_compat.hpp"
+#include "core/model/clone.hpp"
+#include "status/clones.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::array known_methods{
+    DrillMethod{"sysrq", DrillFault::panic, true, "its kernel panics"},
+    DrillMethod{"poweroff", DrillFault::power_off, true, "it is powered off to simulate a power cut"},
+    DrillMethod{"network", DrillFault::network, true, "all its network traffic is dropped for a minute"},
+    DrillMethod{"freeze", DrillFault::freeze, true, "its corosync and duetd are frozen for a minute"},
+    DrillMethod{"corosync", DrillFault::corosync, true, "its corosync is killed"},
+    DrillMethod{"duetd", DrillFault::duetd, false, "its duetd is killed and then restarted by systemd"},
+    DrillMethod{"resource", DrillFault::resource, false, "one of its resources is killed, or loses its address"}};
+
+/// Where nothing is to be interrupted, clients may wait for a lost packet (1 s), and not for more.
+constexpr std::int64_t pause_max_ms = 1'500;
+
+}  // namespace
+
+std::span<const DrillMethod> drill_methods() {
+  return known_methods;
+}
+
+const DrillMethod* find_drill_method(std::string_view name) {
+  const auto* const found = std::find_if(known_methods.begin(), known_methods.end(),
+                                         [&](const DrillMethod& method) { return method.name == name; });
+  return found == known_methods.end() ? nullptr : found;
+}
+
+std::vector<ObjectId> running_there(const ClusterView& view, NodeId node) {
+  std::vector<ObjectId> ids;
+  for (const Primitive& primitive : view.effective.primitives) {
+    const ResourceOnNode* on = view.state.find(primitive.id, node);
+    if (on != nullptr && on->activity == Activity::running) ids.push_back(primitive.id);
+  }
+  return ids;
+}
+
+bool DrillReport::serves_after(const ClusterEvent& event) const {
+  if (!promoted.contains(event.subject)) return step_of(event) == EventStep::started;
+  return event.facts && event.facts->action == EventAction::promote && event.facts->result == EventResult::ok;
+}
+
+DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, NodeId target, const ObjectId& resource)
+    : method_{method}, target_{target} {
+  report_.method = method.name;
+  report_.target = before.effective.node_name(target);
+  report_.resource = resource;
+  report_.observer = before.node_name;
+  if (method.fenced) report_.stopped = running_there(before, target);
+  if (!resource.empty()) report_.stopped = {resource};
+  for (const ObjectId& id : report_.stopped) {
+    if (std::ranges::count(promoted_nodes(before, id), target) > 0) report_.promoted.insert(id);
+  }
+  if (method.fenced) {
+    // The other instance of a clone goes on serving.
+    const std::vector<ObjectId> surviving = running_there(before, before.self);
+    std::erase_if(report_.stopped, [&](const ObjectId& id) {
+      return before.effective.clone_around(id) != nullptr && !report_.promoted.contains(id) &&
+             std::ranges::count(surviving, id) > 0;
+    });
+  }
+  down_.insert(report_.stopped.begin(), report_.stopped.end());
+  for (const FenceEvent& event : before.state.fencing) old_fencings_.insert(event.id);
+}
+
+void DrillWatch::take(const ClusterEvent& event) {
+  report_.events.push_back(event);
+  const EventStep step = step_of(event);
+  if (step == EventStep::joined && event.node == target_) back_ = true;
+  if (step == EventStep::stopped) {
+    if (down_.empty()) ++more_interruptions_;
+    down_.insert(event.subject);
+  } else if (report_.serves_after(event) && down_.erase(event.subject) > 0) {
+    if (event.subject == report_.resource) back_ = true;
+    if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
+  }
+}
+
+void DrillWatch::see(const ClusterView& view, const std::vector<ClusterEvent>& news) {
+  for (const ClusterEvent& event : news) take(event);
+  for (const FenceEvent& event : view.state.fencing) {
+    const bool done = event.outcome == FenceOutcome::succeeded && !old_fencings_.contains(event.id);
+    if (done && fenced_.emplace(event.id, event.target).second) {
+      report_.fenced.push_back(view.effective.node_name(event.target));
+    }
+  }
+  ++report_.looks;
+  const StatusModel status = status_model(view, plan_of(view));
+  for (const GroupStatus& group : status.resources) {
+    for (const ItemStatus& item : group.items) {
+      if (item.nodes.size() > 1 && item.active() && !item.agent.starts_with("stonith:")) report_.twice.insert(item.id);
+      const bool is_exclusive = item.promotable && clone_options(view.effective, item.id)->promoted_max < 2;
+      if (is_exclusive && promoted_nodes(view, item.id).size() > 1) report_.twice.insert(item.id);
+    }
+  }
+  trouble_ = status.reasons.empty() ? "" : status.reasons.front().text;
+  whole_ = back_ && down_.empty() && status.health == Health::ok;
+  if (!whole_) {
+    report_.whole_ms.reset();
+  } else if (!report_.whole_ms) {
+    report_.whole_ms = view.now_unix_ms - report_.began_ms;
+  }
+}
+
+void DrillWatch::judge_fencing() {
+  const auto times = std::count(report_.fenced.begin(), report_.fenced.end(), report_.target);
+  const auto others = static_cast<std::ptrdiff_t>(report_.fenced.size()) - times;
+  if (others > 0) report_.complaints.push_back(fmt::format("{} was fenced", report_.observer));
+  if (method_.fenced && times == 0) report_.complaints.push_back(fmt::format("{} was not fenced", report_.target));
+  if (!method_.fenced && times > 0) {
+    report_.complaints.push_back(
+        fmt::format("{} was fenced, although this fault should not cause fencing", report_.target));
+  }
+  if (method_.fenced && times > 1) {
+    report_.complaints.push_back(fmt::format("{} was fenced {} times", report_.target, times));
+  }
+}
+
+void DrillWatch::judge_service() {
+  for (const ObjectId& id : report_.twice) report_.complaints.push_back(fmt::format("{} ran on both nodes", id));
+  for (const ObjectId& id : down_) report_.complaints.push_back(fmt::format("{} has not started again", id));
+  if (more_interruptions_ > 0) {
+    report_.complaints.emplace_back(
+        report_.stopped.empty()
+            ? "a resource that should have kept running was interrupted"
+            : "a resource was interrupted again after its recovery; if it moved back, raise its resource-stickiness");
+  }
+  if (report_.probed.empty()) return;
+  if (report_.probe.silent_ms > pause_max_ms) {
+    report_.complaints.push_back(report_.probed + " no longer answers");
+  } else if (report_.stopped.empty() && report_.probe.longest_ms > pause_max_ms) {
+    report_.complaints.push_back(report_.probed + " was temporarily unavailable");
+  }
+}
+
+DrillReport DrillWatch::end(const std::string& probed, const ProbeFinding& probe) {
+  report_.probed = probed;
+  report_.probe = probe;
+  judge_fencing();
+  judge_service();
+  if (!whole_) {
+    report_.complaints.push_back("the cluster has not recovered: " +
+                                 (trouble_.empty() ? "the fault had no visible effect" : trouble_));
+  }
+  return std::move(report_);
+}
+
+}  // namespace duet::cli

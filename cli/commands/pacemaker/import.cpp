@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// import: what a CIB would become.
+#include <fmt/core.h>
+
+#include <array>
+
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/cib.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/render/import_json.hpp"
+#include "cli/shell/config_file.hpp"
+#include "cli/shell/files.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::string import_text(const Cib& cib) {
+  constexpr std::array<std::pair<Fate, const char*>, 3> titles{{{Fate::carried_over, "Carried over"},
+                                                                {Fate::no_effect, "No effect"},
+                                                                {Fate::unsupported, "Cannot be carried over"}}};
+  std::string text;
+  for (const auto& [fate, title] : titles) {
+    const std::vector<std::string> lines = cib.texts(fate);
+    text += fmt::format("{}:{}\n", title, lines.empty() ? " nothing" : "");
+    for (const std::string& line : lines) text += fmt::format("  {}\n", line);
+  }
+  return text;
+}
+
+}  // namespace
+
+Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
+  const auto root = read_xml_file(call.args[0]);
+  if (!root) return tl::unexpected(root.error());
+  auto cib = read_cib(*root, {.unix_ms = shell.machine().unix_ms()});
+  if (!cib) return tl::unexpected(cib.error());
+  review_cib(*cib);
+  if (call.args.size() > 1) {
+    if (is_same_file(call.args[0], call.args[1]))
+      return usage_failure("the CIB would be overwritten", "name another file");
+    if (auto written = write_named_file(call.args[1], config_json(cib->config, Secrets::shown)); !written) {
+      return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+    }
+  }
+  shell.out(shell.format == Format::json ? import_json(*cib) : import_text(*cib));
+  shell.note("The cluster was not changed. To load a file: duet apply -f FILE\n");
+  return cib->texts(Fate::unsupported).empty() ? Exit::ok : Exit::failed;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// See other_names.hpp.
+#include "cli/commands/pacemaker/other_names.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "cli/words/words.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// In `command` and `adds`, "%" stands for the option's value; it has one if they say so.
+struct ForeignOption {
+  char letter = 0;
+  std::string_view name;
+  std::string_view command = {};  ///< replaces the program's default
+  std::string_view adds = {};
+};
+
+// The status always has inactive resources and is printed once.
+constexpr auto crm_mon_options = std::to_array<ForeignOption>({
+    {'1', "one-shot"},
+    {'r', "inactive"},
+    {'A', "show-node-attributes", {}, "--full"},
+    {'f', "failcounts", {}, "--full"},
+    {'R', "show-detail", {}, "--full"},
+    {'X', "as-xml", {}, "--output-format=xml"},
+    {0, "output-as", {}, "--output-format=%"},
+    {'s', "simple-status", {}, "--check"},
+});
+
+constexpr auto crm_verify_options = std::to_array<ForeignOption>({
+    {'L', "live-check"},
+    {'V', "verbose"},
+    {'x', "xml-file", "verify %"},
+    {'p', "xml-pipe", "verify -"},
+});
+
+// stonith_admin asks no questions, so its options are the confirmation.
+constexpr auto stonith_admin_options = std::to_array<ForeignOption>({
+    {'B', "reboot", "stonith fence % --yes"},
+    {'F', "fence", "stonith fence % --off --yes"},
+    {'C', "confirm", "stonith confirm % --yes"},
+    {'H', "history", "stonith history show %"},
+    {'L', "list-registered", "stonith status"},
+    {'I', "list-installed", "stonith list"},
+    {'V', "verbose"},
+});
+
+struct ForeignProgram {
+  std::string_view name;
+  std::string_view command;
+  std::span<const ForeignOption> options;
+};
+
+constexpr auto foreign_programs = std::to_array<ForeignProgram>({{"crm_mon", "status", crm_mon_options},
+                                                                 {"crm_verify", "verify", crm_verify_options},
+                                                                 {"stonith_admin", "", stonith_admin_options}});
+
+bool takes_value(const ForeignOption& option) {
+  return option.command.find('%') != std::string_view::npos || option.adds.find('%') != std::string_view::npos;
+}
+
+void append_words(std::vector<std::string>& words, std::string_view pattern, const std::string& value) {
+  for (const std::string_view word : split(pattern, ' ')) {
+    if (word == "%" && value == "*") continue;  // all nodes
+    words.push_back(word.ends_with('%') ? std::string{word.substr(0, word.size() - 1)} + value : std::string{word});
+  }
+}
+
+class Translation {
+ public:
+  Translation(const ForeignProgram& program, const std::vector<std::string>& arguments)
+      : program_{program}, arguments_{arguments} {}
+
+  Outcome<std::vector<std::string>> run() {
+    while (next_ < arguments_.size()) {
+      const std::string& word = arguments_[next_++];
+      if (auto good = word.starts_with("--") ? long_option(word) : letters(word); !good) {
+        return tl::unexpected(good.error());
+      }
+    }
+    if (command_.empty()) append_words(command_, program_.command, "");
+    if (command_.empty()) return unsupported("");
+    command_.insert(command_.end(), added_.begin(), added_.end());
+    return std::move(command_);
+  }
+
+ private:
+  [[nodiscard]] tl::unexpected<Failure> unsupported(std::string_view word) const {
+    std::vector<std::string> names;
+    for (const ForeignOption& option : program_.options) names.push_back(fmt::format("--{}", option.name));
+    return usage_failure(word.empty() ? fmt::format("{} needs an option", program_.name)
+                                      : fmt::format("duet's {} does not support {}", program_.name, cited(word)),
+                         "it has " + join(names, ", "));
+  }
+
+  Outcome<void> take(const ForeignOption& option, std::string value) {
+    if (takes_value(option) && value.empty() && next_ < arguments_.size()) value = arguments_[next_++];
+    const bool is_all = value == "*" && option.name != "history";
+    if (takes_value(option) == value.empty() || value.starts_with('-') || is_all) {
+      return usage_failure(fmt::format("--{} needs {} value", option.name, takes_value(option) ? "one" : "no"));
+    }
+    if (!option.command.empty() && !command_.empty()) return usage_failure("give only one action");
+    append_words(command_, option.command, value);
+    append_words(added_, option.adds, value);
+    return {};
+  }
+
+  Outcome<void> long_option(const std::string& word) {
+    const std::size_t equals = std::min(word.find('='), word.size());
+    const auto option = std::ranges::find(program_.options, word.substr(2, equals - 2), &ForeignOption::name);
+    if (option == program_.options.end()) return unsupported(word);
+    return take(*option, word.substr(std::min(equals + 1, word.size())));
+  }
+
+  Outcome<void> letters(const std::string& word) {
+    if (word.size() < 2 || word.front() != '-') return unsupported(word);
+    for (std::size_t at = 1; at < word.size(); ++at) {
+      const auto option = std::ranges::find(program_.options, word[at], &ForeignOption::letter);
+      if (option == program_.options.end()) return unsupported(std::string{'-', word[at]});
+      if (takes_value(*option)) return take(*option, word.substr(at + 1));
+      if (auto good = take(*option, ""); !good) return good;
+    }
+    return {};
+  }
+
+  const ForeignProgram& program_;
+  const std::vector<std::string>& arguments_;
+  std::size_t next_ = 0;
+  std::vector<std::string> command_;
+  std::vector<std::string> added_;
+};
+
+}  // namespace
+
+Outcome<std::vector<std::string>> own_arguments(std::string_view program, const std::vector<std::string>& arguments) {
+  const auto* const known = std::ranges::find(foreign_programs, program, &ForeignProgram::name);
+  const bool asks_for_version = arguments == std::vector<std::string>{"--version"};
+  if (known == foreign_programs.end() || asks_for_version) return arguments;
+  return Translation{*known, arguments}.run();
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// See pacemaker.hpp.
+#include "cli/commands/pacemaker/pacemaker.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/formats/cib/status.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/options.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration pacemaker_patience = 3min;  // an election after a start takes 20 s
+constexpr std::size_t largest_cib = 16UL * 1024 * 1024;
+
+UnitFact fact_of_unit(const NodeFacts& facts, const std::string& name) {
+  const Examination examined = facts.examined.value_or(Examination{});
+  const auto found = std::ranges::find(examined.units, name, &UnitFact::name);
+  return found == examined.units.end() ? UnitFact{} : *found;
+}
+
+Outcome<XmlElement> parsed_output(const Outcome<std::string>& text) {
+  if (!text) return tl::unexpected(text.error());
+  return parse_xml(*text);
+}
+
+}  // namespace
+
+Outcome<std::vector<Managers>> find_managers(Shell& shell) {
+  // Later it would refuse the orders to the nodes, with Pacemaker already in maintenance.
+  if (shell.confirm_within) return usage_failure("--confirm-within does not apply to a change of the cluster manager");
+  const auto result = order(shell, DescribeNodes{{}, ExamineMachine{{"pacemaker.service", "duetd.service"}, {}}});
+  if (!result) {
+    Failure failed = result.error();
+    failed.detail.emplace_back(
+        "Both nodes must be paired, and pcsd must be stopped there: duet-admind needs its port.");
+    return failure(std::move(failed));
+  }
+  std::vector<Managers> found;
+  for (const NodeOutcome& node : result->nodes) {
+    if (!node.facts) continue;
+    found.push_back(
+        {node.node, fact_of_unit(*node.facts, "pacemaker.service"), fact_of_unit(*node.facts, "duetd.service")});
+  }
+  if (found.size() == 2) return found;
+  return failure({.what = fmt::format("a cluster of duet has two nodes, and corosync.conf names {}", found.size())});
+}
+
+std::optional<std::string> cib_property(const XmlElement& root, std::string_view name) {
+  for (const XmlElement& set : root.child("configuration").child("crm_config").children) {
+    for (const XmlElement& pair : set.children) {
+      if (pair["name"] == name) return pair["value"];
+    }
+  }
+  return std::nullopt;
+}
+
+Outcome<std::string> Pacemaker::run(ProgramCall call) {
+  const std::string program = call.command.front();
+  call.command.front() = "/usr/sbin/" + program;
+  call.output_limit = largest_cib;
+  call.with_errors = program != "cibadmin" && program != "crm_simulate";  // their output is parsed
+  auto output = shell_.machine().run(call);
+  if (!output) return tl::unexpected(output.error());
+  if (output->exit_code == 0) return std::move(output->text);
+  return failure({.what = fmt::format("Pacemaker's {} failed with exit code {}", program, output->exit_code),
+                  .why = call.with_errors ? escape_line(output->text, 400) : "",
+                  .fix = "crm_mon -1; journalctl -u pacemaker"});
+}
+
+Outcome<XmlElement> Pacemaker::cib() {
+  return parsed_output(run({.command = {"cibadmin", "--query"}}));
+}
+
+Outcome<XmlElement> Pacemaker::stored_cib() {
+  return parsed_output(
+      run({.command = {"cibadmin", "--query"}, .environment = {"CIB_file=/var/lib/pacemaker/cib/cib.xml"}}));
+}
+
+Outcome<void> Pacemaker::wait_until_idle() {
+  const Instant deadline = shell_.machine().now() + pacemaker_patience;
+  for (auto root = cib(); !root || online_in_cib(*root) < 2; root = cib()) {
+    if (shell_.machine().now() >= deadline) {
+      return failure({.code = Exit::timeout,
+                      .what = "Pacemaker does not have both nodes online after " + format_duration(pacemaker_patience),
+                      .fix = "crm_mon -1; journalctl -u pacemaker"});
+    }
+    shell_.machine().sleep(500ms);
+  }
+  const auto waited = run({.command = {"crm_resource", "--wait", fmt::format("--timeout={}s", pacemaker_patience / 1s)},
+                           .timeout = pacemaker_patience + 10s});
+  return waited.map([](const std::string&) {});
+}
+
+Outcome<void> Pacemaker::write(const AgentValue& value) {
+  ProgramCall call{.command = {"crm_attribute", "--name=" + value.name, "--update=" + value.value}};
+  if (value.node.empty()) {
+    call.command.emplace_back("--type=crm_config");
+  } else {
+    call.command.push_back("--node=" + value.node);
+    call.command.emplace_back(ends_with_boot(value.kind) ? "--lifetime=reboot" : "--lifetime=forever");
+  }
+  return run(std::move(call)).map([](const std::string&) {});
+}
+
+Outcome<void> Pacemaker::delete_property(const std::string& name) {
+  return run({.command = {"crm_attribute", "--type=crm_config", "--name=" + name, "--delete"}})
+      .map([](const std::string&) {});
+}
+
+Outcome<void> Pacemaker::suspend() {
+  const auto root = cib();
+  if (!root) return tl::unexpected(root.error());
+  // An interrupted takeover has recorded it already.
+  const std::string before =
+      cib_property(*root, takeover_property).value_or(cib_property(*root, "maintenance-mode").value_or("false"));
+  if (auto noted = write({AttributeKind::cluster, "", takeover_property, before}); !noted) return noted;
+  return write({AttributeKind::cluster, "", "maintenance-mode", "true"});
+}
+
+/// What Pacemaker's scheduler would do outside maintenance, other than to start or promote something.
+Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& cib_text) {
+  std::string managed;
+  for (const std::string_view line : split(cib_text, '\n')) {  // cibadmin prints one element in each
+    if (line.find("name=\"maintenance-mode\"") == std::string_view::npos) managed.append(line).push_back('\n');
+  }
+  const auto plan =
+      parsed_output(run({.command = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml"}, .input = managed}));
+  if (!plan) return tl::unexpected(plan.error());
+  std::vector<std::string> found;
+  for (const XmlElement& step : plan->child("actions").children) {
+    if (step.name == "fence_action") found.push_back("fence " + escape_line(step["target"], 200));
+    if (step.name != "rsc_action" || step["action"] == "start" || step["action"] == "promote") continue;
+    found.push_back(escape_line(step["action"] + " " + step["resource"], 200));
+  }
+  return found;
+}
+
+Outcome<void> Pacemaker::resume() {
+  const auto text = run({.command = {"cibadmin", "--query"}});
+  const auto root = parsed_output(text);
+  if (!root) return tl::unexpected(root.error());
+  const auto before = cib_property(*root, takeover_property);
+  if (!before) return {};
+  if (!parse_bool(*before).value_or(false)) {
+    auto steps = interruptions(*text);
+    if (!steps) return tl::unexpected(steps.error());
+    if (!steps->empty()) {
+      return failure({.what = "Pacemaker runs, but stays in maintenance: otherwise it would interrupt resources",
+                      .detail = std::move(*steps),
+                      .fix = "adapt its configuration and run 'duet cluster hand-back' again, or accept that: "
+                             "crm_attribute --name maintenance-mode --delete"});
+    }
+    if (auto ended = delete_property("maintenance-mode"); !ended) return ended;
+  }
+  return delete_property(takeover_property);
+}
+
+}  // namespace duet::cli

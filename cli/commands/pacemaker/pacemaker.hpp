@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// The Pacemaker of this pair, through its own programs on this node and its units on both.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/formats/cib/xml_tree.hpp"
+#include "cli/shell/shell.hpp"
+
+namespace duet::cli {
+
+/// The cluster property by which Pacemaker's CIB records a takeover. Its value is what maintenance-mode was before.
+inline constexpr const char* takeover_property = "duet-takeover";
+
+struct Managers {
+  std::string node;
+  UnitFact pacemaker;
+  UnitFact duetd;
+};
+/// Of both nodes. Error: one of them does not answer.
+[[nodiscard]] Outcome<std::vector<Managers>> find_managers(Shell& shell);
+
+/// A value that an agent has written. `node` is empty for a cluster property.
+struct AgentValue {
+  AttributeKind kind{};
+  std::string node;
+  std::string name;
+  std::string value;
+};
+
+/// The value of a cluster property in a CIB.
+[[nodiscard]] std::optional<std::string> cib_property(const XmlElement& root, std::string_view name);
+
+class Pacemaker {
+ public:
+  explicit Pacemaker(Shell& shell) : shell_{shell} {}
+
+  [[nodiscard]] Outcome<XmlElement> cib();
+  /// From the disk, while Pacemaker does not run.
+  [[nodiscard]] Outcome<XmlElement> stored_cib();
+  /// Until both nodes are online and nothing is under way.
+  [[nodiscard]] Outcome<void> wait_until_idle();
+  [[nodiscard]] Outcome<void> write(const AgentValue& value);
+
+  /// Sets maintenance-mode, so that Pacemaker leaves the resources running when it stops.
+  [[nodiscard]] Outcome<void> suspend();
+  /// Takes that back. Error: Pacemaker would then interrupt a resource; it stays in maintenance.
+  [[nodiscard]] Outcome<void> resume();
+
+ private:
+  [[nodiscard]] Outcome<std::string> run(ProgramCall call);
+  [[nodiscard]] Outcome<void> delete_property(const std::string& name);
+  [[nodiscard]] Outcome<std::vector<std::string>> interruptions(const std::string& cib_text);
+
+  Shell& shell_;
+};
+
+}  // namespace duet::cli

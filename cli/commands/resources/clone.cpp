@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// resource clone, promotable, master and unclone.
+#include "cli/commands/resources/clone.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/agents/catalog.hpp"
+#include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/lookup.hpp"
+#include "core/admin/admin.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/option_tables.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+Goal goal_of_clone(const ClusterConfig& config, const ObjectId& child, const ObjectId& named) {
+  return {.ids = primitives_of(config, child), .say_where = true, .named = named};
+}
+
+Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::string& child,
+                             std::vector<std::string> words) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto found = need(config, child, Wanted::resource); !found) return tl::unexpected(found.error());
+  std::erase(words, "meta");
+  auto parsed = parse_resource_words(words);
+  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed->operations.empty() || !parsed->parameters.empty() || parsed->group) {
+    return usage_failure("a clone has meta attributes only", fmt::format("duet resource update {} ...", child));
+  }
+  auto clone = clone_from(*parsed->clone, child, parsed->meta);
+  if (!clone) return tl::unexpected(clone.error());
+  std::vector<ConfigEdit> edits;
+  for (const ObjectId& id : primitives_of(config, child)) {
+    const Primitive& primitive = *config.primitive(id);
+    const auto metadata = shell.agents().metadata(primitive.agent);
+    if (!metadata || primitive.agent.standard != "ocf") continue;
+    if (auto good = check_promotable(primitive, *metadata, *clone); !good && !shell.force)
+      return tl::unexpected(good.error());
+    if (call.has("no-default-ops")) continue;
+    edits.emplace_back(UpdateResource{id, {}, {}, clone_operations(primitive, *metadata, *clone, false)});
+  }
+  Goal goal = goal_of_clone(config, child, clone->id);
+  edits.emplace_back(CreateClone{std::move(*clone)});
+  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+Outcome<Exit> clone_by_keyword(Shell& shell, const Invocation& call, const char* keyword) {
+  std::vector<std::string> words = call.args;
+  words.front() = keyword;
+  return clone_existing(shell, call, call.args[0], std::move(words));
+}
+
+}  // namespace
+
+Outcome<Clone> clone_from(const CloneWords& words, const ObjectId& child, Attributes& meta) {
+  Clone clone{words.id.value_or(child + words.suffix), child, words.meta};
+  if (auto good = check_id(clone.id, "clone"); !good) return tl::unexpected(good.error());
+  for (const AttributeInfo& option : known_clone_attributes()) {
+    if (auto typed = meta.extract(std::string{option.name})) clone.meta.insert(std::move(typed));
+  }
+  drop_empty(clone.meta);
+  if (words.promotable && !parse_bool(clone.meta.try_emplace("promotable", "true").first->second).value_or(false)) {
+    return usage_failure("a promotable clone cannot have another value of promotable", "omit promotable=");
+  }
+  return clone;
+}
+
+std::vector<Operation> clone_operations(const Primitive& primitive, const AgentMetadata& metadata, const Clone& clone,
+                                        bool monitors_only) {
+  const CloneOptions options = clone_options(ClusterConfig{}, clone);
+  std::vector<Operation> all = primitive.operations;
+  for (const AgentAction& action : metadata.actions) {
+    const bool monitor = action.name == "monitor" && parse_role(action.role) == ResourceRole::promoted;
+    const bool of_role = monitor || (!monitors_only && (action.name == "promote" || action.name == "demote"));
+    if (!(of_role && options.promotable) && !(action.name == "notify" && options.notify && !monitors_only)) continue;
+    const auto is_there = [&](const Operation& known) {
+      return known.action == action.name && (!monitor || role_of(known) == ResourceRole::promoted);
+    };
+    if (std::ranges::any_of(all, is_there)) continue;
+    Operation operation;
+    operation.action = action.name;
+    if (const auto timeout = parse_duration(action.timeout)) operation.timeout = *timeout;
+    if (monitor) {
+      operation.extra["role"] = "Promoted";
+      operation.interval = std::max<Duration>(parse_duration(action.interval).value_or(60s), 1s);
+      while (std::ranges::count(all, operation.interval, &Operation::interval) > 0) operation.interval += 1s;
+    }
+    all.push_back(std::move(operation));
+  }
+  return {all.begin() + static_cast<std::ptrdiff_t>(primitive.operations.size()), all.end()};
+}
+
+Outcome<void> check_promotable(const Primitive& primitive, const AgentMetadata& metadata, const Clone& clone) {
+  const bool can = metadata.actions.empty() || std::ranges::count(metadata.actions, "promote", &AgentAction::name) > 0;
+  if (can || !clone_options(ClusterConfig{}, clone).promotable) return {};
+  return failure({.what = fmt::format("{} cannot be promoted", primitive.id),
+                  .why = fmt::format("{} has no action promote", primitive.agent.text()),
+                  .fix = "make it a plain clone, or use --force",
+                  .subject = primitive.id});
+}
+
+Outcome<Exit> resource_clone(Shell& shell, const Invocation& call) {
+  return clone_by_keyword(shell, call, "clone");
+}
+
+Outcome<Exit> resource_promotable(Shell& shell, const Invocation& call) {
+  return clone_by_keyword(shell, call, "promotable");
+}
+
+Outcome<Exit> resource_master(Shell& shell, const Invocation& call) {
+  // pcs 0.9 has the id of the clone first.
+  const bool has_id = call.args.size() > 1 && call.args[1] != "meta" && call.args[1].find('=') == std::string::npos;
+  if (!has_id) return clone_by_keyword(shell, call, "master");
+  std::vector<std::string> words = call.args;
+  words[1] = std::exchange(words[0], "master");
+  return clone_existing(shell, call, call.args[1], std::move(words));
+}
+
+Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig config = (*view)->effective;
+  const std::string& id = call.args[0];
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  const Clone* clone = config.clone_around(id);
+  if (clone == nullptr) return failure({.what = fmt::format("{} is not cloned", id), .subject = id});
+  const std::vector<ConfigEdit> removal{RemoveClone{clone->id}};
+  Goal goal = goal_of_clone(config, clone->child, clone->child);
+  if (clone_options(config, *clone).promotable || active_nodes(**view, goal.ids).size() < 2) {
+    return submit(shell, call, {.body = removal, .goal = std::move(goal)});
+  }
+  // One instance stops first. The other keeps running, and becomes the resource.
+  std::vector<ConfigEdit> fewer{UpdateResource{clone->id, {}, {{"clone-max", "1"}}, {}}};
+  auto rest = apply_edits(config, removal, true);
+  if (!rest) return failure(to_failure(rest.error()));
+  Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
+  if (call.has("dry-run")) return submit(shell, call, std::move(first));
+  if (auto safe = check_safe(shell, call, first); !safe) return tl::unexpected(safe.error());
+  const auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
+  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) return done;
+  return submit(shell, call, {.body = removal, .goal = std::move(goal)});
+}
+
+}  // namespace duet::cli

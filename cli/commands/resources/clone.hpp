@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `resource create` shares with the commands that clone an existing resource.
+#pragma once
+
+#include <vector>
+
+#include "cli/words/arguments.hpp"
+#include "core/agentapi/metadata.hpp"
+
+namespace duet::cli {
+
+/// The clone that the words ask for around `child`. Options of clones are moved out of `meta`, where guides put them.
+[[nodiscard]] Outcome<Clone> clone_from(const CloneWords& words, const ObjectId& child, Attributes& meta);
+
+/// The operations that the agent advises for such a clone and that the primitive lacks.
+[[nodiscard]] std::vector<Operation> clone_operations(const Primitive& primitive, const AgentMetadata& metadata,
+                                                      const Clone& clone, bool monitors_only);
+
+/// Refuses a promotable clone of an agent that cannot promote.
+[[nodiscard]] Outcome<void> check_promotable(const Primitive& primitive, const AgentMetadata& metadata,
+                                             const Clone& clone);
+
+}  // namespace duet::cli

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+// resource relocate: moves resources to where the policy would place them if nothing kept them where they are, which
+// stickiness and moves by hand do.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/diagnosis/outlook.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/render/result_json.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/members.hpp"
+#include "core/model/move.hpp"
+#include "core/policy/plan.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr const char* stickiness = "resource-stickiness";
+
+/// Where it all would be without stickiness and one-time moves.
+Plan free_plan(const ClusterView& view) {
+  ClusterConfig config = view.effective;
+  config.resource_defaults.erase(stickiness);  // without it nothing holds a resource
+  for (auto& primitive : config.primitives) primitive.meta.erase(stickiness);
+  for (auto& group : config.groups) group.meta.erase(stickiness);
+  ClusterState state = view.state;
+  for (auto& [id, resource] : state.resources) resource.preferred.reset();
+  return make_plan({config, state, view.quorate, view.unsafe.empty() ? "" : view.unsafe.front().text});
+}
+
+/// What moves as one: groups, and resources of no group.
+std::vector<ObjectId> units_of(const ClusterConfig& config, const std::vector<std::string>& named) {
+  std::vector<ObjectId> units;
+  const auto add = [&](const ObjectId& id) {
+    if (config.clone_around(id) != nullptr) return;  // stickiness holds neither its instances nor its role
+    const Group* group = config.group_of(id);
+    const ObjectId& unit = group == nullptr ? id : group->id;
+    if (std::find(units.begin(), units.end(), unit) == units.end()) units.push_back(unit);
+  };
+  for (const auto& id : named) add(id);
+  if (!named.empty()) return units;
+  for (const auto& primitive : config.primitives) add(primitive.id);
+  return units;
+}
+
+/// The moves that bring the named resources, or all, to their best places.
+Outcome<std::vector<MoveResource>> moves_to_best(const ClusterView& view, const std::vector<std::string>& named) {
+  for (const auto& id : named) {
+    if (auto found = need(view.effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  }
+  const Plan plan = free_plan(view);
+  std::vector<MoveResource> moves;
+  for (const auto& unit : units_of(view.effective, named)) {
+    const auto members = primitives_of(view.effective, unit);
+    const auto running = active_nodes(view, members);
+    const auto best = plan.placement.find(members.front());
+    if (running.size() != 1 || best == plan.placement.end() || !best->second.node) continue;
+    if (*best->second.node != running.front()) moves.push_back({unit, *best->second.node});
+  }
+  return moves;
+}
+
+Simulation outlook_of(const ClusterView& view, const std::vector<MoveResource>& moves) {
+  ClusterState state = view.state;
+  for (const auto& move : moves) begin_move(view.effective, state, move.id, move.target);
+  Simulation simulation;
+  add_outlook(view, view.effective, state, {}, simulation);
+  return simulation;
+}
+
+/// --safe: others than the named ones must stay; with --no-strict they may move, but not stop.
+Outcome<void> check_others(const ClusterView& view, const Invocation& call, const std::vector<MoveResource>& moves) {
+  std::vector<std::string> others;
+  for (const auto& place : outlook_of(view, moves).places) {
+    const Group* group = view.effective.group_of(place.resource);
+    const ObjectId unit = group == nullptr ? place.resource : group->id;
+    const bool own = std::any_of(moves.begin(), moves.end(), [&](const MoveResource& move) { return move.id == unit; });
+    const bool stays = place.before == place.after || (call.has("no-strict") && !place.after.empty());
+    if (!own && !stays) others.push_back(place.resource);
+  }
+  if (others.empty()) return {};
+  return failure({.code = Exit::dangerous,
+                  .what = fmt::format("this would also stop or move {}", join(others, ", ")),
+                  .fix = "omit --safe to proceed; duet resource relocate dry-run shows what would happen"});
+}
+
+Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<MoveResource>& moves,
+                       const ClusterConfig& config) {
+  AdminReply last;
+  for (const auto& move : moves) {
+    const ClusterAction action = move;
+    auto reply = send_change(shell, call, action, false);
+    if (!reply) return tl::unexpected(reply.error());
+    last = std::move(*reply);
+    shell.note(fmt::format("{}: to {}\n", move.id, config.node_name(move.target)));
+  }
+  if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = last}));
+  return {};
+}
+
+void show(Shell& shell, const Simulation& simulation) {
+  shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
+}
+
+}  // namespace
+
+Outcome<Exit> relocate_show(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto moves = moves_to_best(**view, call.args);
+  if (!moves) return tl::unexpected(moves.error());
+  show(shell, outlook_of(**view, *moves));
+  return Exit::ok;
+}
+
+Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
+  if (call.has("dry-run")) return relocate_show(shell, call);
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  auto moves = moves_to_best(**view, call.args);
+  if (!moves) return tl::unexpected(moves.error());
+  if (moves->empty()) return unchanged(shell);
+  if (call.has("safe")) {
+    if (auto safe = check_others(**view, call, *moves); !safe) return tl::unexpected(safe.error());
+  }
+  const ClusterConfig config = (*view)->effective;
+  if (auto sent = send_all(shell, call, *moves, config); !sent) return tl::unexpected(sent.error());
+  for (const auto& move : *moves) {
+    if (!call.has("wait")) break;
+    const Goal goal{.ids = primitives_of(config, move.id), .say_where = true, .named = move.id, .target = move.target};
+    auto done = wait_for(shell, goal, *limit);
+    if (!done || *done != Exit::ok) return done;
+  }
+  return Exit::ok;
+}
+
+/// pcs removes here what an interrupted run has left. Ours are moves that could not be done yet.
+Outcome<Exit> relocate_clear(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  std::vector<MoveResource> waiting;
+  for (const auto& unit : units_of((*view)->effective, {})) {
+    const auto members = primitives_of((*view)->effective, unit);
+    const auto running = active_nodes(**view, members);
+    const bool wanted_elsewhere = std::any_of(members.begin(), members.end(), [&](const ObjectId& id) {
+      const auto resource = (*view)->state.resources.find(id);
+      const bool moving = resource != (*view)->state.resources.end() && resource->second.preferred;
+      return moving && running.size() == 1 && *resource->second.preferred != running.front();
+    });
+    if (wanted_elsewhere) waiting.push_back({unit, running.front()});
+  }
+  if (waiting.empty()) return unchanged(shell);
+  if (call.has("dry-run")) {
+    show(shell, outlook_of(**view, waiting));
+    return Exit::ok;
+  }
+  const ClusterConfig config = (*view)->effective;
+  if (auto sent = send_all(shell, call, waiting, config); !sent) return tl::unexpected(sent.error());
+  return Exit::ok;
+}
+
+}  // namespace duet::cli

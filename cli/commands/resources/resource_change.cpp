@@ -1,0 +1,471 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes of resources that exist: delete, enable, disable, restart, move, ban, clear, manage, cleanup.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/deleting.hpp"
+#include "cli/change/temporary_stop.hpp"
+#include "cli/change/wait.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/render/result_json.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/options.hpp"
+#include "core/model/ties.hpp"
+#include "status/clones.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+Outcome<void> need_all(const ClusterConfig& config, const std::vector<std::string>& ids, Wanted wanted) {
+  for (const auto& id : ids) {
+    if (auto found = need(config, id, wanted); !found) return found;
+  }
+  return {};
+}
+
+Goal goal_of_all(const ClusterConfig& config, const std::vector<std::string>& ids) {
+  Goal goal;
+  for (const auto& id : ids) {
+    for (auto& primitive : primitives_of(config, id)) goal.ids.push_back(std::move(primitive));
+  }
+  goal.named = join(ids, "', '");
+  goal.say_where = true;
+  return goal;
+}
+
+/// enable, disable, manage and unmanage change only the named object; a member's own value, the group's or a default
+/// may still decide. `reached`: whether a resource with these options is as the command wants it.
+template <class Reached>
+void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                        const std::vector<ConfigEdit>& edits, const std::string& name, Reached reached) {
+  const auto edited = apply_edits(config, edits, true);
+  const ClusterConfig& after = edited ? *edited : config;
+  for (const ObjectId& id : goal_of_all(after, call.args).ids) {
+    const Primitive& primitive = *after.primitive(id);
+    const Group* group = after.group_of(id);
+    if (reached(resource_options(after, primitive))) continue;
+    if (name == "target-role" && group != nullptr && is_disabled(*group)) continue;  // resource_enable() says so
+    std::string source = "the resource defaults";
+    std::string command = "duet resource defaults update";
+    const Clone* clone = after.clone_around(id);
+    const bool by_group = group != nullptr && group->meta.contains(name);
+    if (primitive.meta.contains(name) || by_group || (clone != nullptr && clone->meta.contains(name))) {
+      source = primitive.meta.contains(name) ? id : by_group ? group->id : clone->id;
+      command = "duet resource meta " + source;
+    }
+    shell.warn(fmt::format("this has no effect on {}: {} is set in {}", id, name, source),
+               fmt::format("{} {}=", command, name));
+  }
+}
+
+/// One meta attribute of several resources, in one commit. An empty value removes it.
+Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto found = need_all(config, call.args, Wanted::resource); !found) return tl::unexpected(found.error());
+  std::vector<ConfigEdit> edits;
+  for (const auto& id : call.args) {
+    edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
+    // As in pcs, a clone and its child are enabled together.
+    const Clone* clone = value.empty() ? config.clone_around(id) : nullptr;
+    if (clone == nullptr || (id != clone->id && id != clone->child)) continue;
+    edits.emplace_back(UpdateResource{id == clone->id ? clone->child : clone->id, {}, {{name, value}}, {}});
+  }
+  Goal goal = goal_of_all(config, call.args);
+  goal.stopped = name == "target-role" && value == "Stopped";
+  warn_if_overridden(shell, call, config, edits, name,
+                     [&](const ResourceOptions& options) { return options.stopped == goal.stopped; });
+  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+std::vector<NodeId> places_of(const ClusterView& view, const std::string& id, bool promoted) {
+  const std::vector<ObjectId> members = primitives_of(view.effective, id);
+  return promoted ? promoted_nodes(view, members.front()) : active_nodes(view, members);
+}
+
+/// The role that --promoted asks for.
+Outcome<ResourceRole> role_asked(const ClusterConfig& config, const Invocation& call, const std::string& id) {
+  if (!call.has("promoted")) return ResourceRole::started;
+  if (is_promotable(config, id)) return ResourceRole::promoted;
+  return usage_failure(fmt::format("{} is not a promotable clone", id), "omit --promoted");
+}
+
+/// What a move moves: the promoted role, or the only instance.
+Outcome<bool> moves_role(const ClusterConfig& config, const Invocation& call, const std::string& id) {
+  if (auto role = role_asked(config, call, id); !role) return tl::unexpected(role.error());
+  const CloneOptions clone = clone_options(config, id).value_or(CloneOptions{.max = 1});
+  if (clone.max < 2 || (clone.promotable && clone.promoted_max < 2)) return clone.promotable;
+  return failure({.code = Exit::failed,
+                  .what = fmt::format("{} cannot be moved: it is a clone for both nodes", id),
+                  .fix = fmt::format("to stop it on one: duet resource ban {} NODE", id),
+                  .subject = id});
+}
+
+/// The node that a command means without naming it: where the resource runs.
+Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id, bool promoted) {
+  const auto nodes = places_of(view, id, promoted);
+  if (nodes.size() == 1) return nodes.front();
+  const char* nowhere = promoted ? "is not promoted" : "is not running";
+  return failure({.code = Exit::failed,
+                  .what = fmt::format("{} {}", id, nodes.empty() ? nowhere : "runs on more than one node"),
+                  .fix = "name the node",
+                  .subject = id});
+}
+
+/// `restart ID NODE`: a resource is on one node, so the node can only be that one.
+Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::string>& args) {
+  if (args.size() < 2) return {};
+  auto node = find_node(view.effective, args[1]);
+  if (!node) return tl::unexpected(node.error());
+  const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
+  if (nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr) {
+    return failure(
+        {.code = Exit::failed,
+         .what = "a single instance of a clone cannot be restarted with this command",
+         .fix = fmt::format("duet resource ban {0} {1} --wait, then duet resource clear {0} {1}", args[0], args[1]),
+         .subject = args[0]});
+  }
+  if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
+  return failure({.code = Exit::failed,
+                  .what = fmt::format("{} is not running on {}", args[0], args[1]),
+                  .fix = fmt::format("duet resource restart {}", args[0]),
+                  .subject = args[0]});
+}
+
+/// `lifetime=T` or `--lifetime=T`; 0 = for ever.
+Outcome<Duration> lifetime_of(const Invocation& call, const Filters& filters) {
+  const auto word = filters.values.find("lifetime");
+  if (!call.has("lifetime") && word == filters.values.end()) return Duration{0};
+  const std::string text = word != filters.values.end() ? word->second : call.value("lifetime").value_or("");
+  auto parsed = parse_duration(text);
+  if (!parsed) return usage_failure(parsed.error().what, parsed.error().fix);
+  if (*parsed == Duration{0}) {
+    return usage_failure("the lifetime must be greater than 0", "omit lifetime= for a permanent constraint");
+  }
+  return *parsed;
+}
+
+const LocationConstraint* find_location(const ClusterConfig& config, const ObjectId& id) {
+  const auto found = std::find_if(config.locations.begin(), config.locations.end(),
+                                  [&](const LocationConstraint& item) { return item.id == id; });
+  return found == config.locations.end() ? nullptr : &*found;
+}
+
+/// Instead of one of this id that is there with another lifetime or node: one commit.
+std::vector<ConfigEdit> put_in_place(const ClusterConfig& config, LocationConstraint constraint) {
+  std::vector<ConfigEdit> edits;
+  if (find_location(config, constraint.id) != nullptr) edits.emplace_back(DeleteConstraints{{constraint.id}});
+  edits.emplace_back(AddLocation{std::move(constraint)});
+  return edits;
+}
+
+Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
+  for (const auto& other : view.effective.nodes) {
+    if (other.id != node) return other.id;
+  }
+  return failure({.code = Exit::failed, .what = "there is no other node"});
+}
+
+}  // namespace
+
+Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  for (const auto& id : call.args) {
+    const Group* group = (*view)->effective.group_of(id);
+    if (group == nullptr) continue;
+    if (std::find(call.args.begin(), call.args.end(), group->id) != call.args.end()) continue;
+    if (is_disabled(*group)) {
+      shell.warn(fmt::format("its group {} is disabled, so {} stays stopped", group->id, id),
+                 fmt::format("duet resource enable {}", group->id));
+    }
+  }
+  return set_meta(shell, call, "target-role", "");
+}
+
+Outcome<Exit> resource_disable(Shell& shell, const Invocation& call) {
+  return set_meta(shell, call, "target-role", "Stopped");
+}
+
+Outcome<Exit> resource_safe_disable(Shell& shell, const Invocation& call) {
+  Invocation safe = call;
+  safe.options.emplace_back("safe", "");
+  return set_meta(shell, safe, "target-role", "Stopped");
+}
+
+Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  const std::string& id = call.args[0];
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto good = runs_where_asked(**view, call.args); !good) return tl::unexpected(good.error());
+  for (const auto& member : primitives_of(config, id)) {
+    if (!resource_options(config, *config.primitive(member)).stopped) continue;
+    return failure({.code = Exit::failed,
+                    .what = fmt::format("{} is disabled", member),
+                    .fix = fmt::format("duet resource enable {}", member),
+                    .subject = member});
+  }
+  auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  Change stopping = disabling(**view, {id});
+  stopping.then = config;
+  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
+  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}};
+  if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
+  const auto started = pause->resume();
+  pause.reset();
+  if (!started) return tl::unexpected(started.error());
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id}, *limit);
+  if (up && *up == Exit::ok) {
+    shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
+                                           : fmt::format("{} successfully restarted\n", id));
+  }
+  return up;
+}
+
+Outcome<Exit> resource_delete(Shell& shell, const Invocation& call) {
+  return delete_objects(shell, call, Wanted::resource);
+}
+
+Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  auto filters = take_filters(call.args, {"lifetime"});
+  if (!filters) return tl::unexpected(filters.error());
+  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource move' needs ID [NODE]");
+  const std::string& typed = filters->rest[0];
+  if (auto found = need(config, typed, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (call.has("lifetime") || filters->values.contains("lifetime")) {
+    shell.note("Note: lifetime has no effect: a move leaves no constraint\n");
+  }
+  const std::string id = outermost(config, typed);
+  if (config.group(id) != nullptr && id != typed)
+    shell.note(fmt::format("Note: {} moves with its group {}\n", typed, id));
+  const auto promoted = moves_role(config, call, id);
+  if (!promoted) return tl::unexpected(promoted.error());
+  const auto running = places_of(**view, id, *promoted);
+  Outcome<NodeId> target = NodeId{};
+  if (filters->rest.size() == 2) {
+    target = find_node(config, filters->rest[1]);
+  } else {
+    auto from = where_it_runs(**view, id, *promoted);
+    if (!from) return tl::unexpected(from.error());
+    target = other_node(**view, *from);
+  }
+  if (!target) return tl::unexpected(target.error());
+  Goal goal = goal_of_all(config, {id});
+  goal.named = typed;
+  goal.target = *target;
+  goal.promoted = *promoted;
+  if (running == std::vector{*target} && !call.has("dry-run")) {
+    shell.note(fmt::format("{} is on {} already\n", typed, config.node_name(*target)));
+    return Exit::ok;
+  }
+  Invocation strict = call;  // pcs: fail if other resources would be affected
+  if (call.has("strict")) strict.options.emplace_back("safe", "");
+  const MoveResource move{id, *target};
+  // An obstacle on the target is the better reason, and duetd gives it.
+  const ClusterState& state = (*view)->state;
+  if (!move_obstacle(config, state, move, (*view)->quorate)) {
+    if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
+  }
+  goal.companions = moving_together(config, id);
+  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal)});
+}
+
+Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  auto filters = take_filters(call.args, {"lifetime"});
+  if (!filters) return tl::unexpected(filters.error());
+  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("give ID [NODE]");
+  auto lifetime = lifetime_of(call, *filters);
+  if (!lifetime) return tl::unexpected(lifetime.error());
+  if (filters->rest.size() == 1) return resource_ban(shell, call);  // as pcs: away from where it runs
+  const std::string& id = filters->rest[0];
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  auto node = find_node(config, filters->rest[1]);
+  if (!node) return tl::unexpected(node.error());
+  Goal goal = goal_of_all(config, {id});
+  const auto promoted = moves_role(config, call, id);
+  if (!promoted) return tl::unexpected(promoted.error());
+  goal.target = *node;
+  goal.promoted = *promoted;
+  LocationConstraint constraint{fmt::format("cli-prefer-{}", id),
+                                id,
+                                *node,
+                                Score::infinity(),
+                                *lifetime,
+                                *promoted ? ResourceRole::promoted : ResourceRole::started};
+  if (auto same = find_location(config, constraint.id); same != nullptr && *same == constraint) return unchanged(shell);
+  return submit(shell, call, {.body = put_in_place(config, std::move(constraint)), .goal = std::move(goal)});
+}
+
+Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  auto filters = take_filters(call.args, {"lifetime"});
+  if (!filters) return tl::unexpected(filters.error());
+  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource ban' needs ID [NODE]");
+  auto lifetime = lifetime_of(call, *filters);
+  if (!lifetime) return tl::unexpected(lifetime.error());
+  const std::string& id = filters->rest[0];
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  const auto role = role_asked(config, call, id);
+  if (!role) return tl::unexpected(role.error());
+  const bool promoted = *role == ResourceRole::promoted;
+  auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id, promoted);
+  if (!node) return tl::unexpected(node.error());
+  const std::string name = config.node_name(*node);
+  LocationConstraint ban{
+      fmt::format("cli-ban-{}-on-{}", id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
+  if (auto same = find_location(config, ban.id); same != nullptr && *same == ban) return unchanged(shell);
+  if (!call.has("dry-run")) {
+    const std::string how_long = *lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(*lifetime);
+    shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", id,
+                           promoted ? "be promoted" : "run", name, how_long),
+               fmt::format("duet resource clear {} {}", id, name));
+  }
+  Goal goal = goal_of_all(config, {id});
+  goal.leave = *node;
+  goal.promoted = promoted;
+  return submit(shell, call, {.body = put_in_place(config, std::move(ban)), .goal = std::move(goal)});
+}
+
+Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  const std::string& id = call.args[0];
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  ClearResource edit{id, std::nullopt};
+  if (call.args.size() == 2) {
+    auto node = find_node(config, call.args[1]);
+    if (!node) return tl::unexpected(node.error());
+    edit.node = *node;
+  }
+  const auto role = role_asked(config, call, id);
+  if (!role) return tl::unexpected(role.error());
+  DeleteConstraints of_role;
+  std::string text;
+  for (const auto& location : config.locations) {
+    const bool ours = location.id.starts_with("cli-ban-") || location.id.starts_with("cli-prefer-");
+    if (!ours || location.resource != id || (edit.node && *edit.node != location.node)) continue;
+    if (*role == ResourceRole::promoted && location.role != *role) continue;
+    of_role.ids.push_back(location.id);
+    text += fmt::format("Removing constraint: {}\n", location.id);
+  }
+  // --expired: what has expired is gone already, the coordinator has committed that.
+  if (text.empty() || call.has("expired")) return unchanged(shell);
+  std::vector<ConfigEdit> edits{*role == ResourceRole::promoted ? ConfigEdit{std::move(of_role)} : std::move(edit)};
+  return submit(shell, call, {.body = std::move(edits), .stdout_text = std::move(text)});
+}
+
+namespace {
+
+Outcome<Exit> set_managed(Shell& shell, const Invocation& call, bool managed) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto found = need_all(config, call.args, Wanted::resource); !found) return tl::unexpected(found.error());
+  std::vector<ConfigEdit> edits;
+  for (const auto& id : call.args) {
+    edits.emplace_back(UpdateResource{id, {}, {{"is-managed", managed ? "" : "false"}}, {}});
+    if (!call.has("monitor")) continue;
+    for (const auto& member : primitives_of(config, id)) {
+      std::vector<Operation> monitors;
+      for (auto operation : config.primitive(member)->operations) {
+        if (operation.action != "monitor" || operation.enabled == managed) continue;
+        operation.enabled = managed;
+        monitors.push_back(std::move(operation));
+      }
+      if (!monitors.empty()) edits.emplace_back(UpdateResource{member, {}, {}, std::move(monitors)});
+    }
+  }
+  warn_if_overridden(shell, call, config, edits, "is-managed",
+                     [&](const ResourceOptions& options) { return options.managed == managed; });
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+/// "Cleaned up VIP on server1" for each pair.
+std::string cleaned_text(const ClusterView& view, const CleanupResource& action) {
+  if (!action.id) return "Cleaned up all resources on all nodes\n";
+  const ClusterConfig& config = view.effective;
+  std::string text;
+  for (const auto& id : action.strict ? primitives_of(config, *action.id) : with_its_group(config, *action.id)) {
+    for (const auto& node : config.nodes) {
+      if (action.node && *action.node != node.id) continue;
+      text += fmt::format("Cleaned up {} on {}\n", id, node.name);
+    }
+  }
+  return text;
+}
+
+Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  auto filters = take_filters(call.args, {"node", "operation", "interval"});
+  if (!filters) return tl::unexpected(filters.error());
+  if (filters->rest.size() > 1) return usage_failure("at most one id can be given");
+  if (filters->values.contains("operation") || filters->values.contains("interval")) {
+    shell.note("Note: all failures of the resource are cleaned up together\n");
+  }
+  CleanupResource action;
+  action.refresh = refresh;
+  action.strict = call.has("strict");
+  std::string node = call.value("node").value_or("");
+  if (filters->values.contains("node")) node = filters->values["node"];
+  if (!node.empty()) {
+    auto found = find_node(config, node);
+    if (!found) return tl::unexpected(found.error());
+    action.node = *found;
+  }
+  if (!filters->rest.empty()) {
+    action.id = filters->rest[0];
+    if (auto found = need(config, *action.id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+    if (config.device(*action.id) != nullptr) {  // the daemon keeps no failures of devices, and knows them not here
+      shell.note(fmt::format("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
+                             *action.id));
+      return unchanged(shell);
+    }
+  }
+  const std::string text = cleaned_text(**view, action);
+  Goal goal;
+  if (action.id) goal = goal_of_all(config, {*action.id});
+  const ClusterAction request = std::move(action);
+  return submit(shell, call, {.body = request, .goal = std::move(goal), .stdout_text = text});
+}
+
+}  // namespace
+
+Outcome<Exit> resource_manage(Shell& shell, const Invocation& call) {
+  return set_managed(shell, call, true);
+}
+Outcome<Exit> resource_unmanage(Shell& shell, const Invocation& call) {
+  return set_managed(shell, call, false);
+}
+Outcome<Exit> resource_cleanup(Shell& shell, const Invocation& call) {
+  return clean(shell, call, false);
+}
+Outcome<Exit> resource_refresh(Shell& shell, const Invocation& call) {
+  return clean(shell, call, true);
+}
+
+}  // namespace duet::cli

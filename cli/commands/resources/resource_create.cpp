@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: Apache-2.0
+// resource create, update, meta, op, defaults: everything that describes a resource.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/agents/catalog.hpp"
+#include "cli/change/agent_check.hpp"
+#include "cli/change/change.hpp"
+#include "cli/change/change_review.hpp"
+#include "cli/change/machine_check.hpp"
+#include "cli/change/object_checks.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/commands/resources/clone.hpp"
+#include "cli/render/difference.hpp"
+#include "cli/shell/secret_input.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/options.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The group and the place in it, from `--group` or the keyword.
+Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const ResourceWords& words) {
+  const auto group = call.has("group") ? call.value("group") : words.group;
+  const auto before = call.has("before") ? call.value("before") : words.before;
+  const auto after = call.has("after") ? call.value("after") : words.after;
+  if (!group) {
+    if (before || after) return usage_failure("--before and --after need --group");
+    return std::optional<GroupPlace>{};
+  }
+  if (before && after) return usage_failure("--before and --after cannot be used together");
+  if (auto good = check_id(*group, "group"); !good) return tl::unexpected(good.error());
+  return std::optional{GroupPlace{*group, before, after}};
+}
+
+bool bound(const ClusterConfig& config, const std::string& a, const std::string& b) {
+  const auto same = [&](const auto& x, const auto& y) { return (x == a && y == b) || (x == b && y == a); };
+  return std::any_of(config.colocations.begin(), config.colocations.end(),
+                     [&](const ColocationConstraint& c) { return same(c.resource, c.with); }) ||
+         std::any_of(config.orders.begin(), config.orders.end(),
+                     [&](const OrderConstraint& o) { return same(o.first, o.then); });
+}
+
+/// W03: an address and a service without a bond are usually a slip.
+void warn_if_alone(Shell& shell, const ClusterConfig& config, const std::string& id) {
+  for (const auto& other : config.primitives) {
+    if (other.id == id || outermost(config, other.id) != other.id || bound(config, other.id, id)) continue;
+    shell.warn(
+        fmt::format("{} and {} have no common group or constraint: they may run on different nodes", other.id, id),
+        fmt::format("duet resource group add GROUP {} {}", other.id, id), "W03");
+    return;
+  }
+}
+
+/// Same id again: the same resource is no change, another one is E07.
+Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Primitive& wanted,
+                             const std::optional<GroupPlace>& place) {
+  const Primitive* now = config.primitive(wanted.id);
+  if (now == nullptr) {
+    const bool group = config.group(wanted.id) != nullptr;
+    return failure({.code = Exit::exists,
+                    .id = "E07",
+                    .what = fmt::format("{} is already the id of a {}", wanted.id, group ? "group" : "fence device"),
+                    .fix = "choose another id",
+                    .subject = wanted.id});
+  }
+  auto lines = difference(*now, wanted);
+  const Group* group = config.group_of(wanted.id);
+  if (place && (group == nullptr || group->id != place->group)) {
+    lines.push_back(fmt::format("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));
+  }
+  if (lines.empty()) return unchanged(shell);
+  std::string fix = "duet resource update " + wanted.id;
+  for (const auto& word : changed_parameters(now->parameters, wanted.parameters)) fix += " " + shell_word(word);
+  if (now->agent != wanted.agent) fix = fmt::format("choose another id, or first: duet resource delete {}", wanted.id);
+  return failure({.code = Exit::exists,
+                  .id = "E07",
+                  .what = fmt::format("{} exists with other settings", wanted.id),
+                  .detail = std::move(lines),
+                  .fix = escape_line(fix, 300),
+                  .subject = wanted.id});
+}
+
+/// Resource, its operations checked and completed, from what was typed.
+Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view, ResourceWords& words,
+                                   const std::optional<Clone>& clone) {
+  auto resolved = resolve_resource_agent(shell, call.args[1], view);
+  if (!resolved) return tl::unexpected(resolved.error());
+  Primitive primitive;
+  primitive.id = call.args[0];
+  primitive.agent = resolved->agent;
+  if (resolved->assumed) {
+    shell.note(fmt::format("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
+  }
+  auto metadata = shell.agents().metadata(primitive.agent);
+  if (!metadata) {
+    if (!shell.force) return tl::unexpected(metadata.error());
+    shell.warn(metadata.error().what);
+    metadata = AgentMetadata{};
+  }
+  if (auto secrets = read_secrets(shell, words.parameters); !secrets) return tl::unexpected(secrets.error());
+  std::vector<std::string> warnings;
+  if (!skips_check(shell, call, "parameters")) {
+    const ParameterCheck check{*metadata, primitive.agent.text(), primitive.id};
+    if (auto good = check_parameters(check, words.parameters, warnings); !good) return tl::unexpected(good.error());
+  }
+  drop_empty(words.parameters);
+  if (call.has("agent-validation")) {
+    auto good = validate_by_agent(shell, *metadata, primitive.agent, primitive.id, words.parameters);
+    if (!good) return tl::unexpected(good.error());
+  }
+  for (AgentAction& action : metadata->actions) {
+    if (clone && parse_role(action.role) == ResourceRole::unpromoted) action.role.clear();
+  }
+  auto operations = with_default_operations(words.operations, *metadata, call.has("no-default-ops"));
+  if (!operations) return tl::unexpected(operations.error());
+  for (const auto& warning : warnings) shell.warn(warning);
+  primitive.operations = std::move(*operations);
+  if (clone && primitive.agent.standard == "ocf") {
+    if (auto good = check_promotable(primitive, *metadata, *clone); !good && !shell.force)
+      return tl::unexpected(good.error());
+    for (Operation& operation : clone_operations(primitive, *metadata, *clone, call.has("no-default-ops"))) {
+      primitive.operations.push_back(std::move(operation));
+    }
+  }
+  primitive.parameters = words.parameters;
+  primitive.meta = words.meta;
+  drop_empty(primitive.meta);
+  if (call.has("disabled") && !clone) primitive.meta["target-role"] = "Stopped";
+  return primitive;
+}
+
+/// As pcs: an operation whose action and role are there with another interval changes the first such one, whose
+/// other options it keeps. Completes `operations`; returns the removals that go before.
+std::vector<ConfigEdit> replace_first(const Primitive& primitive, const std::vector<OperationWords>& typed,
+                                      std::vector<Operation>& operations) {
+  std::vector<ConfigEdit> removals;
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    Operation& wanted = operations[i];
+    const auto& all = primitive.operations;
+    const auto same = std::find_if(all.begin(), all.end(), [&](const Operation& known) {
+      return known.action == wanted.action && known.interval == wanted.interval;
+    });
+    const auto first = std::find_if(all.begin(), all.end(), [&](const Operation& known) {
+      return known.action == wanted.action && watches_stopped(known) == watches_stopped(wanted) &&
+             (role_of(known) == ResourceRole::promoted) == (role_of(wanted) == ResourceRole::promoted);
+    });
+    if (same != all.end() || first == all.end()) continue;
+    if (!typed[i].options.contains("timeout")) wanted.timeout = first->timeout;
+    if (!typed[i].options.contains("on-fail")) wanted.on_fail = first->on_fail;
+    for (const auto& [name, value] : first->extra) wanted.extra.try_emplace(name, value);
+    removals.emplace_back(RemoveOperation{primitive.id, first->action, first->interval});
+  }
+  return removals;
+}
+
+/// The clone that `resource create` is to put around the resource, if any.
+Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords& words) {
+  if (!words.clone && call.has("promoted")) words.clone = CloneWords{true, "-master"};
+  if (!words.clone && call.has("clone")) words.clone.emplace();
+  if (!words.clone) return std::optional<Clone>{};
+  auto clone = clone_from(*words.clone, call.args[0], words.meta);
+  if (!clone) return tl::unexpected(clone.error());
+  if (call.has("disabled")) clone->meta["target-role"] = "Stopped";
+  return std::optional{std::move(*clone)};
+}
+
+Goal goal_of(const ClusterConfig& config, const std::string& id) {
+  Goal goal;
+  goal.ids = primitives_of(config, id);
+  if (goal.ids.empty()) goal.ids = {id};
+  goal.named = id;
+  goal.say_where = true;
+  return goal;
+}
+
+}  // namespace
+
+Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
+  if (auto good = check_id(call.args[0], "resource"); !good) return tl::unexpected(good.error());
+  auto words = parse_resource_words(call.args_from(2));
+  if (!words) return tl::unexpected(words.error());
+  if (auto good = typed_operations(words->operations); !good) return tl::unexpected(good.error());
+  auto place = group_place(call, *words);
+  if (!place) return tl::unexpected(place.error());
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const auto clone = wanted_clone(call, *words);
+  if (!clone) return tl::unexpected(clone.error());
+  auto primitive = build_primitive(shell, call, **view, *words, *clone);
+  if (!primitive) return tl::unexpected(primitive.error());
+  const ClusterConfig& config = (*view)->effective;
+  const bool known = config.primitive(primitive->id) != nullptr || config.group(primitive->id) != nullptr ||
+                     config.device(primitive->id) != nullptr;
+  const Primitive* now = config.primitive(primitive->id);
+  if (*clone && now != nullptr && difference(*now, *primitive).empty()) {
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{**clone}}});
+  }
+  if (known) return exists_already(shell, config, *primitive, *place);
+  if (auto good = check_on_machines(shell, call, **view, *primitive, nullptr); !good) {
+    return tl::unexpected(good.error());
+  }
+  warn_if_enabled(shell, primitive->agent, (*view)->node_name);
+  if (!*place && !*clone) warn_if_alone(shell, config, primitive->id);
+  Goal goal = goal_of(config, primitive->id);
+  goal.stopped = call.has("disabled");
+  std::vector<ConfigEdit> edits{CreateResource{std::move(*primitive), std::move(*place)}};
+  if (*clone) edits.emplace_back(CreateClone{**clone});
+  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
+  const std::string& id = call.args[0];
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const ClusterConfig& config = (*view)->effective;
+  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  auto update = parse_update_words(shell, call.args_from(1), "resource update");
+  if (!update) return tl::unexpected(update.error());
+  ResourceWords& words = update->words;
+  if (config.clone(id) != nullptr) words.meta.merge(words.parameters);  // as pcs: a clone has nothing else
+  if (words.group)
+    return usage_failure("'resource update' does not change the group", "duet resource group add G " + id);
+  const Primitive* primitive = config.primitive(id);
+  if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
+    return usage_failure(
+        fmt::format("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
+        "only meta name=value");
+  }
+  if (primitive != nullptr && !words.parameters.empty() && !skips_check(shell, call, "parameters")) {
+    auto metadata = shell.agents().metadata(primitive->agent);
+    if (!metadata) return tl::unexpected(metadata.error());
+    Attributes merged = primitive->parameters;
+    for (const auto& [name, value] : words.parameters) merged[name] = value;
+    drop_empty(merged);
+    std::vector<std::string> warnings;
+    const ParameterCheck typed{*metadata, primitive->agent.text(), id, false, true, false};
+    if (auto good = check_parameters(typed, words.parameters, warnings); !good) return tl::unexpected(good.error());
+    const ParameterCheck all{*metadata, primitive->agent.text(), id, false, true};
+    if (auto good = check_parameters(all, merged, warnings); !good) return tl::unexpected(good.error());
+    for (const auto& warning : warnings) shell.warn(warning);
+  }
+  if (primitive != nullptr) {
+    Primitive changed = *primitive;
+    for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
+    if (auto good = check_on_machines(shell, call, **view, changed, primitive); !good) {
+      return tl::unexpected(good.error());
+    }
+  }
+  std::vector<ConfigEdit> edits;
+  if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);
+  edits.emplace_back(UpdateResource{id, words.parameters, words.meta, std::move(update->operations)});
+  return submit(shell, call, {.body = std::move(edits), .goal = goal_of(config, id)});
+}
+
+Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const std::string& id = call.args[0];
+  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  auto meta = parse_attributes(call.args_from(1));
+  if (!meta) return tl::unexpected(meta.error());
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(*meta), {}}};
+  return submit(shell, call, {.body = std::move(edits), .goal = goal_of((*view)->effective, id)});
+}
+
+namespace {
+
+/// The resource or device whose operations are changed, and the options that follow its id and the action.
+struct OperationChange {
+  const std::vector<Operation>& existing;
+  Attributes options;
+};
+
+Outcome<OperationChange> operation_change(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const std::string& id = call.args[0];
+  const ClusterConfig& config = (*view)->effective;
+  const FenceDevice* device = config.device(id);
+  if (device == nullptr) {
+    if (auto found = need(config, id, Wanted::primitive); !found) return tl::unexpected(found.error());
+  }
+  auto options = parse_attributes(call.args_from(2), true);
+  if (!options) return tl::unexpected(options.error());
+  return OperationChange{device != nullptr ? device->operations : config.primitive(id)->operations,
+                         std::move(*options)};
+}
+
+/// `known` has the action of `wanted` and its value for each option that was typed.
+bool matches_options(const Operation& known, const Operation& wanted, const Attributes& typed) {
+  const auto value_of = [](const Operation& operation, const std::string& name) {
+    for (const auto& [option, value] : operation_options(operation)) {
+      if (option == name) return value;
+    }
+    return std::string{name == "role" ? "Started" : ""};
+  };
+  return known.action == wanted.action && std::ranges::all_of(typed, [&](const auto& option) {
+           return value_of(known, option.first) == value_of(wanted, option.first);
+         });
+}
+
+}  // namespace
+
+Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
+  auto change = operation_change(shell, call);
+  if (!change) return tl::unexpected(change.error());
+  const std::string& id = call.args[0];
+  auto operation = to_operation({call.args[1], std::move(change->options)});
+  if (!operation) return tl::unexpected(operation.error());
+  const auto& existing = change->existing;
+  const auto same = std::find_if(existing.begin(), existing.end(), [&](const Operation& known) {
+    return known.action == operation->action && known.interval == operation->interval;
+  });
+  if (same != existing.end()) {
+    if (*same == *operation) return unchanged(shell);
+    return failure({.code = Exit::exists,
+                    .what = fmt::format("{} already has a {} with interval {}", id, operation->action,
+                                        format_duration(operation->interval)),
+                    .fix = fmt::format("duet resource update {} op {} ...", id, operation->action),
+                    .subject = id});
+  }
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, {}, {std::move(*operation)}}};
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
+  auto change = operation_change(shell, call);
+  if (!change) return tl::unexpected(change.error());
+  if (change->options.contains("id")) {
+    return usage_failure("operations have no ids", "select the operation by its interval");
+  }
+  const std::string& id = call.args[0];
+  const std::string& action = call.args[1];
+  if (change->options.empty()) {
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{RemoveOperation{id, action, std::nullopt}}});
+  }
+  const auto wanted = to_operation({action, change->options});
+  if (!wanted) return tl::unexpected(wanted.error());
+  std::vector<ConfigEdit> edits;
+  for (const Operation& known : change->existing) {
+    if (!matches_options(known, *wanted, change->options)) continue;
+    edits.emplace_back(RemoveOperation{id, action, known.interval});
+  }
+  if (edits.empty()) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("{} has no operation {} with {}", id, action,
+                                        escape_line(join(call.args_from(2), " "), 200)),
+                    .fix = fmt::format("duet resource config {}", id),
+                    .subject = id});
+  }
+  return submit(shell, call, {.body = std::move(edits)});
+}
+
+}  // namespace duet::cli

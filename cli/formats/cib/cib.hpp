@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Pacemaker's CIB as a configuration of Duet, with a note for everything that does not carry over as it is.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/formats/cib/xml_tree.hpp"
+
+namespace duet::cli {
+
+enum class Fate : std::uint8_t {
+  carried_over,
+  no_effect,    ///< it is stored without an effect, or left out because it has none
+  unsupported,  ///< without it the cluster would behave differently
+};
+
+struct CibNote {
+  Fate fate{};
+  std::string text;  ///< one line; begins with the object that it is about
+  friend bool operator==(const CibNote&, const CibNote&) = default;
+};
+
+struct CibContext {
+  ClusterConfig base = {};   ///< gives the ids of its nodes, and the sections that are not read
+  std::string scope = {};    ///< the only section to read; empty: all that the root element stands for
+  std::int64_t unix_ms = 0;  ///< the present, for what expires
+};
+
+struct Cib {
+  ClusterConfig config;
+  std::vector<CibNote> notes;
+  std::optional<ConfigPosition> commit;  ///< of a file that Duet has written
+  bool is_partial = false;               ///< only one section was read
+
+  [[nodiscard]] std::vector<std::string> texts(Fate fate) const;
+};
+
+/// `root` is <cib>, <configuration> or one of its sections. The configuration is not validated. Error 65: another
+/// element, or more than a configuration can hold.
+[[nodiscard]] Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context);
+
+/// Adds a note for each object, and for what a commit of the configuration would refuse or warn of.
+void review_cib(Cib& cib);
+
+/// Before Pacemaker 1.1.8 a promotion score was named after an instance: master-ID:NUMBER.
+[[nodiscard]] Attributes with_plain_score_names(Attributes attributes);
+
+/// Whether a cluster property is one in which an agent of resource-agents keeps its state.
+[[nodiscard]] inline bool is_agents_property(std::string_view name) {
+  return name.ends_with("_REPL_INFO") || name.starts_with("hana_");
+}
+
+/// The present, or the date for which a saved scheduler input was made.
+[[nodiscard]] std::int64_t cib_unix_ms(const XmlElement& root, std::int64_t unix_ms);
+
+}  // namespace duet::cli

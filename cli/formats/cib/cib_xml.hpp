@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// The configuration in the XML of Pacemaker's CIB, for people and programs that read that. Pure.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "cli/formats/config_text.hpp"
+#include "core/message/ipc.hpp"
+
+namespace duet::cli {
+
+/// Parts of it, as pcs knows them. With one of them only that element is given.
+inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    "crm_config",  "nodes",
+                                                            "resources",        "constraints", "rsc_defaults",
+                                                            "fencing-topology", "op_defaults", "alerts"};
+
+/// `scope`: one of cib_scopes; empty: all of it. `status` is empty: `duet status` has that.
+[[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {},
+                                  Secrets secrets = Secrets::hidden);
+
+}  // namespace duet::cli

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+// The location constraints of a CIB, and their rules.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <ctime>
+
+#include "cli/formats/cib/reading.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/members.hpp"
+#include "core/model/rule.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::optional<Rule> read_cib_expression(CibReading& reading, const XmlElement& element) {
+  if (!reading.only(element, {"attribute", "operation", "value", "type", "value-source"}, {})) return std::nullopt;
+  const std::string& source = element["value-source"];
+  std::string why = source.empty() || source == "literal" ? "" : "duet compares only with literal values";
+  if (element["attribute"] == "#is_dc") why = "duet has no designated controller";
+  for (auto kind = Rule::Kind::defined; why.empty() && kind <= Rule::Kind::gte;
+       kind = static_cast<Rule::Kind>(static_cast<int>(kind) + 1)) {
+    if (to_string(kind) != element["operation"]) continue;
+    if (kind < Rule::Kind::eq) return Rule{kind, {}, element["attribute"]};
+    // A node's id in duet is corosync's, which need not be that of the CIB.
+    const XmlElement* node = element["attribute"] == "#id" ? reading.with_id(element["value"]) : nullptr;
+    if (node != nullptr && node->name == "node" && reading.is_foreign() && kind <= Rule::Kind::ne)
+      return Rule{kind, {}, "#uname", {}, (*node)["uname"]};
+    return Rule{kind, {}, element["attribute"], element["type"], element["value"]};
+  }
+  reading.note(Fate::unsupported, element, why.empty() ? cited(element["operation"]) + " is not an operation" : why);
+  return std::nullopt;
+}
+
+std::optional<Rule> read_cib_rule(CibReading& reading, const XmlElement& element) {
+  if (!reading.only(element, {"score", "score-attribute", "role", "boolean-op"}, {"expression", "rule"}) ||
+      !reading.may_add(element.children.size())) {
+    return std::nullopt;
+  }
+  Rule rule{element["boolean-op"] == "or" ? Rule::Kind::any : Rule::Kind::all};
+  for (const XmlElement& child : element.children) {
+    auto part = child.name == "rule" ? read_cib_rule(reading, child) : read_cib_expression(reading, child);
+    if (!part) return std::nullopt;
+    rule.parts.push_back(std::move(*part));
+  }
+  if (rule.parts.empty()) return Rule{Rule::Kind::defined, {}, "#uname"};
+  return rule.parts.size() == 1 ? rule.parts.front() : rule;
+}
+
+/// As crm_resource writes it: "2026-01-31 12:00:00 +01:00", or with "Z".
+std::optional<std::int64_t> ban_end_ms(std::string text) {
+  std::ranges::replace(text, 'T', ' ');
+  std::tm parts{};
+  const char* rest = strptime(text.c_str(), "%Y-%m-%d %H:%M:%S %z", &parts);
+  if (rest == nullptr || *rest != '\0') return std::nullopt;
+  const std::int64_t offset = parts.tm_gmtoff;
+  return (timegm(&parts) - offset) * 1000;
+}
+
+bool is_made_by_command(const ObjectId& id) {
+  return id.starts_with("cli-ban-") || id.starts_with("cli-prefer-");
+}
+
+void add_cib_location(CibReading& reading, const XmlElement& element, const std::string& node_name,
+                      LocationConstraint constraint) {
+  ClusterConfig& config = reading.cib.config;
+  if (config.nodes.empty())
+    return reading.note(Fate::unsupported, element, "it names a node, and the file has no nodes");
+  const auto node = std::ranges::find_if(config.nodes, [&](const Node& each) { return is_node_name(each, node_name); });
+  if (node == config.nodes.end()) {
+    return reading.note(Fate::no_effect, element, fmt::format("there is no node {}; left out", cited(node_name)));
+  }
+  constraint.node = node->id;
+  for (LocationConstraint& known : config.locations) {
+    if (known.resource != constraint.resource || known.node != constraint.node || known.role != constraint.role ||
+        is_made_by_command(known.id) || is_made_by_command(constraint.id)) {
+      continue;
+    }
+    known.score = known.score + constraint.score;
+    return reading.note(Fate::carried_over, element, fmt::format("its score is added to that of {}", known.id));
+  }
+  constraint.id = cib_constraint_id(reading, constraint.id);
+  config.locations.push_back(std::move(constraint));
+}
+
+/// The rule of a ban or move with a lifetime: "#uname eq NODE and date lt END". False if it is another one.
+bool add_expiring_location(CibReading& reading, const XmlElement& rule, LocationConstraint constraint) {
+  const XmlElement& node = rule.child("expression");
+  const XmlElement& date = rule.child("date_expression");
+  const auto end = ban_end_ms(date["end"]);
+  if (rule.children.size() != 2 || rule["boolean-op"] == "or" || node["attribute"] != "#uname" ||
+      node["operation"] != "eq" || date["operation"] != "lt" || !end) {
+    return false;
+  }
+  if (*end <= reading.unix_ms) {
+    reading.note(Fate::no_effect, rule, "it has expired, and is left out");
+    return true;
+  }
+  // Only bans and moves have a lifetime.
+  if (!is_made_by_command(constraint.id)) return false;
+  constexpr std::int64_t longest_s = std::int64_t{365} * 24 * 3600;
+  constraint.lifetime = std::chrono::seconds{std::min((*end - reading.unix_ms) / 1000 + 1, longest_s)};
+  add_cib_location(reading, rule, node["value"], std::move(constraint));
+  return true;
+}
+
+void add_cib_location_rule(CibReading& reading, const XmlElement& element, const LocationConstraint& common) {
+  LocationRule item{common.id, common.resource, {}, Score::infinity(), element["score-attribute"]};
+  const auto role = element["role"].empty() ? common.role : cib_role(reading, element, "role");
+  const auto score = item.score_attribute.empty() ? cib_score(reading, element) : item.score;
+  if (!role || !score) return;
+  if (item.score_attribute.empty() &&
+      add_expiring_location(reading, element, {common.id, common.resource, {}, *score, {}, *role})) {
+    return;
+  }
+  const auto rule = read_cib_rule(reading, element);
+  if (!rule) return;
+  item.expression = rule_text(*rule);
+  item.score = *score;
+  item.role = *role;
+  for (LocationRule& known : reading.cib.config.rules) {
+    const LocationRule renamed{item.id,     known.resource,        known.expression,
+                               known.score, known.score_attribute, known.role};
+    if (renamed != item || !item.score_attribute.empty()) continue;
+    known.score = known.score + item.score;
+    return reading.note(Fate::carried_over, element, fmt::format("its score is added to that of {}", known.id));
+  }
+  item.id = cib_constraint_id(reading, item.id);
+  reading.cib.config.rules.push_back(std::move(item));
+}
+
+std::vector<ObjectId> matching_resources(CibReading& reading, const XmlElement& element) {
+  const ClusterConfig& config = reading.cib.config;
+  const bool inverted = element["rsc-pattern"].starts_with('!');
+  std::vector<ObjectId> ids;
+  for (const Primitive& primitive : config.primitives) {
+    const ObjectId id = outermost(config, primitive.id);
+    const auto matches = matches_pattern(element["rsc-pattern"].substr(inverted ? 1 : 0), id);
+    if (!matches || !reading.may_add()) {
+      reading.note(Fate::unsupported, element, "its pattern is invalid or too complex");
+      return {};
+    }
+    if (*matches != inverted && std::ranges::count(ids, id) == 0) ids.push_back(id);
+  }
+  reading.note(ids.empty() ? Fate::no_effect : Fate::carried_over, element,
+               fmt::format("it becomes a constraint for each of the {} resources that match now, and for no later one",
+                           ids.size()));
+  return ids;
+}
+
+bool uses_submatch(const XmlElement& element) {
+  return (element["attribute"] + element["score-attribute"]).find('%') != std::string::npos ||
+         std::ranges::any_of(element.children, uses_submatch);
+}
+
+/// `cluster cib` has it in a comment, for the schema has no place for it: "ID ends TIME after it was made".
+Duration lifetime_in_comment(const XmlElement& location) {
+  const auto words = split(location.comment, ' ');
+  const bool is_lifetime = words.size() == 7 && words[1] == "ends" && words.back() == "made";
+  return is_lifetime ? parse_duration(words[2]).value_or(Duration{0}) : Duration{0};
+}
+
+/// With the resources and roles of the constraint.
+std::vector<LocationConstraint> located(CibReading& reading, const XmlElement& element) {
+  std::vector<LocationConstraint> found;
+  const auto add = [&](const std::vector<ObjectId>& ids, const XmlElement& with_role) {
+    const auto role = cib_role(reading, with_role, "role");
+    for (const ObjectId& id : role ? ids : std::vector<ObjectId>{}) {
+      found.push_back({element["id"], id, {}, {}, {}, *role});
+    }
+  };
+  if (element.attributes.contains("rsc-pattern")) {
+    add(matching_resources(reading, element), element);
+  } else if (element.child("resource_set").name.empty()) {
+    add(constrained_by(reading, element, element["rsc"]), element);
+  }
+  for (const XmlElement* set : element.all("resource_set")) {
+    reading.only(*set, {"role", "sequential", "require-all"}, {"resource_ref"});
+    for (const XmlElement& member : set->children) {
+      add(constrained_by(reading, element, member["id"]), (*set)["role"].empty() ? element : *set);
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+void read_cib_location(CibReading& reading, const XmlElement& location) {
+  if (!reading.only(location, {"rsc", "rsc-pattern", "role", "node", "score", "resource-discovery"},
+                    {"rule", "resource_set"})) {
+    return;
+  }
+  const std::string& discovery = location["resource-discovery"];
+  if (discovery == "never") reading.note(Fate::no_effect, location, "resource-discovery: both nodes are always probed");
+  if (discovery == "exclusive") {
+    reading.note(Fate::unsupported, location, "resource-discovery=exclusive: ban the resource from the other node");
+  }
+  if (location.attributes.contains("rsc-pattern") && uses_submatch(location)) {
+    return reading.note(Fate::unsupported, location, "duet cannot put a part of the resource's id into a rule");
+  }
+  for (LocationConstraint& constraint : located(reading, location)) {
+    if (!reading.may_add(1 + location.children.size())) return;
+    for (const XmlElement* rule : location.all("rule")) {
+      add_cib_location_rule(reading, reading.resolved(*rule), constraint);
+    }
+    if (!location.child("rule").name.empty() && !location.attributes.contains("node")) continue;
+    const auto score = cib_score(reading, location);
+    if (!score) return;
+    constraint.score = *score;
+    constraint.lifetime = lifetime_in_comment(location);
+    add_cib_location(reading, location, location["node"], std::move(constraint));
+  }
+}
+
+}  // namespace duet::cli

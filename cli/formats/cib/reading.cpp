@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// See reading.hpp.
+#include "cli/formats/cib/reading.hpp"
+
+#include <fmt/core.h>
+#include <regex.h>
+
+#include <algorithm>
+
+#include "cli/words/words.hpp"
+#include "core/base/ascii.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::size_t most_values_and_constraints = 40'000;
+
+}  // namespace
+
+CibReading::CibReading(const XmlElement& root, const CibContext& context)
+    : cib{context.base, {}, {}}, unix_ms{cib_unix_ms(root, context.unix_ms)} {
+  index(root);
+  const std::string& schema = root["validate-with"];
+  is_before_pacemaker_2 =
+      !schema.empty() && schema != "none" && (schema < "pacemaker-3" || schema.starts_with("transitional"));
+}
+
+void CibReading::index(const XmlElement& element) {
+  // These repeat the id of what they refer to.
+  if (element.name == "status" || element.name == "resource_ref" || element.name == "obj_ref") return;
+  if (element.attributes.contains("id")) by_id_.emplace(element["id"], &element);
+  for (const XmlElement& child : element.children) index(child);
+}
+
+void CibReading::note(Fate fate, const XmlElement& about, std::string_view text) {
+  const std::string& id = about["id"];
+  std::string line = escape_line(fmt::format("{}{}{}: {}", about.name, id.empty() ? "" : " ", id, text), 500);
+  if (noted_.insert(line).second) cib.notes.push_back({fate, std::move(line)});
+}
+
+bool CibReading::only(const XmlElement& element, Names attributes, Names children) {
+  bool complete = true;
+  for (const auto& [name, value] : element.attributes) {
+    if (name == "id" || name == "description" || std::ranges::count(attributes, name) > 0) continue;
+    note(Fate::unsupported, element, fmt::format("duet does not support {}={}", name, cited(value)));
+    complete = false;
+  }
+  for (const XmlElement& child : element.children) {
+    if (std::ranges::count(children, child.name) > 0) continue;
+    note(Fate::unsupported, child, fmt::format("duet does not support this element in <{}>", element.name));
+    complete = false;
+  }
+  return complete;
+}
+
+const XmlElement* CibReading::with_id(const std::string& id) const {
+  const auto found = by_id_.find(id);
+  return found == by_id_.end() ? nullptr : found->second;
+}
+
+const XmlElement& CibReading::resolved(const XmlElement& element) {
+  static const XmlElement nothing;
+  if (!element.attributes.contains("id-ref")) return element;
+  const XmlElement* target = with_id(element["id-ref"]);
+  if (target != nullptr) return *target;
+  note(Fate::unsupported, element, fmt::format("id-ref {} names nothing", cited(element["id-ref"])));
+  return nothing;
+}
+
+std::vector<const XmlElement*> CibReading::ranked_sets(const XmlElement& owner, std::string_view kind) {
+  std::vector<const XmlElement*> sets = owner.all(kind);
+  for (const XmlElement*& set : sets) set = &resolved(*set);
+  const auto rank = [](const XmlElement* set) {
+    return std::pair{(*set)["id"] == "cib-bootstrap-options", Score::parse((*set)["score"]).value_or(Score{})};
+  };
+  std::ranges::stable_sort(sets, [&](const XmlElement* a, const XmlElement* b) { return rank(b) < rank(a); });
+  return sets;
+}
+
+bool CibReading::is_unconditional(const XmlElement& set) {
+  if (set.child("rule").name.empty()) return true;
+  note(Fate::unsupported, set, "its values depend on a rule, and duet has rules only in location constraints");
+  return false;
+}
+
+void CibReading::add_values(const XmlElement& set, Attributes& values) {
+  if (!may_add(set.children.size())) return;
+  only(set, {"score"}, {"nvpair", "rule"});
+  for (const XmlElement* written : set.all("nvpair")) {
+    const XmlElement& pair = resolved(*written);
+    const std::string& name = written->attributes.contains("name") ? (*written)["name"] : pair["name"];
+    if (pair["value"].empty() || (pair["value"] == "#default" && is_foreign())) {
+      note(Fate::no_effect, pair, fmt::format("{} has no value, and is left out", cited(name)));
+    } else if (pair["value"] == "lrm://" && is_foreign()) {
+      note(Fate::unsupported, pair, fmt::format("cibsecret has the value of {}; write it into the file", cited(name)));
+    } else if (!values.emplace(name, pair["value"]).second && values[name] != pair["value"]) {
+      note(Fate::no_effect, pair, fmt::format("another value of {} takes precedence", cited(name)));
+    }
+  }
+}
+
+Attributes CibReading::values(const XmlElement& owner, std::string_view kind) {
+  Attributes found;
+  for (const XmlElement* set : ranked_sets(owner, kind)) {
+    if (is_unconditional(*set)) add_values(*set, found);
+  }
+  return found;
+}
+
+bool CibReading::may_add(std::size_t count) {
+  added_ += count;
+  return !is_too_large();
+}
+
+bool CibReading::is_too_large() const {
+  return added_ > most_values_and_constraints;
+}
+
+std::optional<Score> cib_score(CibReading& reading, const XmlElement& element) {
+  if (const auto score = Score::parse(element["score"])) return *score;
+  reading.note(Fate::unsupported, element, fmt::format("{} is not a score", cited(element["score"])));
+  return std::nullopt;
+}
+
+std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& element, const std::string& attribute) {
+  const std::string& text = element[attribute];
+  const auto role = text.empty() ? ResourceRole::started : parse_role(text);
+  if (!role) reading.note(Fate::unsupported, element, fmt::format("duet does not support the role {}", cited(text)));
+  return role;
+}
+
+bool is_node_name(const Node& node, std::string_view name) {
+  return ascii_lower(node.name) == ascii_lower(name);
+}
+
+std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text) {
+  // Nested counts and back references take regcomp() and regexec() minutes or gigabytes.
+  const bool refers_back = std::ranges::adjacent_find(pattern, [](char a, char b) {
+                             return a == '\\' && b >= '1' && b <= '9';
+                           }) != pattern.end();
+  if (pattern.size() > 200 || refers_back || std::ranges::count(pattern, '{') > 1) return std::nullopt;
+  regex_t compiled{};
+  if (regcomp(&compiled, pattern.c_str(), REG_EXTENDED | REG_NOSUB) != 0) return std::nullopt;
+  const bool matches = regexec(&compiled, text.c_str(), 0, nullptr, 0) == 0;
+  regfree(&compiled);
+  return matches;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the readers of the CIB's sections share. Each names the attributes and children that it has read, so that
+// anything else gets a note.
+#pragma once
+
+#include <initializer_list>
+#include <map>
+#include <set>
+
+#include "cli/formats/cib/cib.hpp"
+
+namespace duet::cli {
+
+class CibReading {
+ public:
+  using Names = std::initializer_list<std::string_view>;
+
+  CibReading(const XmlElement& root, const CibContext& context);
+
+  /// Duet has not written it, so its names and values mean what they do in Pacemaker.
+  [[nodiscard]] bool is_foreign() const { return !cib.commit; }
+  /// The note begins with the element's name and id.
+  void note(Fate fate, const XmlElement& about, std::string_view text);
+  /// Notes the other attributes and children as unsupported, besides `id` and `description`. True if there are none.
+  bool only(const XmlElement& element, Names attributes, Names children);
+
+  /// What its id-ref names, or the element itself.
+  [[nodiscard]] const XmlElement& resolved(const XmlElement& element);
+  [[nodiscard]] const XmlElement* with_id(const std::string& id) const;
+  /// The name-value pairs of the owner's sets of that kind. The set with the highest score wins, then the first.
+  [[nodiscard]] Attributes values(const XmlElement& owner, std::string_view kind);
+  // The steps of values().
+  [[nodiscard]] std::vector<const XmlElement*> ranked_sets(const XmlElement& owner, std::string_view kind);
+  /// False, with a note, if it has a rule.
+  [[nodiscard]] bool is_unconditional(const XmlElement& set);
+  void add_values(const XmlElement& set, Attributes& values);
+  /// References and sets can make a small file stand for a huge configuration. False once it has become too large.
+  [[nodiscard]] bool may_add(std::size_t count = 1);
+  [[nodiscard]] bool is_too_large() const;
+
+  Cib cib;
+  std::int64_t unix_ms = 0;
+  bool is_before_pacemaker_2 = false;
+  /// Templates, tags, and the groups and clones of fence devices: what a constraint on them applies to.
+  std::map<std::string, std::vector<ObjectId>> stands_for;
+  std::map<std::string, std::size_t> constraint_ids;  ///< how often each has been asked for
+
+ private:
+  void index(const XmlElement& element);
+
+  std::map<std::string, const XmlElement*> by_id_;
+  std::set<std::string> noted_;
+  std::size_t added_ = 0;
+};
+
+// Each fills its part of the configuration from the section of that name.
+void read_cib_properties(CibReading& reading, const XmlElement& section);
+void read_cib_resources(CibReading& reading, const XmlElement& section);
+void read_cib_defaults(CibReading& reading, const XmlElement& section, Attributes& defaults);
+void read_cib_tags(CibReading& reading, const XmlElement& section);
+void read_cib_constraints(CibReading& reading, const XmlElement& section);
+void read_cib_location(CibReading& reading, const XmlElement& location);
+void read_cib_levels(CibReading& reading, const XmlElement& section);
+void read_cib_alerts(CibReading& reading, const XmlElement& section);
+
+/// The resources and fence devices that `id` in the constraint stands for; empty, with a note, if there are none.
+[[nodiscard]] std::vector<ObjectId> constrained_by(CibReading& reading, const XmlElement& constraint,
+                                                   const std::string& id);
+/// `wanted`, or a valid constraint id like it that no other has.
+[[nodiscard]] ObjectId cib_constraint_id(CibReading& reading, std::string wanted);
+/// Empty, with a note, if the attribute is no score, or no role.
+[[nodiscard]] std::optional<Score> cib_score(CibReading& reading, const XmlElement& element);
+[[nodiscard]] std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& element,
+                                                   const std::string& attribute);
+/// Pacemaker compares the names of nodes without case.
+[[nodiscard]] bool is_node_name(const Node& node, std::string_view name);
+/// By the POSIX extended expression, as in Pacemaker; empty if that is invalid.
+[[nodiscard]] std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text);
+
+}  // namespace duet::cli

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// The configuration as commands: for --output-format=cmd and for differences between commits.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/formats/alert_text.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
+#include "core/agentapi/secrets.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/model/members.hpp"
+#include "core/model/text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::string pair_words(const Attributes& attributes, Secrets secrets = Secrets::hidden) {
+  std::string text;
+  for (const auto& [name, value] : attributes) {
+    const bool hidden = secrets == Secrets::hidden && is_secret(name);
+    text += " " + shell_word(name + "=" + (hidden ? "-" : value));
+  }
+  return text;
+}
+
+/// `op` words of all operations. monitors without any other would be added by the agent's metadata again, which
+/// --no-default-ops prevents.
+std::string operation_words(const std::vector<Operation>& operations) {
+  std::string text;
+  for (const auto& operation : operations) {
+    text += fmt::format(" op {}", shell_word(operation.action));
+    for (const auto& [name, value] : operation_options(operation)) text += " " + shell_word(name + "=" + value);
+  }
+  return text;
+}
+
+std::string role_word(std::string_view name, ResourceRole role) {
+  return role == ResourceRole::started ? "" : fmt::format(" {}={}", name, to_string(role));
+}
+
+class CommandWriter {
+ public:
+  CommandWriter(const ClusterConfig& config, const std::vector<std::string>& ids, Secrets secrets = Secrets::hidden)
+      : config_{config}, ids_{ids}, secrets_{secrets} {}
+
+  std::vector<std::string> run() {
+    if (ids_.empty()) head();
+    for (const auto& item : config_.primitives) {
+      if (wanted(item.id)) primitive(item);
+    }
+    for (const auto& group : config_.groups) {
+      if (!wanted(group.id)) continue;
+      add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
+      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pair_words(group.meta)));
+    }
+    for (const auto& clone : config_.clones) {
+      if (wanted(clone.id))
+        add(fmt::format("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pair_words(clone.meta)));
+    }
+    for (const auto& device : config_.devices) {
+      if (!wanted(device.id)) continue;
+      std::string text = fmt::format("stonith create {} {}{}{}", device.id, shell_word(device.agent),
+                                     pair_words(device.parameters, secrets_), operation_words(device.operations));
+      if (!device.meta.empty()) text += " meta" + pair_words(device.meta);
+      add(text);
+    }
+    if (ids_.empty()) {
+      constraints();
+      for (const std::string& words : commands_of_alerts(config_.alerts, secrets_)) add(words);
+    }
+    return std::move(lines_);
+  }
+
+ private:
+  void add(const std::string& words) { lines_.push_back("duet " + words); }
+
+  /// Named itself, or part of a named group or clone.
+  [[nodiscard]] bool wanted(const std::string& id) const {
+    if (ids_.empty() || std::find(ids_.begin(), ids_.end(), id) != ids_.end()) return true;
+    const Group* group = config_.group_of(id);
+    return (group != nullptr && std::ranges::count(ids_, group->id) > 0) ||
+           std::ranges::count(ids_, outermost(config_, id)) > 0;
+  }
+
+  void head() {
+    if (!config_.properties.empty()) add("property set" + pair_words(config_.properties));
+    if (!config_.resource_defaults.empty()) add("resource defaults update" + pair_words(config_.resource_defaults));
+    if (!config_.operation_defaults.empty())
+      add("resource op defaults update" + pair_words(config_.operation_defaults));
+    for (const auto& node : config_.nodes) {
+      if (!node.attributes.empty())
+        add(fmt::format("node attribute {}{}", shell_word(node.name), pair_words(node.attributes)));
+    }
+  }
+
+  void primitive(const Primitive& item) {
+    std::string text = fmt::format("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
+                                   pair_words(item.parameters, secrets_), operation_words(item.operations));
+    if (!item.meta.empty()) text += " meta" + pair_words(item.meta);
+    add(text + " --no-default-ops");
+  }
+
+  void constraints() {
+    for (const auto& level : config_.levels) {
+      add(fmt::format("stonith level add {} {} {}", level.level, shell_word(config_.node_name(level.target)),
+                      join(level.devices, " ")));
+    }
+    for (const auto& item : config_.locations) {
+      if (item.lifetime != Duration{0}) {  // only these two commands give one
+        add(fmt::format("resource {} {} {} lifetime={}{}",
+                        item.score.is_minus_infinity() ? "ban" : "move-with-constraint", item.resource,
+                        shell_word(config_.node_name(item.node)), format_duration(item.lifetime),
+                        item.role == ResourceRole::promoted ? " --promoted" : ""));
+        continue;
+      }
+      add(fmt::format("constraint location add {} {} {} {}{}", item.id, item.resource,
+                      shell_word(config_.node_name(item.node)), item.score.text(), role_word("role", item.role)));
+    }
+    for (const auto& item : config_.rules) {
+      const std::string score =
+          item.score_attribute.empty() ? "score=" + item.score.text() : "score-attribute=" + item.score_attribute;
+      add(fmt::format("constraint location {} rule id={}{} {} {}", item.resource, item.id, role_word("role", item.role),
+                      shell_word(score), shell_word(item.expression)));
+    }
+    for (const auto& item : config_.orders) {
+      add(fmt::format("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
+                      item.first, to_string(item.then_action), item.then, to_string(item.kind),
+                      item.symmetrical ? "true" : "false", item.id));
+    }
+    for (const auto& item : config_.colocations) {
+      add(fmt::format("constraint colocation add {} with {} {} id={}{}{}", item.resource, item.with, item.score.text(),
+                      item.id, role_word("rsc-role", item.role), role_word("with-rsc-role", item.with_role)));
+    }
+  }
+
+  const ClusterConfig& config_;
+  const std::vector<std::string>& ids_;
+  Secrets secrets_;
+  std::vector<std::string> lines_;
+};
+
+}  // namespace
+
+std::vector<std::string> config_commands(const ClusterConfig& config, const std::vector<std::string>& ids) {
+  return CommandWriter{config, ids}.run();
+}
+
+CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after) {
+  // Compared with their secrets, shown without: that another password is another configuration must not be lost.
+  const std::vector<std::string> all;
+  const auto old_lines = CommandWriter{before, all, Secrets::shown}.run();
+  const auto new_lines = CommandWriter{after, all, Secrets::shown}.run();
+  const auto only_in = [](const std::vector<std::string>& lines, const std::vector<std::string>& others,
+                          const std::vector<std::string>& shown) {
+    std::vector<std::string> left;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      if (std::find(others.begin(), others.end(), lines[i]) == others.end()) left.push_back(on_one_line(shown[i]));
+    }
+    return left;
+  };
+  return {only_in(old_lines, new_lines, config_commands(before, all)),
+          only_in(new_lines, old_lines, config_commands(after, all))};
+}
+
+}  // namespace duet::cli

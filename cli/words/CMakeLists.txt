@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: Apache-2.0
+# cli/words: failures, and the words of a command line as numbers, operations and objects.
+duet_library(cli_words LAYER 7
+  SOURCES arguments.cpp failure.cpp lookup.cpp resource_sets.cpp words.cpp
+  DEPENDS base model message agentapi status
+  LINKS fmt::fmt)
