@@ -148,7 +148,7 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	Set meta attributes of a resource, group or clone. An empty value removes the attribute.
 
 *duet resource delete* _ID_... [--no-stop] [--if-exists]
-	Stop resources or whole groups and delete them.
+	Stop resources or whole groups and delete them. If that fails, they are enabled again.
 
 *duet resource enable* _ID_...
 	Allow resources to run.
@@ -175,7 +175,8 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	Remove a clone that runs on at most one node. A promotable clone must be stopped first.
 
 *duet resource move* _ID_ [_NODE_] [--strict] [--promoted]
-	Move a resource or group to the other node without creating a constraint.
+	Move a resource or group to the other node without creating a constraint. What must share its node moves too.
+	A move that would not last is refused.
 
 *duet resource move-with-constraint* _ID_ [_NODE_] [lifetime=_T_] [--promoted]
 	Move a resource with a constraint that lasts until it is cleared or expires.
