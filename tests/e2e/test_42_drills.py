@@ -60,8 +60,10 @@ def test_without_a_local_duetd(c):
     """A machine that reaches no duetd of its own watches through duet-admind."""
     c.ready("server1")
     c.pair()
-    said = c.sh("server4", "unshare --mount sh -ec 'for socket in /run/duet/duetd*.sock; do mount --bind /dev/null "
-                           "$socket; done; duet crash-test server1 --method=resource --resource=haproxy --yes'",
+    said = c.sh("server4", "unshare --mount sh -ec 'mount --bind /run/duet /mnt; mount -t tmpfs -o mode=755 none "
+                           "/run/duet; cd /mnt; for socket in admind*; do touch /run/duet/$socket; "
+                           "mount --bind $socket /run/duet/$socket; done; "
+                           "duet crash-test server1 --method=resource --resource=haproxy --yes'",
                 timeout=120)
     expect("PASS" in said, said)
 

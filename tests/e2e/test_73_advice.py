@@ -23,6 +23,8 @@ def _advice(c, state, about="hagroup", node="server1"):
 def _follow(c, command, on="server1"):
     expect(c.sh("server1", "systemctl is-active haproxy", check=False) != "active", f"served before: {command}")
     c.sh(on, command + " --yes" * command.startswith("duet"))
+    # The status may still show what ran before a maintenance.
+    c.wait(lambda: c.sh("server1", "systemctl is-active haproxy", check=False) == "active", 30, "haproxy runs", 0.2)
     c.wait_served("server1")
 
 

@@ -42,6 +42,10 @@ def test_links(c):
         with links.dropping(c, links.LINKS[0]):
             c.wait(lambda: c.sh("server1", "corosync-cfgtool -n").count(" connected") < 2, 15, "link 0 fails", 0.3)
     c.wait(lambda: "link 0 to server4 is unstable: it failed" in _health(c), 15, "the flapping is reported", 1)
+    links.wait_connected(c)
+    for node in c.nodes:
+        c.sh(node, "corosync-cmapctl -C all")
+    c.wait_settled()
 
 
 def test_stall_names_the_present_token(c):
