@@ -46,9 +46,9 @@ def test_check_that_never_passes(c):
     """During the start period nothing is restarted, but the health is not OK."""
     c.ready("server1")
     before = c.unit_start("server1")
-    c.duet("server1", "resource meta haproxy check-text=absent")
+    c.duet("server1", "resource meta haproxy check-text=absent check-start-period=1min")
     _wait_said(c, "WARNING - server1 cannot provide a service: the check of haproxy has not passed yet")
-    c.duet("server1", "resource meta haproxy check-text=")
+    c.duet("server1", "resource meta haproxy check-text= check-start-period=0s")
     _wait_said(c, "Health: OK")
     expect(c.unit_start("server1") == before, "haproxy was restarted")
 

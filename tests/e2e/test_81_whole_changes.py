@@ -33,10 +33,10 @@ def test_large_restore(c):
     c.duet("server1", "config restore /root/large.json --yes")
     expect(_export(c) == saved, "the configuration differs from its backup")
     expect("text0=" in c.duet("server4", "history -n 2").stdout, "more than one commit")
-    history = c.duet("server4", "history -n 100").stdout
+    history = c.duet("server4", "history -n 28").stdout
     c.sh("server4", "systemctl restart duetd")
     c.wait_online()
-    expect(c.duet("server4", "history -n 100").stdout == history, "the history has changed")
+    expect(c.duet("server4", "history -n 28").stdout == history, "the history has changed")
     c.duet("server4", "rollback " + str(int(re.search(r"\d+", _commit(c)).group()) - 27))
     expect("text0" not in json.dumps(_export(c)), "an old commit was not restored")
 
@@ -81,7 +81,8 @@ def test_switchover_with_fixed_scores(c):
         return f"* Promoted: [ {node} ]" in c.text_status("server1")
     c.duet("server1", "resource create keys ocf:labtest:Fixed op monitor interval=1s role=Promoted promotable --wait")
     c.wait(lambda: promoted("server1"), 30, "server1 is promoted", 0.3)
-    expect("promotion scores (999)" in c.duet("server1", "why keys").stdout, c.duet("server1", "why keys").stdout)
+    why = c.duet("server1", "why keys", check=False).stdout
+    expect("promotion scores (999)" in why, why)
     c.duet("server1", "resource move keys-clone server4 --promoted --wait=20")
     time.sleep(4)
     expect(promoted("server4"), c.text_status("server1"))

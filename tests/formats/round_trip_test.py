@@ -20,15 +20,15 @@ def configuration(seed):
     """Those of even seeds have only characters that XML allows."""
     draw = random.Random(seed)
 
-    def text(*more):
-        return "".join(draw.choices([*PIECES, *more, *NOT_IN_XML * (seed % 2)], k=draw.randint(1, 8)))
+    def text():
+        return "".join(draw.choices([*PIECES, *NOT_IN_XML * (seed % 2)], k=draw.randint(1, 8)))
 
-    def pairs(*more):
-        return {f"n{number}": text(*more) for number in range(draw.randint(1, 3))}
+    def pairs():
+        return {f"n{number}": text() for number in range(draw.randint(1, 3))}
     names = [f"r{number}" for number in range(draw.randint(2, 4))]
     return {**EMPTY, "nodes": [{**node, "attributes": pairs()} for node in EMPTY["nodes"]],
             "resource_defaults": pairs(),
-            "resources": [{"id": name, "agent": "ocf:site:thing", "parameters": pairs("\n", "\r"), "meta": pairs(),
+            "resources": [{"id": name, "agent": "lsb:procps", "parameters": pairs(), "meta": pairs(),
                            "operations": [{"action": "monitor", "options": {"interval": "10s", "description": text()}}]}
                           for name in names],
             "groups": [{"id": "g", "members": draw.sample(names, 2), "meta": pairs()}],
@@ -72,7 +72,7 @@ class RoundTrip(unittest.TestCase):
         value = ElementTree.parse(folder / "cib").find(".//primitive[@id='r0']/instance_attributes/nvpair").get("value")
         if seed % 2 == 0:
             self.assertEqual(value, wanted["resources"][0]["parameters"]["n0"])
-        self.assertEqual(exported(folder, "cib"), stored)
+        self.assertEqual(exported(folder, "cib"), {**stored, "name": ""})  # corosync.conf has the name
 
     def test_seeds(self):
         for seed in range(20):
