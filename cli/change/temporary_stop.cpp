@@ -94,9 +94,13 @@ Outcome<AdminReply> TemporaryStop::resume() {
 
 tl::unexpected<Failure> TemporaryStop::give_up(Failure why) {
   if (certainty_.empty()) return failure(std::move(why));
-  const auto resumed = resume();
-  if (!resumed) std::ranges::copy(resumed.error().detail, std::back_inserter(why.detail));
-  if (resumed && !resumed->error) why.detail.emplace_back("What this command had disabled is enabled again.");
+  auto resumed = resume();
+  if (!resumed) {  // that matters more than why the command has failed
+    resumed.error().detail.push_back("Before that: " + why.what);
+    if (why.code == Exit::unknown_result) resumed.error().code = why.code;
+    return tl::unexpected(resumed.error());
+  }
+  if (!resumed->error) why.detail.emplace_back("What this command had disabled is enabled again.");
   return failure(std::move(why));
 }
 
