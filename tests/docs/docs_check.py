@@ -204,7 +204,6 @@ def library_layers():
             found = re.findall(r"^duet_library\(\s*\w+\s+LAYER\s+(\d+)", handle.read(), re.MULTILINE)
         if found:
             layers[os.path.relpath(place, ROOT)] = max(map(int, found))
-    # The sub-folders of the command line are one row, whatever libraries they make.
     return layers
 
 

@@ -18,7 +18,7 @@ n2 goes down: power loss
 n1 wants to fence n2: peer is no longer part of the cluster
 n1 has fenced n2
 n1 is asked: update r1 7
-n1 answers: failed, n2 is unreachable and not confirmed to be off
+n1 answers: failed, n2 is fenced, but this node accepts no changes on its own
 n1 is asked: update r1 8
 n1 answers: done
 n1 r1 is down

@@ -136,11 +136,11 @@ TEST_CASE("cib-push: a scope leaves the other sections alone", "[cli][cib]") {
   CHECK(duet(script.daemon, "-f " + part.path() + " property set batch-limit=1").code == 65);
 }
 
-TEST_CASE("cib files: what one side cannot hold is refused, and nothing changes", "[cli][cib]") {
+TEST_CASE("cib files: a control character is kept, and what Duet cannot hold is refused", "[cli][cib]") {
   Script script;
-  const std::string text = script.copy.text();
-  CHECK(duet(script.daemon, "-f " + script.copy.path() + " resource meta VIP description=\a").code == 1);
-  CHECK(script.copy.text() == text);
+  CHECK(duet(script.daemon, "-f " + script.copy.path() + " resource meta VIP description=\a").code == 0);
+  CHECK_THAT(duet(script.daemon, "-f " + script.copy.path() + " config --output-format=json").out,
+             Catch::Contains(R"("\u0007")"));
   const PlanFile foreign{cib_of("<resources><bundle id='web'/></resources>")};
   const Printed pushed = duet(script.daemon, "cluster cib-push --yes " + foreign.path());
   CHECK(pushed.code == 65);

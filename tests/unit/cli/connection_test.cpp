@@ -125,7 +125,7 @@ TEST_CASE("connection: a change that duetd would not even read is refused, not u
   const std::vector<ConfigEdit> one{
       SetAttributes{AttributeScope::properties, {{"maintenance-mode", std::string(8000, 'x')}}}};
   auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
-  while (edits.size() < 140) edits.insert(edits.end(), one.begin(), one.end());
+  while (edits.size() <= limits::change_size / 8000) edits.insert(edits.end(), one.begin(), one.end());
   const Failure failure = failure_at(duetd.path(), request);
   CHECK(failure.code == Exit::usage);
   CHECK(failure.what == "the change is too large for one commit");

@@ -446,7 +446,7 @@ TEST_CASE("completion: words, ids and options, nothing when the daemon is down",
 TEST_CASE("parse: what is typed is kept as a shell would take it", "[cli][parse]") {
   const auto call = parse(command_table(), {"resource", "update", "VIP", "description=two words", "x=it's"});
   REQUIRE(call);
-  CHECK(call->typed == "resource update VIP 'description=two words' 'x=it'\\\\''s'");
+  CHECK(call->typed == "resource update VIP 'description=two words' 'x=it'\\''s'");
 }
 
 }  // namespace duet::cli::test

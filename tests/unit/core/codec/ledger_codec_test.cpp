@@ -22,7 +22,7 @@ auto decoder(const StoreRecord& record) {
 TEST_CASE("ledger codec: every record comes back as it was", "[codec]") {
   Variation variation;
   for (std::size_t alternative = 0; alternative < std::variant_size_v<StoreRecord>; ++alternative) {
-    for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    for (std::uint64_t seed = 0; seed < 400; ++seed) {
       CAPTURE(alternative, seed);
       const StoreRecord record = Generator{seed}.record(alternative);
       REQUIRE(record.index() == alternative);

@@ -36,7 +36,8 @@ TEST_CASE("stream body: the type numbers are those of version 1.2", "[codec]") {
                                               {"role-change-end", 21},
                                               {"attribute-write", 22},
                                               {"attribute-stored", 23},
-                                              {"attribute-settled", 24}});
+                                              {"attribute-settled", 24},
+                                              {"proposal-chunk", 25}});
 }
 
 TEST_CASE("stream body: a body is refused under the number of another kind", "[codec]") {

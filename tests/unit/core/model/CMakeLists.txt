@@ -9,4 +9,6 @@ duet_test(model_test LABEL unit
           alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
           node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp
           power_state_test.cpp service_check_test.cpp
+          ties_test.cpp
+          move_test.cpp
   DEPENDS model)

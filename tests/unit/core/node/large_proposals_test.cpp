@@ -32,7 +32,7 @@ TEST_CASE("large proposals: one commit from messages of the usual size, unless t
   CHECK(pair.node(n4).core->committed() == pair.node(n1).core->committed());
 }
 
-TEST_CASE("large proposals: one that a new ring cuts short is sent again whole", "[node]") {
+TEST_CASE("large proposals: one that a new ring cuts short changes nothing, and can be repeated", "[node]") {
   Serving pair;
   pair.spy = [&](const StreamMessage& message) {
     const auto* chunk = std::get_if<ProposalChunk>(&message.body);
@@ -47,7 +47,9 @@ TEST_CASE("large proposals: one that a new ring cuts short is sent again whole",
   pair.wire_cut = false;
   pair.meet();
   pair.advance(2s);
-  CHECK_FALSE(pair.node(n1).answers.at(client).error);
+  CHECK(pair.node(n1).answers.at(client).error.value_or(Error{}).code == Errc::busy);
+  REQUIRE(pair.node(n4).core->committed().config.primitives.size() == 2);
+  CHECK_FALSE(pair.edit(n1, stopped_resources(20, 8000)).error);
   CHECK(pair.node(n4).core->committed().config.primitives.size() == 22);
 }
 

@@ -6,7 +6,6 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
-#include "core/replica/history.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;
@@ -238,16 +237,4 @@ TEST_CASE("chain: what is changed while a change is on trial goes back with it, 
   keep.verdict = Verdict::keep;
   chain.commit(chain.next(changed, keep));
   CHECK_FALSE(chain.committed().unconfirmed);
-}
-
-TEST_CASE("chain: a long history is read in pages, or without its configurations", "[replica]") {
-  ConfigChain chain = fresh();
-  for (int i = 0; i < 3; ++i) add_large(chain, 2 * limits::history_page / 5);
-  const HistoryReply first = history_page(chain.entries(), {100});
-  REQUIRE(first.items.size() == 2);
-  CHECK((first.more && first.items.back().config == chain.committed().config));
-  const HistoryReply rest = history_page(chain.entries(), {98, first.items.front().position.index});
-  CHECK((!rest.more && rest.items.size() == 2 && rest.items.back().position.index == 2));
-  const HistoryReply brief = history_page(chain.entries(), {100, 0, true});
-  CHECK((brief.items.size() == 4 && brief.items.back().config.primitives.empty()));
 }

@@ -117,7 +117,8 @@ TEST_CASE("commands: a corosync.conf that was made from an older one is refused"
 TEST_CASE("commands: the fence key of this node comes to the other one, nobody sees it on the way", "[admind]") {
   PairOfNodes pair;
   join(pair);
-  CHECK(pair.run(DistributeFenceKey{}).error->fix == "duet stonith key generate");
+  CHECK(pair.run(DistributeFenceKey{}).error->fix ==
+        "run this command on the other node; only if that has none either: duet stonith key generate");
   pair.server1.machine.files[FileKind::fence_key] = "secret";
   const auto result = pair.run(DistributeFenceKey{});
   CHECK_FALSE(result.error);
