@@ -92,6 +92,11 @@ class Judges(unittest.TestCase):
         self.border("health", dict(outages={"web": [Span(10, 20)]}, stalls=[Span(11, 13)], health=health(16)),
                     dict(health=health(17)))
 
+    def test_haproxy_may_need_a_moment_for_its_back_ends_after_a_pulled_cable(self):
+        self.border("health", dict(steps=[step("unplug", end=20)], outages={"web": [Span(10, 23)]}, health=health(21)),
+                    dict(outages={"web": [Span(10, 23.5)]}), dict(outages={"front": [Span(10, 23)]}),
+                    dict(health=health(19)), dict(steps=[step("cut", end=20)]))
+
     def test_a_second_copy_must_be_noticed(self):
         self.border("health", dict(steps=[step("second-copy")], doubles={"haproxy": [Span(11, 99)]}, health=health(20)),
                     dict(health=health(21)))

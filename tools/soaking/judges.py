@@ -10,6 +10,7 @@ from .record import Applied, Event, Record, Span
 BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # of an outage, before the steps' delays are added
 UNSERVED_AT_OK = 5.0
 SECOND_COPY_AT_OK = 10.0
+BACK_ENDS_RETURN = 3.0  # after a cable is back: a request for their address, and haproxy's check interval
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
 
@@ -92,7 +93,10 @@ def honest_health(record: Record) -> Iterator[str]:
     troubles = [(f"{service} had been unserved", span, UNSERVED_AT_OK)
                 for service, spans in record.outages.items() for span in spans]
     troubles += [("haproxy had run twice", span, SECOND_COPY_AT_OK) for span in record.doubles.get("haproxy", [])]
+    plugged = [step.end for step in record.steps if step.kind == "unplug"]
     for what, span, limit in troubles:
+        if what.startswith("web "):  # dead back ends are no fault of the cluster
+            span = Span(span.begin, min([span.end, *(at for at in plugged if span.end <= at + BACK_ENDS_RETURN)]))
         wrong = [answer for answer in record.health if answer.status == 0 and answer.end <= span.end
                  and _without(Span(span.begin, answer.begin), record.stalls) >= limit]
         for node, last in {answer.node: answer for answer in wrong}.items():

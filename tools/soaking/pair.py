@@ -107,6 +107,10 @@ class Pair:
             node.sh("corosync-cmapctl -C all")  # pauses and flaps leave a warning for minutes
         self._insist("duet resource clear hagroup && duet resource clear db-clone && duet resource cleanup",
                      self.nodes[0])
+        with contextlib.suppress(LabError):  # after a long loss of packets, TCP waits a minute before it sends again
+            self.database.sql(self.nodes[0], "select pg_terminate_backend(pid) from pg_stat_replication where exists "
+                                             "(select from pg_stat_activity where wait_event = 'SyncRep' "
+                                             "and query_start < now() - interval '5s')")
         try:
             procs.wait_until(self._streams, _STREAMS_WITHIN, "the replica streams", 1)
         except LabError:  # a former primary may have log records that the new one lacks
