@@ -57,6 +57,9 @@ class PhasePlanner {
       const Step step = graph[v].step;
       if (!is_ours(step.resource) || step.action == Action::probe || step.action == Action::reload) continue;
       vertices_.push_back(v);
+    }
+    if (gets_notifications(picture_, clone_)) keep_recoveries_whole(needs);
+    for (const std::size_t v : vertices_) {
       if (will_run(graph[v], needs)) enlist(wanted_.of(phase(graph[v])), id_of(graph[v].node));
     }
     // A restart that is being delayed must not delay the promotion of the other instance.
@@ -143,6 +146,24 @@ class PhasePlanner {
     if (vertex.held_up) return false;
     if (vertex.step.action == Action::start) return needs[vertex.step.resource].comes;
     return std::ranges::count(vertex.edges, EdgeKind::gate, &Edge::kind) == 0;
+  }
+
+  /// Agents know a recovery by the stop and the start in one notification; PAF fails any other stop of a crashed
+  /// instance. So if the start waits for a fencing, the stop does too.
+  void keep_recoveries_whole(const std::vector<Need>& needs) {
+    const auto lost = std::ranges::find_if(picture_.nodes, [](const NodeInfo& node) { return node.state->unclean; });
+    if (lost == picture_.nodes.end()) return;
+    for (const std::size_t v : vertices_) {
+      const Vertex& start = graph_[v];
+      if (phase(start) != Phase::start || will_run(start, needs) ||
+          facts_.at(start.step.resource, start.node).presence != Presence::failed)
+        continue;
+      const Why why{Reason::node_unclean, fmt::format("its recovery waits for the fencing of {}", lost->name)};
+      for (const std::size_t other : vertices_) {
+        Vertex& stop = graph_[other];
+        if (stop.node == start.node && phase(stop) < Phase::start) stop.edges.push_back({EdgeKind::gate, {}, why});
+      }
+    }
   }
 
   /// A fencing has demoted and stopped the instance on its target.

@@ -60,4 +60,16 @@ TEST_CASE("notifications: the promote waits for both, and one that fails changes
   CHECK(pair.state(n1).find("db", n4)->failures.empty());
 }
 
+TEST_CASE("notifications: an instance that fails before the peer is fenced is told of a recovery", "[node]") {
+  Database pair{{{"notify", "true"}}};
+  pair.serve();
+  pair.lose(n1);
+  pair.node(n4).next_exit["db monitor"] = 1;
+  pair.step(n4, ExecReplied{ResourceHint{"db", "gone"}});
+  pair.advance(30s);
+  REQUIRE(std::ranges::count(told(pair.node(n4)), "pre-stop") > 0);
+  CHECK(pair.node(n4).notifications.front().meta.at("notify_start_uname") == "server4");
+  CHECK(pair.promoted_on() == n4);
+}
+
 }  // namespace duet::test
