@@ -236,7 +236,7 @@ void Driver::arm_timer() {
 // ---- commands out ---------------------------------------------------------------------------------------------------
 
 void Driver::perform(Command& command) {
-  std::visit([this](auto& one) { perform_one(one); }, command);
+  std::visit([this](auto& one) { this->perform_one(one); }, command);
 }
 
 void Driver::perform_one(const Multicast& command) {
