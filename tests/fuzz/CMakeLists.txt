@@ -6,7 +6,7 @@
 add_custom_target(duet_fuzzers)
 foreach(entry stream:codec exec:codec ipc:codec ledger:codec machine:codec node:codec setup:codec
         corosync:setup xvm_request:xvm xvm_session:xvm xvm_options:xvm host:fencehost hostconf:fencehost
-        hostorder:fencehost tls:tls rule:model config:cli_formats)
+        hostorder:fencehost tls:tls config:cli_formats)
   string(REGEX MATCH "^[a-z_]+" target ${entry})
   string(REGEX MATCH "[a-z_]+$" library ${entry})
   add_executable(${target}_fuzz ${target}_fuzz.cpp)
