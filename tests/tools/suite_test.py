@@ -37,6 +37,12 @@ class Modes(unittest.TestCase):
                     self.assertLessEqual(set(part.needs), ended, name)
                     ended.add(part.name)
 
+    def test_single_parts_come_with_what_they_need(self):
+        stages = modes.MODES["full"].stages()
+        chosen = [part.name for stage in modes.only(stages, ["mutants", "soak"]) for row in stage for part in row]
+        self.assertEqual(chosen, ["release build", "mutants build", "mutants", "soak"])
+        self.assertRaisesRegex(modes.LabError, "no part 'mutant'.* mutants", modes.only, stages, ["mutant"])
+
     def run_stage(self, build):
         """The results of a test that needs `build` of the other row. That row goes on until the test has run."""
         results, reached, tested = {}, threading.Event(), threading.Event()

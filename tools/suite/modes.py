@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
 from lab import distribution, released
+from lab.settings import LabError
 
 from . import changed, lint, parts
 from .command import ROOT, say
@@ -48,6 +49,17 @@ class Mode(NamedTuple):
     stages: Callable[[], list[Stage]]
     packages: Sequence[str]
     needs_root: bool
+
+
+def only(stages: Sequence[Stage], names: Sequence[str]) -> list[Stage]:
+    """The parts of those names, and the parts that they need."""
+    known = {part.name: part for stage in stages for part in (*stage.parts, *stage.beside)}
+    if unknown := [name for name in names if name not in known]:
+        raise LabError(f"this mode has no part '{unknown[0]}'; it has: {', '.join(known)}")
+    chosen = list(names)
+    for name in chosen:
+        chosen.extend(known[name].needs)
+    return [Stage(*([part for part in row if part.name in chosen] for row in stage)) for stage in stages]
 
 
 def _build(name: str, preset: str, targets: Sequence[str] = (), options: Sequence[str] = ()) -> Part:

@@ -14,7 +14,7 @@ from lab.settings import LabError
 
 from . import command
 from .command import say
-from .modes import JUDGES_STYLE, MODES
+from .modes import JUDGES_STYLE, MODES, only
 from .parts import Count
 
 CAUSES_SHOWN = 10  # of each part
@@ -90,11 +90,14 @@ def main(text):
     parser = argparse.ArgumentParser(prog="tools/test", description=text,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("how", nargs="?", choices=MODES, default="gate", help="what to run (default: gate)")
+    parser.add_argument("--only", nargs="+", metavar="PART", help="only these parts, and the builds that they need")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # whoever ends this ends what it has started
     try:
         _prepare(MODES[arguments.how])
         stages = MODES[arguments.how].stages()
+        if arguments.only:
+            stages = only(stages, arguments.only)
     except LabError as error:
         print(f"Error: {error}", file=sys.stderr)
         return 2
