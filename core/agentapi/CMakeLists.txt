@@ -12,7 +12,6 @@ duet_library(agentapi LAYER 1
   DEPENDS base)
 
 # Apart from the rest, so that an agent, which starts for each monitor, does not load libxml2.
-duet_library(agentmeta LAYER 1
+duet_library(agentmeta LAYER 2
   SOURCES metadata.cpp
-  DEPENDS base
-  LINKS PkgConfig::XML2)
+  DEPENDS base xml)

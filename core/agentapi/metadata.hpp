@@ -49,7 +49,7 @@ struct AgentMetadata {
 };
 
 /// Errors: malformed (not well-formed, a DTD, another root than resource-agent, names missing), limit (more than 1 MiB,
-/// deeper than 64, more than 1000 parameters).
+/// deeper than 32, more than 1000 parameters).
 [[nodiscard]] Result<AgentMetadata> parse_agent_metadata(std::string_view xml);
 
 }  // namespace duet

@@ -1,137 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// libxml2's SAX interface: the limits apply while the file is read, and no entity is ever declared.
+// See xml_tree.hpp.
 #include "cli/formats/cib/xml_tree.hpp"
 
-#include <fmt/core.h>
-#include <libxml/parser.h>
-
-#include <algorithm>
-#include <charconv>
-#include <memory>
-#include <set>
-#include <span>
-#include <utility>
-
-#include "core/base/escape.hpp"
-
 namespace duet::cli {
-
-namespace {
-
-struct TreeBuilder {
-  xmlParserCtxt* parser = nullptr;
-  std::vector<XmlElement> open{1};  ///< the first one gets the root as its child
-  std::size_t elements = 0;
-  std::string refusal;
-  std::string comment;
-  std::set<std::string> escaped = {};  ///< attributes of the next element
-
-  void refuse(std::string why) {
-    if (refusal.empty()) refusal = std::move(why);
-    xmlStopParser(parser);
-  }
-};
-
-const char* chars(const xmlChar* text) {
-  return reinterpret_cast<const char*>(text);
-}
-
-std::string unescaped_line(std::string_view text) {
-  std::string value;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    const std::string_view next = text.substr(at, 4);
-    unsigned char byte = 0;
-    if (next.starts_with("\\x") && next.size() == 4 &&
-        std::from_chars(&next[2], next.end(), byte, 16).ptr == next.end()) {
-      value += static_cast<char>(byte);
-      at += 3;
-    } else if (next.starts_with('\\') && next.size() > 1) {
-      value += next[1] == 'n' ? '\n' : next[1] == 't' ? '\t' : next[1];
-      ++at;
-    } else {
-      value += text[at];
-    }
-  }
-  return value;
-}
-
-void keep_instruction(void* user, const xmlChar* target, const xmlChar* data) {
-  if (data != nullptr && chars(target) == escaped_attribute_mark)
-    static_cast<TreeBuilder*>(user)->escaped.emplace(chars(data));
-}
-
-void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, const xmlChar* /*uri*/,
-                   int /*namespace_count*/, const xmlChar** /*namespaces*/, int count, int /*defaulted*/,
-                   const xmlChar** attributes) {
-  auto& builder = *static_cast<TreeBuilder*>(user);
-  if (builder.open.size() > xml_depth_limit) {
-    return builder.refuse(fmt::format("elements are nested more than {} deep", xml_depth_limit));
-  }
-  if (++builder.elements > xml_element_limit) {
-    return builder.refuse(fmt::format("it has more than {} elements", xml_element_limit));
-  }
-  XmlElement& element = builder.open.emplace_back(XmlElement{chars(name)});
-  element.comment = std::exchange(builder.comment, {});
-  constexpr std::size_t fields = 5;  // name, prefix, URI, and the begin and the end of the value
-  const std::span all{attributes, static_cast<std::size_t>(count) * fields};
-  for (std::size_t at = 0; at < all.size(); at += fields) {
-    element.attributes.emplace(chars(all[at]), std::string{chars(all[at + 3]), chars(all[at + 4])});
-  }
-  for (auto& [key, value] : element.attributes) {
-    if (builder.escaped.contains(key)) value = unescaped_line(value);
-  }
-  builder.escaped.clear();
-}
-
-void end_element(void* user, const xmlChar* /*name*/, const xmlChar* /*prefix*/, const xmlChar* /*uri*/) {
-  auto& builder = *static_cast<TreeBuilder*>(user);
-  builder.comment.clear();
-  if (builder.open.size() < 2) return;
-  XmlElement element = std::move(builder.open.back());
-  builder.open.pop_back();
-  builder.open.back().children.push_back(std::move(element));
-}
-
-void keep_comment(void* user, const xmlChar* text) {
-  static_cast<TreeBuilder*>(user)->comment = chars(text);
-}
-
-void document_type(void* user, const xmlChar* /*name*/, const xmlChar* /*external*/, const xmlChar* /*system*/) {
-  static_cast<TreeBuilder*>(user)->refuse("it has a DOCTYPE, which a CIB never needs and which could load other files");
-}
-
-/// A template, because the error is const in some versions of libxml2.
-template <class ParserError>
-void parser_error(void* user, ParserError* error) {
-  if (error->level < XML_ERR_ERROR) return;
-  const std::string_view message = error->message != nullptr ? error->message : "";
-  std::string& refusal = static_cast<TreeBuilder*>(user)->refusal;
-  if (refusal.empty()) {
-    refusal = fmt::format("line {}: {}", error->line, escape_line(message.substr(0, message.find('\n')), 200));
-  }
-}
-
-}  // namespace
-
-const std::string& XmlElement::operator[](const std::string& attribute) const {
-  static const std::string missing;
-  const auto found = attributes.find(attribute);
-  return found == attributes.end() ? missing : found->second;
-}
-
-const XmlElement& XmlElement::child(std::string_view wanted) const {
-  static const XmlElement missing;
-  const auto found = std::ranges::find(children, wanted, &XmlElement::name);
-  return found == children.end() ? missing : *found;
-}
-
-std::vector<const XmlElement*> XmlElement::all(std::string_view wanted) const {
-  std::vector<const XmlElement*> found;
-  for (const XmlElement& each : children) {
-    if (each.name == wanted) found.push_back(&each);
-  }
-  return found;
-}
 
 bool looks_like_xml(std::string_view text) {
   using namespace std::string_view_literals;
@@ -140,34 +11,11 @@ bool looks_like_xml(std::string_view text) {
 }
 
 Outcome<XmlElement> parse_xml(std::string_view text) {
-  xmlSAXHandler handler{};
-  handler.initialized = XML_SAX2_MAGIC;
-  handler.startElementNs = begin_element;
-  handler.endElementNs = end_element;
-  handler.comment = keep_comment;
-  handler.processingInstruction = keep_instruction;
-  handler.internalSubset = document_type;
-  handler.serror = parser_error;
-  // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
-  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-  TreeBuilder builder;
-  const std::unique_ptr<xmlParserCtxt, decltype(&xmlFreeParserCtxt)> parser{
-      xmlCreatePushParserCtxt(&handler, &builder, nullptr, 0, nullptr), xmlFreeParserCtxt};
-  if (!parser) return failure({.code = Exit::internal, .what = "libxml2 is out of memory"});
-  builder.parser = parser.get();
-  // Without NOENT, "&amp;" would stay encoded. Only the predefined entities exist.
-  xmlCtxtUseOptions(parser.get(), XML_PARSE_NONET | XML_PARSE_NOENT);
-  constexpr std::size_t chunk = 64UL * 1024;
-  for (std::size_t at = 0; at < text.size() && builder.refusal.empty(); at += chunk) {
-    const std::string_view part = text.substr(at, chunk);
-    xmlParseChunk(parser.get(), part.data(), static_cast<int>(part.size()), at + chunk >= text.size() ? 1 : 0);
-  }
-  if (builder.refusal.empty() && builder.open.size() == 1 && !builder.open.front().children.empty()) {
-    return std::move(builder.open.front().children.front());
-  }
+  auto root = read_xml(text, XmlKind::data);
+  if (root) return std::move(*root);
   return failure({.code = Exit::data,
                   .what = "this is not a CIB that can be read",
-                  .why = builder.refusal.empty() ? "it has no complete XML element" : builder.refusal,
+                  .why = root.error().what,
                   .fix = "save it again: pcs cluster cib FILE"});
 }
 

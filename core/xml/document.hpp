@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one XML reader: a document as plain values. Nothing is fetched, and no entity can be declared.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.hpp"
+
+namespace duet {
+
+/// XML has no form for most control characters. This processing instruction, which other readers skip, names an
+/// attribute of the next element that is written as by escape_line().
+inline constexpr std::string_view escaped_attribute_mark = "duet-escaped";
+
+struct XmlElement {
+  std::string name;
+  std::map<std::string, std::string> attributes = {};
+  std::vector<XmlElement> children = {};
+  std::string comment = {};  ///< the one just before it
+  std::string text = {};     ///< with that of its descendants; only of XmlKind::prose
+
+  /// Empty if it is missing.
+  [[nodiscard]] const std::string& operator[](const std::string& attribute) const;
+  /// The first one of that name; an element without name or content if there is none.
+  [[nodiscard]] const XmlElement& child(std::string_view wanted) const;
+  [[nodiscard]] std::vector<const XmlElement*> all(std::string_view wanted) const;
+};
+
+enum class XmlKind {
+  data,  ///< written by programs, such as a CIB: text is dropped, and a DOCTYPE or any error refuses it
+  /// Written by people, such as an agent's meta-data. It may name a DTD, which is never loaded, so unknown entities
+  /// and prefixes pass.
+  prose,
+};
+
+inline constexpr std::size_t xml_depth_limit = 32;
+inline constexpr std::size_t xml_element_limit = 200'000;
+
+/// The root element. Errors: malformed, limit.
+[[nodiscard]] Result<XmlElement> read_xml(std::string_view text, XmlKind kind);
+
+}  // namespace duet
