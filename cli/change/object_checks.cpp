@@ -22,6 +22,8 @@ namespace duet::cli {
 
 namespace {
 
+constexpr Duration check_progress_interval = 2s;
+
 template <class Object>
 Outcome<void> check_object_parameters(Shell& shell, const Invocation& call, const AgentRef& agent,
                                       const Object& object) {
@@ -119,7 +121,13 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   Invocation live = call;
   std::erase_if(live.options, [](const auto& option) { return option.first == "file"; });
   std::set<AgentRef> examined;  // the nodes are asked about each agent once
+  Instant told = shell.machine().now();
   for (const Primitive& wanted : asked.primitives) {
+    if (const Instant now = shell.machine().now(); now - told >= check_progress_interval) {
+      shell.note(
+          fmt::format("Checked {} of {} resources...\n", &wanted - asked.primitives.data(), asked.primitives.size()));
+      told = now;
+    }
     if (auto good = naming_object(wanted.id, check_changed_resource(shell, live, view, asked, wanted, examined));
         !good) {
       return good;

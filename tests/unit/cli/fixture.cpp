@@ -236,7 +236,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
     return cli::failure({.code = Exit::not_found, .what = "there is no corosync.conf"});
   };
   machine.agent_secrets = [&call] { return call.agent_secrets; };
-  machine.now = [&now] { return now; };
+  machine.now = [&now, step = call.clock_step] { return now = now + step; };
   machine.ask = [&daemon](const std::string& program, const std::vector<std::string>& arguments) {
     daemon.programs.push_back(program + " " + join(arguments, " "));
     return daemon.programs_work ? std::optional<std::string>{"disabled\n"} : std::nullopt;

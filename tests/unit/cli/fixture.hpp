@@ -76,6 +76,7 @@ struct Call {
   std::function<std::unique_ptr<Screen>()> screen = {};  ///< absent: there is no terminal
   bool as_pcs = false;
   std::string trusted_keys = {};  ///< the file
+  Duration clock_step{0};         ///< passes whenever the command reads the clock
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

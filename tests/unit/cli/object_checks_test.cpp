@@ -94,4 +94,13 @@ TEST_CASE("apply: takes a host map with blanks", "[cli][apply]") {
   CHECK(duet(daemon, "apply -f " + file.path()).err == "unchanged\n");
 }
 
+TEST_CASE("apply: slow checks show their progress, and quick ones do not", "[cli][apply]") {
+  const PlanFile file{exported_with("192.168.122.100", "192.168.122.101")};
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  const std::string line = "apply --dry-run -f " + file.path();
+  CHECK_THAT(duet(daemon, line, {.clock_step = 3s}).err, Catch::Contains("Checked 1 of 2 resources"));
+  CHECK_THAT(duet(daemon, line).err, !Catch::Contains("Checked"));
+}
+
 }  // namespace duet::cli::test
