@@ -4,6 +4,7 @@
 import json
 import random
 import re
+import shlex
 import time
 
 from harness.runner import expect
@@ -39,6 +40,22 @@ def test_large_restore(c):
     expect(c.duet("server4", "history -n 28").stdout == history, "the history has changed")
     c.duet("server4", "rollback " + str(int(re.search(r"\d+", _commit(c)).group()) - 27))
     expect("text0" not in json.dumps(_export(c)), "an old commit was not restored")
+
+
+def test_backups_keep_awkward_text(c):
+    """Random values come back from a backup as they were typed, on the other node too."""
+    c.ready("server1")
+    pieces = [*"'\"\\ \t;=#*é\U0001F600\u2028\x01\ufffe", "$(id)", "&amp;", "<a>", "\\n", "\x1b[2J", "%s"]
+    for seed in range(10):
+        draw = random.Random(seed)
+        values = {f"n{number}": "".join(draw.choices(pieces, k=draw.randint(1, 8))) for number in range(10)}
+        removal = "resource meta VIP " + " ".join(f"{name}=" for name in values)
+        c.duet("server1", "resource meta VIP " + shlex.join(f"{name}={value}" for name, value in values.items()))
+        for line in ("config backup /root/text.json --force", removal, "config restore /root/text.json --yes"):
+            c.duet("server1", line)
+        restored = json.loads(c.duet("server4", "export json").stdout)["resources"]
+        expect(any(values.items() <= one["meta"].items() for one in restored), f"seed {seed}: {restored}")
+    c.duet("server1", removal)
 
 
 def test_restore_fails_halfway(c):

@@ -164,4 +164,11 @@ TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
   CHECK(pairs == std::vector<std::string>{"a>c", "b>c", "c>hagroup"});
 }
 
+TEST_CASE("clones: a stopped instance is not explained by the reason for which the other one runs", "[cli]") {
+  FakeDaemon daemon = with_database();
+  commit(daemon, "constraint location add away db-clone server4 -INFINITY");
+  daemon.view.state.resources["db"].on[server4] = daemon.view.state.resources["VIP"].on[server4];
+  CHECK_THAT(stopped_reason(daemon.view, plan_of(daemon.view), "db"), Contains("server4") && !Contains("is cloned"));
+}
+
 }  // namespace duet::cli::test
