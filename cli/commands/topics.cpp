@@ -157,7 +157,7 @@ constexpr std::string_view differences = R"(Differences from pcs
   sets         a resource set is stored as the constraints between pairs that it stands for
   attributes   what agents write is kept beside the configuration, and is not part of its history or its export
   prediction   'simulate --cib' fences no node that has never been a member, or that no other node is online to fence
-  Not supported: SBD, stonith plug-ins, health strategies, placement by utilization, require-all=false,
+  Not supported: SBD, stonith plug-ins, placement by utilization, require-all=false,
   unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
   A cluster has exactly two nodes.
 )";

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/model/lone_start.hpp"
+#include "core/model/node_health.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -69,6 +70,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::lone_start, "the property lone-start", 3,
      [](const ClusterConfig& config) { return config.properties.contains(lone_start_property); }, OlderNode::keeps},
     {Feature::webhook_formats, "the formats of webhooks", 3, has_webhook_formats, OlderNode::keeps},
+    {Feature::node_health, "a node-health-strategy", 3, has_health_strategy, OlderNode::keeps},
 });
 
 }  // namespace

@@ -39,6 +39,7 @@ enum class Feature : std::uint8_t {
   service_checks,
   lone_start,
   webhook_formats,
+  node_health,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -103,6 +103,7 @@ class OptionReview {
       if (set == config_.properties.end()) continue;
       if (property.type == "boolean") check_value({}, {property.name, ValueKind::boolean, {}, {}}, set->second);
       if (property.type == "duration") check_value({}, {property.name, ValueKind::duration, {}, {}}, set->second);
+      if (property.type == "score") check_value({}, {property.name, ValueKind::number, {}, {}}, set->second);
       if (property.name == "stonith-timeout" && is_zero_time(set->second)) {
         no_effect("properties", "stonith-timeout=0", "the default applies");
       }

@@ -19,6 +19,9 @@ constexpr std::array meta_attributes{
     AttributeInfo{"allow-migrate", ValueKind::boolean, "false",
                   "true: the resource moves by its agent's migrate_to and migrate_from, without a stop, if it is "
                   "healthy and all that it needs runs on both nodes"},
+    AttributeInfo{
+        "allow-unhealthy-nodes", ValueKind::boolean, "false",
+        "true: node-health-strategy keeps the resource off no node. A health agent needs it to report a recovery"},
     AttributeInfo{"critical", ValueKind::boolean, "true",
                   "If this resource cannot run on a node, the resources it is colocated with move too; false: they "
                   "stay and only this resource is stopped"},

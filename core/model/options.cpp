@@ -166,6 +166,7 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   options.priority = read_score(meta("priority"), options.priority);
   options.needs = read_enum(meta("requires"), default_requires(cluster));
   options.critical = read_bool(meta("critical"), options.critical);
+  options.allows_unhealthy_nodes = read_bool(meta("allow-unhealthy-nodes"), false);
   if (primitive.agent.standard == "ocf") {
     options.migrates = clone == nullptr && read_bool(meta("allow-migrate"), false);
     options.reloads = find_operation(primitive.operations, "reload", Duration{0}) != nullptr;

@@ -48,6 +48,7 @@ struct ResourceOptions {
   std::int32_t priority = 0;
   Requires needs = Requires::fencing;
   bool critical = true;
+  bool allows_unhealthy_nodes = false;
   bool migrates = false;  ///< allow-migrate, of an OCF agent outside a clone
   bool reloads = false;   ///< an OCF agent with the operation reload or reload-agent
 };

@@ -12,6 +12,13 @@ const std::vector<PropertyInfo>& known_properties() {
       {"maintenance-mode", "", "boolean", "false", "Start and stop nothing; monitors pause"},
       {"no-quorum-policy", "", "stop|freeze|ignore", "freeze",
        "What to do without quorum: stop all resources, keep running ones, or continue as usual"},
+      {"node-health-base", "", "score", "0",
+       "With the strategy progressive: the score to which a node's health is added"},
+      {"node-health-green", "", "score", "0", "With the strategy progressive or custom: the score of green"},
+      {"node-health-red", "", "score", "-INFINITY", "With the strategy progressive or custom: the score of red"},
+      {"node-health-strategy", "", "none|migrate-on-red|only-green|progressive|custom", "none",
+       "How the attributes that health agents write affect placement"},
+      {"node-health-yellow", "", "score", "0", "With the strategy progressive or custom: the score of yellow"},
       {"power-state-check", "", "boolean", "auto",
        "Ask the fence device whether the other node is off as soon as its heartbeat is overdue; auto: only devices "
        "whose answer is known to be exact"},

@@ -16,6 +16,7 @@ std::string_view to_string(Reason reason) {
     case Reason::standby_on_fail: return "standby_on_fail";
     case Reason::to_be_fenced: return "to_be_fenced";
     case Reason::unfit: return "unfit";
+    case Reason::unhealthy: return "unhealthy";
     case Reason::maintenance: return "maintenance";
     case Reason::location: return "location";
     case Reason::opt_in: return "opt_in";

@@ -18,6 +18,7 @@ enum class Reason : std::uint8_t {
   standby_on_fail,
   to_be_fenced,
   unfit,
+  unhealthy,    ///< by node-health-strategy
   maintenance,  ///< of the cluster or the node, or by a pending change
   // A resource must not run on a node.
   location,

@@ -11,6 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/node_health.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
@@ -86,6 +87,10 @@ void check_property(std::string_view name, const std::string& value, Findings& o
     allowed = wrong(ValueKind::boolean, value);
   } else if (info->type == "duration") {
     allowed = wrong(ValueKind::duration, value);
+  } else if (info->type == "score") {
+    allowed = wrong(ValueKind::number, value);
+  } else if (info->name == "node-health-strategy") {
+    allowed = is_health_strategy(value) ? "" : "none, migrate-on-red, only-green, progressive or custom";
   } else if (info->name == "stonith-action") {
     allowed = enum_from_text<FenceAction>(value) ? "" : "reboot or off";
   } else {
@@ -95,7 +100,7 @@ void check_property(std::string_view name, const std::string& value, Findings& o
   const bool safety = info->name == "stonith-enabled" || info->name == "stonith-action" ||
                       info->name == "no-quorum-policy" || info->name == "maintenance-mode" ||
                       info->name == "symmetric-cluster" || info->name == "stop-all-resources" ||
-                      info->name == "require-encryption";
+                      info->name == "require-encryption" || info->name == "node-health-strategy";
   out.push_back({safety, std::string{info->name},
                  fmt::format("{} is not a value of {}{}", shown(value), info->name,
                              safety ? "" : fmt::format("; the default {} applies", info->default_value)),

@@ -19,7 +19,6 @@ constexpr std::string_view no_inputs = "no scheduler inputs are saved; see duet 
 constexpr std::string_view retried = "fencing is retried until it succeeds";
 constexpr std::string_view reboots = "a node that learns that it was fenced reboots itself";
 constexpr std::string_view deleted = "a resource is stopped before it is deleted";
-constexpr std::string_view no_health = "there is no health strategy";
 constexpr std::string_view no_watchdog = "there is no watchdog fencing";
 
 constexpr auto tuning_properties = std::to_array<TuningProperty>({
@@ -46,11 +45,6 @@ constexpr auto tuning_properties = std::to_array<TuningProperty>({
     {"load-threshold", no_throttle},
     {"migration-limit", no_throttle},
     {"node-action-limit", no_throttle},
-    {"node-health-base", no_health},
-    {"node-health-green", no_health},
-    {"node-health-red", no_health},
-    {"node-health-strategy", no_health, "none", "health strategies; use a location rule on the attribute"},
-    {"node-health-yellow", no_health},
     {"node-pending-timeout", "see startup-fence-wait"},
     {"pe-error-series-max", no_inputs},
     {"pe-input-series-max", no_inputs},
@@ -111,7 +105,10 @@ bool repeats_group(const ClusterConfig& config, const OrderConstraint& order) {
 }
 
 bool has_tuning_properties(const ClusterConfig& config) {
-  const auto is_tuning = [](const auto& property) { return tuning_property(property.first) != nullptr; };
+  // Version 0.2.0 counts those of the node health among them.
+  const auto is_tuning = [](const auto& property) {
+    return tuning_property(property.first) != nullptr || property.first.starts_with("node-health-");
+  };
   return std::ranges::any_of(config.properties, is_tuning);
 }
 

@@ -55,6 +55,7 @@ void Picture::add_nodes() {
     info.joined = info.state->membership == Membership::joined;
     info.live = info.joined || (info.state->membership == Membership::present && info.state->reported);
     info.maintenance = options.maintenance_mode || info.options.maintenance;
+    info.health = node_health(input.config, input.state, node);
     nodes.push_back(std::move(info));
   }
 }
@@ -71,7 +72,7 @@ void Picture::resolve_rules() {
       if (!item.score_attribute.empty()) {
         // As in Pacemaker, a node without the attribute is banned, and a value that is no score counts as 0.
         const auto text = attribute(item.score_attribute);
-        score = text ? Score::parse(*text).value_or(Score{}) : Score::minus_infinity();
+        score = text ? attribute_score(input.config, *text) : Score::minus_infinity();
       }
       from_rules_.push_back({item.id, item.resource, node.id, score, Duration{0}, item.role});
     }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/model/clone.hpp"
+#include "core/model/node_health.hpp"
 #include "core/model/plan.hpp"
 
 namespace duet::policy {
@@ -24,6 +25,7 @@ struct NodeInfo {
   bool joined = false;
   bool live = false;         ///< joined, or present with its report: what it runs is known
   bool maintenance = false;  ///< of the node or the cluster
+  NodeHealth health;
 };
 
 /// Resources that are placed together, from the front.

@@ -89,6 +89,8 @@ std::string score_cause(const Board& board, const Chain& chain, std::size_t node
     stickiness += largest.lead(
         [&](std::size_t n) { return board.facts.at(i, n).is_current ? resource.options.stickiness : Score{}; });
   }
+  if (const Resource& first = board.resource(chain.front()); !first.is_role && !first.options.allows_unhealthy_nodes)
+    largest.offer(largest.lead([&](std::size_t n) { return board.picture.nodes[n].health.score; }), "node health");
   largest.offer(stickiness, "resource-stickiness");
   return largest.text();
 }

@@ -96,8 +96,19 @@ bool counts_here(const Resource& resource, const LocationConstraint& constraint)
   return !of_group || resource.group->members.front() == resource.id();
 }
 
+void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict& verdict) {
+  const Score score = node.health.score;
+  if (resource.is_role || (score < Score{} && resource.options.allows_unhealthy_nodes)) return;
+  if (score.is_minus_infinity()) {
+    forbid(verdict, {Reason::unhealthy, fmt::format("{} on {}", node.health.worst, node.name)});
+  } else if (resource.group == nullptr || resource.group->members.front() == resource.id()) {
+    verdict.score = verdict.score + score;
+  }
+}
+
 void locations(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
   const NodeInfo& info = picture.nodes[node];
+  add_node_health(resource, info, verdict);
   bool named = false;
   for (const LocationConstraint* constraint : resource.locations) {
     if (constraint->node != info.id) continue;

@@ -13,7 +13,7 @@ namespace duet {
 TEST_CASE("option review: an unreadable value is an error, an option without effect a warning", "[model]") {
   ClusterConfig config = test::valid_config();
   CHECK(review_options(config).empty());
-  config.primitives[0].meta = {{"allow-unhealthy-nodes", "true"}, {"description", "x"}, {"is-managed", "flase"}};
+  config.primitives[0].meta = {{"container-attribute-target", "host"}, {"description", "x"}, {"is-managed", "flase"}};
   const auto found = review_options(config);
   REQUIRE(found.size() == 2);
   CHECK_FALSE(found[0].error);

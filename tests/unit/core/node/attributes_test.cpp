@@ -100,4 +100,16 @@ TEST_CASE("attributes: what a node wrote alone is published before its join repo
   CHECK(shared_value(pair, n1, key) == "-1000");
 }
 
+TEST_CASE("attributes: a red node keeps only what allows unhealthy nodes", "[node]") {
+  Database pair;
+  pair.serve();
+  pair.write(n1, "#health-disk", "red");
+  CHECK(pair.promoted_on() == n1);
+  pair.change({SetAttributes{AttributeScope::properties, {{"node-health-strategy", "migrate-on-red"}}}});
+  CHECK(pair.runs_on("db") == n4);
+  CHECK(pair.runs_on("ip") == n4);
+  pair.change({UpdateResource{"db-clone", {}, {{"allow-unhealthy-nodes", "true"}}, {}}});
+  CHECK(pair.node(n1).running["db"]);
+}
+
 }  // namespace duet::test
