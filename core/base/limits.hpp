@@ -37,7 +37,7 @@ inline constexpr std::size_t alert_size = 4000;      ///< in hexadecimal, an ale
 inline constexpr std::size_t alert_problems = 4;     ///< that a node reports; they travel with each heartbeat
 inline constexpr std::size_t alert_problem_length = 400;  ///< as much as the status shows of a warning
 
-/// Of the attributes that agents write, deleted ones included; galera uses five per node.
+/// Of the attributes that agents write, with deletions that are not yet forgotten; galera uses five per node.
 inline constexpr std::size_t attributes = 1000;
 inline constexpr std::size_t attribute_value_length = 1024;  ///< the longest of real agents names a host and a file
 

@@ -25,6 +25,7 @@ enum class Feature : std::uint8_t {
   fitness,  ///< and the provisional standby
   large_changes,
   lasting_moves,
+  forgotten_deletions,
   // Parts of a configuration.
   alerts,
   clones,

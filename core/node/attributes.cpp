@@ -15,6 +15,16 @@
 
 namespace duet::node {
 
+namespace {
+
+constexpr std::size_t deletions_released_at_once = 32;
+
+bool needs_receipt(const AttributeWrite& write) {
+  return !ends_with_boot(write.key.kind) || !write.value;
+}
+
+}  // namespace
+
 void AttributeStore::load(const StoreImage& stored) {
   for (const AttributeWrite& write : stored.attributes) {
     registers_.insert_or_assign(write.key, Register{write, write.stamp});
@@ -78,7 +88,7 @@ void AttributeStore::adopt(const AttributeWrite& write) {
     return;
   }
   item->second.write = write;
-  item->second.owes_receipt = write.stamp.writer != self() && !ends_with_boot(write.key.kind);
+  item->second.owes_receipt = write.stamp.writer != self() && needs_receipt(write);
   unstored_ = true;
   in_step_ = false;
 }
@@ -87,9 +97,46 @@ void AttributeStore::apply(StateWriter& writer, const AttributeWrite& write) {
   if (writer.merge_attribute(write)) adopt(write);
 }
 
-void AttributeStore::apply(NodeId sender, const AttributeStored& stored) {
+void AttributeStore::apply(StateWriter& writer, NodeId sender, const AttributeStored& stored) {
+  const bool forgotten = sender == stored.stamp.writer && writer.forget_deletion(stored.key, stored.stamp);
   const auto found = registers_.find(stored.key);
-  if (sender != self() && found != registers_.end()) found->second.peer_stored = stored.stamp;
+  if (found == registers_.end()) return;
+  if (sender != self()) found->second.peer_stored = stored.stamp;
+  if (is_crowded()) unstored_ = true;
+  if (!forgotten || found->second.write.stamp != stored.stamp) return;
+  std::erase_if(callers_, [&](const Caller& caller) {
+    if (caller.key == stored.key) answer(caller.client, new_reply());
+    return caller.key == stored.key;
+  });
+  ended_.push_back(found->second.write);
+  registers_.erase(found);
+  unstored_ = true;
+}
+
+bool AttributeStore::is_crowded() const {
+  return registers_.size() > limits::attributes / 2 && state_.allows(Feature::forgotten_deletions);
+}
+
+/// Once both disks have a deletion, no older value can return. The deletion itself can, from a disk that had not
+/// removed it yet, so later writes must beat it: the newest deletion of each kind and node stays, and keeps the clock.
+void AttributeStore::release_deletions() {
+  std::map<std::pair<AttributeKind, NodeId>, Register*> newest;
+  std::size_t under_way = 0;
+  for (auto& [key, known] : registers_) {
+    const AttributeStamp stamp = known.write.stamp;
+    const bool on_both_disks = stamp.writer == self() && known.stored == stamp && known.peer_stored == stamp;
+    if (known.write.value || !on_both_disks || attribute_in_force(state_, key) != nullptr ||
+        stamp.epoch > config_.chain().solo_base().epoch)
+      continue;
+    Register* older = &known;
+    Register*& kept = newest[{key.kind, key.node}];
+    if (kept == nullptr || kept->write.stamp.clock < stamp.clock) std::swap(kept, older);
+    if (older == nullptr) continue;
+    const AttributeWrite& write = older->write;
+    if (older->released != write.stamp && channel_.send(AttributeStored{write.key, write.stamp}))
+      older->released = write.stamp;
+    if (++under_way == deletions_released_at_once) return;
+  }
 }
 
 bool AttributeStore::is_member() const {
@@ -129,10 +176,11 @@ void AttributeStore::store() {
   for (auto& [key, known] : registers_) {
     if (known.stored != known.write.stamp) {
       records.emplace_back(StoreAttribute{known.write});
-    } else if (in_step_ && std::exchange(known.owes_receipt, false)) {
+    } else if (in_step_ && (!ends_with_boot(key.kind) || is_crowded()) && std::exchange(known.owes_receipt, false)) {
       channel_.send(AttributeStored{key, known.stored});
     }
   }
+  if (in_step_ && is_crowded()) release_deletions();
   if (records.empty()) return;
   writing_ = true;
   writes_.write_once(records, [this, records](bool ok, const std::string& error) { stored(records, ok, error); });
@@ -193,8 +241,8 @@ void AttributeStore::add_unpublished(ClusterState& copy) const {
 
 void AttributeStore::on_new_epoch() {
   for (auto& [key, known] : registers_) {
-    known.sent = {};
-    known.owes_receipt = known.write.stamp.writer != self() && !ends_with_boot(key.kind);  // its duetd may be new
+    known.sent = known.released = {};
+    known.owes_receipt = known.write.stamp.writer != self() && needs_receipt(known.write);  // its duetd may be new
   }
   in_step_ = false;
 }

@@ -20,7 +20,7 @@ class AttributeStore : public Component {
   void load(const StoreImage& stored);
   void ask(ClientId client, const WriteAttribute& request);
   void apply(StateWriter& writer, const AttributeWrite& write);
-  void apply(NodeId sender, const AttributeStored& stored);
+  void apply(StateWriter& writer, NodeId sender, const AttributeStored& stored);
   /// Before the join report and before any result, so that both nodes have a write before what follows from it.
   void poll();
   /// Adds the writes that the shared state lacks, so that an agent reads its own.
@@ -38,6 +38,7 @@ class AttributeStore : public Component {
     AttributeStamp sent = {};         ///< in the current epoch
     AttributeStamp peer_stored = {};  ///< of the newest write that the peer has reported as durable
     bool owes_receipt = false;        ///< the peer wrote it, and waits for AttributeStored
+    AttributeStamp released = {};     ///< of the deletion that both were told to forget in the current epoch
   };
   struct Caller {
     ClientId client = 0;
@@ -51,12 +52,14 @@ class AttributeStore : public Component {
   [[nodiscard]] bool is_member() const;
   void adopt(const AttributeWrite& write);
   void compare_with_state();
+  [[nodiscard]] bool is_crowded() const;
+  void release_deletions();
   void store();
   void stored(const std::vector<StoreRecord>& records, bool ok, const std::string& error);
   void answer_callers();
 
   std::map<AttributeKey, Register> registers_;  ///< each at least as new as the shared state's, once `in_step_`
-  std::vector<AttributeWrite> ended_;           ///< of boots that are over; still to be removed from the disk
+  std::vector<AttributeWrite> ended_;           ///< forgotten, or of boots that are over; still on the disk
   std::vector<Caller> callers_;                 ///< of permanent writes
   std::uint64_t clock_ = 0;                     ///< the highest of all stamps that were seen
   bool in_step_ = false;                        ///< nothing has changed since compare_with_state() sent everything

@@ -149,7 +149,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const OpResult& result) { resources.operations.apply(writer, sender, result); },
                    [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
                    [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
-                   [&](const AttributeStored& stored) { config.attributes.apply(sender, stored); },
+                   [&](const AttributeStored& stored) { config.attributes.apply(writer, sender, stored); },
                    [&](const AttributeSettled& settled) { writer.settle_attribute(settled.name); },
                    [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
                    [&](const Propose& proposal) { apply_proposal(sender, proposal); },

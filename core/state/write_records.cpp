@@ -71,4 +71,13 @@ void StateWriter::settle_attribute(const std::string& name) {
   duet::settle_attribute(edit(), name);
 }
 
+bool StateWriter::forget_deletion(const AttributeKey& key, AttributeStamp stamp) {
+  const auto found = read().attributes.find(key);
+  if (found == read().attributes.end() || !read().allows(Feature::forgotten_deletions)) return false;
+  const AttributeState& attribute = found->second;
+  if (attribute.newest.stamp != stamp || attribute.newest.value || attribute.in_force) return false;
+  edit().attributes.erase(key);
+  return true;
+}
+
 }  // namespace duet

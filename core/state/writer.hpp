@@ -105,6 +105,8 @@ class StateWriter {
 
   [[nodiscard]] bool merge_attribute(const AttributeWrite& write);
   void settle_attribute(const std::string& name);
+  /// Both disks have that deletion. False if the attribute has been written since.
+  [[nodiscard]] bool forget_deletion(const AttributeKey& key, AttributeStamp stamp);
 
  private:
   [[nodiscard]] ClusterState& edit() {

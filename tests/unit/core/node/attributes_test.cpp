@@ -112,4 +112,21 @@ TEST_CASE("attributes: a red node keeps only what allows unhealthy nodes", "[nod
   CHECK(pair.node(n1).running["db"]);
 }
 
+TEST_CASE("attributes: deleted ones make room, but only once both disks have the deletion", "[node]") {
+  Fenced pair;
+  const AttributeKind kind = GENERATE(AttributeKind::permanent, AttributeKind::transient);
+  const bool peer_stores = GENERATE(true, false);
+  pair.node(n4).disk_slow = !peer_stores;
+  for (int number = 0; number < 520; ++number) {
+    AdminRequest request = writing({kind, n1, "job-" + std::to_string(number)}, "1");
+    pair.ask(n1, request);
+    std::get<WriteAttribute>(std::get<ClusterAction>(request.body)).value.reset();
+    pair.ask(n1, request);
+    pair.run();
+  }
+  CHECK(pair.state(n1).attributes == pair.state(n4).attributes);
+  CHECK(pair.node(n1).disk.attributes.size() == pair.state(n1).attributes.size());
+  CHECK((pair.state(n1).attributes.size() < 520) == peer_stores);
+}
+
 }  // namespace duet::test
