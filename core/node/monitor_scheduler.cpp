@@ -26,6 +26,7 @@ void MonitorScheduler::poll() {
   const bool heard_before = std::exchange(hears_peer_, hears_peer());
   if (!plan_status_.is_new() && hears_peer_ == heard_before) return;
   std::vector<MonitorDue> monitors = wanted_monitors(config_.effective(), state_, self());
+  std::erase_if(monitors, [this](const MonitorDue& monitor) { return is_between_roles(monitor.resource); });
   Watches watches = watches_of_active(monitors);
   const bool outside = state_.node(self()).membership == Membership::absent || channel_.receives_snapshot();
   if (!outside) watch_idle(watches, monitors);
@@ -43,6 +44,16 @@ void MonitorScheduler::poll() {
   }
   executor_.forget_all_but([this](const ObjectId& resource) { return resources_.is_configured(resource); });
   executor_.want_monitors(std::move(wanted), now());
+}
+
+/// In a role change, or demoted and about to be stopped.
+bool MonitorScheduler::is_between_roles(const ObjectId& id) {
+  const ResourceState& resource = state_.resources.at(id);
+  if (is_changing_role(resource, self())) return true;
+  if (resource.last_promoted != self() || resource.on.at(self()).promotion != Promotion::none) return false;
+  return std::ranges::any_of(planner_.plan().operations, [&](const PlannedOp& op) {
+    return op.resource == id && op.node == self() && op.action == Action::stop;
+  });
 }
 
 /// A lost carrier counts only while the peer is heard. If the cluster's own cable was pulled, a failure would count

@@ -6,14 +6,15 @@
 #include <vector>
 
 #include "core/node/local_resources.hpp"
+#include "core/node/planner.hpp"
 #include "core/policy/monitors.hpp"
 
 namespace duet::node {
 
 class MonitorScheduler : public Component {
  public:
-  MonitorScheduler(Services& services, const LocalResources& resources)
-      : Component{services}, executor_{services.executor}, resources_{resources} {}
+  MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner)
+      : Component{services}, executor_{services.executor}, resources_{resources}, planner_{planner} {}
 
   void poll();
 
@@ -22,6 +23,7 @@ class MonitorScheduler : public Component {
 
  private:
   using Watches = std::map<ObjectId, WatchResource>;
+  [[nodiscard]] bool is_between_roles(const ObjectId& id);
   [[nodiscard]] bool hears_peer() const;
   [[nodiscard]] Attributes check_of(const Primitive& primitive, const ResourceOnNode& on) const;
   [[nodiscard]] Watches watches_of_active(const std::vector<MonitorDue>& monitors) const;
@@ -31,6 +33,7 @@ class MonitorScheduler : public Component {
 
   Executor& executor_;
   const LocalResources& resources_;
+  Planner& planner_;
   bool hears_peer_ = false;
   Watches watched_;  ///< as sent to the current duet-execd
 };

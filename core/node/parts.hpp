@@ -81,7 +81,7 @@ struct ResourceParts {
   FailureExpiry expiry{services};
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, retries};
-  MonitorScheduler monitors{services, config.resources};
+  MonitorScheduler monitors{services, config.resources, base.planner};
 };
 
 /// Nodes that join, leave or are lost, and what depends on that.

@@ -40,6 +40,13 @@ bool is_idle(const ResourceOnNode& place) {
   return place.activity == Activity::stopped && !place.may_run && !place.needs_stop;
 }
 
+bool is_changing_role(const ResourceState& resource, NodeId node) {
+  return resource.change && std::ranges::any_of(all_phases, [&](Phase phase) {
+           const RoleStep& step = resource.change->step;
+           return phase <= step.phase && std::ranges::count(step.lists.of(phase), node) > 0;
+         });
+}
+
 std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const ClusterState& state, NodeId node) {
   std::vector<MonitorDue> due;
   const ClusterOptions cluster = cluster_options(config);

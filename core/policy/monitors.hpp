@@ -22,6 +22,10 @@ struct MonitorDue {
 /// Known to be stopped there, with nothing left to do about it.
 [[nodiscard]] bool is_idle(const ResourceOnNode& place);
 
+/// The instance has begun its part in a role change with notifications. Until that ends, an agent may leave it in any
+/// state: some shut the server down to demote it, and others finish a promotion in the notification after it.
+[[nodiscard]] bool is_changing_role(const ResourceState& resource, NodeId node);
+
 /// In configuration order. Where the resource runs; if it is unmanaged also where it has failed or ran last: people may
 /// start it again. Those with role=Stopped run where it is idle instead. None in maintenance of the cluster, the node
 /// or the resource, and none for switched-off operations.

@@ -240,4 +240,21 @@ TEST_CASE("roles: with promoted-max=2 both instances are promoted", "[node]") {
   CHECK(pair.edit(n1, {UpdateResource{"db-clone", {}, {{"promoted-max", "1"}}, {}}}).error);
 }
 
+TEST_CASE("roles: no monitor counts a failure between a planned demote and the stop", "[node]") {
+  const bool notified = GENERATE(true, false);
+  Database pair{{{"notify", notified ? "true" : "false"}}};
+  pair.change({CreateResource{primitive("reader"), std::nullopt}, AddLocation{{"here", "reader", n1, Score{50}}},
+               AddOrder{{.id = "reads", .first = "db-clone", .then = "reader"}}});
+  pair.serve();
+  pair.node(n1).hanging.insert("reader stop");
+  pair.change({SetNodeAttributes{{n1}, {{"standby", "on"}}}});
+  REQUIRE_FALSE(pair.promoted_on());
+  pair.node(n1).running["db"] = false;  // the demote has shut the server down
+  pair.advance(15s);
+  pair.let_go(n1);
+  pair.advance(1s);
+  CHECK(pair.promoted_on() == n4);
+  CHECK(pair.state(n1).find("db", n1)->failures.empty());
+}
+
 }  // namespace duet::test
