@@ -5,8 +5,10 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/model/clone.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/role_results.hpp"
 
 namespace duet::node {
 
@@ -49,6 +51,9 @@ void RetryTimers::follow_state() {
     const auto on = resource.on.find(self());
     if (on == resource.on.end() || on->second.quick_failures == 0) continue;
     if (on->second.activity != Activity::running || on->second.pending) continue;
+    const Primitive* primitive = config_.effective().primitive(id);
+    if (primitive != nullptr && has_failed_in_role(*primitive, on->second) && is_promotable(config_.effective(), id))
+      continue;
     const auto known = stable_at_.find(id);
     stable_at[id] = known == stable_at_.end() ? now() + limits::stable_after : known->second;
   }

@@ -10,6 +10,7 @@
 #include "core/base/mutant.hpp"
 #include "core/model/move.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/policy/role_results.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {
@@ -36,6 +37,14 @@ std::optional<Score> counted_score(const Picture& picture, const Unit& unit, con
   return score;
 }
 
+/// After a failed promotion, or the second crash right after one.
+bool cannot_hold_role(const Resource& role, NodeId node) {
+  const auto found = role.actual->on.find(node);
+  if (found == role.actual->on.end() || !has_failed_in_role(*role.primitive, found->second)) return false;
+  const ResourceOnNode& place = found->second;
+  return place.quick_failures > 1 || std::ranges::count(place.failures, Action::promote, &FailureRecord::action) > 0;
+}
+
 }  // namespace
 
 void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t node, bool unscored,
@@ -58,6 +67,13 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   if (resource.on[node]->activity == Activity::failed && std::ranges::any_of(resource.on, is_promoted)) {
     forbid(verdict,
            {Reason::recover, fmt::format("it has failed on {}, and the other one is promoted", configured.name)});
+  }
+  if (cannot_hold_role(resource, configured.id) && std::ranges::any_of(resource.on, is_promoted)) {
+    forbid(verdict,
+           {Reason::recover,
+            fmt::format("it has failed in that role on {}, and gets it again only if the other one loses it",
+                        configured.name)},
+           "duet resource cleanup " + resource.id());
   }
   const Unit& unit = picture.units[resource.unit];
   if (unit.members.front() != role || !verdict.allowed) return;

@@ -63,6 +63,13 @@ bool expects_promoted(const Primitive& primitive, Action action, Duration interv
          });
 }
 
+bool has_failed_in_role(const Primitive& primitive, const ResourceOnNode& place) {
+  return place.quick_failures > 0 && place.promotion != Promotion::promoted &&
+         std::ranges::any_of(place.failures, [&](const FailureRecord& failure) {
+           return failure.action == Action::promote || expects_promoted(primitive, failure.action, failure.interval);
+         });
+}
+
 std::int32_t code_without_role(Action action, bool promoted_expected, bool unmanaged, std::int32_t code) {
   if (action == Action::probe || (action == Action::monitor && unmanaged)) return code;
   const bool wrong_role = promoted_expected ? says_unpromoted(code) : says_promoted(code);

@@ -257,4 +257,23 @@ TEST_CASE("roles: no monitor counts a failure between a planned demote and the s
   CHECK(pair.state(n1).find("db", n1)->failures.empty());
 }
 
+TEST_CASE("roles: the role does not return to a node that could not be promoted, unless it must", "[node]") {
+  Database pair;
+  pair.node(n1).always_exit["db promote"] = 1;
+  pair.score(n1, "1001");
+  pair.score(n4, "1000");
+  pair.advance(120s);
+  REQUIRE(pair.promoted_on() == n4);
+  CHECK(std::ranges::count(pair.changes_on(n4), "demote db") == 0);
+  pair.node(n1).always_exit.clear();
+  SECTION("a cleanup") {
+    REQUIRE_FALSE(pair.act(n1, CleanupResource{}).error);
+  }
+  SECTION("the other node leaves") {
+    pair.change({SetNodeAttributes{{n4}, {{"standby", "on"}}}});
+  }
+  pair.advance(2s);
+  CHECK(pair.promoted_on() == n1);
+}
+
 }  // namespace duet::test
