@@ -86,6 +86,7 @@ void put(ResourceState& wire, const duet::ResourceState& value) {
   if (value.last_node) wire.set_last_node(value.last_node->get());
   wire.set_cloned(value.cloned);
   if (value.last_promoted) wire.set_last_promoted(value.last_promoted->get());
+  if (value.successor) wire.set_successor(value.successor->get());
   if (value.change) put(*wire.mutable_change(), *value.change);
 }
 
@@ -108,6 +109,7 @@ void take(Check& check, const ResourceState& wire, duet::ResourceState& value) {
   if (wire.has_last_node()) check.node("last_node", wire.last_node(), value.last_node.emplace());
   value.cloned = wire.cloned();
   if (wire.has_last_promoted()) check.node("last_promoted", wire.last_promoted(), value.last_promoted.emplace());
+  if (wire.has_successor()) check.node("successor", wire.successor(), value.successor.emplace());
   if (wire.has_change()) take_part(check, "change", wire.change(), value.change.emplace());
 }
 

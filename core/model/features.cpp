@@ -54,6 +54,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::large_changes, "a change of more than 64 KiB or 1,000 edits", 3},
     {Feature::lasting_moves, "the newer rules for the end of a move", 3},
     {Feature::forgotten_deletions, "the removal of deleted attributes", 3},
+    {Feature::successors, "the successor of a lost promoted instance", 3},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},
     // Validation allows roles only in constraints on clones.

@@ -26,6 +26,7 @@ enum class Feature : std::uint8_t {
   large_changes,
   lasting_moves,
   forgotten_deletions,
+  successors,
   // Parts of a configuration.
   alerts,
   clones,

@@ -82,6 +82,7 @@ void add_roles(QuickDigest& digest, const ResourceState& resource) {
     add_enum(digest, place.departure);
   }
   digest.add(resource.last_promoted.value_or(NodeId{}).get());
+  if (resource.successor) digest.add(resource.successor->get());
   if (!resource.change) return;
   const RoleStep& step = resource.change->step;
   add(digest, step.lists.active);
@@ -203,6 +204,7 @@ void ResourceState::forget_boot(NodeId node) {
   forget_failures(node);
   note_departure(node);
   if (last_promoted == node) last_promoted.reset();
+  if (successor == node) successor.reset();
   ResourceOnNode after;
   after.departure = on[node].departure;
   after.activity = Activity::stopped;
@@ -239,6 +241,7 @@ void ClusterState::set_level(std::uint16_t wanted) {
   for (auto& [id, resource] : resources) {
     if (!allows(Feature::refined_results)) forget_refined_results(resource);
     if (!allows(Feature::live_changes)) forget_live_changes(resource);
+    if (!allows(Feature::successors)) resource.successor.reset();
   }
 }
 

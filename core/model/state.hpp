@@ -163,6 +163,8 @@ struct ResourceState {
   bool cloned = false;                  ///< as configured: that it runs on one node says nothing about the other
   std::optional<NodeId> last_promoted;  ///< as `last_node`, for the promoted role
   std::optional<RoleChange> change;     ///< only of a clone with notifications
+  /// Its instance was running when the node of the promoted one went down, and none has been promoted since.
+  std::optional<NodeId> successor = {};
 
   /// What failed there bans it no longer, neither from the node nor, with code 6, from the cluster.
   void forget_failures(NodeId node);

@@ -60,6 +60,7 @@ ResourceState instance_view(const ResourceState& actual, std::optional<NodeId> h
 ResourceState promoted_view(const ResourceState& actual, std::optional<NodeId> home) {
   ResourceState view;
   if (!holds_moved_role(actual, actual.preferred.value_or(NodeId{}))) view.preferred = actual.preferred;
+  if (!view.preferred) view.preferred = actual.successor;
   view.last_node = actual.last_promoted;
   for (const auto& [node, place] : actual.on) view.on.emplace(node, role_of_instance(place));
   confine(view, home);

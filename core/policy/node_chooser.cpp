@@ -204,6 +204,8 @@ std::optional<Choice> by_move(const Contest& contest) {
     const Resource& one = board.resource(queue[k]);
     const auto node = one.state->preferred ? board.picture.node_index(*one.state->preferred) : std::nullopt;
     if (node && contest.fit.nodes[*node] && (k < contest.chain.size() || board.is_allowed(queue[k], *node))) {
+      if (one.state->preferred != one.actual->preferred)
+        return contest.choose(*node, Reason::recover, "the replica on {} succeeds the lost promoted instance");
       return contest.choose(*node, Reason::moved, "it was moved to {}");
     }
     for (const std::size_t index : one.followers) {

@@ -68,6 +68,7 @@ class PhasePlanner {
       const NodeList& promote = wanted_.of(Phase::promote);
       return is_crash_looping(place) && !place.pending && !promote.empty() && !lists(promote, node);
     });
+    promote_successor_first();
   }
 
   void order_phases() {
@@ -163,6 +164,27 @@ class PhasePlanner {
         Vertex& stop = graph_[other];
         if (stop.node == start.node && phase(stop) < Phase::start) stop.edges.push_back({EdgeKind::gate, {}, why});
       }
+    }
+  }
+
+  /// The old primary may be back at once, without its data. If it started now, its agent would still take it for the
+  /// primary and claim the role. A promotion that waits may be waiting for that start, so it holds up nothing.
+  void promote_successor_first() {
+    const std::optional<NodeId> successor = clone_.actual->successor;
+    if (!successor || wanted_.of(Phase::promote) != NodeList{*successor}) return;
+    Edge edge{EdgeKind::phase,
+              {},
+              {Reason::phase, fmt::format("the promote of {} on {} comes first", clone_.id(), name_of(*successor))},
+              picture_.node_index(*successor)};
+    for (const std::size_t v : vertices_) {
+      if (phase(graph_[v]) != Phase::promote) continue;
+      if (!graph_[v].edges.empty()) return;
+      edge.after = graph_[v].step;
+    }
+    for (const std::size_t v : vertices_) {
+      if (phase(graph_[v]) != Phase::start || graph_[v].node == edge.on) continue;
+      graph_[v].edges.push_back(edge);
+      std::erase(wanted_.of(Phase::start), id_of(graph_[v].node));
     }
   }
 

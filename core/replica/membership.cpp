@@ -68,7 +68,13 @@ void give_up_moves(ClusterState& state, NodeId target) {
 
 /// Nothing is known any more, and nothing runs: a boot ended.
 void forget_boot(ClusterState& state, NodeId node) {
-  for (auto& [id, resource] : state.resources) resource.forget_boot(node);
+  for (auto& [id, resource] : state.resources) {
+    for (const auto& [other, on] : resource.on) {
+      const bool is_replica = other != node && on.activity == Activity::running && on.promotion == Promotion::none;
+      if (is_replica && resource.last_promoted == node && state.allows(Feature::successors)) resource.successor = other;
+    }
+    resource.forget_boot(node);
+  }
 }
 
 }  // namespace

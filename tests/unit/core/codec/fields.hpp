@@ -48,7 +48,7 @@ DUET_FIELDS(PendingOp, 3);
 DUET_FIELDS(FailureRecord, 4);
 DUET_FIELDS(MayRun, 2);
 DUET_FIELDS(ResourceOnNode, 17);
-DUET_FIELDS(ResourceState, 8);
+DUET_FIELDS(ResourceState, 9);
 DUET_FIELDS(Evidence, 7);
 DUET_FIELDS(Impairment, 3);
 DUET_FIELDS(Fitness, 1);

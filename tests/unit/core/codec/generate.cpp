@@ -304,6 +304,7 @@ ClusterState Generator::state() {
     resource.preferred = maybe<NodeId>([this] { return node(); });
     resource.last_node = maybe<NodeId>([this] { return node(); });
     resource.cloned = flip();
+    resource.successor = maybe<NodeId>([this] { return node(); });
     resource.last_promoted = maybe<NodeId>([this] { return node(); });
     resource.change = maybe<RoleChange>([this] { return RoleChange{role_step(), node_list()}; });
   }

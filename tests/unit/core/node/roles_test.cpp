@@ -251,6 +251,7 @@ TEST_CASE("roles: no monitor counts a failure between a planned demote and the s
   REQUIRE_FALSE(pair.promoted_on());
   pair.node(n1).running["db"] = false;  // the demote has shut the server down
   pair.advance(15s);
+  pair.node(n1).hanging.clear();
   pair.let_go(n1);
   pair.advance(1s);
   CHECK(pair.promoted_on() == n4);
@@ -274,6 +275,31 @@ TEST_CASE("roles: the role does not return to a node that could not be promoted,
   }
   pair.advance(2s);
   CHECK(pair.promoted_on() == n1);
+}
+
+TEST_CASE("roles: a fenced primary that is back at once starts only after the survivor's promotion", "[node]") {
+  const bool notified = GENERATE(true, false);
+  Database pair{{{"notify", notified ? "true" : "false"}}};
+  pair.serve();
+  REQUIRE_FALSE(pair.act(n1, WriteAttribute{{AttributeKind::permanent, n1, "master-db"}, "1001"}).error);
+  pair.node(n4).hanging.insert(notified ? "db notify" : "db promote");
+  pair.lose(n1);
+  pair.advance(8s);
+  REQUIRE(pair.node(n4).last_hanging);
+  pair.boot(n1, std::string(64, 'c'));
+  pair.meet();
+  pair.advance(1s);
+  pair.node(n4).hanging = {"db promote"};
+  if (notified) pair.let_go(n4);
+  pair.advance(1s);
+  CHECK(pair.changes_on(n4) == Words{"promote db"});
+  CHECK_FALSE(pair.node(n1).running["db"]);
+  pair.score(n4, "2000");
+  pair.node(n4).hanging.clear();
+  pair.let_go(n4);
+  pair.advance(1s);
+  CHECK(pair.promoted_on() == n4);
+  CHECK(pair.node(n1).running["db"]);
 }
 
 }  // namespace duet::test
