@@ -16,6 +16,7 @@
 #include "core/node/own_fitness.hpp"
 #include "core/node/provisional_standby.hpp"
 #include "core/node/requests.hpp"
+#include "core/node/role_flaps.hpp"
 #include "core/node/stream.hpp"
 #include "core/node/unconfirmed.hpp"
 
@@ -79,6 +80,7 @@ struct ResourceParts {
   FencingParts& fencing;
   RetryTimers retries{services};
   FailureExpiry expiry{services};
+  RoleFlaps flaps{services};
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, retries};
   MonitorScheduler monitors{services, config.resources, base.planner};
