@@ -84,11 +84,31 @@ std::string fencing_sections(const StatusModel& model, const StatusOptions& opti
     text += "\nPending Fencing Actions:\n";
     for (const auto& line : model.pending_fencing) text += pending_line(line);
   }
-  if (options.full && !model.fencing_history.empty()) {
+  if (options.shows("fencing", options.full) && !model.fencing_history.empty()) {
     text += "\nFencing History:\n";
     for (const auto& line : model.fencing_history) text += "  * " + fence_event_text(line, false) + "\n";
   }
   return text;
+}
+
+std::string items_on_node(const StatusModel& model, const std::string& node, bool color) {
+  std::string text;
+  for (const GroupStatus& group : model.resources) {
+    for (const ItemStatus& item : group.items) {
+      if (is_device(item) || std::ranges::count(item.nodes, node) == 0) continue;
+      text += fmt::format("      * {}\t({}):\t {}\n", item.id, item.agent, item_state_text(item, color));
+    }
+  }
+  return text;
+}
+
+std::string bans_text(const StatusModel& model) {
+  std::string text;
+  for (const Ban& ban : model.bans) {
+    text += fmt::format("  * {}\tprevents {} from running {}on {}\n", ban.id, ban.resource,
+                        ban.promoted_only ? "as Promoted " : "", ban.node);
+  }
+  return text.empty() ? text : "\nNegative Location Constraints:\n" + text;
 }
 
 }  // namespace
@@ -127,7 +147,10 @@ std::string node_list_text(const StatusModel& model, const StatusOptions& option
   std::vector<std::string> online;
   std::vector<std::string> offline;
   for (const auto& node : model.nodes) {
-    if (options.full) {
+    if (options.by_node) {
+      text += fmt::format("  * Node {}: {}:\n    * Resources:\n{}", node.name, styled(node.state, options.color),
+                          items_on_node(model, node.name, options.color));
+    } else if (options.full) {
       text += fmt::format("  * Node {} ({}): {}{}\n", node.name, node.id.get(), styled(node.state, options.color),
                           node.why.empty() ? "" : " - " + escape_line(node.why, 200));
     } else if (node.state == "online") {
@@ -171,23 +194,26 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
   std::string text = fmt::format("Cluster name: {}\n", model.cluster);
   text += health_text(model, options.color);
   text += warnings_text(model);
-  text += summary_text(model, options);
+  if (options.shows("summary", true)) text += summary_text(model, options);
   if (model.maintenance_mode) {
     text +=
         "\n              *** Resource management is DISABLED ***\n"
         "  The cluster will not attempt to start, stop or recover services\n";
   }
-  if (!model.nodes.empty()) text += "\nNode List:\n" + node_list_text(model, options);
+  if (!model.nodes.empty() && options.shows("nodes", true)) text += "\nNode List:\n" + node_list_text(model, options);
   const std::string items = item_list_text(model, options, false) + item_list_text(model, options, true);
-  text += "\nFull List of Resources:\n" + (items.empty() ? "  * No resources\n" : items);
-  if (options.full) text += attributes_text(model) + migration_text(model);
-  if (!model.failed_actions.empty()) {
+  if (options.shows("resources", true))
+    text += "\nFull List of Resources:\n" + (items.empty() ? "  * No resources\n" : items);
+  if (options.shows("attributes", options.full)) text += attributes_text(model);
+  if (options.shows("failcounts", options.full)) text += migration_text(model);
+  if (options.shows("bans", false)) text += bans_text(model);
+  if (!model.failed_actions.empty() && options.shows("failures", true)) {
     text += "\nFailed Resource Actions:\n";
     for (const auto& action : model.failed_actions) text += fmt::format("  * {}\n", failed_action_text(action));
   }
-  text += fencing_sections(model, options);
+  if (options.shows("fencing", true)) text += fencing_sections(model, options);
   if (!options.last_fail_over.empty()) text += "\nLast Failover:\n  * " + options.last_fail_over + "\n";
-  if (!options.daemons.empty()) text += "\n" + daemons_text(options);
+  if (!options.daemons.empty() && options.shows("summary", true)) text += "\n" + daemons_text(options);
   return text;
 }
 

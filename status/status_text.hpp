@@ -2,7 +2,9 @@
 // The status as text, in two layouts (cli.md 4). Pure but for the caller's time zone.
 #pragma once
 
+#include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "status/status_model.hpp"
@@ -19,8 +21,14 @@ struct StatusOptions {
   bool full = false;
   bool hide_inactive = false;
   bool color = false;
-  std::string last_fail_over;       ///< a sentence; empty: none lately
-  std::vector<DaemonLine> daemons;  ///< empty: the section is left out
+  std::string last_fail_over;                      ///< a sentence; empty: none lately
+  std::vector<DaemonLine> daemons;                 ///< empty: the section is left out
+  std::map<std::string_view, bool> sections = {};  ///< those that were asked for or against
+  bool by_node = false;
+
+  [[nodiscard]] bool shows(std::string_view section, bool usually) const {
+    return sections.contains(section) ? sections.at(section) : usually;
+  }
 };
 
 /// Our default: Pacemaker 2.x layout with a Health line.

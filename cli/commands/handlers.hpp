@@ -60,7 +60,8 @@ HandlerType doctor_command;
 // explain.cpp
 HandlerType why, why_not, verify;
 // config.cpp
-HandlerType config_show, config_adopt, export_config, cluster_cib, config_backup, history, show_commit, diff_commits;
+HandlerType config_show, config_adopt, export_config, cluster_cib, cluster_cib_query, config_backup, history,
+    show_commit, diff_commits;
 // whole_config.cpp
 HandlerType rollback, confirm_changes, apply_file, config_restore, cib_push;
 // import.cpp

@@ -670,6 +670,10 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	configuration (or *--config*), crm_config, nodes, resources, constraints, fencing-topology, rsc_defaults,
 	op_defaults, alerts.
 
+*duet cluster cib-query* [_PART_|_XPATH_]
+	Query the CIB with its status section and what agents have written, as *cibadmin --query* does. _PART_ may also be
+	status. Several matches are wrapped in <xpath-query>; without a match the exit code is 105.
+
 *duet cluster cib-push* _FILE_ [scope=_PART_ | diff-against=_ORIGINAL_] [--config]
 	Replace the configuration, or one part of it, by that of a CIB, in one commit. With *diff-against* only the
 	difference between the two files is applied. A file that is not a copy of the present configuration deletes nothing
@@ -812,6 +816,13 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--hide-inactive*
 	Hide resources that are not running.
+
+*--include*=_LIST_, *--exclude*=_LIST_
+	Add sections to the text or XML of *status*, or leave them out, in the order given: summary, nodes, resources,
+	attributes, failcounts, failures, fencing, bans, all or none. *--node* restricts nodes, resources and failures.
+
+*--group-by-node*
+	List the active resources under their nodes in the text of *status*.
 
 *--all*
 	Include all nodes or entries.

@@ -7,6 +7,7 @@
 #include "cli/change/change.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/configuration/show.hpp"
+#include "cli/commands/diagnosis/status_sections.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/status_xml.hpp"
 #include "cli/render/simple_json.hpp"
@@ -62,7 +63,9 @@ std::string recent_fail_over(Shell& shell, const StatusModel& model) {
   return last && model.now_unix_ms - last->unix_ms <= 24h / 1ms ? last->text : "";
 }
 
-Outcome<std::string> whole(Shell& shell, const StatusModel& model, const StatusOptions& options) {
+Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusModel& model) {
+  const StatusOptions options = options_of(shell, call, model);
+  if (selects_sections(call)) return selected_status(shell, call, model, options);
   if (shell.format == Format::xml) {
     auto view = shell.view();
     if (!view) return tl::unexpected(view.error());
@@ -81,7 +84,7 @@ Outcome<Exit> watch(Shell& shell, const Invocation& call) {
   while (true) {
     auto model = get_model(shell);
     if (!model) return tl::unexpected(model.error());
-    const auto text = whole(shell, *model, options_of(shell, call, *model));
+    const auto text = whole(shell, call, *model);
     if (!text) return tl::unexpected(text.error());
     shell.say(shell.out_terminal() ? "\033[H\033[2J" + *text : *text + "\n");
     if (shell.unread()) return Exit::ok;
@@ -92,6 +95,8 @@ Outcome<Exit> watch(Shell& shell, const Invocation& call) {
 }  // namespace
 
 Outcome<Exit> status(Shell& shell, const Invocation& call) {
+  if (selects_sections(call) && !call.args.empty())
+    return usage_failure("the status of one object has no sections", "leave out " + call.args[0]);
   if (call.has("watch")) return watch(shell, call);
   auto model = get_model(shell);
   if (!model) {
@@ -104,7 +109,7 @@ Outcome<Exit> status(Shell& shell, const Invocation& call) {
     return check_exit(model->health);
   }
   if (!call.args.empty()) return status_of(shell, call.args[0], std::move(*model));
-  const auto text = whole(shell, *model, options_of(shell, call, *model));
+  const auto text = whole(shell, call, *model);
   if (!text) return tl::unexpected(text.error());
   shell.out(*text);
   return Exit::ok;

@@ -22,16 +22,36 @@ struct ForeignOption {
   std::string_view adds = {};
 };
 
-// The status always has inactive resources and is printed once.
+// The status is printed once, always has inactive resources and pending operations, and never has tickets. Of past
+// operations it knows the failed ones.
 constexpr auto crm_mon_options = std::to_array<ForeignOption>({
     {'1', "one-shot"},
     {'r', "inactive"},
-    {'A', "show-node-attributes", {}, "--full"},
-    {'f', "failcounts", {}, "--full"},
+    {'j', "pending"},
+    {'c', "tickets"},
+    {'A', "show-node-attributes", {}, "--include=attributes"},
+    {'f', "failcounts", {}, "--include=failcounts"},
+    {'o', "operations", {}, "--include=failcounts"},
+    {'L', "neg-locations", {}, "--include=bans"},
+    {'m', "fence-history", {}, "--include=fencing"},
+    {'D', "hide-headers", {}, "--exclude=summary"},
+    {'I', "include", {}, "--include=%"},
+    {'U', "exclude", {}, "--exclude=%"},
+    {'n', "group-by-node", {}, "--group-by-node"},
+    {0, "node", {}, "--node=%"},
     {'R', "show-detail", {}, "--full"},
     {'X', "as-xml", {}, "--output-format=xml"},
     {0, "output-as", {}, "--output-format=%"},
     {'s', "simple-status", {}, "--check"},
+});
+
+constexpr auto cibadmin_options = std::to_array<ForeignOption>({
+    {'Q', "query", "cluster cib-query"},
+    {'l', "local"},
+    {'s', "sync-call"},
+    {'o', "scope", {}, "%"},
+    {'A', "xpath", {}, "%"},
+    {'t', "timeout", {}, "--request-timeout=%"},
 });
 
 constexpr auto crm_verify_options = std::to_array<ForeignOption>({
@@ -59,6 +79,7 @@ struct ForeignProgram {
 };
 
 constexpr auto foreign_programs = std::to_array<ForeignProgram>({{"crm_mon", "status", crm_mon_options},
+                                                                 {"cibadmin", "", cibadmin_options},
                                                                  {"crm_verify", "verify", crm_verify_options},
                                                                  {"stonith_admin", "", stonith_admin_options}});
 

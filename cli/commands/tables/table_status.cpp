@@ -14,7 +14,7 @@ constexpr std::array status_table{
             .also = "status xml;status cib",
             .synopsis = "[ID] [--full] [--hide-inactive] [--check] [-w]",
             .summary = "Show the cluster: health, nodes, resources, failures, fencing.",
-            .options = "full hide-inactive check watch",
+            .options = "full hide-inactive check watch include exclude group-by-node node",
             .examples = "status | everything at a glance\n"
                         "status hagroup | state of one resource, group, device or node, with the reason\n"
                         "status --full | with node ids, fail counts and fencing history\n"

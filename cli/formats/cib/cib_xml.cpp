@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/formats/cib/live_status.hpp"
 #include "cli/formats/cib/xml_writer.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/words/arguments.hpp"
@@ -248,14 +249,7 @@ class CibWriter {
   XmlWriter out_;
 };
 
-}  // namespace
-
-std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets) {
-  CibWriter writer{view, scope, secrets};
-  if (!scope.empty()) {
-    writer.configuration();
-    return writer.out().take();
-  }
+void open_cib_element(const ClusterView& view, CibWriter& writer) {
   const ConfigEntry& commit = view.committed;
   const std::size_t at = commit.author.find('@');
   writer.out().open("cib", {{"crm_feature_set", "3.16.2"},
@@ -268,8 +262,27 @@ std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets sec
                             {"update-client", "duet"},
                             {"update-user", commit.author.substr(0, at)},
                             {"have-quorum", view.quorate ? "1" : "0"}});
+}
+
+}  // namespace
+
+std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets) {
+  CibWriter writer{view, scope, secrets};
+  if (scope.empty()) open_cib_element(view, writer);
   writer.configuration();
-  writer.out().leaf("status", {});
+  if (scope.empty()) {
+    writer.out().leaf("status", {});
+    writer.out().close();
+  }
+  return writer.out().take();
+}
+
+std::string live_cib_xml(ClusterView view) {
+  view.effective = with_agents_values(view);
+  CibWriter writer{view, {}, Secrets::hidden};
+  open_cib_element(view, writer);
+  writer.configuration();
+  write_live_status(view, writer.out());
   writer.out().close();
   return writer.out().take();
 }

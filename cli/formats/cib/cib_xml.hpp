@@ -20,4 +20,7 @@ inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    
 [[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {},
                                   Secrets secrets = Secrets::hidden);
 
+/// As agents see the CIB of a running Pacemaker: with what they have written, and with the status.
+[[nodiscard]] std::string live_cib_xml(ClusterView view);
+
 }  // namespace duet::cli

@@ -171,4 +171,29 @@ TEST_CASE("clones: a stopped instance is not explained by the reason for which t
   CHECK_THAT(stopped_reason(daemon.view, plan_of(daemon.view), "db"), Contains("server4") && !Contains("is cloned"));
 }
 
+TEST_CASE("clones: a queried CIB has the roles and the agents' values", "[cli]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  CHECK_THAT(duet(daemon, "cluster cib-query //nodes//nvpair").out, Contains(R"(name="master-db" value="1001")"));
+  CHECK_THAT(duet(daemon, "cluster cib-query //node_state").out, Catch::StartsWith("<xpath-query>"));
+  CHECK(duet(daemon, "cluster cib-query //ticket").code == 105);
+  CHECK(duet(daemon, "cluster cib-query //[").code == 64);
+  const PlanFile file{duet(daemon, "cluster cib-query").out};
+  CHECK(nlohmann::json::parse(duet(daemon, "simulate --output-format=json --cib " + file.path()).out)
+            .at("actions")
+            .empty());
+}
+
+TEST_CASE("clones: the status shows the sections and the node that were asked for", "[cli]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  CHECK_THAT(duet(daemon, "status --include=attributes").out,
+             Contains("master-db") && Contains("Online: [ server1 server4 ]"));
+  CHECK_THAT(duet(daemon, "status xml --exclude=all --include=nodes").out,
+             Contains("<nodes>") && !Contains("<resources"));
+  CHECK_THAT(duet(daemon, "status --group-by-node").out, Contains("server4: online:\n    * Resources:\n      * db\t"));
+  CHECK_THAT(duet(daemon, "status xml --node=server4").out, Contains(R"(id="db")") && !Contains(R"(id="VIP")"));
+  CHECK(duet(daemon, "status --include=node").code == 64);
+}
+
 }  // namespace duet::cli::test

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// cluster cib-query: what `cibadmin --query` answers.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/commands/configuration/known_config.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/formats/cib/cib_xml.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/words/words.hpp"
+#include "core/xml/xpath.hpp"
+
+namespace duet::cli {
+
+Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
+  std::string path = call.args.empty() ? "/cib" : call.args[0];
+  if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = fmt::format("/cib/{0} | /cib/*/{0}", path);
+  const auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  const auto found = xml_matches(live_cib_xml(**view), path);
+  if (!found) return failure(to_failure(found.error()));
+  if (found->empty()) return failure({.code = Exit::not_found, .what = "nothing in the CIB matches " + cited(path)});
+  shell.out(found->size() == 1 ? found->front() : "<xpath-query>\n" + join(*found, "") + "</xpath-query>\n");
+  return Exit::ok;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The shared state as the status section of a CIB.
+#pragma once
+
+#include "cli/formats/cib/xml_writer.hpp"
+#include "core/message/ipc.hpp"
+
+namespace duet::cli {
+
+/// Duet keeps no history of operations, so each resource has one record that stands for its state on the node.
+void write_live_status(const ClusterView& view, XmlWriter& out);
+
+/// With the cluster's name and what agents have written permanently, which Pacemaker keeps in its configuration.
+[[nodiscard]] ClusterConfig with_agents_values(const ClusterView& view);
+
+}  // namespace duet::cli
