@@ -11,6 +11,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
+#include "status/agent_reports.hpp"
 #include "status/clones.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
@@ -68,6 +69,7 @@ class Judge {
     fencing();
     fitness(Ability::fence, Ability::serve);  // after the devices, whose own errors say more
     crash_loops();
+    for (const HealthReason& reason : agent_reports(view_)) add(reason.level, reason.text, reason.next);
     barred();
     for (const auto& override_request : view_.overrides) {
       add(Health::warning, fmt::format("emergency override on {}: {}", view_.node_name, override_request.command), "");

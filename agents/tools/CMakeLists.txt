@@ -10,7 +10,9 @@ duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp DEP
 # searched before the library that needs SHA-256, hence -u.
 target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections,-u,SHA256_Init)
 foreach(name IN ITEMS attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd
-                      duet-fence-peer duet-unfence-peer)
+                      duet-fence-peer duet-unfence-peer
+                      # These only refuse, so that the health shows the call.
+                      crm_failcount crm_simulate crm_standby crm_ticket crmadmin)
   file(CREATE_LINK duet-agent-tool "${CMAKE_CURRENT_BINARY_DIR}/${name}" SYMBOLIC)
   install(FILES "${CMAKE_CURRENT_BINARY_DIR}/${name}" DESTINATION libexec/duet/tools)
 endforeach()

@@ -6,7 +6,9 @@
 
 #include "agents/tools/tool.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/node_health.hpp"
 
 namespace duet::tools {
 
@@ -39,7 +41,8 @@ Result<void> check_writable(const AttributeKey& key) {
   }
   if (key.name == "standby" || key.name == "maintenance") return refuse("use: duet node " + key.name);
   if (key.name == "terminate") return refuse("use: duet stonith fence");
-  return key.name.starts_with('#') ? refuse("names with '#' are built in") : Result<void>{};
+  const bool is_built_in = key.name.starts_with('#') && !key.name.starts_with(health_prefix);
+  return is_built_in ? refuse("names with '#' are built in, except #health...") : Result<void>{};
 }
 
 Reply write_attribute(Cluster& cluster, const WriteAttribute& request) {
@@ -56,7 +59,7 @@ Result<AttributeKind> kind_of(const GivenOptions& given, bool is_score, bool is_
   if (!place.empty())
     return fail(Errc::invalid_argument, fmt::format("'{}' is not a supported lifetime or type", place));
   if (is_score && !is_crm_master) return AttributeKind::transient;
-  return is_score || given.contains('N') ? AttributeKind::permanent : AttributeKind::cluster;
+  return is_score || given.contains('N') || given.contains('z') ? AttributeKind::permanent : AttributeKind::cluster;
 }
 
 Reply query_attribute(const ClusterView& view, const AttributeKey& key, const GivenOptions& given) {
@@ -67,6 +70,7 @@ Reply query_attribute(const ClusterView& view, const AttributeKey& key, const Gi
     const Attributes& configured = of_cluster ? view.effective.properties : view.effective.node(key.node)->attributes;
     if (const auto found = configured.find(key.name); found != configured.end()) value = found->second;
   }
+  if (!value && key.kind == AttributeKind::cluster && key.name == "cluster-name") value = view.effective.name;
   if (!value && given.contains('d')) value = given.at('d');
   const bool quiet = given.contains('q') || given.contains('Q');
   if (!value) return {exit_not_found, {}, quiet ? "" : fmt::format("{} is not set", key.name)};
@@ -104,7 +108,8 @@ Reply crm_attribute(const Call& call, Cluster& cluster) {
                                          {'t', "type", true},
                                          {'s', "set-name", true},
                                          {'d', "default", true},
-                                         {'p', "promotion"},
+                                         {'p', "promotion", false, nullptr, true},
+                                         {'z', "utilization"},
                                          {'r', "resource", true},
                                          {'q', "quiet"},
                                          {'Q'},
@@ -112,7 +117,8 @@ Reply crm_attribute(const Call& call, Cluster& cluster) {
   if (!given) return failed(given.error());
   const bool is_crm_master = call.program == "crm_master";
   const bool is_score = is_crm_master || given->contains('p');
-  const std::string resource = given_or(*given, 'r', given_or(*given, '\0', call.resource));
+  std::string resource = given_or(*given, 'p');
+  if (resource.empty()) resource = given_or(*given, 'r', given_or(*given, '\0', call.resource));
   if (is_score && resource.empty()) return {exit_usage, {}, "name the resource, or call this from its agent"};
   if (!is_score && given->contains('\0')) return {exit_usage, {}, "values are given with -v, and names with -n"};
   const std::string name =
@@ -124,7 +130,8 @@ Reply crm_attribute(const Call& call, Cluster& cluster) {
   if (!view) return failed(view.error());
   const auto node = find_node(*view, given_or(*given, 'N'));
   if (!node) return failed(node.error());
-  const AttributeKey key{*kind, *kind == AttributeKind::cluster ? NodeId{} : (*node)->id, name};
+  const AttributeKey key{*kind, *kind == AttributeKind::cluster ? NodeId{} : (*node)->id,
+                         given->contains('z') ? std::string{utilization_prefix} + name : name};
   if (given->contains('D')) return write_attribute(cluster, {key, std::nullopt});
   if (given->contains('v')) return write_attribute(cluster, {key, given->at('v')});
   return query_attribute(*view, key, *given);
@@ -141,14 +148,23 @@ Reply attrd_updater(const Call& call, Cluster& cluster) {
                                          {'p', "private"},
                                          {'N', "node", true},
                                          {'A', "all"},
+                                         {'S', "section", true},
+                                         {'s', "set", true},
+                                         {'R', "refresh"},
+                                         {'Y', "update-delay"},
                                          {'l', "lifetime", true},
                                          {'q', "quiet"},
                                          {'V', "verbose"}});
   if (!given) return failed(given.error());
+  if (given->contains('R')) return {};  // there is no second copy that could be behind
   const std::string name = given_or(*given, 'n');
   if (name.empty() || given->contains('\0')) return {exit_usage, {}, "usage: -n NAME, and -U VALUE, -D or -Q"};
   const auto delay = parse_duration(given_or(*given, 'd', "0"));
   if (!delay) return failed(delay.error());
+  if (given->contains('Y')) {
+    return *delay == Duration{0} ? Reply{}
+                                 : Reply{exit_usage, {}, "a delay holds for one write: give it with each value"};
+  }
   const auto view = cluster.view();
   if (!view) return failed(view.error());
   const auto node = find_node(*view, given_or(*given, 'N'));

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connects a tool to this node's duetd, and prints its answer.
+#include <fcntl.h>
 #include <fmt/core.h>
+#include <spawn.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -37,6 +41,30 @@ class LocalCluster : public tools::Cluster {
     if (!reply) return tl::unexpected{reply.error()};
     if (const auto* answer = std::get_if<AdminReply>(&*reply)) return !answer->emergency;
     return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
+  }
+
+  tools::Reply execute(const char* path, std::vector<std::string> words) override {
+    std::vector<char*> argv;
+    argv.reserve(words.size() + 1);
+    for (std::string& word : words) argv.push_back(word.data());
+    argv.push_back(nullptr);
+    std::array<int, 2> ends{};
+    if (pipe2(ends.data(), O_CLOEXEC) != 0) return {tools::exit_error, {}, std::strerror(errno)};
+    posix_spawn_file_actions_t actions;
+    posix_spawn_file_actions_init(&actions);
+    posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
+    pid_t child = 0;
+    const int error = posix_spawn(&child, path, &actions, nullptr, argv.data(), environ);
+    posix_spawn_file_actions_destroy(&actions);
+    close(ends[1]);
+    tools::Reply reply{tools::exit_error};
+    std::array<char, 4096> part{};
+    for (ssize_t size = 0; (size = read(ends[0], part.data(), part.size())) > 0;)
+      reply.out.append(part.data(), static_cast<std::size_t>(size));
+    close(ends[0]);
+    if (error != 0) return {tools::exit_error, {}, fmt::format("cannot run {}: {}", path, std::strerror(error))};
+    if (int status = 0; waitpid(child, &status, 0) == child && WIFEXITED(status)) reply.exit_code = WEXITSTATUS(status);
+    return reply;
   }
 
   Instant now() override { return boot_now(); }
@@ -80,16 +108,6 @@ std::string variable(const char* name) {
   return value != nullptr ? value : "";
 }
 
-tools::Reply run_duet(std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), "duet");
-  std::vector<char*> argv;
-  argv.reserve(arguments.size() + 1);
-  for (std::string& word : arguments) argv.push_back(word.data());
-  argv.push_back(nullptr);
-  execv("/usr/bin/duet", argv.data());
-  return {tools::exit_error, {}, fmt::format("cannot run /usr/bin/duet: {}", std::strerror(errno))};
-}
-
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -100,8 +118,7 @@ int main(int argc, char** argv) {
                          variable("OCF_RESOURCE_INSTANCE"),
                          variable("DRBD_RESOURCE")};
   LocalCluster cluster;
-  tools::Reply reply = tools::run_tool(call, cluster);
-  if (!reply.instead.empty()) reply = run_duet(std::move(reply.instead));
+  const tools::Reply reply = tools::run_tool(call, cluster);
   const std::string error = reply.error.empty() ? "" : fmt::format("{}: {}\n", call.program, reply.error);
   static_cast<void>(std::fputs(error.c_str(), stderr));
   if (std::fputs(reply.out.c_str(), stdout) == EOF || std::fflush(stdout) != 0) return tools::exit_error;

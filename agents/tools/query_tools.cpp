@@ -1,22 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// crm_node, and the queries of crm_resource.
+// crm_node and crm_resource.
 #include <fmt/core.h>
 
 #include "agents/tools/tool.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/agent_calls.hpp"
 #include "core/model/members.hpp"
+#include "core/model/node_attributes.hpp"
 
 namespace duet::tools {
 
 namespace {
-
-/// A node whose duetd restarts is still a member.
-bool is_in_partition(const ClusterView& view, NodeId id) {
-  const auto found = view.state.nodes.find(id);
-  if (id == view.self || found == view.state.nodes.end()) return id == view.self;
-  const NodeState& node = found->second;
-  return node.membership != Membership::absent || (node.in_corosync && !node.unclean && !node.evidence);
-}
 
 Reply locate(const ClusterView& view, const std::string& id, bool quiet) {
   Reply reply;
@@ -47,11 +41,37 @@ Reply parameter_of(const ClusterConfig& config, const std::string& id, const std
   return {};
 }
 
+/// What an agent has measured is an attribute, because a commit could make its monitor wait for a fencing.
+Reply utilization_of(Cluster& cluster, const ClusterView& view, const std::string& id, const GivenOptions& given) {
+  const char action = given.contains('g') ? 'g' : given.contains('p') ? 'p' : 'd';
+  const AttributeKey key{AttributeKind::cluster, {}, fmt::format("{}{}:{}", utilization_prefix, id, given.at(action))};
+  if (action == 'g') {
+    if (const std::string* value = attribute_in_force(view.state, key)) return {0, *value + '\n'};
+    return parameter_of(view.effective, id, std::string{utilization_prefix} + given.at(action), true);
+  }
+  if (action == 'p' && !given.contains('v')) return {exit_usage, {}, "give the value with -v"};
+  const auto written = cluster.write({key, action == 'p' ? std::optional{given.at('v')} : std::nullopt});
+  return written ? Reply{} : failed(written.error());
+}
+
+Reply ban(Cluster& cluster, const ClusterView& view, const std::string& id, const GivenOptions& given) {
+  const Clone* clone = view.effective.clone_around(id);
+  std::vector<std::string> words{
+      "duet", "resource", "ban", "--yes", "--quiet", "--", clone != nullptr ? clone->id : id};
+  if (given.contains('N')) words.push_back(given.at('N'));
+  Reply reply = ask_duet(cluster, words);
+  reply.refused = reply.exit_code != 0;
+  return reply;
+}
+
 }  // namespace
 
 Reply crm_node(const Call& call, Cluster& cluster) {
-  const auto given =
-      read_options(call, {{'n', "name"}, {'i', "cluster-id"}, {'q', "quorum"}, {'p', "partition"}, {'l', "list"}});
+  const std::vector<ToolOption> known{
+      {'n', "name"}, {'i', "cluster-id"}, {'q', "quorum"}, {'p', "partition"}, {'l', "list"}};
+  auto given = read_options(call, known);
+  if (given && given->size() > 1)
+    given = read_options({call.program, {call.arguments.back()}}, known);  // the last wins
   if (!given) return failed(given.error());
   if (given->size() != 1 || given->contains('\0')) return {exit_usage, {}, "give one of -n, -i, -q, -p and -l"};
   const auto view = cluster.view();
@@ -62,7 +82,7 @@ Reply crm_node(const Call& call, Cluster& cluster) {
   std::string members;
   std::string list;
   for (const Node& node : view->effective.nodes) {
-    const bool is_member = is_in_partition(*view, node.id);
+    const bool is_member = is_in_partition(view->state, view->self, node.id);
     if (is_member) members += node.name + ' ';
     list += fmt::format("{} {} {}\n", node.id.get(), node.name, is_member ? "member" : "lost");
   }
@@ -70,11 +90,22 @@ Reply crm_node(const Call& call, Cluster& cluster) {
 }
 
 Reply crm_resource(const Call& call, Cluster& cluster) {
-  const auto given = read_options(
-      call, {{'r', "resource", true}, {'g', "get-parameter", true}, {'m', "meta"}, {'W', "locate"}, {'Q', "quiet"}});
+  const auto given = read_options(call, {{'r', "resource", true},
+                                         {'g', "get-parameter", true},
+                                         {'m', "meta"},
+                                         {'W', "locate"},
+                                         {'Q', "quiet"},
+                                         {'z', "utilization"},
+                                         {'p', "set-parameter", true},
+                                         {'v', "parameter-value", true},
+                                         {'d', "delete-parameter", true},
+                                         {'B', "ban"},
+                                         {'N', "node", true}});
   if (!given) return failed(given.error());
-  if (!given->contains('r') || given->contains('g') == given->contains('W')) {
-    return {exit_usage, {}, "duet's crm_resource supports only --resource ID with --locate or --get-parameter"};
+  const std::size_t writes = given->count('p') + given->count('d');
+  if (!given->contains('r') || given->count('g') + given->count('W') + given->count('B') + writes != 1 ||
+      (writes > 0 && !given->contains('z'))) {
+    return {exit_usage, {}, "duet supports --resource ID with --locate, --get-parameter, --ban or --utilization"};
   }
   const auto view = cluster.view();
   if (!view) return failed(view.error());
@@ -83,6 +114,8 @@ Reply crm_resource(const Call& call, Cluster& cluster) {
     return {exit_not_found, {}, fmt::format("no such resource: '{}'", escape_line(id, 80))};
   }
   if (given->contains('W')) return locate(*view, id, given->contains('Q'));
+  if (given->contains('B')) return ban(cluster, *view, id, *given);
+  if (given->contains('z')) return utilization_of(cluster, *view, id, *given);
   return parameter_of(view->effective, id, given->at('g'), given->contains('m'));
 }
 

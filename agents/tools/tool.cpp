@@ -9,6 +9,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/agent_calls.hpp"
 
 namespace duet::tools {
 
@@ -22,13 +23,38 @@ bool has_argument(const Call& call, std::initializer_list<std::string_view> word
   return std::ranges::find_first_of(call.arguments, words) != call.arguments.end();
 }
 
-Reply crm_mon(const Call& call) {
-  const auto asks_for_xml = [](const std::string& word) {
-    return word == "xml" || word == "--output-as=xml" || word == "--as-xml" ||
-           (word.starts_with('-') && !word.starts_with("--") && word.find('X') != std::string::npos);
-  };
-  if (std::ranges::any_of(call.arguments, asks_for_xml)) return {.instead = {"status", "xml"}};
-  return {.instead = {"status"}};
+Reply answer_call(const Call& call, Cluster& cluster) {
+  const std::string& name = call.program;
+  // Agents choose their dialect by this version, which matches OCF_RESKEY_crm_feature_set.
+  if (has_argument(call, {"-$", "--version"})) return {0, "Pacemaker 2.1.5\nProvided by duet for OCF agents\n"};
+  if (name == "crm_attribute" || name == "crm_master") return crm_attribute(call, cluster);
+  if (name == "attrd_updater") return attrd_updater(call, cluster);
+  if (name == "crm_node") return crm_node(call, cluster);
+  if (name == "crm_resource") return crm_resource(call, cluster);
+  if (name == "duet-fence-peer") return fence_peer(call, cluster);
+  if (name == "duet-unfence-peer") return unfence_peer(call, cluster);
+  if (name == "pacemakerd") return unsupported(call, "--version");
+  if (name != "cibadmin" && name != "crm_mon")
+    return {exit_usage,
+            {},
+            name == "duet-agent-tool" ? "this program is called through the links in its directory"
+                                      : "duet has no such program"};
+  std::vector<std::string> words = call.arguments;
+  words.insert(words.begin(), name);
+  return ask_duet(cluster, words);
+}
+
+/// Without the values, which may be secret.
+void record_refusal(const Call& call, const Reply& reply, Cluster& cluster) {
+  std::string text = call.program;
+  for (const std::string& word : call.arguments) {
+    if (word.starts_with('-')) text += ' ' + word.substr(0, word.starts_with("--") ? word.find('=') : 2);
+  }
+  if (!reply.error.empty()) text += ": " + reply.error;
+  const auto view = cluster.view();
+  if (!view) return;
+  const AttributeKey key = refused_call_key(call.resource.substr(0, call.resource.find(':')), view->self);
+  static_cast<void>(cluster.write({key, escape_line(text, 200)}));
 }
 
 }  // namespace
@@ -41,7 +67,11 @@ Result<GivenOptions> read_options(const Call& call, const std::vector<ToolOption
     if (one.takes_value) letters += ':';
     for (const char* name : {one.name, one.other_name}) {
       if (name != nullptr)
-        long_options.push_back({name, one.takes_value ? required_argument : no_argument, nullptr, one.letter});
+        long_options.push_back({name,
+                                one.takes_value      ? required_argument
+                                : one.may_take_value ? optional_argument
+                                                     : no_argument,
+                                nullptr, one.letter});
     }
   }
   long_options.push_back({});
@@ -75,7 +105,10 @@ Reply failed(const Error& error) {
   if (error.code == Errc::not_found) return {exit_not_found, {}, text};
   const bool unreachable =
       error.code == Errc::not_running || error.code == Errc::disconnected || error.code == Errc::timeout;
-  return {unreachable ? exit_disconnected : exit_error, {}, text};
+  return {unreachable ? exit_disconnected : exit_error,
+          {},
+          text,
+          error.code == Errc::refused || error.code == Errc::limit || error.code == Errc::malformed};
 }
 
 Result<const Node*> find_node(const ClusterView& view, std::string_view name) {
@@ -85,21 +118,23 @@ Result<const Node*> find_node(const ClusterView& view, std::string_view name) {
   return fail(Errc::not_found, fmt::format("no such node: '{}'", escape_line(name, 80)));
 }
 
+Reply ask_duet(Cluster& cluster, const std::vector<std::string>& words) {
+  constexpr int duetd_not_running = 69;
+  constexpr int attempts = 3;
+  Reply reply;
+  for (int attempt = 0; attempt < attempts; ++attempt) {
+    // This waits for a duetd that restarts. Agents take a failed query for an empty answer.
+    if (const auto view = cluster.view(); !view) return failed(view.error());
+    reply = cluster.execute("/usr/bin/duet", words);
+    if (reply.exit_code != duetd_not_running && reply.exit_code != exit_disconnected) break;
+  }
+  return reply;
+}
+
 Reply run_tool(const Call& call, Cluster& cluster) {
-  const std::string& name = call.program;
-  // Agents choose their dialect by this version, which matches OCF_RESKEY_crm_feature_set.
-  if (has_argument(call, {"-$", "--version"})) return {0, "Pacemaker 2.1.5\nProvided by duet for OCF agents\n"};
-  if (name == "crm_attribute" || name == "crm_master") return crm_attribute(call, cluster);
-  if (name == "attrd_updater") return attrd_updater(call, cluster);
-  if (name == "crm_node") return crm_node(call, cluster);
-  if (name == "crm_resource") return crm_resource(call, cluster);
-  if (name == "crm_mon") return crm_mon(call);
-  if (name == "duet-fence-peer") return fence_peer(call, cluster);
-  if (name == "duet-unfence-peer") return unfence_peer(call, cluster);
-  if (name == "pacemakerd") return unsupported(call, "--version");
-  if (name != "cibadmin") return {exit_usage, {}, "this program is called through the links in its directory"};
-  const bool whole = call.arguments.size() == 1 && has_argument(call, {"-Q", "-Ql", "--query"});
-  return whole ? Reply{.instead = {"cluster", "cib"}} : unsupported(call, "--query of the whole configuration");
+  Reply reply = answer_call(call, cluster);
+  if (!call.resource.empty() && (reply.refused || reply.exit_code == exit_usage)) record_refusal(call, reply, cluster);
+  return reply;
 }
 
 }  // namespace duet::tools

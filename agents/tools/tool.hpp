@@ -20,7 +20,14 @@ inline constexpr int exit_not_configured = 78;
 inline constexpr int exit_disconnected = 102;
 inline constexpr int exit_not_found = 105;
 
-/// This node's duetd.
+struct Reply {
+  int exit_code = 0;
+  std::string out = {};
+  std::string error = {};  ///< one line, without the program's name
+  bool refused = false;    ///< Pacemaker would have done it; exit_usage implies this
+};
+
+/// This node's duetd and programs.
 class Cluster {
  public:
   virtual ~Cluster() = default;
@@ -28,6 +35,8 @@ class Cluster {
   virtual Result<ClusterView> view(std::uint64_t newer_than = 0) = 0;
   /// True if the other node has it on disk too.
   virtual Result<bool> write(const WriteAttribute& request) = 0;
+  /// `words` begin with the name under which it runs. Its standard error is ours.
+  virtual Reply execute(const char* path, std::vector<std::string> words) = 0;
   virtual Instant now() = 0;
 };
 
@@ -38,13 +47,7 @@ struct Call {
   std::string drbd_resource = {};  ///< DRBD_RESOURCE
 };
 
-struct Reply {
-  int exit_code = 0;
-  std::string out = {};
-  std::string error = {};                 ///< one line, without the program's name
-  std::vector<std::string> instead = {};  ///< not empty: the arguments with which `duet` gives the answer
-};
-
+/// A call of an agent that is refused is also recorded for the health.
 [[nodiscard]] Reply run_tool(const Call& call, Cluster& cluster);
 
 /// One option of a tool. `other_name` is a second long spelling.
@@ -53,6 +56,7 @@ struct ToolOption {
   const char* name = nullptr;
   bool takes_value = false;
   const char* other_name = nullptr;
+  bool may_take_value = false;  ///< only as --name=VALUE
 };
 
 /// By letter; the last occurrence wins. Words that are no options are under the letter 0.
@@ -60,6 +64,8 @@ using GivenOptions = std::map<char, std::string>;
 [[nodiscard]] Result<GivenOptions> read_options(const Call& call, const std::vector<ToolOption>& known);
 
 [[nodiscard]] Reply failed(const Error& error);
+/// Has `duet` answer under the name that `words` begin with.
+[[nodiscard]] Reply ask_duet(Cluster& cluster, const std::vector<std::string>& words);
 /// The node of that name, in any case; this node for an empty name or ".".
 [[nodiscard]] Result<const Node*> find_node(const ClusterView& view, std::string_view name);
 

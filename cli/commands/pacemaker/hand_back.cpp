@@ -7,6 +7,8 @@
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
+#include "core/model/agent_calls.hpp"
+#include "core/model/node_health.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -53,7 +55,8 @@ Outcome<void> restore_pacemaker(Shell& shell, const std::vector<Managers>& manag
 
 std::vector<AgentValue> agent_values(const ClusterView& view) {
   const auto is_pacemakers = [](const std::string& name) {
-    return name.starts_with("fail-count-") || name.starts_with("last-failure-") || name.starts_with('#') ||
+    return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
+           (name.starts_with('#') && !name.starts_with(health_prefix)) || name.starts_with(utilization_prefix) ||
            name == "shutdown" || name == "terminate" || name == "probe_complete";
   };
   std::vector<AgentValue> values;

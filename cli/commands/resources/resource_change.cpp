@@ -15,8 +15,10 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/agent_calls.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
+#include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 #include "core/model/ties.hpp"
 #include "status/clones.hpp"
@@ -417,6 +419,22 @@ std::string cleaned_text(const ClusterView& view, const CleanupResource& action)
   return text;
 }
 
+std::vector<AttributeKey> refused_calls(const ClusterView& view, const CleanupResource& action) {
+  const ClusterConfig& config = view.effective;
+  const ObjectId id = action.id.value_or("");
+  const auto chosen = action.strict ? primitives_of(config, id) : with_its_group(config, id);
+  std::vector<AttributeKey> keys;
+  for (const Primitive& primitive : config.primitives) {
+    if (action.id && std::ranges::count(chosen, primitive.id) == 0) continue;
+    for (const Node& node : config.nodes) {
+      const AttributeKey key = refused_call_key(primitive.id, node.id);
+      if (action.node.value_or(node.id) == node.id && attribute_in_force(view.state, key) != nullptr)
+        keys.push_back(key);
+    }
+  }
+  return keys;
+}
+
 Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -449,6 +467,10 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
   const std::string text = cleaned_text(**view, action);
   Goal goal;
   if (action.id) goal = goal_of_all(config, {*action.id});
+  for (const AttributeKey& key : call.has("dry-run") ? std::vector<AttributeKey>{} : refused_calls(**view, action)) {
+    const auto sent = send_change(shell, call, ClusterAction{WriteAttribute{key, std::nullopt}}, false);
+    if (!sent) return tl::unexpected(sent.error());
+  }
   const ClusterAction request = std::move(action);
   return submit(shell, call, {.body = request, .goal = std::move(goal), .stdout_text = text});
 }

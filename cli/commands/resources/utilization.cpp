@@ -13,12 +13,11 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
+#include "core/model/agent_calls.hpp"
 
 namespace duet::cli {
 
 namespace {
-
-constexpr std::string_view utilization_prefix = "utilization.";
 
 /// What is noted among these attributes, without the prefix. `only`: one of them; empty: all.
 Attributes amounts_of(const Attributes& attributes, const std::string& only) {

@@ -2,6 +2,7 @@
 // The output and exit codes that agents expect of Pacemaker's programs, and that DRBD expects of its handlers.
 #include "agents/tools/tool.hpp"
 
+#include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "tests/catch.hpp"
 
@@ -24,6 +25,12 @@ struct FakeCluster : Cluster {
     merge_attribute(seen.state, {request.key, request.value, {1, ++writes, seen.self}, {}, request.delay});
     return peer_is_reachable;
   }
+  Reply execute(const char* /*path*/, std::vector<std::string> words) override {
+    executed = std::move(words);
+    Reply reply = answers.front();
+    if (answers.size() > 1) answers.erase(answers.begin());
+    return reply;
+  }
   Instant now() override { return time = time + 1s; }
 
   /// "EXIT-CODE:OUTPUT"
@@ -33,6 +40,8 @@ struct FakeCluster : Cluster {
   }
 
   ClusterView seen;
+  std::vector<std::string> executed;
+  std::vector<Reply> answers{{0, "UpToDate/UpToDate\n"}};
   std::uint64_t writes = 0;
   bool peer_is_reachable = true;
   Instant time;
@@ -91,6 +100,24 @@ TEST_CASE("tools: DRBD is told that its peer was fenced only with evidence", "[t
   CHECK(cluster.run("duet-fence-peer", {}) == "1:");
   CHECK(cluster.run("duet-unfence-peer", {}) == "0:");
   CHECK(cluster.run("crm_attribute", {"-n", "promote-only-db", "-q"}) == "105:");
+}
+
+TEST_CASE("tools: a refused call is recorded without its values, and a missing value is not", "[tools]") {
+  FakeCluster cluster;
+  const AttributeKey key = refused_call_key("db", cluster.seen.self);
+  CHECK(cluster.run("crm_attribute", {"-n", "unset", "-q"}) == "105:");
+  CHECK(attribute_in_force(cluster.seen.state, key) == nullptr);
+  cluster.answers = {{exit_usage}};
+  CHECK(cluster.run("cibadmin", {"--modify", "--xml-text=secret", "-Xsecret", "secret"}) == "64:");
+  CHECK(cluster.seen.state.attributes.at(key).in_force == "cibadmin --modify --xml-text -X");
+}
+
+TEST_CASE("tools: a query outlasts a restart of duetd, and a ban is one of the clone", "[tools]") {
+  FakeCluster cluster;
+  cluster.answers = {{exit_disconnected}, {0, "<cib/>"}, {}};
+  CHECK(cluster.run("cibadmin", {"-Q"}) == "0:<cib/>");
+  CHECK(cluster.run("crm_resource", {"-B", "-r", "db:0", "-N", "A", "-Q"}) == "0:");
+  CHECK_THAT(cluster.executed, Catch::VectorContains(std::string{"db-clone"}));
 }
 
 }  // namespace duet::tools

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// What agents have reported, or could not, as reasons for the health.
+#pragma once
+
+#include <vector>
+
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+/// Refused calls, red nodes, and a full table of attributes.
+[[nodiscard]] std::vector<HealthReason> agent_reports(const ClusterView& view);
+
+}  // namespace duet::cli
