@@ -41,6 +41,15 @@ bool peer_is_down(const ClusterView& view) {
   });
 }
 
+/// `drbdadm dstate` has a line OWN/PEER for each volume.
+bool are_all_up_to_date(std::string_view lines) {
+  do {
+    if (!lines.starts_with("UpToDate")) return false;
+    lines.remove_prefix(std::min(lines.find('\n'), lines.size() - 1) + 1);
+  } while (!lines.empty());
+  return true;
+}
+
 }  // namespace
 
 Reply fence_peer(const Call& call, Cluster& cluster) {
@@ -62,6 +71,10 @@ Reply fence_peer(const Call& call, Cluster& cluster) {
 }
 
 Reply unfence_peer(const Call& call, Cluster& cluster) {
+  // DRBD calls this after the resynchronisation of each volume.
+  const Reply disks = cluster.execute("/sbin/drbdadm", {"drbdadm", "dstate", call.drbd_resource});
+  if (disks.exit_code != 0) return {exit_error, {}, "the lock stays, because `drbdadm dstate` has failed"};
+  if (!are_all_up_to_date(disks.out)) return {0, {}, "the lock stays until all volumes are up to date"};
   const auto view = cluster.view();
   const auto lock = view ? lock_of(*view, call) : tl::unexpected{view.error()};
   const auto written = lock ? cluster.write({*lock, std::nullopt}) : tl::unexpected{lock.error()};

@@ -120,4 +120,15 @@ TEST_CASE("tools: a query outlasts a restart of duetd, and a ban is one of the c
   CHECK_THAT(cluster.executed, Catch::VectorContains(std::string{"db-clone"}));
 }
 
+TEST_CASE("tools: DRBD's lock stays until all volumes are known to be up to date", "[tools]") {
+  FakeCluster cluster;
+  REQUIRE(cluster.run("duet-fence-peer", {}) == "4:");
+  cluster.answers = {
+      {0, "UpToDate/UpToDate\nInconsistent/UpToDate\n"}, {10}, {0, ""}, {0, "UpToDate/UpToDate\nUpToDate/UpToDate\n"}};
+  for (const char* lock : {"0:A\n", "0:A\n", "0:A\n", "105:"}) {
+    cluster.run("duet-unfence-peer", {});
+    CHECK(cluster.run("crm_attribute", {"-n", "promote-only-db", "-q"}) == lock);
+  }
+}
+
 }  // namespace duet::tools
