@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/agents/unusable.hpp"
 #include "cli/change/change_review.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
@@ -171,6 +172,10 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
                                 const Primitive* before) {
   const Questions questions = questions_for(shell, call, wanted, before);
   if (!questions.address && !questions.service && !questions.agent) return {};
+  if (auto usable = check_usable(wanted.agent); questions.agent && !usable) {
+    usable.error().fix += "; to skip this check: --skip-check=agent";
+    return usable;
+  }
   // This node's answer does not depend on duet-admind.
   const std::string refusal = questions.agent ? shell.agents().refusal(wanted.agent) : std::string{};
   if (!refusal.empty()) return cannot_run(wanted, view.node_name, refusal);

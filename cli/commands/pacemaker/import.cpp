@@ -4,6 +4,8 @@
 
 #include <array>
 
+#include "cli/agents/unusable.hpp"
+#include "cli/change/device_trial.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/formats/config_text.hpp"
@@ -11,6 +13,7 @@
 #include "cli/render/import_json.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
+#include "core/base/escape.hpp"
 
 namespace duet::cli {
 
@@ -29,6 +32,21 @@ std::string import_text(const Cib& cib) {
   return text;
 }
 
+/// The refusals of `apply` that need no cluster.
+void note_refused_objects(Shell& shell, Cib& cib) {
+  const auto note = [&](const std::string& subject, const Outcome<void>& checked) {
+    if (checked) return;
+    const Failure& failed = checked.error();
+    const std::string text =
+        fmt::format("{}{}{}{} ({})", subject, failed.what, failed.why.empty() ? "" : ": ", failed.why, failed.fix);
+    cib.notes.push_back({Fate::unsupported, escape_line(text, 500)});
+  };
+  for (const Primitive& primitive : cib.config.primitives) note(primitive.id + ": ", check_usable(primitive.agent));
+  ClusterConfig before = cib.config;
+  before.devices.clear();
+  for (const FenceDevice& device : cib.config.devices) note("", check_device_use(shell, before, device));
+}
+
 }  // namespace
 
 Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
@@ -37,6 +55,7 @@ Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
   auto cib = read_cib(*root, {.unix_ms = shell.machine().unix_ms()});
   if (!cib) return tl::unexpected(cib.error());
   review_cib(*cib);
+  note_refused_objects(shell, *cib);
   if (call.args.size() > 1) {
     if (is_same_file(call.args[0], call.args[1]))
       return usage_failure("the CIB would be overwritten", "name another file");

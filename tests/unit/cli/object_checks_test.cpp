@@ -103,4 +103,16 @@ TEST_CASE("apply: slow checks show their progress, and quick ones do not", "[cli
   CHECK_THAT(duet(daemon, line).err, !Catch::Contains("Checked"));
 }
 
+TEST_CASE("import: names the agents and devices that the cluster would refuse", "[cli][cib]") {
+  const PlanFile file{R"(<cib><configuration><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources>
+    <primitive id="page" class="ocf" provider="pacemaker" type="ClusterMon"/>
+    <primitive id="power" class="stonith" type="fence_xvm"><instance_attributes id="p">
+      <nvpair id="p1" name="port" value="A"/></instance_attributes></primitive></resources></configuration></cib>)"};
+  FakeDaemon daemon;
+  const Printed printed = duet(daemon, "import " + file.path());
+  CHECK(printed.code == 1);
+  CHECK_THAT(printed.out.substr(printed.out.find("Cannot be")),
+             Catch::Contains("page: ocf:pacemaker:ClusterMon cannot work") && Catch::Contains("power: "));
+}
+
 }  // namespace duet::cli::test
