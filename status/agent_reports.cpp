@@ -4,13 +4,38 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "core/base/ascii.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
+#include "core/model/rule.hpp"
 
 namespace duet::cli {
+
+namespace {
+
+bool reads_only_markers(const ClusterConfig& config, const Rule& rule) {
+  if (!rule.parts.empty())
+    return std::ranges::all_of(rule.parts, [&](const Rule& part) { return reads_only_markers(config, part); });
+  return std::ranges::any_of(config.primitives, [&](const Primitive& primitive) {
+    const Attributes& given = primitive.parameters;
+    return primitive.agent.text() == "ocf:pacemaker:attribute" &&
+           rule.attribute == (given.contains("name") ? given.at("name") : "opa-" + primitive.id);
+  });
+}
+
+}  // namespace
+
+bool follows_marker(const ClusterConfig& config, const Why& ban) {
+  return std::ranges::any_of(config.rules, [&](const LocationRule& item) {
+    if (ban.reason != Reason::location || !ban.text.starts_with(fmt::format("constraint {} ", item.id))) return false;
+    const auto rule = parse_rule(item.expression);
+    return rule && reads_only_markers(config, *rule);
+  });
+}
 
 std::vector<HealthReason> agent_reports(const ClusterView& view) {
   std::vector<HealthReason> reasons;

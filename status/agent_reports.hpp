@@ -11,4 +11,8 @@ namespace duet::cli {
 /// Refused calls, red nodes, and a full table of attributes.
 [[nodiscard]] std::vector<HealthReason> agent_reports(const ClusterView& view);
 
+/// The ban comes from a rule on an attribute that ocf:pacemaker:attribute sets wherever it runs, so it moves with
+/// that resource, like a colocation.
+[[nodiscard]] bool follows_marker(const ClusterConfig& config, const Why& ban);
+
 }  // namespace duet::cli

@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
+#include "core/model/node_attributes.hpp"
 #include "status/join.hpp"
 #include "status/status_lines.hpp"
 #include "status/status_parts.hpp"
@@ -58,6 +59,11 @@ std::optional<HealthReason> missing_successor(const ClusterView& view, const Pla
   if (!item.active() || item.promoted) return std::nullopt;
   const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
   if (verdict.allowed || verdict.why.empty()) return std::nullopt;
+  // This agent holds its election when the primary is gone, and gives no score before that.
+  if (item.agent == "ocf:heartbeat:mariadb" && verdict.why.front().reason == Reason::promotion_score &&
+      !node_attribute(view.effective, view.state, *view.effective.node(item.nodes.front()),
+                      promotion_score_name(item.id)))
+    return std::nullopt;
   return HealthReason{Health::warning,
                       fmt::format("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
                                   escape_line(verdict.why.front().text, clone_reason_length)),

@@ -319,6 +319,10 @@ class Judge {
     if (verdict.why.front().reason == Reason::unfit) return false;  // said of the node
     // Who must be with another goes where that one goes: what bars it is told of the other.
     if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
+    if (std::ranges::all_of(verdict.why, [this](const Why& ban) {
+          return ban.reason == Reason::colocation || follows_marker(view_.effective, ban);
+        }))
+      return false;
     add(Health::warning,
         fmt::format("{} cannot run on {}: {}", group.id.empty() ? item.id : group.id, node->name,
                     escape_line(verdict.why.front().text, clause_length)),

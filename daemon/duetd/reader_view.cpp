@@ -8,7 +8,11 @@
 namespace duet {
 
 ClusterView reader_view(ClusterView view) {
-  for (Primitive& primitive : view.effective.primitives) primitive.parameters.clear();
+  for (Primitive& primitive : view.effective.primitives) {
+    const bool is_marker =
+        primitive.agent.text() == "ocf:pacemaker:attribute";  // the health needs its attribute's name
+    std::erase_if(primitive.parameters, [&](const auto& parameter) { return !is_marker || parameter.first != "name"; });
+  }
   // The other parameters say which nodes a device can fence.
   const auto secret = [](const auto& attribute) { return is_secret(attribute.first); };
   for (FenceDevice& device : view.effective.devices) std::erase_if(device.parameters, secret);

@@ -196,4 +196,19 @@ TEST_CASE("clones: the status shows the sections and the node that were asked fo
   CHECK(duet(daemon, "status --include=node").code == 64);
 }
 
+TEST_CASE("clones: what an agent sets only when it is needed is no warning before", "[cli]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  ClusterConfig& config = daemon.view.effective;
+  config.rules.clear();
+  CHECK_THAT(duet(daemon, "status").out, Contains("cannot be promoted on server4"));
+  config.primitives.back().agent.type = "mariadb";
+  CHECK_THAT(duet(daemon, "status").out, Contains("Health: OK"));
+  config.rules = {{"with-marker", "haproxy", "opa-VIP ne 1", Score::minus_infinity(), ""}};
+  config.nodes.front().attributes["opa-VIP"] = "1";
+  CHECK_THAT(duet(daemon, "status").out, Contains("cannot run on server4"));
+  config.primitives.front().agent = {"ocf", "pacemaker", "attribute"};
+  CHECK_THAT(duet(daemon, "status").out, Contains("Health: OK"));
+}
+
 }  // namespace duet::cli::test
