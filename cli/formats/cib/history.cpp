@@ -100,6 +100,10 @@ void replay_operation(const ClusterView& view, const Node& node, const Primitive
   }
   // The history keeps only the last operation that is not a monitor, so the stop before a start may be missing.
   if (*action == Action::start || *action == Action::promote) place.needs_stop = false;
+  if (operation.name == "start") {
+    place.promotion = Promotion::none;
+    place.may_be_promoted = false;
+  }
   const Circumstances circumstances{.unmanaged = node_options(node).maintenance,
                                     .idle = *action == Action::monitor && operation.expected == recorded_stopped};
   const Duration interval = *action == Action::monitor ? operation.interval : Duration{0};

@@ -211,4 +211,15 @@ TEST_CASE("clones: what an agent sets only when it is needed is no warning befor
   CHECK_THAT(duet(daemon, "status").out, Contains("Health: OK"));
 }
 
+TEST_CASE("clones: in a history, a start ends the role that an earlier probe found", "[cli][cib]") {
+  FakeDaemon daemon = with_database();
+  promote(daemon, server1);
+  std::string cib = duet(daemon, "cluster cib-query").out;
+  cib.insert(cib.rfind("<lrm_rsc_op"), R"(<lrm_rsc_op operation="monitor" interval="0" call-id="0" rc-code="8"/>)");
+  const PlanFile file{cib};
+  CHECK(nlohmann::json::parse(duet(daemon, "simulate --output-format=json --cib " + file.path()).out)
+            .at("actions")
+            .empty());
+}
+
 }  // namespace duet::cli::test
