@@ -24,6 +24,7 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
+RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.
 RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",
@@ -105,6 +106,8 @@ def _customise(root):
     procs.run([*systemctl, "mask", *MASKED])
     if os.path.exists(os.path.join(root, "usr/sbin/pacemaker-remoted")):  # installed only because PAF depends on it
         procs.run([*systemctl, "mask", "pacemaker_remote.service"])
+    if os.path.exists(os.path.join(root, "usr/sbin/rabbitmq-server")):  # a test starts the one that it needs
+        procs.run([*systemctl, "disable", "redis-server", "mariadb", "rabbitmq-server"])
     for path in ("etc/corosync/corosync.conf", "etc/machine-id", "etc/hostname", "etc/resolv.conf"):
         try:
             os.unlink(os.path.join(root, path))
