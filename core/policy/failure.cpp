@@ -272,8 +272,8 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   place.promotion = effect.promotion.value_or(place.promotion);
   place.may_be_promoted = effect.may_be_promoted.value_or(place.may_be_promoted);
   if (place.promotion == Promotion::promoted) resource.last_promoted = node;
-  if (place.promotion != Promotion::none || (resource.successor == node && action == Action::stop))
-    resource.successor.reset();
+  const bool gives_up = resource.successor == node && (action == Action::stop || action == Action::promote);
+  if (gives_up || place.promotion == Promotion::promoted) resource.successor.reset();
   if (effect.keeps_activity) return;
   // A monitor that succeeds does not call off a stop that something else asked for (changed parameters).
   const bool still_running = effect.activity == Activity::running && place.activity == Activity::running;

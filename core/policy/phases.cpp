@@ -183,6 +183,7 @@ class PhasePlanner {
     }
     for (const std::size_t v : vertices_) {
       if (phase(graph_[v]) != Phase::start || graph_[v].node == edge.on) continue;
+      if (!clone_.actual->on.at(id_of(graph_[v].node)).failures.empty()) continue;  // a recovery stays whole
       graph_[v].edges.push_back(edge);
       std::erase(wanted_.of(Phase::start), id_of(graph_[v].node));
     }

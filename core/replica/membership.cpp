@@ -69,9 +69,11 @@ void give_up_moves(ClusterState& state, NodeId target) {
 /// Nothing is known any more, and nothing runs: a boot ended.
 void forget_boot(ClusterState& state, NodeId node) {
   for (auto& [id, resource] : state.resources) {
+    const ResourceOnNode& lost = resource.on[node];
+    const bool had_role = lost.may_be_promoted || lost.departure == Departure::promoted;
     for (const auto& [other, on] : resource.on) {
       const bool is_replica = other != node && on.activity == Activity::running && on.promotion == Promotion::none;
-      if (is_replica && resource.last_promoted == node && state.allows(Feature::successors)) resource.successor = other;
+      if (is_replica && had_role && state.allows(Feature::successors)) resource.successor = other;
     }
     resource.forget_boot(node);
   }

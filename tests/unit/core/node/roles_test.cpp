@@ -287,13 +287,15 @@ TEST_CASE("roles: a fenced primary that is back at once starts only after the su
   pair.advance(8s);
   REQUIRE(pair.node(n4).last_hanging);
   pair.boot(n1, std::string(64, 'c'));
+  const bool found_crashed = GENERATE(false, true);
+  if (found_crashed) pair.node(n1).next_exit["db probe"] = 9;
   pair.meet();
   pair.advance(1s);
   pair.node(n4).hanging = {"db promote"};
   if (notified) pair.let_go(n4);
   pair.advance(1s);
   CHECK(pair.changes_on(n4) == Words{"promote db"});
-  CHECK_FALSE(pair.node(n1).running["db"]);
+  CHECK(pair.node(n1).running["db"] == found_crashed);
   pair.score(n4, "2000");
   pair.node(n4).hanging.clear();
   pair.let_go(n4);
