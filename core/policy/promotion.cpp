@@ -40,9 +40,11 @@ std::optional<Score> counted_score(const Picture& picture, const Unit& unit, con
 /// After a failed promotion, or the second crash right after one.
 bool cannot_hold_role(const Resource& role, NodeId node) {
   const auto found = role.actual->on.find(node);
-  if (found == role.actual->on.end() || !has_failed_in_role(*role.primitive, found->second)) return false;
+  if (found == role.actual->on.end() || found->second.promotion == Promotion::promoted) return false;
   const ResourceOnNode& place = found->second;
-  return place.quick_failures > 1 || std::ranges::count(place.failures, Action::promote, &FailureRecord::action) > 0;
+  const auto is_promote = [](const FailureRecord& one) { return one.action == Action::promote && one.count > 0; };
+  return std::ranges::any_of(place.failures, is_promote) ||
+         (place.quick_failures > 1 && has_failed_in_role(*role.primitive, place));
 }
 
 }  // namespace

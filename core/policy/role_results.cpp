@@ -64,10 +64,11 @@ bool expects_promoted(const Primitive& primitive, Action action, Duration interv
 }
 
 bool has_failed_in_role(const Primitive& primitive, const ResourceOnNode& place) {
-  return place.quick_failures > 0 && place.promotion != Promotion::promoted &&
-         std::ranges::any_of(place.failures, [&](const FailureRecord& failure) {
-           return failure.action == Action::promote || expects_promoted(primitive, failure.action, failure.interval);
-         });
+  if (place.quick_failures == 0 || place.promotion == Promotion::promoted || place.failures.empty()) return false;
+  // All these times are of one node's clock, and the answer changes no shared state.
+  const auto last =
+      std::ranges::max_element(place.failures, {}, [](const FailureRecord& one) { return one.last.unix_ms; });
+  return last->action == Action::promote || expects_promoted(primitive, last->action, last->interval);
 }
 
 std::int32_t code_without_role(Action action, bool promoted_expected, bool unmanaged, std::int32_t code) {

@@ -18,7 +18,7 @@ namespace duet {
 /// Sets FailureEffect::promotion and ::may_be_promoted. `code` is the agent's own.
 void add_role_effect(Action action, bool promoted_expected, std::int32_t code, FailureEffect& effect);
 
-/// The instance is not promoted, and its failures in a row include one of the promoted role. That it runs well as a
+/// The instance is not promoted, and the last of its failures in a row was in the promoted role. That it runs well as a
 /// replica does not show that this is repaired.
 [[nodiscard]] bool has_failed_in_role(const Primitive& primitive, const ResourceOnNode& place);
 
