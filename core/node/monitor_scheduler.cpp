@@ -51,7 +51,13 @@ bool MonitorScheduler::is_between_roles(const ObjectId& id) {
   const ResourceState& resource = state_.resources.at(id);
   if (is_changing_role(resource, self())) return true;
   if (resource.last_promoted != self() || resource.on.at(self()).promotion != Promotion::none) return false;
-  return std::ranges::any_of(planner_.plan().operations, [&](const PlannedOp& op) {
+  const std::vector<PlannedOp>& planned = planner_.plan().operations;
+  const auto is_busy = [](const auto& item) {
+    return std::ranges::any_of(item.second.on, [](const auto& place) { return place.second.pending.has_value(); });
+  };
+  // With nothing under way, the stop waits for a fencing or an administrator.
+  if (std::ranges::none_of(planned, &PlannedOp::ready) && std::ranges::none_of(state_.resources, is_busy)) return false;
+  return std::ranges::any_of(planned, [&](const PlannedOp& op) {
     return op.resource == id && op.node == self() && op.action == Action::stop;
   });
 }

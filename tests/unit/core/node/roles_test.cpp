@@ -306,4 +306,15 @@ TEST_CASE("roles: a fenced primary that is back at once starts only after the su
   CHECK(pair.node(n1).running["db"]);
 }
 
+TEST_CASE("roles: a demoted instance whose stop waits for an administrator is monitored", "[node]") {
+  Database pair;
+  pair.change({CreateResource{primitive("reader"), std::nullopt}, AddLocation{{"here", "reader", n1, Score{50}}},
+               AddOrder{{.id = "reads", .first = "db-clone", .then = "reader"}}});
+  pair.serve();
+  pair.change(
+      {UpdateResource{"reader", {}, {{"is-managed", "false"}}, {}}, SetNodeAttributes{{n1}, {{"standby", "on"}}}});
+  REQUIRE(pair.changes_on(n1) == Words{"stop ip", "demote db"});
+  CHECK(pair.node(n1).watched.contains("db"));
+}
+
 }  // namespace duet::test
