@@ -11,6 +11,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/xml/xpath.hpp"
+#include "status/status_json.hpp"
 
 namespace duet::cli {
 
@@ -27,7 +28,24 @@ constexpr auto status_sections =
                                                                   {"fencing", "fence_history"},
                                                                   {"bans", "bans"}});
 
-Outcome<void> choose_section(std::string_view word, bool shown, StatusOptions& options) {
+Outcome<void> choose_section(Shell& shell, std::string_view word, bool shown, StatusOptions& options) {
+  // Pacemaker's finer sections, each with the one that contains it.
+  const std::map<std::string_view, std::string_view> parts{{"stack", "summary"},
+                                                           {"dc", "summary"},
+                                                           {"times", "summary"},
+                                                           {"counts", "summary"},
+                                                           {"options", "summary"},
+                                                           {"maint-mode", "summary"},
+                                                           {"tickets", "summary"},
+                                                           {"operations", "failcounts"},
+                                                           {"fencing-failed", "fencing"},
+                                                           {"fencing-pending", "fencing"},
+                                                           {"fencing-succeeded", "fencing"}};
+  if (const auto part = parts.find(word); part != parts.end()) {
+    if (shown) options.sections[part->second] = true;
+    if (!shown) shell.warn(fmt::format("{} can be left out only with all of {}", word, part->second));
+    return {};
+  }
   std::vector<std::string> names;
   for (const auto& [name, element] : status_sections) {
     if (word == name || word == "all" || word == "none") options.sections[name] = shown != (word == "none");
@@ -56,7 +74,8 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   for (const auto& [option, list] : call.options) {
     if (option != "include" && option != "exclude") continue;
     for (const std::string_view word : split(list, ',')) {
-      if (auto good = choose_section(word, option == "include", options); !good) return tl::unexpected(good.error());
+      if (auto good = choose_section(shell, word, option == "include", options); !good)
+        return tl::unexpected(good.error());
     }
   }
   const auto view = shell.view();
@@ -69,6 +88,7 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   }
   options.by_node = call.has("group-by-node");
   if (shell.format == Format::text) return status_text(model, options);
+  if (shell.format == Format::json && !call.has("exclude") && !options.by_node) return status_json(model, options);
   if (shell.format != Format::xml) return usage_failure("only text and XML have sections", "leave out --output-format");
   if (options.by_node) shell.warn("the XML is not grouped by node: each resource names its nodes");
   std::string hidden = "/*[false()]";

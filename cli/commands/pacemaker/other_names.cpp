@@ -20,6 +20,7 @@ struct ForeignOption {
   std::string_view name;
   std::string_view command = {};  ///< replaces the program's default
   std::string_view adds = {};
+  bool may_have_level = false;  ///< a value that is attached to it asks for less than is shown
 };
 
 // The status is printed once, always has inactive resources and pending operations, and never has tickets. Of past
@@ -29,11 +30,15 @@ constexpr auto crm_mon_options = std::to_array<ForeignOption>({
     {'r', "inactive"},
     {'j', "pending"},
     {'c', "tickets"},
+    {'b', "brief"},
+    {'Q', "quiet"},
+    {'V', "verbose"},
+    {'t', "timing-details", {}, "--include=failcounts"},
     {'A', "show-node-attributes", {}, "--include=attributes"},
     {'f', "failcounts", {}, "--include=failcounts"},
     {'o', "operations", {}, "--include=failcounts"},
-    {'L', "neg-locations", {}, "--include=bans"},
-    {'m', "fence-history", {}, "--include=fencing"},
+    {'L', "neg-locations", {}, "--include=bans", true},
+    {'m', "fence-history", {}, "--include=fencing", true},
     {'D', "hide-headers", {}, "--exclude=summary"},
     {'I', "include", {}, "--include=%"},
     {'U', "exclude", {}, "--exclude=%"},
@@ -122,6 +127,7 @@ class Translation {
   }
 
   Outcome<void> take(const ForeignOption& option, std::string value) {
+    if (option.may_have_level) value.clear();
     if (takes_value(option) && value.empty() && next_ < arguments_.size()) value = arguments_[next_++];
     const bool is_all = value == "*" && option.name != "history";
     if (takes_value(option) == value.empty() || value.starts_with('-') || is_all) {
@@ -145,7 +151,8 @@ class Translation {
     for (std::size_t at = 1; at < word.size(); ++at) {
       const auto option = std::ranges::find(program_.options, word[at], &ForeignOption::letter);
       if (option == program_.options.end()) return unsupported(std::string{'-', word[at]});
-      if (takes_value(*option)) return take(*option, word.substr(at + 1));
+      const bool has_level = option->may_have_level && word.find_first_of("0123", at) == at + 1;
+      if (takes_value(*option) || has_level) return take(*option, word.substr(at + 1));
       if (auto good = take(*option, ""); !good) return good;
     }
     return {};

@@ -243,6 +243,8 @@ TEST_CASE("other names: the options of Pacemaker's programs become commands", "[
   };
   CHECK(translated("crm_mon", "-1rX") == "status --output-format=xml");
   CHECK(translated("crm_mon", "--output-as xml") == "status --output-format=xml");
+  CHECK(translated("crm_mon", "-1b -m2 --exclude=times") == "status --include=fencing --exclude=times");
+  CHECK(translated("cibadmin", "-Ql -o nodes") == "cluster cib-query nodes");
   CHECK(translated("crm_verify", "-V -x cib.xml") == "verify cib.xml");
   CHECK(translated("stonith_admin", "--fence=server4") == "stonith fence server4 --off --yes");
   CHECK(translated("stonith_admin", "-H *") == "stonith history show");
