@@ -53,6 +53,7 @@ std::string wrong_property_value(const PropertyInfo& property, const std::string
   if (value.empty()) return {};
   if (property.default_value == "auto") return parse_bool(value) ? "" : "true, false or auto";
   if (property.type == "boolean") return parse_bool(value) ? "" : "true or false";
+  if (property.type == "score") return Score::parse(value) ? "" : "a whole number or INFINITY";
   if (property.type == "duration") return parse_duration(value) ? "" : "a time: 30s, 2min, 500ms, 1h";
   for (const auto choice : split(property.type, '|')) {
     if (choice == ascii_lower(value)) return {};

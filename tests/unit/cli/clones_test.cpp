@@ -222,4 +222,10 @@ TEST_CASE("clones: in a history, a start ends the role that an earlier probe fou
             .empty());
 }
 
+TEST_CASE("properties: each can be set to its default", "[cli]") {
+  FakeDaemon daemon = with_database();
+  for (const PropertyInfo& property : known_properties())
+    commit(daemon, "property set " + std::string{property.name} + "=" + std::string{property.default_value});
+}
+
 }  // namespace duet::cli::test
