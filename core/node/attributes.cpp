@@ -11,6 +11,8 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/node_health.hpp"
+#include "core/model/ties.hpp"
 #include "core/node/older_peer.hpp"
 
 namespace duet::node {
@@ -94,7 +96,41 @@ void AttributeStore::adopt(const AttributeWrite& write) {
 }
 
 void AttributeStore::apply(StateWriter& writer, const AttributeWrite& write) {
-  if (writer.merge_attribute(write)) adopt(write);
+  const std::string* before = attribute_in_force(state_, write.key);
+  const bool differs = before != nullptr ? *before != write.value : write.value.has_value();
+  if (!writer.merge_attribute(write)) return;
+  adopt(write);
+  if (differs && state_.attributes.at(write.key).in_force == write.value) record_as_cause(write);
+}
+
+void AttributeStore::apply(StateWriter& writer, const AttributeSettled& settled) {
+  for (const auto& [key, attribute] : state_.attributes) {
+    if (key.name == settled.name && attribute.in_force != attribute.newest.value) record_as_cause(attribute.newest);
+  }
+  writer.settle_attribute(settled.name);
+}
+
+/// Of what follows from it. A score that is written during a failover or an operation belongs to the cause of that.
+void AttributeStore::record_as_cause(const AttributeWrite& write) {
+  const ClusterConfig& config = config_.committed();
+  const AttributeKey& key = write.key;
+  if (key.kind == AttributeKind::hidden || key.kind == AttributeKind::cluster) return;
+  std::vector<ObjectId> readers;
+  for (const LocationRule& rule : config.rules) {
+    if (rule.score_attribute == key.name || rule.expression.find(key.name) != std::string::npos)
+      readers.push_back(rule.resource);
+  }
+  for (const auto& [id, resource] : state_.resources) {
+    if (!resource.cloned || key.name != promotion_score_name(id) || state_.joined().size() < 2) continue;
+    if (std::ranges::none_of(resource.on, [](const auto& place) { return place.second.pending.has_value(); }))
+      readers.push_back(id);
+  }
+  const bool concerns_all = key.name.starts_with(health_prefix) && has_health_strategy(config);
+  if (readers.empty() && !concerns_all) return;
+  const std::string text = escape_line(key.name, 80) + " is now " + escape_line(write.value.value_or("unset"), 80);
+  events_.record_trigger({.kind = EventKind::node, .node = key.node},
+                         {EventAction::check, EventResult::requested, text},
+                         concerns_all ? std::nullopt : std::optional{related_primitives(config, readers)});
 }
 
 void AttributeStore::apply(StateWriter& writer, NodeId sender, const AttributeStored& stored) {

@@ -21,6 +21,7 @@ class AttributeStore : public Component {
   void ask(ClientId client, const WriteAttribute& request);
   void apply(StateWriter& writer, const AttributeWrite& write);
   void apply(StateWriter& writer, NodeId sender, const AttributeStored& stored);
+  void apply(StateWriter& writer, const AttributeSettled& settled);
   /// Before the join report and before any result, so that both nodes have a write before what follows from it.
   void poll();
   /// Adds the writes that the shared state lacks, so that an agent reads its own.
@@ -51,6 +52,7 @@ class AttributeStore : public Component {
   [[nodiscard]] BootId boot_of(NodeId node) const;
   [[nodiscard]] bool is_member() const;
   void adopt(const AttributeWrite& write);
+  void record_as_cause(const AttributeWrite& write);
   void compare_with_state();
   [[nodiscard]] bool is_crowded() const;
   void release_deletions();

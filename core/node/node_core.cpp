@@ -150,7 +150,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
                    [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
                    [&](const AttributeStored& stored) { config.attributes.apply(writer, sender, stored); },
-                   [&](const AttributeSettled& settled) { writer.settle_attribute(settled.name); },
+                   [&](const AttributeSettled& settled) { config.attributes.apply(writer, settled); },
                    [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
                    [&](const Propose& proposal) { apply_proposal(sender, proposal); },
                    [&](const ProposalChunk& chunk) {

@@ -144,4 +144,19 @@ TEST_CASE("attributes: beside version 0.2.0 a health strategy can only stay or g
   CHECK_FALSE(node::too_new_to_commit(state, with("custom"), {}, with("none")));
 }
 
+TEST_CASE("attributes: a change is the cause of the operations that follow from it", "[node]") {
+  Database pair;
+  pair.serve();
+  pair.change({SetAttributes{AttributeScope::properties, {{"node-health-strategy", "migrate-on-red"}}},
+               AddLocationRule{{"r", "db-clone", "uplink lt 0", Score::minus_infinity(), ""}}});
+  const std::string name = GENERATE("#health-disk", "master-db", "uplink");
+  pair.write(n1, name, "2000");
+  pair.write(n1, name, "-INFINITY", GENERATE(0s, 1s));
+  pair.advance(3s);
+  REQUIRE(pair.runs_on("ip") == n4);
+  const auto events = pair.node(n4).core->events(0);
+  CHECK(std::ranges::find(events, events.back().cause, &ClusterEvent::number)->text ==
+        name + " is now -INFINITY: checking");
+}
+
 }  // namespace duet::test
