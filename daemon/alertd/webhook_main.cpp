@@ -68,11 +68,16 @@ std::size_t keep_error_body(char* data, std::size_t /*size*/, std::size_t count,
 std::string excerpt(std::string body) {
   const std::string url = setting(webhook_url);
   const std::string path = url.substr(std::min(url.find_first_of("/?", url.find("//") + 2), url.size()));
-  std::vector<std::string> secrets = secrets_in({{"token", setting(webhook_token)}, {"secret", path}});
-  for (std::size_t at = 0; at < path.size();) {
-    const std::size_t end = std::min(path.find_first_of("/?&=%", at), path.size());
-    if (end - at >= shortest_credential) secrets.push_back(path.substr(at, end - at));
-    at = end + 1;
+  const std::unique_ptr<char, decltype(&curl_free)> unescaped{curl_unescape(path.c_str(), 0), curl_free};
+  const std::string decoded = unescaped ? unescaped.get() : "";
+  std::vector<std::string> secrets =
+      secrets_in({{"token", setting(webhook_token)}, {"secret", path}, {"password", decoded}});
+  for (const std::string& form : {path, decoded}) {
+    for (std::size_t at = 0; at < form.size();) {
+      const std::size_t end = std::min(form.find_first_of("/?&=%", at), form.size());
+      if (end - at >= shortest_credential) secrets.push_back(form.substr(at, end - at));
+      at = end + 1;
+    }
   }
   std::string line;
   for (const char c : hide_secrets(std::move(body), secrets)) {

@@ -174,7 +174,7 @@ def test_chat_services(c):
     """Slack and Teams get plain text. The URL's path shows nowhere, and Retry-After is honoured."""
     _without_alerts(c)
     _create_webhook(c, "meta kinds=attribute")
-    c.duet("server1", "alert update hook format=slack url=https://127.0.0.1:8443/services/canarypath")
+    c.duet("server1", "alert update hook format=slack url=https://127.0.0.1:8443/services/canar%79path")
     c.duet("server1", "alert recipient add hook value=https://127.0.0.1:8443/?sig=canarypath options format=teams")
     for node in c.nodes:
         c.duet(node, "alert test")

@@ -3,7 +3,8 @@
 """webhook_receiver.py DIRECTORY: takes HTTPS requests on the loopback address of a lab node, port 8443.
 
 It presents DIRECTORY/server.pem, answers with the status in DIRECTORY/status, and appends each request that it accepts
-to DIRECTORY/requests, as a line of hexadecimal digits. Its answer repeats the request; that of 429 asks for a pause.
+to DIRECTORY/requests, as a line of hexadecimal digits. Its answer repeats the request, decoded; that of 429 asks for
+a pause.
 """
 
 import os
@@ -31,6 +32,7 @@ def serve(connection):
             with open("requests", "a", encoding="ascii") as log:
                 log.write((head + b"\r\n" + body).hex() + "\n")
         pause = "Retry-After: 8\r\n" if status == "429" else ""
+        head = re.sub(rb"%([0-9a-fA-F]{2})", lambda code: bytes([int(code[1], 16)]), head)
         secure.sendall(f"HTTP/1.1 {status} Status\r\n{pause}Content-Length: {len(head)}\r\n\r\n".encode() + head)
 
 
