@@ -24,7 +24,9 @@ std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterSta
     if (id != members.front() && !elsewhere) continue;
     for (const Why& why : there->second.why) {
       if (why.reason == Reason::colocation || why.reason == Reason::disabled) continue;
-      const auto& fixes = there->second.fix;
+      // What is tied to it comes along, so no colocation needs to be deleted.
+      std::vector<std::string> fixes = there->second.fix;
+      for (const ColocationConstraint& tie : config.colocations) std::erase(fixes, "duet constraint delete " + tie.id);
       return Error{Errc::refused,
                    fmt::format("{} cannot run on {}: {}", id, config.node_name(move.target), why.text),
                    {},

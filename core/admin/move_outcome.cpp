@@ -37,10 +37,21 @@ class MoveTrial {
     const PlacementDecision& decision =
         (plan.promotion.contains(*missing) ? plan.promotion : plan.placement).at(*missing);
     const NodeVerdict& there = decision.verdicts.at(move_.target);
-    return Error{
+    Error error{
         Errc::refused,
         fmt::format("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
-        there.why.empty() ? decision.why.text : there.why.front().text, way_out().value_or("duet why " + *missing)};
+        there.why.empty() ? decision.why.text : there.why.front().text, way_out().value_or("")};
+    for (const ObjectId& id : travellers_) {
+      const auto& verdicts = (plan.promotion.contains(id) ? plan.promotion : plan.placement).at(id).verdicts;
+      const std::vector<Why>& bans = verdicts.at(move_.target).why;
+      if (!error.fix.empty() || bans.empty() || bans.front().reason == Reason::colocation) continue;
+      if (const auto obstacle = move_obstacle(config_, state_, {id, move_.target}, quorate_)) {
+        error.why = obstacle->what;
+        error.fix = obstacle->fix;
+      }
+    }
+    if (error.fix.empty()) error.fix = "duet why " + *missing;
+    return error;
   }
 
  private:

@@ -17,8 +17,9 @@ TEST_CASE("move outcome: a ban of what is tied refuses the move, and names that 
   }
   CHECK_FALSE(move_in_vain(config, state, {"A", NodeId{4}}, true));
   config.locations = {{"ban", "D", NodeId{4}, Score::minus_infinity()}};
-  CHECK(move_in_vain(config, state, {"A", NodeId{4}}, true).value_or(Error{}).why ==
-        "server1 is the only node for it and D");
+  const Error refusal = move_in_vain(config, state, {"A", NodeId{4}}, true).value_or(Error{});
+  CHECK(refusal.why == "D cannot run on server4: constraint ban keeps D away from server4");
+  CHECK(refusal.fix == "duet constraint delete ban");
 }
 
 }  // namespace duet::test
