@@ -16,6 +16,8 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration resume_patience = 30s;  // for a restart of duetd, or the fencing of the other node
+/// `resource disable` writes "Stopped", so somebody else's disable meanwhile is a change, which is then left in place.
+constexpr const char* temporarily_stopped = "stopped";
 
 /// Empty if it has none; absent if there is no such resource.
 std::optional<std::string> own_target_role(const ClusterConfig& config, const ObjectId& id) {
@@ -34,7 +36,8 @@ Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids) {
   Goal goal{.named = join(ids, "', '"), .stopped = true};
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : ids) {
-    edits.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
+    const bool is_disabled = own_target_role(view.effective, id) == "Stopped";
+    edits.emplace_back(UpdateResource{id, {}, {{"target-role", is_disabled ? "Stopped" : temporarily_stopped}}, {}});
     std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
   }
   // With a position no node takes it for an emergency: alone it could stop the service, and not start it again.
@@ -68,7 +71,7 @@ Outcome<AdminReply> TemporaryStop::restore_roles() {
   for (const ObjectId& id : ids_) {
     const Primitive* was = before_.primitive(id);
     const bool replaced = was != nullptr && (now.primitive(id) == nullptr || now.primitive(id)->agent != was->agent);
-    if (replaced || !own_target_role(now, id)) continue;
+    if (replaced || own_target_role(now, id).value_or("Stopped") == "Stopped") continue;
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", own_target_role(before_, id).value_or("")}}, {}});
   }
   return send_change(shell_, call_, std::move(edits), false);
@@ -100,6 +103,7 @@ tl::unexpected<Failure> TemporaryStop::give_up(Failure why) {
     if (why.code == Exit::unknown_result) resumed.error().code = why.code;
     return tl::unexpected(resumed.error());
   }
+  if (why.code == Exit::timeout) why.fix = "repeat the command with a longer --wait";
   if (!resumed->error) why.detail.emplace_back("What this command had disabled is enabled again.");
   return failure(std::move(why));
 }

@@ -20,7 +20,7 @@ class HeldInterrupt {
   [[nodiscard]] static bool came();
 
  private:
-  static constexpr std::array signals{SIGINT, SIGTERM, SIGHUP};
+  static constexpr std::array signals{SIGINT, SIGTERM, SIGHUP, SIGQUIT};
   std::array<struct sigaction, signals.size()> before_{};
 };
 

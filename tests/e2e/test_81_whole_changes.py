@@ -65,13 +65,20 @@ def test_restore_fails_halfway(c):
     c.duet("server1", "resource create worker ocf:labtest:Puppet --group hagroup --wait=20")
     c.sh("server1", "echo 4 >/run/puppet/worker/stop.delay")
     before = _export(c)["resources"]
-    for disturbance in ("kill -TERM $!", "systemctl kill -s KILL duetd", "duet node attribute server1 rack=1"):
-        said = c.sh("server1", ": >/var/log/puppet.log; duet config restore /root/before.json --yes 2>&1 & "
+    for disturbance in ("kill -TERM $!", "kill -QUIT $!", "systemctl kill -s KILL duetd",
+                        "duet node attribute server1 rack=1"):
+        said = c.sh("server1", ": >/var/log/puppet.log; "
+                               "env --default-signal duet config restore /root/before.json --yes 2>&1 & "
                                "until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.1; done; "
                                f"{disturbance}; ! wait $!")
         expect("enabled again" in said and _export(c)["resources"] == before, f"{disturbance}: {said}")
         c.wait(lambda: "start 0" in c.sh("server1", "cat /var/log/puppet.log"), 30, "worker runs again", 0.3)
         c.wait_settled()
+    c.sh("server1", ": >/var/log/puppet.log; duet resource restart worker & "
+                    "until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.1; done; "
+                    "duet resource disable worker; ! wait $!")
+    expect(not _runs_on(c, "worker"), "the restart has undone somebody else's disable")
+    c.duet("server1", "resource enable worker --wait=20")
     c.duet("server1", "config restore /root/before.json --yes")
     expect(not _runs_on(c, "worker"), "worker still runs")
 

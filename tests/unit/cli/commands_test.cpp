@@ -690,7 +690,7 @@ TEST_CASE("resource delete --dry-run: shows the stops that come first", "[cli][d
   CHECK(daemon.requests[0].dry_run);
   const auto& edits = std::get<std::vector<ConfigEdit>>(daemon.requests[0].body);
   REQUIRE(std::holds_alternative<UpdateResource>(edits.at(0)));
-  CHECK(std::get<UpdateResource>(edits[0]).meta.at("target-role") == "Stopped");
+  CHECK(std::get<UpdateResource>(edits[0]).meta.at("target-role") == "stopped");
 }
 
 TEST_CASE("agent-validation: the agent's word counts before anything is sent", "[cli][agents]") {

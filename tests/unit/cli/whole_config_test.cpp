@@ -82,7 +82,7 @@ TEST_CASE("rollback: what runs and goes is stopped first", "[cli][rollback]") {
   CHECK(done.code == 0);
   CHECK(done.out == "Attempting to stop: web... Stopped\n");
   REQUIRE(daemon.requests.size() == 2);
-  CHECK(edit_of<UpdateResource>(daemon).meta.at("target-role") == "Stopped");
+  CHECK(edit_of<UpdateResource>(daemon).meta.at("target-role") == "stopped");
   CHECK(daemon.view.effective == daemon.history.items[0].config);
 }
 
