@@ -10,6 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
+#include "core/model/move.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
@@ -185,6 +186,9 @@ Explanation why_role(const ClusterView& view, const ObjectId& id, const Placemen
                               : fmt::format("{} is promoted on {}{}.\n", id, join(names, " and "),
                                             out.as_wanted ? "" : ", but should not stay so");
   if (role.node || is_unwanted) out.text += fmt::format("  {}\n", escape_line(role.why.text, 400));
+  if (const auto moved = view.state.resources.find(id);
+      role.node && moved != view.state.resources.end() && holds_moved_role(moved->second, *role.node))
+    out.text += "  it was moved there, so its agent's score counts as at least that of the other node\n";
   if (is_unwanted) return out;
   for (const auto& [node, verdict] : role.verdicts) out.text += verdict_lines(view, id, node, verdict);
   return out;
@@ -264,7 +268,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   if (!lost.empty()) out.text += fmt::format("  {}\n", lost);
   if (placed != plan.placement.end()) {
     // With nowhere to go the reason only sums up what the nodes say.
-    const bool somewhere = placed->second.node || placed->second.verdicts.empty();
+    const bool somewhere =
+        placed->second.node || placed->second.verdicts.empty() ||
+        std::ranges::any_of(placed->second.verdicts, [](const auto& one) { return one.second.allowed; });
     if (somewhere && !placed->second.why.text.empty()) {
       out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
     }

@@ -152,7 +152,7 @@ class GroupPlacer {
     std::string text;
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
       const NodeVerdict& verdict = board_.placed[i].verdicts[n];
-      if (!board_.resource(i).may_be_on(n)) continue;
+      if (!board_.resource(i).may_be_on(n) || (!verdict.why.empty() && verdict.why.front().text == text)) continue;
       if (!text.empty()) text += "; ";
       text += verdict.why.empty() ? fmt::format("the score for {} is negative", board_.node_name(n))
                                   : verdict.why.front().text;

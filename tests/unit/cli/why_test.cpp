@@ -58,4 +58,12 @@ TEST_CASE("why: until an attempt to fence has failed, no action is needed", "[cl
   CHECK_THAT(duet(daemon, question).out, Contains("stonith confirm") && !Contains("No action is needed"));
 }
 
+TEST_CASE("why: a member that both nodes allow names the member that it waits for", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* id : {"VIP", "haproxy"}) stop_everywhere(daemon.view, id);
+  daemon.view.effective.primitives.front().meta["target-role"] = "Stopped";
+  CHECK_THAT(duet(daemon, "why haproxy").out, Contains("VIP"));
+}
+
 }  // namespace duet::cli::test
