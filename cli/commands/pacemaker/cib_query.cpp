@@ -8,6 +8,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/grammar/parse.hpp"
+#include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
 #include "core/xml/xpath.hpp"
 
@@ -21,6 +22,10 @@ Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
   const auto found = xml_matches(live_cib_xml(**view), path);
   if (!found) return failure(to_failure(found.error()));
   if (found->empty()) return failure({.code = Exit::not_found, .what = "nothing in the CIB matches " + cited(path)});
+  if (shell.format == Format::json) {
+    shell.out(list_json("duet.cib-query/1", "matches", *found));
+    return Exit::ok;
+  }
   shell.out(found->size() == 1 ? found->front() : "<xpath-query>\n" + join(*found, "") + "</xpath-query>\n");
   return Exit::ok;
 }

@@ -146,6 +146,7 @@ constexpr std::array node_table{
             .summary = "Query the CIB with its status section, as cibadmin does.",
             .examples = "cluster cib-query status\ncluster cib-query //node_state//nvpair",
             .exits = "0 shown   105 nothing matches",
+            .json = true,
             .max_args = 1,
             .run = cluster_cib_query},
     Command{.words = "cluster cib-push",

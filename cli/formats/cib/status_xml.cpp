@@ -9,7 +9,9 @@
 
 #include "cli/formats/cib/xml_writer.hpp"
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/node_health.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
@@ -69,6 +71,15 @@ void add_summary(const ClusterView& view, const StatusModel& model, XmlWriter& o
   out.close();
 }
 
+std::string health_colour(const NodeStatus& node) {
+  std::string worst = "green";
+  for (const auto& [name, value] : node.attributes) {
+    const std::string colour = name.starts_with(health_prefix) ? ascii_lower(value) : "";
+    if (colour == "red" || (colour == "yellow" && worst == "green")) worst = colour;
+  }
+  return worst;
+}
+
 void add_nodes(const StatusModel& model, XmlWriter& out) {
   out.open("nodes");
   for (const auto& node : model.nodes) {
@@ -86,7 +97,7 @@ void add_nodes(const StatusModel& model, XmlWriter& out) {
                       {"maintenance", yes(node.maintenance)},
                       {"pending", yes(node.pending)},
                       {"unclean", yes(node.unclean)},
-                      {"health", "green"},
+                      {"health", health_colour(node)},
                       {"shutdown", yes(node.leaving)},
                       {"expected_up", yes(node.online || node.unclean)},
                       {"is_dc", yes(node.dc)},
@@ -169,9 +180,9 @@ void add_attributes(const StatusModel& model, XmlWriter& out) {
 }
 
 /// Fail counts; single operations are not kept.
-void add_history(const ClusterView& view, XmlWriter& out) {
+void add_history(const ClusterView& view, const StatusModel& model, XmlWriter& out) {
   out.open("node_history");
-  for (const auto& node : view.effective.nodes) {
+  for (const auto& node : model.nodes) {
     out.open("node", {{"name", node.name}});
     for (const auto& primitive : view.effective.primitives) {
       const ResourceOnNode* on = view.state.find(primitive.id, node.id);
@@ -262,7 +273,7 @@ std::string status_xml(const ClusterView& view, const StatusModel& model) {
   add_nodes(model, out);
   add_resources(model, out);
   add_attributes(model, out);
-  add_history(view, out);
+  add_history(view, model, out);
   add_failures(model, out);
   add_fencing(model, out);
   add_bans(model, out);

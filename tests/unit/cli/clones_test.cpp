@@ -166,6 +166,7 @@ TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
 
 TEST_CASE("clones: a stopped instance is not explained by the reason for which the other one runs", "[cli]") {
   FakeDaemon daemon = with_database();
+  promote(daemon, server1);
   commit(daemon, "constraint location add away db-clone server4 -INFINITY");
   daemon.view.state.resources["db"].on[server4] = daemon.view.state.resources["VIP"].on[server4];
   CHECK_THAT(stopped_reason(daemon.view, plan_of(daemon.view), "db"), Contains("server4") && !Contains("is cloned"));
@@ -192,7 +193,9 @@ TEST_CASE("clones: the status shows the sections and the node that were asked fo
   CHECK_THAT(duet(daemon, "status xml --exclude=all --include=nodes").out,
              Contains("<nodes>") && !Contains("<resources"));
   CHECK_THAT(duet(daemon, "status --group-by-node").out, Contains("server4: online:\n    * Resources:\n      * db\t"));
-  CHECK_THAT(duet(daemon, "status xml --node=server4").out, Contains(R"(id="db")") && !Contains(R"(id="VIP")"));
+  CHECK_THAT(duet(daemon, "status xml --node=server4").out, Contains(R"(id="db")") && !Contains("server1"));
+  daemon.view.effective.nodes.back().attributes["#health-cpu"] = "yellow";
+  CHECK_THAT(duet(daemon, "status xml").out, Contains(R"(health="yellow")"));
   CHECK(duet(daemon, "status --include=node").code == 64);
 }
 
