@@ -24,6 +24,10 @@ namespace duet::execd {
 
 namespace {
 
+bool only_looks(const RunAgent& order) {
+  return order.action == Action::monitor || order.action == Action::probe;
+}
+
 constexpr const char* order_file = "/order";
 constexpr const char* ended_file = "/ended";
 // OCF exit codes.
@@ -131,7 +135,7 @@ void Operations::adopt(const Place& place) {
                                    [this, run](const std::optional<RunResult>& result) { take_result(run, result); });
   if (!process) return clear_up_lost(run);
   operation.process = std::move(*process);
-  ++agents_;
+  if (only_looks(operation.order)) ++looks_;
 }
 
 void Operations::run(const RunAgent& order, const std::string& spelling) {
@@ -165,12 +169,11 @@ void Operations::run(const RunAgent& order, const std::string& spelling) {
 }
 
 bool Operations::must_wait(const Operation& operation) const {
-  const bool looks = operation.order.action == Action::monitor || operation.order.action == Action::probe;
-  return looks && operation.carrier != Carrier::unit && agents_ >= agent_limits::parallel_looks;
+  return only_looks(operation.order) && operation.carrier != Carrier::unit && looks_ >= agent_limits::parallel_looks;
 }
 
 void Operations::begin_waiting() {
-  while (!waiting_.empty() && agents_ < agent_limits::parallel_looks) {
+  while (!waiting_.empty() && looks_ < agent_limits::parallel_looks) {
     const std::uint64_t run = waiting_.front();
     waiting_.pop_front();
     begin(operations_.at(run));
@@ -180,7 +183,7 @@ void Operations::begin_waiting() {
 void Operations::drop_process(Operation& operation) {
   if (!operation.process) return;
   operation.process.reset();
-  --agents_;
+  if (only_looks(operation.order)) --looks_;
 }
 
 void Operations::begin(Operation& operation) {
@@ -210,7 +213,7 @@ void Operations::begin_agent(Operation& operation) {
     return conclude(operation, excused(order, refusal(process.error())));
   }
   operation.process = std::move(*process);
-  ++agents_;
+  if (only_looks(operation.order)) ++looks_;
 }
 
 /// `obstacle` is backend if the launch has failed; otherwise a secret is missing.

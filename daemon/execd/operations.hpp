@@ -100,7 +100,7 @@ class Operations {
   AgentLog agent_log_;
   std::map<std::uint64_t, Operation> operations_;
   std::deque<std::uint64_t> waiting_;  ///< not begun; at most one for each resource and interval, as duetd gives them
-  std::size_t agents_ = 0;             ///< operations that have a process
+  std::size_t looks_ = 0;              ///< monitors and probes that have a process
 };
 
 }  // namespace duet::execd

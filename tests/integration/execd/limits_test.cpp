@@ -59,6 +59,23 @@ TEST_CASE("execd: a monitor that forks without end is killed with all it forked"
   }
 }
 
+TEST_CASE("execd: slow starts hold up no monitor", "[execd][L9]") {
+  Executor executor;
+  const std::string gate = executor.scratch("gate");
+  executor.install("ocf/test", "slow", "while [ ! -e " + gate + " ]; do sleep 0.5; done; exit 0");
+  executor.install("ocf/test", "opener", ": >" + gate);
+  executor.start();
+  Client client{executor};
+  for (std::uint64_t run = 1; run <= parallel_looks; ++run) {
+    client.send(order(run, "slow", Action::start));
+    client.wait_for_begin(run);
+  }
+  CHECK(client.run(order(100, "opener", Action::monitor)).outcome.exit_code == 0);
+  for (std::uint64_t run = 1; run <= parallel_looks; ++run) {
+    CHECK(client.wait_for_end(run).outcome.status == OpStatus::done);
+  }
+}
+
 TEST_CASE("execd: monitors wait for their turn, starts, stops and fence agents never do", "[execd][L9][R42]") {
   Executor executor;
   const std::string gate = executor.scratch("gate");
