@@ -178,6 +178,17 @@ Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
   return failure({.code = Exit::failed, .what = "there is no other node"});
 }
 
+Outcome<void> check_enabled(const ClusterConfig& config, const ObjectId& id, std::string_view complaint) {
+  for (const auto& member : primitives_of(config, id)) {
+    if (!resource_options(config, *config.primitive(member)).stopped) continue;
+    return failure({.code = Exit::failed,
+                    .what = fmt::format("{} {}", member, complaint),
+                    .fix = fmt::format("duet resource enable {}", member),
+                    .subject = member});
+  }
+  return {};
+}
+
 }  // namespace
 
 Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
@@ -212,13 +223,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
   if (auto good = runs_where_asked(**view, call.args); !good) return tl::unexpected(good.error());
-  for (const auto& member : primitives_of(config, id)) {
-    if (!resource_options(config, *config.primitive(member)).stopped) continue;
-    return failure({.code = Exit::failed,
-                    .what = fmt::format("{} is disabled", member),
-                    .fix = fmt::format("duet resource enable {}", member),
-                    .subject = member});
-  }
+  if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
   Change stopping = disabling(**view, {id});
@@ -230,6 +235,12 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   const auto started = pause->resume();
   pause.reset();
   if (!started) return tl::unexpected(started.error());
+  shell.forget_view();
+  view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
+    return tl::unexpected(good.error());
+  }
   auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id}, *limit);
   if (up && *up == Exit::ok) {
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
