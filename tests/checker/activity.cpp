@@ -104,12 +104,21 @@ class JustifiedStart final : public Checker {
     const std::pair here{std::string{event.get("resource")}, event.node};
     const bool is_outcome = number(event, "interval_ms") == 0 && event.get("status") != "voided";
     const bool hands_over = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
-    if (event.kind == TraceKind::op_end && is_outcome) has_sent_[here] = hands_over;
+    // A probe that finds nothing on the source does not contradict an order that the source has sent before it.
+    const bool confirms = action == "probe" && event.get("status") == "done" && event.get("rc") == "7";
+    if (event.kind == TraceKind::op_end && is_outcome && !(confirms && order_in_flight_[here])) {
+      has_sent_[here] = hands_over;
+      order_in_flight_[here] = false;
+    }
+    if (event.kind == TraceKind::msg_send && event.get("body") == "order" && action == "migrate_from") {
+      order_in_flight_[here] = true;
+    }
     if (event.kind == TraceKind::msg_recv && number(event, "sender") != event.node) {
       if (event.get("body") == "op_result" && is_outcome) handed_over_[here] = hands_over;
       // As with a start: a source that gives the order knows first-hand, also when its result could not be read here.
       if (event.get("body") == "order" && action == "migrate_from" && number(event, "target") == event.node) {
         handed_over_[here] = has_sent_[{here.first, 3 - event.node}];
+        order_in_flight_[{here.first, 3 - event.node}] = false;
       }
     }
     if (action == "migrate_to" && (event.kind == TraceKind::op_begin || event.kind == TraceKind::op_end)) {
@@ -233,6 +242,7 @@ class JustifiedStart final : public Checker {
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
   std::map<Place, bool> handed_over_;                       ///< by the node that has heard of it
+  std::map<Place, bool> order_in_flight_;                   ///< by the source: its migrate_from has not arrived yet
   std::map<Place, bool> has_sent_;                          ///< by the source: its last operation handed it over
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };

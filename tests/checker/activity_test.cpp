@@ -85,6 +85,12 @@ TEST_CASE("activity: a source that orders migrate_from knows how its migrate_to 
   CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "1" + ordered));
   CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + restarted + ordered));
   CHECK(duet::checker::violates("S1b", runs_on_n1 + ordered));
+
+  const std::string sent = "\n8.5 n1/a msg_send body=order sender=1 target=2 resource=r action=migrate_from op=2.9.1";
+  const std::string probed = "\n8.5 n1/a op_end resource=r action=probe op=2.10.1 status=done rc=";
+  CHECK_FALSE(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + probed + "7" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + probed + "0" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + probed + "7" + sent + ordered));
 }
 
 TEST_CASE("activity: after a migrate_to, the source needs new evidence to start", "[checker][S1]") {
