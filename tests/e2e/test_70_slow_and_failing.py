@@ -49,7 +49,7 @@ def test_hanging_stop_is_fenced(c):
     c.duet("server1", "constraint location bad prefers server1=10")
     c.wait_started("bad", "server1", 15)
     c.sh("server1", ": >/run/puppet/bad/stop.hang")
-    c.duet("server4", "resource move bad server4", check=False)
+    c.duet("server4", "resource ban bad server1")
     c.wait_started("bad", "server4", 30, node="server4")
     expect(c.fencings()["Node1"] == before["Node1"] + 1, f"fencings: {before} {c.fencings()}")
     c.wait_served("server4", 15)

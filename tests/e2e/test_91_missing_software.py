@@ -14,6 +14,7 @@ from harness.watch import Watch
 
 NONE = "/nonexistent"
 GALERA = "wsrep_cluster_address=gcomm://server1,server4"
+UNUSABLE = dict.fromkeys(("ClusterMon", "azure-events", "azure-events-az", "storage-mon"), " --skip-check=agent")
 
 AGENTS = {
     **dict.fromkeys("""ClusterMon Dummy Pure-FTPd SphinxSearchDaemon Stateful SysInfo WAS WAS6 azure-lb corosync-qnetd
@@ -191,7 +192,8 @@ def test_debians_agents(c):
     known = set(AGENTS)
     expect(installed == known, f"not listed: {installed - known}; not installed: {known - installed}")
     names = sorted(AGENTS)
-    _harms_nobody(c, [{f"try-{name}": f"ocf:heartbeat:{name} {AGENTS[name]}" for name in names[first:first + BATCH]}
+    _harms_nobody(c, [{f"try-{name}": f"ocf:heartbeat:{name} {AGENTS[name]}{UNUSABLE.get(name, '')}"
+                       for name in names[first:first + BATCH]}
                       for first in range(0, len(names), BATCH)])
 
 

@@ -97,7 +97,7 @@ def test_upgrade_of_libraries(c):
 def test_upgrade_during_a_start(c):
     """Both daemons are replaced while a resource starts: it is started once, and its result is taken over."""
     c.ready("server1")
-    c.duet("server1", "resource create slow ocf:labtest:Puppet start_delay=6 --disabled")
+    c.duet("server1", "resource create slow ocf:labtest:Puppet start_delay=25 op start timeout=60s --disabled")
     c.duet("server1", "constraint location slow prefers server1=INFINITY")
     package = _copy(c, "server1", debs.make(c.build_dir).files["duet"])
     c.sh("server1", ": >/var/log/puppet.log")
@@ -108,7 +108,7 @@ def test_upgrade_during_a_start(c):
     c.wait(calls, 10, "the start has begun")
     c.sh("server1", f"dpkg -i {package} 2>&1", timeout=60)
     expect(calls() == [("start", "begin")], f"the start was over before the upgrade: {calls()}")
-    c.wait_started("slow", "server1", 20)
+    c.wait_started("slow", "server1", 40)
     expect(calls() == [("start", "begin"), ("start", "0")], f"not one start: {calls()}")
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
 

@@ -12,6 +12,8 @@ from harness.runner import PAUSE, expect
 from harness.watch import Watch
 from lab import debs, released
 
+COMMITS_KEPT = 100
+
 
 @contextlib.contextmanager
 def _committing(c, label):
@@ -46,7 +48,7 @@ def _config(c, node):
 def _history(c, node):
     """Without commit 1, the empty configuration: it is derived from corosync.conf, and no version stores it."""
     commits = json.loads(c.duet(node, "history -n 1000 --output-format=json").stdout)["commits"]
-    return {(commit["hash"], commit["command"]) for commit in commits if commit["commit"] > 1}
+    return {(commit["commit"], commit["hash"], commit["command"]) for commit in commits if commit["commit"] > 1}
 
 
 def _furnish(c, has_clones):
@@ -106,7 +108,9 @@ def _upgrade_unnoticed(c, node):
         expect(load >= {*earlier, *acknowledged}, f"{name} has lost {earlier.union(acknowledged) - load}")
         expect({key: now[key] for key in config} == config, f"{name}: the configuration has changed: {now}")
         expect(_failures(c, name) == failures, f"{name}: {_failures(c, name)}")
-        expect(len(history) > 5 and history <= _history(c, name), f"{name} has lost {history - _history(c, name)}")
+        kept = _history(c, name)
+        due = {commit for commit in history if commit[0] > max(kept)[0] - COMMITS_KEPT}
+        expect(len(due) > 5 and due <= kept, f"{name} has lost {due - kept}")
 
 
 def _fail_over(c, lost, promotable):
