@@ -136,7 +136,9 @@ def _everything(c, hosts, domains):
 def _call(c, host, agent, *words, key=KEY, used=None):
     done = c.server1.run([AGENTS[agent], "-k", key, "-i", host.family, "-a", GROUP[host.family], "-p", str(host.port),
                           "-c", used or "sha256", "-C", host.auth, *words], check=False, timeout=60)
-    return done.returncode, done.stdout, done.stderr
+    # The original prints this when a call beside it has just taken the port, and goes on with the next one.
+    said = done.stdout.replace("Failed to listen: Address already in use\n", "") if agent == "original" else done.stdout
+    return done.returncode, said, done.stderr
 
 
 def _expect(c, host, agent, code, *words, out=None, **more):
