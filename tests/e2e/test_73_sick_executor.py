@@ -133,6 +133,7 @@ def test_hung_systemd(c):
     init = c.server1.init()
     os.kill(init, signal.SIGSTOP)
     try:
+        time.sleep(4)  # until the queue holds a sign of life of each daemon; else systemd may restart it on waking
         c.sh("server1", "NOTIFY_SOCKET=/run/systemd/notify timeout 4 sh -c "
                         "'while systemd-notify --no-block X=1; do :; done'; true")
         _await_text(c, "server1 cannot reach systemd")
