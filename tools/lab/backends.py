@@ -2,40 +2,32 @@
 # SPDX-License-Identifier: Apache-2.0
 """The lab's web back ends: each answers GET, HEAD and POST with its own name. A program; start() starts it."""
 
+import asyncio
+import contextlib
+import functools
 import os
 import sys
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 
-class Answer(BaseHTTPRequestHandler):
-    """Says who answers and what was asked."""
-
-    protocol_version = "HTTP/1.1"
-    server_name = ""
-
-    def _answer(self):
-        length = min(int(self.headers.get("Content-Length") or 0), 1 << 20)
-        if length:
-            self.rfile.read(length)
-        origin = self.headers.get("X-Forwarded-For", "-")
-        text = f"{self.server_name} {self.command} {self.path} for {origin}\n".encode()
-        self.send_response(200)
-        self.send_header("Content-Type", "text/plain")
-        self.send_header("Content-Length", str(len(text)))
-        self.end_headers()
-        if self.command != "HEAD":
-            self.wfile.write(text)
-
-    do_GET = do_HEAD = do_POST = do_OPTIONS = _answer
-
-    def log_message(self, format, *args):  # pylint: disable=redefined-builtin
-        """Nothing: the measuring client asks a hundred times a second."""
+async def _answer(name: str, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    """Says who answers and what was asked, for each request of a connection."""
+    with contextlib.closing(writer), contextlib.suppress(OSError, EOFError, ValueError, asyncio.LimitOverrunError):
+        while True:
+            first, *lines = (await reader.readuntil(b"\r\n\r\n")).decode("latin-1").split("\r\n")
+            method, path, version = first.split()
+            headers = {key.lower(): value.strip() for key, _, value in (line.partition(":") for line in lines)}
+            await reader.readexactly(min(int(headers.get("content-length") or 0), 1 << 20))
+            text = f"{name} {method} {path} for {headers.get('x-forwarded-for', '-')}\n".encode()
+            head = f"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: {len(text)}\r\n\r\n".encode()
+            writer.write(head if method == "HEAD" else head + text)
+            if version != "HTTP/1.1" or headers.get("connection", "").lower() == "close":
+                return
 
 
-class Server(ThreadingHTTPServer):
-    """Takes as many waiting connections as the measuring client may have."""
-    request_queue_size = 1024
-    daemon_threads = True
+async def _serve(name: str, address: str, port: int) -> None:
+    """In one thread: with one for each connection, a busy machine falls behind the measuring client."""
+    server = await asyncio.start_server(functools.partial(_answer, name), address, port, backlog=1024)
+    await server.serve_forever()
 
 
 def start(settings, journal, name, address):
@@ -50,7 +42,7 @@ def start(settings, journal, name, address):
 def main():
     """backends.py NAME ADDRESS PORT"""
     name, address, port = sys.argv[1], sys.argv[2], int(sys.argv[3])
-    Server((address, port), type("Named", (Answer,), {"server_name": name})).serve_forever()
+    asyncio.run(_serve(name, address, port))
 
 
 if __name__ == "__main__":
