@@ -138,6 +138,10 @@ class EdgeFinder {
     if (order.between_starts()) {
       // The stop of a restart belongs to its start.
       const bool starts = awaits(order, order.first, OrderAction::start);
+      if (!starts && progress_.is_doubtful(order.first) && needs_[order.first].comes_once_probed &&
+          !progress_.of(order.first, OrderAction::start).held_up) {
+        return Wait{{order.first, Action::probe}, fmt::format("{} is probed and started first", id(order.first))};
+      }
       if (!starts && !awaits(order, order.first, OrderAction::stop)) return {};
       return Wait{{order.first, starts ? Action::start : Action::stop},
                   fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start))};

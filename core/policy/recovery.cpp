@@ -152,15 +152,21 @@ class Finder {
     // What this plan itself removes is no lasting obstacle.
     const bool only_steps = std::all_of(need.start_waits.begin(), need.start_waits.end(),
                                         [](const Why& why) { return why.reason == Reason::stop; });
-    need.comes = only_steps && !resource(i).on[n]->pending && firsts_come(i);
+    need.comes = only_steps && !resource(i).on[n]->pending && firsts_come(i, &Need::comes);
+    const bool only_probes = std::ranges::all_of(
+        need.start_waits, [](const Why& why) { return why.reason == Reason::stop || why.reason == Reason::probe; });
+    const bool all_answer = std::ranges::all_of(picture_.nodes, [](const NodeInfo& node) {
+      return !node.live || (node.joined && !node.state->fitness.lacks(Ability::execute));
+    });
+    need.comes_once_probed = only_probes && all_answer && firsts_come(i, &Need::comes_once_probed);
   }
 
-  [[nodiscard]] bool firsts_come(std::size_t i) const {
+  [[nodiscard]] bool firsts_come(std::size_t i, bool Need::*comes) const {
     return std::all_of(resource(i).before.begin(), resource(i).before.end(), [&](std::size_t index) {
       const OrderEdge& edge = picture_.orders[index];
       if (!edge.holds_back() || !edge.binds(*placed_[i].node)) return true;
       const Need& first = needs_[prerequisite(edge, placed_)];
-      return first.comes || first.founded;
+      return first.*comes || first.founded;
     });
   }
 
