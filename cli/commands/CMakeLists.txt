@@ -19,4 +19,5 @@ duet_library(cli LAYER 11
           tables/table_cluster.cpp tables/table_constraint.cpp tables/table_general.cpp tables/table_node.cpp
           tables/table_placement.cpp tables/table_resource.cpp tables/table_status.cpp tables/table_stonith.cpp
           topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp
+          pacemaker/handover.cpp pacemaker/inheritance.cpp
   DEPENDS cli_change)

@@ -9,7 +9,7 @@ from harness.runner import PAUSE, expect
 from harness.watch import Watch
 from lab import debs
 from lab.bench import Bench, PacemakerPair
-from lab.database import Database, Writer
+from lab.database import AGENTS_PATH, Database, Writer
 
 
 def _pacemaker_pair(c, database=False):
@@ -141,5 +141,64 @@ def test_postgresql(c):
     expect(stored >= set(rows), "rows are lost")
 
 
-for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql):
+def _interrupt(c, command, line):
+    """Kills the command on server1 as soon as it has printed that."""
+    c.sh("server1", f": >/run/said; duet cluster {command} --yes >/run/said 2>&1 & "
+                    f"until grep -q '{line}' /run/said; do kill -0 $! || {{ cat /run/said >&2; exit 1; }}; sleep 0.02; "
+                    "done; kill -KILL $!", timeout=400)
+
+
+def test_interruptions(c):
+    """Each direction is killed at each step, and repeated on the other node: nothing restarts, no attribute is lost."""
+    _pacemaker_pair(c, database=True)
+    Database(c.lab, "pcs").set_up(synchronous=True)
+    c.sh("server1", "pcs cluster enable --all; pcs property set dc-deadtime=3s; "
+                    "pcs node attribute server4 old-data-status=LATEST; "
+                    "pcs resource create flag ocf:pacemaker:attribute name=flag --wait=60; "
+                    "attrd_updater -n note -U 'a <b>, c'", timeout=120)
+    _install_duet(c)
+    look = (f"systemctl -q is-active duetd && {AGENTS_PATH}; "
+            "head -3 /var/lib/postgresql/*/main/postmaster.pid; stat -c %y /run/opa-flag.state; "
+            "for name in flag note; do crm_attribute -N $(uname -n) -l reboot -n $name -Gq; done")
+
+    def facts():
+        return [c.sh(node, look, check=False) for node in c.nodes], c.boots()
+    before = facts()
+    expect("a <b>, c" in before[0][0], str(before))
+    for there, back in (("Putting Pacemaker", "Stopping duetd"), ("Stopping Pacemaker", "Starting Pacemaker"),
+                        ("Starting Cluster", "Waiting for Pacemaker"), ("Probing the", "Pacemaker Enabled"),
+                        ("Pacemaker Disabled", "Giving Pacemaker")):
+        for command, line, managers in (("take-over", there, ("duetd", "pacemaker")),
+                                        ("hand-back", back, ("pacemaker", "duetd"))):
+            _interrupt(c, command, line)
+            for node in ("server4", "server1"):
+                said = c.duet(node, f"cluster {command} --yes", timeout=400).stderr
+            expect("already" in said, f"{line}: {said}")
+            _expect_in_charge(c, *managers)
+            expect(facts() == before, f"{line}: {before} became {facts()}")
+            if command == "take-over":
+                expect("data-status" not in c.duet("server1", "export").stdout, "an agent's state is configuration")
+    _expect_one_manager_at_a_time(c)
+
+
+def test_dry_run_knows_the_alert_user(c):
+    """An agent or a log file that only hacluster may use is found before anything is changed."""
+    _pacemaker_pair(c)
+    _install_duet(c)
+    for node in c.nodes:
+        c.sh(node, "install -m 700 -o hacluster /bin/true /usr/local/bin/tell; "
+                   "install -m 600 -o hacluster /dev/null /var/log/told")
+    c.sh("server1", "pcs alert create id=tell path=/usr/local/bin/tell; "
+                    "pcs alert recipient add tell value=/var/log/told; crm_resource --wait", timeout=120)
+    for complaint, repair in (("could not write", "chgrp duet-alert /var/log/told; chmod g+w /var/log/told"),
+                              ("cannot be run", "install -m 755 /bin/true /usr/local/bin/tell")):
+        refused = c.duet("server1", "cluster take-over --dry-run", check=False)
+        expect(refused.returncode == 1 and complaint in refused.stderr, refused.stderr)
+        for node in c.nodes:
+            c.sh(node, repair)
+    _take_over(c)
+
+
+for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql, test_interruptions,
+              test_dry_run_knows_the_alert_user):
     _test.own_lab = _test.slow = True

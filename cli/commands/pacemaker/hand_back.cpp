@@ -3,15 +3,71 @@
 #include "cli/commands/pacemaker/hand_back.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/node_health.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
+
+namespace {
+
+constexpr Duration earlier_order_patience = 3min;
+
+std::vector<std::string> enabled_at_boot(const std::vector<Managers>& managers,
+                                         const std::optional<Handover>& recorded) {
+  std::vector<std::string> nodes;
+  for (const Managers& one : managers) {
+    const bool was_enabled = recorded && std::ranges::count(recorded->nodes_at_boot, one.node) > 0;
+    if (was_enabled || one.pacemaker.enabled || one.duetd.enabled) nodes.push_back(one.node);
+  }
+  return nodes;
+}
+
+/// Stops duetd on both nodes. If it had a configuration, `handover` gets what its agents have written.
+Outcome<void> retire_duetd(Shell& shell, const Invocation& call, const std::vector<Managers>& managers,
+                           std::optional<Handover>& handover) {
+  if (std::ranges::any_of(managers, [](const Managers& one) { return one.duetd.active; })) {
+    // Only a commit keeps the duetd of the other node from stopping its resources.
+    auto view = shell.refresh(Duration{0});
+    if (!view && has_duet_state(shell)) return tl::unexpected(view.error());
+    if (view && !(*view)->effective.primitives.empty()) {
+      if (auto held = set_maintenance(shell, call, true); !held) return held;
+      view = shell.view();
+      if (!view) return tl::unexpected(view.error());
+      Pacemaker pacemaker{shell};
+      const auto cib = pacemaker.last_cib();
+      if (!cib) return tl::unexpected(cib.error());
+      handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
+      if (auto kept = pacemaker.store(handover_record(*handover)); !kept) return kept;
+    }
+  }
+  return control_managers(shell, ClusterVerb::stop_duetd);
+}
+
+/// Pacemaker accepts transient attributes only while it runs, so its first probes have not seen them.
+Outcome<void> give_values(Pacemaker& pacemaker, const XmlElement& cib, const std::vector<AgentValue>& values) {
+  for (const XmlElement& node : cib.child("configuration").child("nodes").children) {
+    for (const XmlElement& pair : node.child("instance_attributes").children) {
+      if (!is_agents_node_attribute(pair["name"])) continue;
+      if (auto gone = pacemaker.erase({AttributeKind::permanent, node["uname"], pair["name"], ""}); !gone) return gone;
+    }
+  }
+  if (values.empty()) return {};
+  const auto write_all = [&]() -> Outcome<void> {
+    for (const AgentValue& value : values) {
+      if (auto written = pacemaker.write(value); !written) return written;
+    }
+    return pacemaker.wait_until_idle();
+  };
+  auto done = write_all();
+  if (done) done = pacemaker.probe_again();
+  return done ? write_all() : done;  // a probe may have reset what only a recurring monitor sets
+}
+
+}  // namespace
 
 Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted) {
   const SetAttributes edit{AttributeScope::properties, {{"maintenance-mode", wanted ? "true" : ""}}};
@@ -24,73 +80,67 @@ Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted)
   return failure({.what = "maintenance-mode could not be changed on both nodes", .fix = "duet status"});
 }
 
-Outcome<void> retire_duetd(Shell& shell, const Invocation& call) {
-  const auto view = shell.refresh(Duration{0});
-  if (view && !(*view)->effective.primitives.empty()) {
-    if (auto held = set_maintenance(shell, call, true); !held) return held;
+Outcome<void> control_managers(Shell& shell, ClusterVerb verb, const std::vector<std::string>& nodes) {
+  const Instant deadline = shell.machine().now() + earlier_order_patience;
+  const auto is_busy = [](const auto& outcome) { return outcome.error && outcome.error->code == Errc::busy; };
+  for (;; shell.machine().sleep(2s)) {
+    const auto result = order_anyway(shell, ControlNodes{verb, nodes, nodes.empty()});
+    if (!result) return tl::unexpected(result.error());
+    if ((is_busy(*result) || std::ranges::any_of(result->nodes, is_busy)) && shell.machine().now() < deadline) continue;
+    if (auto wrong = failure_of(*result)) return failure(std::move(*wrong));
+    return {};
   }
-  return order(shell, ControlNodes{ClusterVerb::stop_duetd, {}, true}).map([](const SetupResult&) {});
 }
 
-Outcome<void> restore_pacemaker(Shell& shell, const std::vector<Managers>& managers,
-                                const std::vector<AgentValue>& values) {
-  if (auto started = order(shell, ControlNodes{ClusterVerb::start_pacemaker, {}, true}); !started) {
-    return tl::unexpected(started.error());
-  }
-  for (const Managers& one : managers) {
-    if (!one.pacemaker.enabled && !one.duetd.enabled) continue;
-    if (auto enabled = order(shell, ControlNodes{ClusterVerb::enable_pacemaker, {one.node}, false}); !enabled) {
-      return tl::unexpected(enabled.error());
-    }
-  }
+bool has_duet_state(Shell& shell) {
+  std::error_code unreadable;
+  return std::filesystem::exists(shell.machine().state_directory + "/store.db", unreadable) || unreadable;
+}
+
+Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
+  const auto managers = find_managers(shell);
+  if (!managers) return tl::unexpected(managers.error());
+  std::optional<Handover> handover;
+  auto done = retire_duetd(shell, call, *managers, handover);
+  if (done) done = control_managers(shell, ClusterVerb::start_pacemaker);
+  if (!done) return done;
   Pacemaker pacemaker{shell};
   shell.note("Waiting for Pacemaker to probe the resources...\n");
   if (auto idle = pacemaker.wait_until_idle(); !idle) return idle;
-  for (const AgentValue& value : values) {
-    if (auto written = pacemaker.write(value); !written) return written;
+  const auto cib = pacemaker.cib();
+  if (!cib) return tl::unexpected(cib.error());
+  if (!handover) handover = recorded_handover(*cib);
+  if (const auto nodes = enabled_at_boot(*managers, handover); !nodes.empty()) {
+    done = control_managers(shell, ClusterVerb::enable_pacemaker, nodes);
   }
-  if (auto idle = pacemaker.wait_until_idle(); !idle) return idle;
-  return pacemaker.resume();
-}
-
-std::vector<AgentValue> agent_values(const ClusterView& view) {
-  const auto is_pacemakers = [](const std::string& name) {
-    return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
-           (name.starts_with('#') && !name.starts_with(health_prefix)) || name.starts_with(utilization_prefix) ||
-           name == "shutdown" || name == "terminate" || name == "probe_complete";
-  };
-  std::vector<AgentValue> values;
-  for (const auto& [key, attribute] : view.state.attributes) {
-    if (!attribute.in_force || key.kind == AttributeKind::hidden || is_pacemakers(key.name)) continue;
-    const std::string node = key.kind == AttributeKind::cluster ? "" : view.effective.node_name(key.node);
-    values.push_back({key.kind, node, key.name, *attribute.in_force});
+  // Once somebody has ended the maintenance, the agents have written newer values.
+  const bool is_suspended = parse_bool(cib_property(*cib, "maintenance-mode").value_or("")).value_or(false);
+  if (done && handover && is_suspended) {
+    shell.note("Giving Pacemaker the agents' attributes...\n");
+    done = give_values(pacemaker, *cib, handover->values);
   }
-  return values;
+  if (done) done = pacemaker.erase({AttributeKind::cluster, "", handover_property, ""});
+  return done ? pacemaker.resume() : done;
 }
 
 Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
   const auto managers = find_managers(shell);
   if (!managers) return tl::unexpected(managers.error());
-  const auto stored = Pacemaker{shell}.stored_cib();
-  if (!stored || !cib_property(*stored, takeover_property)) {
+  const auto cib = Pacemaker{shell}.last_cib();
+  if (!cib || !cib_property(*cib, takeover_property)) {
+    if (cib && std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
+      shell.note("Pacemaker is in charge already\n");
+      return unchanged(shell);
+    }
     return failure({.what = "there is no Pacemaker to hand back to",
-                    .why = stored ? "its CIB records no takeover by duet" : stored.error().what,
+                    .why = cib ? "its CIB records no takeover by duet" : cib.error().what,
                     .fix = "this works only for root, after 'duet cluster take-over', while Pacemaker is installed"});
-  }
-  const bool has_duetd = std::ranges::any_of(*managers, [](const Managers& one) { return one.duetd.active; });
-  std::vector<AgentValue> values;
-  if (has_duetd) {
-    // Only a commit keeps the duetd of the other node from stopping its resources.
-    const auto view = shell.view();
-    if (!view) return tl::unexpected(view.error());
-    values = agent_values(**view);
   }
   if (call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   auto done =
       confirm(shell, "this gives the resources back to Pacemaker, with the configuration that it had at the takeover",
               "pacemaker");
-  if (done && has_duetd) done = retire_duetd(shell, call);
-  if (done) done = restore_pacemaker(shell, *managers, values);
+  if (done) done = return_to_pacemaker(shell, call);
   if (!done) return tl::unexpected(done.error());
   shell.note("Pacemaker is in charge again\n");
   return ordered(shell, {});

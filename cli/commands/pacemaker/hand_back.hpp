@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "cli/commands/pacemaker/pacemaker.hpp"
+#include "cli/commands/pacemaker/handover.hpp"
 #include "cli/grammar/parse.hpp"
 
 namespace duet::cli {
@@ -12,15 +12,14 @@ namespace duet::cli {
 /// Commits maintenance-mode. Error: also if it has only taken effect on this node.
 [[nodiscard]] Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted);
 
-/// Stops duetd on both nodes, and leaves the resources running.
-[[nodiscard]] Outcome<void> retire_duetd(Shell& shell, const Invocation& call);
+/// Waits for an order that an interrupted command has left in progress. No nodes: all.
+[[nodiscard]] Outcome<void> control_managers(Shell& shell, ClusterVerb verb,
+                                             const std::vector<std::string>& nodes = {});
 
-/// Starts Pacemaker on both nodes, gives it the `values`, and lets it manage again. duetd must not run on either.
-/// Where one of the `managers` was enabled at boot, Pacemaker is.
-[[nodiscard]] Outcome<void> restore_pacemaker(Shell& shell, const std::vector<Managers>& managers,
-                                              const std::vector<AgentValue>& values);
+/// Whether duetd has run on this node since Pacemaker was last stopped.
+[[nodiscard]] bool has_duet_state(Shell& shell);
 
-/// The attributes that agents have written, without Pacemaker's own.
-[[nodiscard]] std::vector<AgentValue> agent_values(const ClusterView& view);
+/// From any step of either direction, and with the resources left running.
+[[nodiscard]] Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call);
 
 }  // namespace duet::cli

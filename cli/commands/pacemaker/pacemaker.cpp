@@ -18,6 +18,8 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration pacemaker_patience = 3min;  // an election after a start takes 20 s
+constexpr Duration agreement_patience = 15s;   // for a start or stop of duetd that has reached only one node so far
+constexpr const char* cib_on_disk = "CIB_file=/var/lib/pacemaker/cib/cib.xml";
 constexpr std::size_t largest_cib = 16UL * 1024 * 1024;
 
 UnitFact fact_of_unit(const NodeFacts& facts, const std::string& name) {
@@ -31,9 +33,13 @@ Outcome<XmlElement> parsed_output(const Outcome<std::string>& text) {
   return parse_xml(*text);
 }
 
-}  // namespace
+std::vector<std::string> attribute_command(const AgentValue& value, const std::string& action) {
+  if (value.node.empty()) return {"crm_attribute", "--type=crm_config", "--name=" + value.name, action};
+  return {"crm_attribute", "--node=" + value.node,
+          ends_with_boot(value.kind) ? "--lifetime=reboot" : "--lifetime=forever", "--name=" + value.name, action};
+}
 
-Outcome<std::vector<Managers>> find_managers(Shell& shell) {
+Outcome<std::vector<Managers>> managers_now(Shell& shell) {
   // Later it would refuse the orders to the nodes, with Pacemaker already in maintenance.
   if (shell.confirm_within) return usage_failure("--confirm-within does not apply to a change of the cluster manager");
   const auto result = order(shell, DescribeNodes{{}, ExamineMachine{{"pacemaker.service", "duetd.service"}, {}}});
@@ -51,6 +57,18 @@ Outcome<std::vector<Managers>> find_managers(Shell& shell) {
   }
   if (found.size() == 2) return found;
   return failure({.what = fmt::format("a cluster of duet has two nodes, and corosync.conf names {}", found.size())});
+}
+
+}  // namespace
+
+Outcome<std::vector<Managers>> find_managers(Shell& shell) {
+  const Instant deadline = shell.machine().now() + agreement_patience;
+  for (;; shell.machine().sleep(1s)) {
+    auto found = managers_now(shell);
+    if (!found || found->front().duetd.active == found->back().duetd.active || shell.machine().now() >= deadline) {
+      return found;
+    }
+  }
 }
 
 std::optional<std::string> cib_property(const XmlElement& root, std::string_view name) {
@@ -79,40 +97,59 @@ Outcome<XmlElement> Pacemaker::cib() {
   return parsed_output(run({.command = {"cibadmin", "--query"}}));
 }
 
-Outcome<XmlElement> Pacemaker::stored_cib() {
-  return parsed_output(
-      run({.command = {"cibadmin", "--query"}, .environment = {"CIB_file=/var/lib/pacemaker/cib/cib.xml"}}));
-}
-
-Outcome<void> Pacemaker::wait_until_idle() {
-  const Instant deadline = shell_.machine().now() + pacemaker_patience;
-  for (auto root = cib(); !root || online_in_cib(*root) < 2; root = cib()) {
-    if (shell_.machine().now() >= deadline) {
-      return failure({.code = Exit::timeout,
-                      .what = "Pacemaker does not have both nodes online after " + format_duration(pacemaker_patience),
-                      .fix = "crm_mon -1; journalctl -u pacemaker"});
-    }
-    shell_.machine().sleep(500ms);
-  }
-  const auto waited = run({.command = {"crm_resource", "--wait", fmt::format("--timeout={}s", pacemaker_patience / 1s)},
-                           .timeout = pacemaker_patience + 10s});
-  return waited.map([](const std::string&) {});
-}
-
-Outcome<void> Pacemaker::write(const AgentValue& value) {
-  ProgramCall call{.command = {"crm_attribute", "--name=" + value.name, "--update=" + value.value}};
-  if (value.node.empty()) {
-    call.command.emplace_back("--type=crm_config");
-  } else {
-    call.command.push_back("--node=" + value.node);
-    call.command.emplace_back(ends_with_boot(value.kind) ? "--lifetime=reboot" : "--lifetime=forever");
-  }
+Outcome<void> Pacemaker::run_for_effect(ProgramCall call) {
   return run(std::move(call)).map([](const std::string&) {});
 }
 
-Outcome<void> Pacemaker::delete_property(const std::string& name) {
-  return run({.command = {"crm_attribute", "--type=crm_config", "--name=" + name, "--delete"}})
-      .map([](const std::string&) {});
+Outcome<XmlElement> Pacemaker::last_cib() {
+  auto live = cib();
+  return live ? live : parsed_output(run({.command = {"cibadmin", "--query"}, .environment = {cib_on_disk}}));
+}
+
+std::string Pacemaker::version_at_rest() {
+  const auto root = cib();
+  if (!root || online_in_cib(*root) < 2) return {};
+  for (const XmlElement& node : root->child("status").children) {
+    if (node["id"] != (*root)["dc-uuid"]) continue;
+    const auto state = run({.command = {"crmadmin", "--status=" + node["uname"]}});
+    if (state && state->find("S_IDLE") != std::string::npos) return (*root)["epoch"] + "." + (*root)["num_updates"];
+  }
+  return {};
+}
+
+/// `crm_resource --wait` would also wait for the recovery of a failed resource, which the maintenance prevents.
+Outcome<void> Pacemaker::wait_until_idle() {
+  const Instant deadline = shell_.machine().now() + pacemaker_patience;
+  for (std::string before; shell_.machine().now() < deadline; shell_.machine().sleep(1s)) {
+    const std::string now = version_at_rest();
+    if (!now.empty() && now == before) return {};
+    before = now;
+  }
+  return failure(
+      {.code = Exit::timeout,
+       .what = "Pacemaker is not at rest with both nodes online after " + format_duration(pacemaker_patience),
+       .fix = "crm_mon -1; journalctl -u pacemaker"});
+}
+
+Outcome<void> Pacemaker::write(const AgentValue& value) {
+  return run_for_effect({.command = attribute_command(value, "--update=" + value.value)});
+}
+
+Outcome<void> Pacemaker::erase(const AgentValue& value) {
+  return run_for_effect({.command = attribute_command(value, "--delete")});
+}
+
+Outcome<void> Pacemaker::store(const AgentValue& property) {
+  const std::string action = property.value.empty() ? "--delete" : "--update=" + property.value;
+  auto stored = run_for_effect({.command = attribute_command(property, action), .environment = {cib_on_disk}});
+  if (!stored || property.value.empty()) return stored;
+  // The other node's copy may have had a deletion, and must not be as new as this one.
+  return run_for_effect({.command = {"cibadmin", "--bump"}, .environment = {cib_on_disk}});
+}
+
+Outcome<void> Pacemaker::probe_again() {
+  const auto asked = run_for_effect({.command = {"crm_resource", "--refresh"}, .timeout = pacemaker_patience});
+  return asked ? wait_until_idle() : asked;
 }
 
 Outcome<void> Pacemaker::suspend() {
@@ -158,9 +195,9 @@ Outcome<void> Pacemaker::resume() {
                       .fix = "adapt its configuration and run 'duet cluster hand-back' again, or accept that: "
                              "crm_attribute --name maintenance-mode --delete"});
     }
-    if (auto ended = delete_property("maintenance-mode"); !ended) return ended;
+    if (auto ended = erase({AttributeKind::cluster, "", "maintenance-mode", ""}); !ended) return ended;
   }
-  return delete_property(takeover_property);
+  return erase({AttributeKind::cluster, "", takeover_property, ""});
 }
 
 }  // namespace duet::cli

@@ -18,8 +18,10 @@ struct Managers {
   std::string node;
   UnitFact pacemaker;
   UnitFact duetd;
+
+  [[nodiscard]] bool has_only_pacemaker() const { return pacemaker.active && !duetd.active; }
 };
-/// Of both nodes. Error: one of them does not answer.
+/// Of both nodes, which get some time to agree. Error: one of them does not answer.
 [[nodiscard]] Outcome<std::vector<Managers>> find_managers(Shell& shell);
 
 /// A value that an agent has written. `node` is empty for a cluster property.
@@ -38,11 +40,17 @@ class Pacemaker {
   explicit Pacemaker(Shell& shell) : shell_{shell} {}
 
   [[nodiscard]] Outcome<XmlElement> cib();
-  /// From the disk, while Pacemaker does not run.
-  [[nodiscard]] Outcome<XmlElement> stored_cib();
+  /// From the disk, if Pacemaker does not run.
+  [[nodiscard]] Outcome<XmlElement> last_cib();
   /// Until both nodes are online and nothing is under way.
   [[nodiscard]] Outcome<void> wait_until_idle();
   [[nodiscard]] Outcome<void> write(const AgentValue& value);
+  [[nodiscard]] Outcome<void> erase(const AgentValue& value);
+  /// Sets a property on this node's disk while Pacemaker does not run; an empty value deletes it. At the next start
+  /// this CIB is the newer one.
+  [[nodiscard]] Outcome<void> store(const AgentValue& property);
+  /// Forgets all results, and waits for new probes.
+  [[nodiscard]] Outcome<void> probe_again();
 
   /// Sets maintenance-mode, so that Pacemaker leaves the resources running when it stops.
   [[nodiscard]] Outcome<void> suspend();
@@ -51,7 +59,9 @@ class Pacemaker {
 
  private:
   [[nodiscard]] Outcome<std::string> run(ProgramCall call);
-  [[nodiscard]] Outcome<void> delete_property(const std::string& name);
+  [[nodiscard]] Outcome<void> run_for_effect(ProgramCall call);
+  /// The version of the CIB if both nodes are online and the controller is idle; else empty.
+  [[nodiscard]] std::string version_at_rest();
   [[nodiscard]] Outcome<std::vector<std::string>> interruptions(const std::string& cib_text);
 
   Shell& shell_;

@@ -13,11 +13,10 @@
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/pacemaker/hand_back.hpp"
-#include "cli/formats/cib/status.hpp"
+#include "cli/commands/pacemaker/inheritance.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
-#include "core/model/node_attributes.hpp"
 
 namespace duet::cli {
 
@@ -25,84 +24,30 @@ namespace {
 
 constexpr Duration takeover_patience = 3min;  // for each of: the join, and the probes with the checks of the devices
 
-/// What Duet gets from Pacemaker.
-struct Inheritance {
-  ClusterView view;  ///< as duetd would see the cluster
-  std::vector<AgentValue> values;
-  std::vector<std::string> without_effect;
-};
+enum class TakeoverStage : std::uint8_t { not_begun, interrupted, finished };
 
-/// Removes what is no configuration: the record of this takeover, and what agents have written, which is returned.
-std::vector<AgentValue> take_state_from_properties(XmlElement& root) {
-  const auto before = cib_property(root, takeover_property);
-  std::vector<AgentValue> values;
-  const auto is_state = [&](const XmlElement& pair) {
-    if (is_agents_property(pair["name"])) values.push_back({AttributeKind::cluster, "", pair["name"], pair["value"]});
-    return is_agents_property(pair["name"]) || pair["name"] == takeover_property ||
-           (pair["name"] == "maintenance-mode" && before && !parse_bool(*before).value_or(false));
-  };
-  for (XmlElement& configuration : root.children) {
-    for (XmlElement& section : configuration.children) {
-      if (section.name != "crm_config") continue;
-      for (XmlElement& set : section.children) std::erase_if(set.children, is_state);
-    }
+/// Error: neither manager is in charge, and going back to Pacemaker could discard a configuration of Duet.
+Outcome<TakeoverStage> takeover_stage(Shell& shell) {
+  const auto managers = find_managers(shell);
+  if (!managers) return tl::unexpected(managers.error());
+  const auto cib = Pacemaker{shell}.last_cib();
+  if (!cib || !cib_property(*cib, takeover_property)) return TakeoverStage::not_begun;
+  if (!has_duet_state(shell) || std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
+    return TakeoverStage::interrupted;
   }
-  return values;
-}
-
-/// An agent could not delete a promotion score that stayed in the configuration.
-void take_scores_from_nodes(ClusterView& view) {
-  for (Node& node : view.effective.nodes) {
-    std::erase_if(node.attributes, [&](const auto& attribute) {
-      if (!attribute.first.starts_with(promotion_score_name(""))) return false;
-      merge_attribute(view.state,
-                      {{AttributeKind::permanent, node.id, attribute.first}, attribute.second, {1, 1, node.id}});
-      return true;
-    });
+  const auto view = shell.refresh(Duration{0});
+  if (!view) {
+    return failure({.what = "an earlier takeover has started duetd, which does not run now",
+                    .fix = "to go on with duet: duet cluster start --all; to go back: duet cluster hand-back"});
   }
-}
-
-/// Error: with this configuration Duet would not leave everything as it is.
-Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation) {
-  add_outlook(view, config, view.state, {}, simulation);
-  std::vector<std::string> steps;
-  for (const Simulation::Step& step : simulation.steps) {
-    steps.push_back(escape_line(fmt::format("{} {} on {}: {}", step.action, step.resource, step.node, step.why), 400));
-  }
-  for (const std::string& wait : simulation.waits) steps.push_back(escape_line(wait, 400));
-  if (steps.empty()) return {};
-  return failure({.what = "duet would not leave the resources as they are",
-                  .detail = std::move(steps),
-                  .fix = "clean up failures, or hold the resources in place with resource-stickiness or a constraint"});
-}
-
-Outcome<Inheritance> read_inheritance(Shell& shell) {
-  auto root = Pacemaker{shell}.cib();
-  if (!root) return tl::unexpected(root.error());
-  if (online_in_cib(*root) != 2) {
-    return failure({.what = "Pacemaker does not have both nodes online", .fix = "crm_mon -1"});
-  }
-  Inheritance found{.view = {}, .values = take_state_from_properties(*root), .without_effect = {}};
-  const std::int64_t now = shell.machine().unix_ms();
-  auto cib = read_cib(*root, {.unix_ms = now});
-  if (!cib) return tl::unexpected(cib.error());
-  review_cib(*cib);
-  if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
-    return failure({.code = Exit::data,
-                    .what = "a part of Pacemaker's configuration cannot be carried over",
-                    .detail = std::move(lost),
-                    .fix = "change or remove it in Pacemaker first"});
-  }
-  found.without_effect = cib->texts(Fate::no_effect);
-  Simulation due;
-  found.view = cib_view(*root, *cib, now, due);
-  found.view.node_name = shell.machine().host_name;
-  take_scores_from_nodes(found.view);
-  for (AgentValue& value : agent_values(found.view)) found.values.push_back(std::move(value));
-  if (auto calm = check_at_rest(found.view, found.view.effective, std::move(due)); !calm) {
-    return tl::unexpected(calm.error());
-  }
-  return found;
+  const ConfigEntry& last = (*view)->committed;
+  const bool is_held = cluster_options(last.config).maintenance_mode;
+  const bool was_held = parse_bool(*cib_property(*cib, takeover_property)).value_or(false);
+  const bool is_switched = std::ranges::none_of(*managers, [](const Managers& one) { return one.pacemaker.enabled; });
+  const bool is_own = last.command.find("take-over") != std::string::npos;
+  if (last.position.index <= 1 || (is_own && is_held && !(was_held && is_switched))) return TakeoverStage::interrupted;
+  if (is_held) shell.warn("duet is in maintenance, so nothing fails over", "duet property set maintenance-mode=false");
+  return TakeoverStage::finished;
 }
 
 class Takeover {
@@ -115,12 +60,12 @@ class Takeover {
     if (!found) return tl::unexpected(found.error());
     managers_ = std::move(*found);
     for (const Managers& one : managers_) {
-      if (one.pacemaker.active && !one.duetd.active) continue;
+      if (one.has_only_pacemaker()) continue;
       return failure({.what = fmt::format(
                           fmt::runtime(one.duetd.active ? "duetd already runs on {}" : "Pacemaker does not run on {}"),
                           escape_line(one.node, 80)),
                       .why = "a takeover begins with Pacemaker on both nodes and duetd on neither",
-                      .fix = "after an interrupted takeover: duet cluster hand-back"});
+                      .fix = "on both nodes: systemctl status pacemaker duetd"});
     }
     if (auto read = read_pacemaker(); !read) return read;
     for (const std::string& text : inherited_.without_effect) shell_.note("Note: " + text + "\n");
@@ -139,20 +84,15 @@ class Takeover {
     auto done = pacemaker.suspend();
     if (done) done = pacemaker.wait_until_idle();
     if (done) done = read_pacemaker();  // only from now on nothing changes there
-    if (done) done = control(ClusterVerb::stop_pacemaker);
+    if (done) done = pacemaker.write(handover_record({nodes_at_boot(), inherited_.values}));
+    if (done) done = control_managers(shell_, ClusterVerb::stop_pacemaker);
     if (done) done = start_duetd();
     if (done) done = load();
     if (done) done = compare();
     if (done) done = switch_boot();
+    if (done) done = pacemaker.store({AttributeKind::cluster, "", handover_property, ""});
     if (done) done = set_maintenance(shell_, call_, cluster_options(config()).maintenance_mode);
     return done;
-  }
-
-  Outcome<void> take_back() {
-    if (has_started_duetd_) {
-      if (auto retired = retire_duetd(shell_, call_); !retired) return retired;
-    }
-    return restore_pacemaker(shell_, managers_, inherited_.values);
   }
 
   [[nodiscard]] std::string preview() const {
@@ -161,7 +101,7 @@ class Takeover {
       const std::string place = place_name(config(), inherited_.view.state, primitive.id);
       text += fmt::format("{} stays {}\n", primitive.id, place.empty() ? "stopped" : "on " + place);
     }
-    return text + "Stop Pacemaker and start duetd on all nodes\n";
+    return text + "Stop Pacemaker and start duetd on all nodes\nTest the fence devices, and probe the resources\n";
   }
 
  private:
@@ -171,9 +111,12 @@ class Takeover {
     return read_inheritance(shell_).map([this](Inheritance found) { inherited_ = std::move(found); });
   }
 
-  Outcome<void> control(ClusterVerb verb, std::vector<std::string> nodes = {}) {
-    const bool all = nodes.empty();
-    return order(shell_, ControlNodes{verb, std::move(nodes), all}).map([](const SetupResult&) {});
+  [[nodiscard]] std::vector<std::string> nodes_at_boot() const {
+    std::vector<std::string> nodes;
+    for (const Managers& one : managers_) {
+      if (one.pacemaker.enabled) nodes.push_back(one.node);
+    }
+    return nodes;
   }
 
   /// `missing` says what a view lacks; nothing ends the wait.
@@ -188,8 +131,7 @@ class Takeover {
   }
 
   Outcome<void> start_duetd() {
-    has_started_duetd_ = true;
-    if (auto started = control(ClusterVerb::start); !started) return started;
+    if (auto started = control_managers(shell_, ClusterVerb::start); !started) return started;
     const auto view = await([](const ClusterView& seen) {
       return seen.state.joined().size() == 2 || !seen.unsafe.empty() ? "" : "the nodes have not joined each other";
     });
@@ -242,31 +184,40 @@ class Takeover {
   }
 
   Outcome<void> switch_boot() {
-    std::vector<std::string> nodes;
-    for (const Managers& one : managers_) {
-      if (one.pacemaker.enabled) nodes.push_back(one.node);
-    }
+    const std::vector<std::string> nodes = nodes_at_boot();
     if (nodes.empty()) return {};
-    if (auto disabled = control(ClusterVerb::disable_pacemaker, nodes); !disabled) return disabled;
-    return control(ClusterVerb::enable, nodes);
+    if (auto disabled = control_managers(shell_, ClusterVerb::disable_pacemaker, nodes); !disabled) return disabled;
+    return control_managers(shell_, ClusterVerb::enable, nodes);
   }
 
   Shell& shell_;
   const Invocation& call_;
   std::vector<Managers> managers_;
   Inheritance inherited_;
-  bool has_started_duetd_ = false;
 };
 
 }  // namespace
 
 Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
-  Takeover takeover{shell, call};
-  if (auto ready = takeover.check(); !ready) return tl::unexpected(ready.error());
-  if (call.has("dry-run")) return only_shown(shell, takeover.preview());
-  if (auto sure = confirm(shell, "this replaces Pacemaker with duet on both nodes", "duet"); !sure) {
-    return tl::unexpected(sure.error());
+  const auto stage = takeover_stage(shell);
+  if (!stage) return tl::unexpected(stage.error());
+  if (*stage == TakeoverStage::finished) {
+    shell.note("duet is in charge already\n");
+    return unchanged(shell);
   }
+  const bool repeats = *stage == TakeoverStage::interrupted;
+  Takeover takeover{shell, call};
+  auto ready = repeats ? Outcome<void>{} : takeover.check();
+  if (ready && call.has("dry-run")) {
+    return only_shown(shell, repeats ? "Undo the interrupted takeover, and begin again\n" : takeover.preview());
+  }
+  if (ready) ready = confirm(shell, "this replaces Pacemaker with duet on both nodes", "duet");
+  if (ready && repeats) {
+    shell.note("Undoing the interrupted takeover...\n");
+    ready = return_to_pacemaker(shell, call);
+    if (ready) ready = takeover.check();
+  }
+  if (!ready) return tl::unexpected(ready.error());
   auto done = takeover.run();
   if (done) {
     shell.note("duet is in charge; no resource was restarted. To go back: duet cluster hand-back\n");
@@ -274,7 +225,7 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
   }
   Failure failed = std::move(done.error());
   shell.note("The takeover has failed: " + failed.what + "\nGoing back to Pacemaker...\n");
-  if (const auto back = takeover.take_back(); back) {
+  if (const auto back = return_to_pacemaker(shell, call); back) {
     failed.detail.emplace_back("Pacemaker is in charge again.");
   } else {
     failed.detail.push_back("The way back has failed too: " + back.error().what);

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// See handover.hpp. The record is a line of words: its version, then "boot,NODE" and "KIND,NODE,NAME,VALUE"
+// with each text in hexadecimal, for an agent's value may have any byte.
+#include "cli/commands/pacemaker/handover.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+#include "cli/words/words.hpp"
+#include "core/base/digest.hpp"
+#include "core/model/agent_calls.hpp"
+#include "core/model/node_attributes.hpp"
+#include "core/model/node_health.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::array<std::pair<std::string_view, AttributeKind>, 3> handover_kinds{
+    {{"reboot", AttributeKind::transient}, {"forever", AttributeKind::permanent}, {"cluster", AttributeKind::cluster}}};
+
+std::string handover_field(std::string_view text) {
+  return ",x" + to_hex(as_bytes(text));
+}
+
+std::string handover_text(std::string_view field) {
+  std::string text;
+  for (std::size_t at = 1; at + 2 <= field.size(); at += 2) {
+    unsigned char byte = 0;
+    std::from_chars(field.data() + at, field.data() + at + 2, byte, 16);
+    text.push_back(static_cast<char>(byte));
+  }
+  return text;
+}
+
+}  // namespace
+
+AgentValue handover_record(const Handover& handover) {
+  std::string line = "1";
+  for (const std::string& node : handover.nodes_at_boot) line += " boot" + handover_field(node);
+  for (const AgentValue& value : handover.values) {
+    for (const auto& [word, kind] : handover_kinds) {
+      if (kind != value.kind) continue;
+      line += fmt::format(" {}{}{}{}", word, handover_field(value.node), handover_field(value.name),
+                          handover_field(value.value));
+    }
+  }
+  return {AttributeKind::cluster, "", handover_property, line};
+}
+
+std::optional<Handover> recorded_handover(const XmlElement& cib) {
+  const auto line = cib_property(cib, handover_property);
+  if (!line) return std::nullopt;
+  Handover handover;
+  for (const std::string_view entry : split(*line, ' ')) {
+    const auto fields = split(entry, ',');
+    if (fields.size() == 2 && fields[0] == "boot") handover.nodes_at_boot.push_back(handover_text(fields[1]));
+    for (const auto& [word, kind] : handover_kinds) {
+      if (fields.size() != 4 || fields[0] != word) continue;
+      handover.values.push_back({kind, handover_text(fields[1]), handover_text(fields[2]), handover_text(fields[3])});
+    }
+  }
+  return handover;
+}
+
+std::vector<AgentValue> agent_values(const ClusterView& view) {
+  const auto is_pacemakers = [](const std::string& name) {
+    return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
+           (name.starts_with('#') && !name.starts_with(health_prefix)) || name.starts_with(utilization_prefix) ||
+           name == "shutdown" || name == "terminate" || name == "probe_complete";
+  };
+  std::vector<AgentValue> values;
+  for (const auto& [key, attribute] : view.state.attributes) {
+    if (!attribute.in_force || key.kind == AttributeKind::hidden || is_pacemakers(key.name)) continue;
+    const std::string node = key.kind == AttributeKind::cluster ? "" : view.effective.node_name(key.node);
+    values.push_back({key.kind, node, key.name, *attribute.in_force});
+  }
+  return values;
+}
+
+bool is_agents_node_attribute(std::string_view name) {
+  return name.starts_with(promotion_score_name("")) || name.ends_with("-data-status") ||
+         std::ranges::any_of(std::array{"rmq-node-attr-", "db2hadr_", "hana_", "lpa_"},
+                             [&](const char* prefix) { return name.starts_with(prefix); });
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// What would be lost between the stop of one cluster manager and the start of the other. Pacemaker's CIB keeps it, so
+// that an interrupted command can be repeated on either node.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/commands/pacemaker/pacemaker.hpp"
+
+namespace duet::cli {
+
+inline constexpr const char* handover_property = "duet-takeover-state";
+
+struct Handover {
+  std::vector<std::string> nodes_at_boot = {};  ///< where a cluster manager is enabled
+  std::vector<AgentValue> values = {};
+};
+
+/// The cluster property that records it.
+[[nodiscard]] AgentValue handover_record(const Handover& handover);
+[[nodiscard]] std::optional<Handover> recorded_handover(const XmlElement& cib);
+
+/// The attributes that agents have written, without Pacemaker's own.
+[[nodiscard]] std::vector<AgentValue> agent_values(const ClusterView& view);
+/// A CIB does not tell who has written a permanent node attribute, so those of the stock agents are known by name.
+[[nodiscard]] bool is_agents_node_attribute(std::string_view name);
+
+}  // namespace duet::cli

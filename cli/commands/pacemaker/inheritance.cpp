@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// See inheritance.hpp.
+#include "cli/commands/pacemaker/inheritance.hpp"
+
+#include <fmt/core.h>
+#include <pwd.h>
+#include <sys/stat.h>
+
+#include "cli/commands/diagnosis/outlook.hpp"
+#include "cli/formats/cib/status.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/node_attributes.hpp"
+#include "core/model/options.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Removes what is no configuration: the record of this takeover, and what agents have written, which is returned.
+std::vector<AgentValue> take_state_from_properties(XmlElement& root) {
+  const auto before = cib_property(root, takeover_property);
+  std::vector<AgentValue> values;
+  const auto is_state = [&](const XmlElement& pair) {
+    if (is_agents_property(pair["name"])) values.push_back({AttributeKind::cluster, "", pair["name"], pair["value"]});
+    return is_agents_property(pair["name"]) || pair["name"].starts_with(takeover_property) ||
+           (pair["name"] == "maintenance-mode" && before && !parse_bool(*before).value_or(false));
+  };
+  for (XmlElement& configuration : root.children) {
+    for (XmlElement& section : configuration.children) {
+      if (section.name != "crm_config") continue;
+      for (XmlElement& set : section.children) std::erase_if(set.children, is_state);
+    }
+  }
+  return values;
+}
+
+/// An agent could not delete an attribute that stayed in the configuration.
+void take_state_from_nodes(ClusterView& view) {
+  for (Node& node : view.effective.nodes) {
+    std::erase_if(node.attributes, [&](const auto& attribute) {
+      if (!is_agents_node_attribute(attribute.first)) return false;
+      merge_attribute(view.state,
+                      {{AttributeKind::permanent, node.id, attribute.first}, attribute.second, {1, 1, node.id}});
+      return true;
+    });
+  }
+}
+
+Outcome<void> check_encrypted(Shell& shell, const ClusterConfig& config) {
+  if (!cluster_options(config).require_encryption) return {};
+  for (const char* key : {"totem.crypto_cipher", "totem.crypto_hash"}) {
+    const auto said = shell.machine().run({.command = {"/usr/sbin/corosync-cmapctl", key}});
+    if (!said || said->exit_code != 0 || !(said->text.empty() || said->text.ends_with("= none\n"))) continue;
+    return failure({.what = "corosync's messages are not encrypted, and duet would start no resource",
+                    .fix = "set crypto_cipher and crypto_hash in corosync.conf, or accept the risk: "
+                           "crm_attribute --name require-encryption --update false"});
+  }
+  return {};
+}
+
+/// Pacemaker's manuals give the log file of an alert to hacluster.
+Outcome<void> check_alert_files(const ClusterConfig& config) {
+  const passwd* user = getpwnam("duet-alert");
+  for (const Alert& alert : config.alerts) {
+    for (const AlertRecipient& recipient : alert.recipients) {
+      struct stat file {};
+      if (user == nullptr || !recipient.value.starts_with('/') || stat(recipient.value.c_str(), &file) != 0) continue;
+      const mode_t needed = file.st_uid == user->pw_uid ? S_IWUSR : file.st_gid == user->pw_gid ? S_IWGRP : S_IWOTH;
+      if (!S_ISREG(file.st_mode) || (file.st_mode & needed) != 0) continue;
+      return failure(
+          {.what = fmt::format("alert {} could not write to {}", alert.id, escape_line(recipient.value, 200)),
+           .why = "duet runs alert agents as duet-alert, not as hacluster",
+           .fix = "on both nodes: chgrp duet-alert FILE && chmod g+w FILE; to skip this check: --force",
+           .subject = alert.id});
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation) {
+  add_outlook(view, config, view.state, {}, simulation);
+  std::vector<std::string> steps;
+  for (const Simulation::Step& step : simulation.steps) {
+    steps.push_back(escape_line(fmt::format("{} {} on {}: {}", step.action, step.resource, step.node, step.why), 400));
+  }
+  for (const std::string& wait : simulation.waits) steps.push_back(escape_line(wait, 400));
+  if (steps.empty()) return {};
+  return failure({.what = "duet would not leave the resources as they are",
+                  .detail = std::move(steps),
+                  .fix = "clean up failures, or hold the resources in place with resource-stickiness or a constraint"});
+}
+
+Outcome<Inheritance> read_inheritance(Shell& shell) {
+  auto root = Pacemaker{shell}.cib();
+  if (!root) return tl::unexpected(root.error());
+  if (online_in_cib(*root) != 2) {
+    return failure({.what = "Pacemaker does not have both nodes online", .fix = "crm_mon -1"});
+  }
+  Inheritance found{.view = {}, .values = take_state_from_properties(*root), .without_effect = {}};
+  const std::int64_t now = shell.machine().unix_ms();
+  auto cib = read_cib(*root, {.unix_ms = now});
+  if (!cib) return tl::unexpected(cib.error());
+  review_cib(*cib);
+  if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
+    return failure({.code = Exit::data,
+                    .what = "a part of Pacemaker's configuration cannot be carried over",
+                    .detail = std::move(lost),
+                    .fix = "change or remove it in Pacemaker first"});
+  }
+  auto usable = check_encrypted(shell, cib->config);
+  if (usable && !shell.force) usable = check_alert_files(cib->config);
+  if (!usable) return tl::unexpected(usable.error());
+  found.without_effect = cib->texts(Fate::no_effect);
+  Simulation due;
+  found.view = cib_view(*root, *cib, now, due);
+  found.view.node_name = shell.machine().host_name;
+  take_state_from_nodes(found.view);
+  for (AgentValue& value : agent_values(found.view)) found.values.push_back(std::move(value));
+  if (auto calm = check_at_rest(found.view, found.view.effective, std::move(due)); !calm) {
+    return tl::unexpected(calm.error());
+  }
+  return found;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a takeover reads from a running Pacemaker, and the checks of that which need no duetd.
+#pragma once
+
+#include "cli/commands/pacemaker/handover.hpp"
+#include "cli/formats/simulation.hpp"
+
+namespace duet::cli {
+
+/// What Duet gets from Pacemaker.
+struct Inheritance {
+  ClusterView view;  ///< as duetd would see the cluster
+  std::vector<AgentValue> values;
+  std::vector<std::string> without_effect;
+};
+
+/// Error: Duet could not continue with it.
+[[nodiscard]] Outcome<Inheritance> read_inheritance(Shell& shell);
+/// Error: with this configuration Duet would not leave everything as it is.
+[[nodiscard]] Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation);
+
+}  // namespace duet::cli
