@@ -125,7 +125,8 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
 }  // namespace
 
 ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {
-  return {std::move(nodes), [&shell](const std::string& warning) { shell.warn(warning); }, shell.machine().unix_ms()};
+  return {std::move(nodes), [&shell](const std::string& warning) { shell.warn(warning); }, shell.machine().unix_ms(),
+          shell.machine().as_pcs};
 }
 
 Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {

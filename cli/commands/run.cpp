@@ -183,7 +183,13 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
 
 int finish(Shell& shell, const Outcome<Exit>& result) {
   if (result) return static_cast<int>(*result);
-  shell.fail(result.error());
+  Failure failed = result.error();
+  // Ansible's modules tell "nothing to do" from a fault by these words.
+  for (const auto& [code, words] : {std::pair{Exit::not_found, "does not exist"}, {Exit::exists, "already exists"}}) {
+    if (!shell.machine().as_pcs || failed.code != code || failed.what.find(words) != std::string::npos) continue;
+    failed.what += fmt::format(" (it {})", words);
+  }
+  shell.fail(failed);
   return static_cast<int>(result.error().code);
 }
 

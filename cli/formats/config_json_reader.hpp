@@ -14,6 +14,7 @@ struct ConfigContext {
   std::vector<Node> nodes = {};                       ///< the cluster's; the file may omit them, or their ids
   std::function<void(const std::string&)> warn = {};  ///< of each key that is ignored
   std::int64_t unix_ms = 0;                           ///< the present, for what expires in a CIB
+  bool as_pcs = false;                                ///< a CIB that is written back gets the role names of pcs 0.10
 };
 
 /// Error 65: no JSON, another schema, a value of the wrong kind, a name that is not known; says where. What the values

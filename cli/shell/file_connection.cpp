@@ -23,8 +23,8 @@ constexpr std::size_t largest_file = 16UL * 1024 * 1024;  // 1,000 resources tak
 class FileConnection final : public Connection {
  public:
   /// Without a path it takes no changes.
-  FileConnection(std::string path, ClusterView view, bool is_xml)
-      : path_{std::move(path)}, view_{std::move(view)}, is_xml_{is_xml} {
+  FileConnection(std::string path, ClusterView view, bool is_xml, bool as_pcs = false)
+      : path_{std::move(path)}, view_{std::move(view)}, is_xml_{is_xml}, as_pcs_{as_pcs} {
     view_.generation = 2;
     if (!view_.effective.nodes.empty()) {
       view_.self = view_.effective.nodes.front().id;
@@ -67,6 +67,7 @@ class FileConnection final : public Connection {
     ClusterView changed = view_;
     changed.effective = config;
     std::string xml = cib_xml(changed, {}, Secrets::shown);
+    if (as_pcs_) xml = with_old_role_names(std::move(xml));
     const auto root = parse_xml(xml);
     CibContext context;
     context.base.name = config.name;
@@ -84,6 +85,7 @@ class FileConnection final : public Connection {
   std::string path_;
   ClusterView view_;
   bool is_xml_;
+  bool as_pcs_;
 };
 
 Outcome<std::string> text_of_file(const std::string& path) {
@@ -179,8 +181,8 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
   ClusterView view;
   view.committed.position = file->commit.value_or(ConfigPosition{});
   view.effective = view.committed.config = std::move(file->config);
-  return std::unique_ptr<Connection>{
-      std::make_unique<FileConnection>(path == "-" ? "" : path, std::move(view), looks_like_xml(*text))};
+  return std::unique_ptr<Connection>{std::make_unique<FileConnection>(path == "-" ? "" : path, std::move(view),
+                                                                      looks_like_xml(*text), context.as_pcs)};
 }
 
 std::unique_ptr<Connection> fixed_connection(ClusterView view) {

@@ -97,7 +97,8 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   if (shell.format != Format::text) return config_show(shell, call);
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
-  const std::string xml = cib_xml(**view, scope);
+  std::string xml = cib_xml(**view, scope);
+  if (shell.machine().as_pcs) xml = with_old_role_names(std::move(xml));
   if (file.empty()) {
     shell.out(xml);
   } else if (auto written = write_named_file(file, xml); !written) {

@@ -277,6 +277,18 @@ std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets sec
   return writer.out().take();
 }
 
+std::string with_old_role_names(std::string xml) {
+  // Quotes inside values are escaped, so these can only be attributes. Those of operations stay as they were typed.
+  using Names = std::pair<std::string_view, std::string_view>;
+  for (const auto& [now, old] :
+       {Names{R"(role="Promoted")", R"(role="Master")"}, Names{R"(role="Unpromoted")", R"(role="Slave")"}}) {
+    for (auto at = xml.find(now, xml.find("<constraints")); at != std::string::npos; at = xml.find(now, at)) {
+      xml.replace(at, now.size(), old);
+    }
+  }
+  return xml;
+}
+
 std::string live_cib_xml(ClusterView view) {
   view.effective = with_agents_values(view);
   CibWriter writer{view, {}, Secrets::hidden};

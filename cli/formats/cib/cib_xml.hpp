@@ -20,6 +20,9 @@ inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    
 [[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {},
                                   Secrets secrets = Secrets::hidden);
 
+/// With Master and Slave, which scripts expect of pcs 0.10.
+[[nodiscard]] std::string with_old_role_names(std::string xml);
+
 /// As agents see the CIB of a running Pacemaker: with what they have written, and with the status.
 [[nodiscard]] std::string live_cib_xml(ClusterView view);
 
