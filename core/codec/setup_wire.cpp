@@ -67,6 +67,7 @@ struct PutSetupRequest {
     put_options(*out.mutable_totem(), value.totem);
     put_options(*out.mutable_quorum(), value.quorum);
     out.set_overwrite(value.overwrite);
+    out.set_keep_names(value.keep_names);
     out.set_dry_run(value.dry_run);
   }
   void operator()(const duet::ControlNodes& value) const {
@@ -150,6 +151,7 @@ void take(Check& check, const SetUpCluster& wire, duet::SetUpCluster& value) {
   take_options(check, "totem", wire.totem(), value.totem);
   take_options(check, "quorum", wire.quorum(), value.quorum);
   value.overwrite = wire.overwrite();
+  value.keep_names = wire.keep_names();
   value.dry_run = wire.dry_run();
 }
 

@@ -60,6 +60,7 @@ struct SetUpCluster {
   std::vector<std::pair<std::string, std::string>> quorum;  ///< wait_for_all=1, ...
   bool overwrite = false;
   bool dry_run = false;
+  bool keep_names = false;  ///< as ring addresses, like pcs, where they are unambiguous
 };
 /// `cluster start|stop|kill|enable|disable|destroy`. Without names: this node; `all`: those of its corosync.conf.
 /// Lines: "server1: Starting Cluster...", "server1: Stopping Cluster (duetd)...", "server1: Stopping Cluster

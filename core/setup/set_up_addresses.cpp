@@ -92,6 +92,10 @@ Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
           "it has " + listed_addresses(node), fix};
 }
 
+std::string chosen_address_note(const std::string& node, const std::string& address) {
+  return fmt::format("No addresses specified for host '{}', using '{}'", node, address);
+}
+
 /// Of all pairs the first one within one network, so that the link needs no router; else the first of each.
 void choose(const std::vector<AskedNode>& nodes, const SetUpCluster& wanted, LinkPlan& plan) {
   std::vector<std::vector<InterfaceAddress>> found;
@@ -115,8 +119,7 @@ void choose(const std::vector<AskedNode>& nodes, const SetUpCluster& wanted, Lin
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (!wanted.nodes[i].addresses.empty()) continue;
     plan.addresses[i] = {xvm::to_text((i == 0 ? best.first : best.second).address)};
-    plan.notes.push_back(
-        fmt::format("No addresses specified for host '{}', using '{}'", nodes[i].name, plan.addresses[i].front()));
+    plan.notes.push_back(chosen_address_note(nodes[i].name, plan.addresses[i].front()));
   }
 }
 
@@ -159,6 +162,24 @@ LinkPlan plan_links(const SetUpCluster& wanted, const std::vector<AskedNode>& no
                            fmt::format("{} has {} addresses and {} has {}", nodes[0].name, plan.addresses[0].size(),
                                        nodes[1].name, plan.addresses[1].size()),
                            "each link needs one address for each node"});
+  }
+  return plan;
+}
+
+LinkPlan with_names(LinkPlan plan, const SetUpCluster& wanted, const std::vector<AskedNode>& nodes) {
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const std::vector<std::string>& typed = wanted.nodes[i].addresses;
+    for (std::size_t link = 0; link < plan.addresses[i].size(); ++link) {
+      const std::string& name = typed.empty() ? nodes[i].name : typed[link];
+      std::string& address = plan.addresses[i][link];
+      const auto agrees = [&](const AskedNode& at) {
+        const NameFact* fact = look_up(at, name);
+        return fact != nullptr && fact->addresses == std::vector{address};
+      };
+      if (!std::ranges::all_of(nodes, agrees)) continue;
+      std::ranges::replace(plan.notes, chosen_address_note(name, address), chosen_address_note(name, name));
+      address = name;
+    }
   }
   return plan;
 }

@@ -255,14 +255,18 @@ SetUpPlan plan_set_up(const SetUpCluster& wanted, const std::vector<AskedNode>& 
   for (const AskedNode& node : nodes) all_told = checks.machine(plan, node) && all_told;
   if (!all_told) return plan;
   checks.pair(plan);
-  const LinkPlan links = plan_links(wanted, nodes);
+  const LinkPlan numeric = plan_links(wanted, nodes);
+  const LinkPlan named = with_names(numeric, wanted, nodes);
+  const LinkPlan& links = wanted.keep_names ? named : numeric;
   plan.notes = links.notes;
   plan.errors.insert(plan.errors.end(), links.errors.begin(), links.errors.end());
   if (!links.errors.empty()) return plan;
   ConfEntry conf = make_conf(wanted, place.uuid, links, plan);
   if (!wanted.overwrite) {
     if (auto same = compare(wanted, nodes, conf, place.corosync_conf)) {
-      plan.errors = {*std::move(same)};
+      const ConfEntry respelled = make_conf(wanted, place.uuid, wanted.keep_names ? numeric : named, plan);
+      const auto other = compare(wanted, nodes, respelled, place.corosync_conf);
+      plan.errors = {other && other->code == Errc::unchanged ? *other : *same};
       return plan;
     }
   }

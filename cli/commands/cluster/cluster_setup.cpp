@@ -49,6 +49,7 @@ Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster r
 Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
   auto request = parse_setup(call);
   if (!request) return tl::unexpected(request.error());
+  request->keep_names = shell.machine().as_pcs;
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
   if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
   if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");

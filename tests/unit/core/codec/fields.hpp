@@ -218,7 +218,7 @@ DUET_FIELDS(HostAddress, 3);
 DUET_FIELDS(PairHosts, 6);
 DUET_FIELDS(ForgetHosts, 1);
 DUET_FIELDS(SetUpNode, 2);
-DUET_FIELDS(SetUpCluster, 11);
+DUET_FIELDS(SetUpCluster, 12);
 DUET_FIELDS(ControlNodes, 3);
 DUET_FIELDS(ChangeCorosync, 3);
 DUET_FIELDS(DistributeFenceKey, 2);

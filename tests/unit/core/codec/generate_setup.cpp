@@ -140,6 +140,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
     }
     out.overwrite = flip();
     out.dry_run = flip();
+    out.keep_names = flip();
     out.nodes = list<SetUpNode>(2, [this] { return SetUpNode{name(), names()}; });
     for (std::uint64_t n = below(3); n > 0; --n) out.links.push_back(typed_options());
     return out;

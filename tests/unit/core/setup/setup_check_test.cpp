@@ -220,4 +220,19 @@ TEST_CASE("setup_check: why a machine does not answer", "[setup][E08][E09]") {
   CHECK(names_to_look_up(wanted_cluster()) == std::vector<std::string>{"server1", "server4"});
 }
 
+TEST_CASE("setup_check: names stay ring addresses on request, if both nodes resolve them alike", "[setup]") {
+  SetUpCluster wanted = wanted_cluster();
+  wanted.keep_names = true;
+  auto machines = fresh_machines();
+  for (AskedNode& node : machines) {
+    node.facts->names = {{"server1", {"192.168.122.11"}, ""}, {"server4", {"192.168.122.14"}, ""}};
+  }
+  machines[1].facts->names[1].addresses = {"127.0.1.1"};
+  const std::string conf = plan_set_up(wanted, machines, nowhere).corosync_conf;
+  CHECK_THAT(conf, Catch::Contains("ring0_addr: server1") && Catch::Contains("ring0_addr: 192.168.122.14"));
+  for (AskedNode& node : machines) join(*node.facts, wanted.name, conf);
+  wanted.keep_names = GENERATE(true, false);
+  CHECK(plan_set_up(wanted, machines, {conf, "4567"}).errors.at(0).code == Errc::unchanged);
+}
+
 }  // namespace duet::setup
