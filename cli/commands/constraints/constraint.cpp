@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// constraint location, order, colocation; listing and deleting.
+// constraint order and colocation, and the deletion of any constraint.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -27,96 +27,7 @@ Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vect
   return submit(shell, call, {.body = std::move(edits)});
 }
 
-Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<LocationConstraint> constraints) {
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const auto& known = (*view)->effective.locations;
-  std::vector<ConfigEdit> edits;
-  for (auto& constraint : constraints) {
-    const auto same =
-        std::find_if(known.begin(), known.end(), [&](const auto& item) { return item.id == constraint.id; });
-    if (same != known.end() && *same == constraint) continue;
-    if (same != known.end()) {
-      return failure({.code = Exit::exists,
-                      .id = "E07",
-                      .what = fmt::format("constraint {} exists with other settings", constraint.id),
-                      .fix = fmt::format("first: duet constraint delete {}", constraint.id),
-                      .subject = constraint.id});
-    }
-    edits.emplace_back(AddLocation{std::move(constraint)});
-  }
-  if (edits.empty()) return unchanged(shell);
-  return submit(shell, call, {.body = std::move(edits)});
-}
-
-/// `prefers NODE[=SCORE]...` and `avoids NODE[=SCORE]...`
-Outcome<LocationConstraint> location_of(const ClusterConfig& config, const std::string& resource,
-                                        const std::string& word, bool avoid) {
-  const auto equals = word.find('=');
-  auto node = find_node(config, std::string_view{word}.substr(0, equals));
-  if (!node) return tl::unexpected(node.error());
-  Score score = Score::infinity();
-  if (equals != std::string::npos) {
-    auto parsed = to_score(std::string_view{word}.substr(equals + 1));
-    if (!parsed) return tl::unexpected(parsed.error());
-    score = *parsed;
-  }
-  if (avoid) score = -score;
-  const std::string id = fmt::format("location-{}-{}-{}", resource, config.node_name(*node), score.text());
-  return LocationConstraint{id, resource, *node, score};
-}
-
 }  // namespace
-
-Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
-  if (call.args.empty()) return location_show(shell, call);
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  const std::string& resource = call.args[0];
-  if (call.args.size() > 1 && call.args[1] == "rule") return location_rule(shell, call);
-  if (call.args.size() < 3 || (call.args[1] != "prefers" && call.args[1] != "avoids")) {
-    return usage_failure("a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]",
-                         "duet constraint location VIP prefers server1=100");
-  }
-  if (auto found = need(config, resource, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
-  const bool avoid = call.args[1] == "avoids";
-  std::vector<LocationConstraint> constraints;
-  for (std::size_t i = 2; i < call.args.size(); ++i) {
-    auto one = location_of(config, resource, call.args[i], avoid);
-    if (!one) return tl::unexpected(one.error());
-    const std::string name = config.node_name(one->node);
-    if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
-      shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
-                             (avoid ? "off " : "to ") + name, name));
-    }
-    constraints.push_back(std::move(*one));
-  }
-  return add_location(shell, call, std::move(constraints));
-}
-
-Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto good = check_id(call.args[0], "constraint"); !good) return tl::unexpected(good.error());
-  if (auto found = need(config, call.args[1], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
-  auto node = find_node(config, call.args[2]);
-  if (!node) return tl::unexpected(node.error());
-  LocationConstraint constraint{call.args[0], call.args[1], *node, Score::infinity()};
-  for (const std::string& word : call.args_from(3)) {
-    if (word.starts_with("role=")) {
-      const auto role = to_role(word.substr(5));
-      if (!role) return tl::unexpected(role.error());
-      constraint.role = *role;
-      continue;
-    }
-    const auto score = to_score(word.starts_with("score=") ? word.substr(6) : word);
-    if (!score) return tl::unexpected(score.error());
-    constraint.score = *score;
-  }
-  return add_location(shell, call, {std::move(constraint)});
-}
 
 Outcome<Exit> location_delete(Shell& shell, const Invocation& call) {
   return constraint_delete(shell, call);
