@@ -230,7 +230,11 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
                     .fix = guess.empty() ? "all: duet constraint --full" : guess,
                     .subject = id.substr(0, 64)});
   }
-  return delete_constraints(shell, call, call.args);
+  std::vector<std::string> ids = call.args;
+  for (const auto& id : call.args) {
+    if (std::ranges::count(known, id + "-exclusive") > 0) ids.push_back(id + "-exclusive");
+  }
+  return delete_constraints(shell, call, std::move(ids));
 }
 
 }  // namespace duet::cli

@@ -9,6 +9,7 @@
 #include "cli/formats/constraint_text.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/rule.hpp"
@@ -97,21 +98,58 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
   return {};
 }
 
+Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config, const std::string& word) {
+  auto ids = resources_named(config, word);
+  if (ids && word.starts_with("regexp%")) {
+    shell.warn("the pattern becomes a constraint for each resource that matches now: " + join(*ids, ", "),
+               "repeat the command after you have created another one");
+  }
+  return ids;
+}
+
+Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value) {
+  if (value == "always") return false;
+  if (value != "never" && value != "exclusive") {
+    return usage_failure(fmt::format("{} is not a value of resource-discovery", cited(value)),
+                         "always, never or exclusive");
+  }
+  shell.warn("resource-discovery: duet still probes both nodes, and missing software there is no failure");
+  return value == "exclusive";
+}
+
 Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, call.args[0], Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  const auto ids = located_resources(shell, config, call.args[0]);
+  if (!ids) return tl::unexpected(ids.error());
   const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
   const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
   auto options = parse_attributes({call.args.begin() + 2, expression_begins}, true);
   if (!options) return tl::unexpected(options.error());
   auto expression = rule_expression({expression_begins, call.args.end()});
   if (!expression) return tl::unexpected(expression.error());
-  LocationRule rule{free_constraint_id(config, "location-" + call.args[0]), call.args[0], std::move(*expression),
-                    Score::infinity()};
-  if (auto good = set_rule_options(rule, std::move(*options)); !good) return tl::unexpected(good.error());
-  return submit(shell, call, {.body = std::vector<ConfigEdit>{AddLocationRule{std::move(rule)}}});
+  if (const auto discovery = options->extract("resource-discovery")) {
+    const auto exclusive = is_exclusive_discovery(shell, discovery.mapped());
+    if (!exclusive) return tl::unexpected(exclusive.error());
+    if (*exclusive) {
+      return usage_failure("a rule cannot have resource-discovery=exclusive",
+                           "add the opposite rule with score=-INFINITY");
+    }
+  }
+  const bool is_pattern = call.args[0].starts_with("regexp%");
+  std::vector<ConfigEdit> edits;
+  for (const ObjectId& id : *ids) {
+    LocationRule rule{"", id, *expression, Score::infinity()};
+    if (auto good = set_rule_options(rule, *options); !good) return tl::unexpected(good.error());
+    if (is_pattern && (rule.expression + rule.score_attribute).find('%') != std::string::npos) {
+      return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
+    }
+    if (is_pattern && !rule.id.empty()) rule.id += "-" + id;
+    if (rule.id.empty()) rule.id = free_constraint_id(config, "location-" + id);
+    edits.emplace_back(AddLocationRule{std::move(rule)});
+  }
+  return submit(shell, call, {.body = std::move(edits)});
 }
 
 }  // namespace duet::cli

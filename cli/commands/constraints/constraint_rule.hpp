@@ -20,4 +20,10 @@ namespace duet::cli {
 /// `base`, or the first of base-1, base-2, ... that no constraint has.
 [[nodiscard]] std::string free_constraint_id(const ClusterConfig& config, const std::string& base);
 
+/// The resources of a location constraint; a pattern gets a warning that it is applied once.
+[[nodiscard]] Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config,
+                                                               const std::string& word);
+/// Whether resource-discovery is exclusive. Warns that both nodes are probed all the same.
+[[nodiscard]] Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value);
+
 }  // namespace duet::cli

@@ -16,6 +16,7 @@
 #include "cli/render/simple_json.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/answer.hpp"
@@ -237,6 +238,24 @@ Outcome<std::vector<ObjectId>> device_ids(const ClusterConfig& config, const std
   return ids;
 }
 
+/// [[target] NODE] [[stonith] ID...]
+Outcome<DeleteLevels> chosen_levels(const ClusterConfig& config, const std::vector<std::string>& words) {
+  const auto is_keyword = [&](std::size_t at, std::string_view word) {
+    return at + 1 < words.size() && words[at] == word;
+  };
+  DeleteLevels edit;
+  std::size_t from = is_keyword(0, "target") ? 1 : 0;
+  if (from == 1 || (!words.empty() && (config.node(words[0]) != nullptr || words[0].find('%') != std::string::npos))) {
+    const auto nodes = nodes_named(config, words[from++]);
+    if (!nodes) return tl::unexpected(nodes.error());
+    if (nodes->size() == 1) edit.target = nodes->front();
+  }
+  auto devices = device_ids(config, words, is_keyword(from, "stonith") ? from + 1 : from);
+  if (!devices) return tl::unexpected(devices.error());
+  edit.devices = std::move(*devices);
+  return edit;
+}
+
 }  // namespace
 
 Outcome<Exit> level_show(Shell& shell, const Invocation& /*call*/) {
@@ -260,66 +279,47 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
   const ClusterConfig& config = (*view)->effective;
   auto level = level_number(call.args[0]);
   if (!level) return tl::unexpected(level.error());
-  auto target = find_node(config, call.args[1]);
-  if (!target) return tl::unexpected(target.error());
-  auto devices = device_ids(config, call.args, 2);
+  const auto targets = nodes_named(config, call.args[1]);
+  if (!targets) return tl::unexpected(targets.error());
+  const auto devices = device_ids(config, call.args, 2);
   if (!devices) return tl::unexpected(devices.error());
-  for (const ObjectId& id : *devices) {
-    FenceDevice device = *config.device(id);
-    device.meta.erase("target-role");
-    if (device_covers(device, *config.node(*target))) continue;
-    const std::string what = fmt::format("{} cannot fence {}, so this level would never be used", id, call.args[1]);
-    const std::string fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", call.args[1], id);
-    if (!shell.force) return failure({.what = what, .fix = fix, .subject = id});
-    shell.warn(what, fix);
+  std::vector<ConfigEdit> edits;
+  for (const NodeId target : *targets) {
+    const Node& node = *config.node(target);
+    for (const ObjectId& id : *devices) {
+      FenceDevice device = *config.device(id);
+      device.meta.erase("target-role");
+      if (device_covers(device, node)) continue;
+      const std::string what = fmt::format("{} cannot fence {}, so this level would never be used", id, node.name);
+      const std::string fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id);
+      if (!shell.force) return failure({.what = what, .fix = fix, .subject = id});
+      shell.warn(what, fix);
+    }
+    const FenceLevel wanted{target, *level, *devices};
+    if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
   }
-  const FenceLevel wanted{*target, *level, std::move(*devices)};
-  const bool known = std::find(config.levels.begin(), config.levels.end(), wanted) != config.levels.end();
-  if (known) return unchanged(shell);
-  std::vector<ConfigEdit> edits{AddLevel{wanted}};
+  if (edits.empty()) return unchanged(shell);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
 Outcome<Exit> level_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
   auto level = level_number(call.args[0]);
   if (!level) return tl::unexpected(level.error());
-  DeleteLevels edit;
-  edit.level = *level;
-  std::size_t from = 1;
-  if (call.args.size() > 1) {
-    if (const Node* node = config.node(call.args[1])) {
-      edit.target = node->id;
-      from = 2;
-    }
-    if (call.args[1] == "target" || call.args[1] == "stonith") from = 2;
-  }
-  auto devices = device_ids(config, call.args, from);
-  if (!devices) return tl::unexpected(devices.error());
-  edit.devices = std::move(*devices);
-  std::vector<ConfigEdit> edits{std::move(edit)};
-  return submit(shell, call, {.body = std::move(edits)});
+  auto edit = chosen_levels((*view)->effective, call.args_from(1));
+  if (!edit) return tl::unexpected(edit.error());
+  edit->level = *level;
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
 }
 
 Outcome<Exit> level_clear(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  DeleteLevels edit;
-  if (!call.args.empty()) {
-    if (const Node* node = config.node(call.args[0])) {
-      edit.target = node->id;
-    } else {
-      auto devices = device_ids(config, call.args, 0);
-      if (!devices) return tl::unexpected(devices.error());
-      edit.devices = std::move(*devices);
-    }
-  }
-  if (config.levels.empty()) return unchanged(shell);
-  std::vector<ConfigEdit> edits{std::move(edit)};
-  return submit(shell, call, {.body = std::move(edits)});
+  auto edit = chosen_levels((*view)->effective, call.args);
+  if (!edit) return tl::unexpected(edit.error());
+  if ((*view)->effective.levels.empty()) return unchanged(shell);
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
 }
 
 Outcome<Exit> level_verify(Shell& shell, const Invocation& /*call*/) {

@@ -52,6 +52,7 @@ constexpr std::array constraint_table{
             .options = "full",
             .examples = "constraint location | show them\nconstraint location hagroup prefers server1=50\n"
                         "constraint location VIP avoids server4\n"
+                        "constraint location regexp%^ha prefers server1=10 | each resource that matches now\n"
                         "constraint location hagroup rule score=-INFINITY pingd lt 1 or not_defined pingd",
             .see = "duet constraint delete",
             .kind = Kind::change,
@@ -59,12 +60,12 @@ constexpr std::array constraint_table{
             .cmd = true,
             .run = location_set},
     Command{.words = "constraint location add",
-            .synopsis = "ID RESOURCE NODE SCORE [role=ROLE]",
+            .synopsis = "ID RESOURCE NODE SCORE [role=ROLE] [resource-discovery=MODE]",
             .summary = "Add a location constraint with the given id.",
             .examples = "constraint location add prefer1 hagroup server1 50",
             .kind = Kind::change,
             .min_args = 3,
-            .max_args = 5,
+            .max_args = 6,
             .run = location_add},
     Command{.words = "constraint location delete",
             .also = "constraint location remove",

@@ -216,6 +216,7 @@ void read_cib_constraints(CibReading& reading, const XmlElement& section) {
     if (element.name == "rsc_order") read_cib_order(reading, element);
     if (element.name == "rsc_colocation") read_cib_colocation(reading, element);
   }
+  add_exclusive_bans(reading, section);
 }
 
 }  // namespace duet::cli

@@ -133,17 +133,13 @@ void add_cib_location_rule(CibReading& reading, const XmlElement& element, const
 
 std::vector<ObjectId> matching_resources(CibReading& reading, const XmlElement& element) {
   const ClusterConfig& config = reading.cib.config;
-  const bool inverted = element["rsc-pattern"].starts_with('!');
-  std::vector<ObjectId> ids;
-  for (const Primitive& primitive : config.primitives) {
-    const ObjectId id = outermost(config, primitive.id);
-    const auto matches = matches_pattern(element["rsc-pattern"].substr(inverted ? 1 : 0), id);
-    if (!matches || !reading.may_add()) {
-      reading.note(Fate::unsupported, element, "its pattern is invalid or too complex");
-      return {};
-    }
-    if (*matches != inverted && std::ranges::count(ids, id) == 0) ids.push_back(id);
+  auto found =
+      reading.may_add(config.primitives.size()) ? resources_matching(config, element["rsc-pattern"]) : std::nullopt;
+  if (!found) {
+    reading.note(Fate::unsupported, element, "its pattern is invalid or too complex");
+    return {};
   }
+  std::vector<ObjectId> ids = std::move(*found);
   reading.note(ids.empty() ? Fate::no_effect : Fate::carried_over, element,
                fmt::format("it becomes a constraint for each of the {} resources that match now, and for no later one",
                            ids.size()));
@@ -194,8 +190,9 @@ void read_cib_location(CibReading& reading, const XmlElement& location) {
   }
   const std::string& discovery = location["resource-discovery"];
   if (discovery == "never") reading.note(Fate::no_effect, location, "resource-discovery: both nodes are always probed");
-  if (discovery == "exclusive") {
-    reading.note(Fate::unsupported, location, "resource-discovery=exclusive: ban the resource from the other node");
+  if (discovery == "exclusive" && !location.attributes.contains("node")) {
+    reading.note(Fate::unsupported, location,
+                 "resource-discovery=exclusive with a rule: ban the resource from the other node");
   }
   if (location.attributes.contains("rsc-pattern") && uses_submatch(location)) {
     return reading.note(Fate::unsupported, location, "duet cannot put a part of the resource's id into a rule");
@@ -211,6 +208,24 @@ void read_cib_location(CibReading& reading, const XmlElement& location) {
     constraint.score = *score;
     constraint.lifetime = lifetime_in_comment(location);
     add_cib_location(reading, location, location["node"], std::move(constraint));
+  }
+}
+
+void add_exclusive_bans(CibReading& reading, const XmlElement& constraints) {
+  std::map<ObjectId, std::vector<const XmlElement*>> exclusive;
+  for (const XmlElement* location : constraints.all("rsc_location")) {
+    if ((*location)["resource-discovery"] != "exclusive" || !location->attributes.contains("node")) continue;
+    for (const LocationConstraint& one : located(reading, *location)) exclusive[one.resource].push_back(location);
+  }
+  for (const auto& [id, locations] : exclusive) {
+    for (const Node& node : reading.cib.config.nodes) {
+      if (std::ranges::any_of(locations, [&](const XmlElement* one) { return is_node_name(node, (*one)["node"]); }))
+        continue;
+      const XmlElement& first = *locations.front();
+      reading.note(Fate::carried_over, first,
+                   fmt::format("resource-discovery=exclusive bans {} from {}", id, node.name));
+      add_cib_location(reading, first, node.name, {first["id"] + "-exclusive", id, {}, Score::minus_infinity()});
+    }
   }
 }
 

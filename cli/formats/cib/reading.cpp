@@ -3,7 +3,6 @@
 #include "cli/formats/cib/reading.hpp"
 
 #include <fmt/core.h>
-#include <regex.h>
 
 #include <algorithm>
 
@@ -134,19 +133,6 @@ std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& elem
 
 bool is_node_name(const Node& node, std::string_view name) {
   return ascii_lower(node.name) == ascii_lower(name);
-}
-
-std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text) {
-  // Nested counts and back references take regcomp() and regexec() minutes or gigabytes.
-  const bool refers_back = std::ranges::adjacent_find(pattern, [](char a, char b) {
-                             return a == '\\' && b >= '1' && b <= '9';
-                           }) != pattern.end();
-  if (pattern.size() > 200 || refers_back || std::ranges::count(pattern, '{') > 1) return std::nullopt;
-  regex_t compiled{};
-  if (regcomp(&compiled, pattern.c_str(), REG_EXTENDED | REG_NOSUB) != 0) return std::nullopt;
-  const bool matches = regexec(&compiled, text.c_str(), 0, nullptr, 0) == 0;
-  regfree(&compiled);
-  return matches;
 }
 
 }  // namespace duet::cli

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "cli/formats/cib/cib.hpp"
+#include "cli/words/patterns.hpp"
 
 namespace duet::cli {
 
@@ -60,6 +61,7 @@ void read_cib_defaults(CibReading& reading, const XmlElement& section, Attribute
 void read_cib_tags(CibReading& reading, const XmlElement& section);
 void read_cib_constraints(CibReading& reading, const XmlElement& section);
 void read_cib_location(CibReading& reading, const XmlElement& location);
+void add_exclusive_bans(CibReading& reading, const XmlElement& constraints);
 void read_cib_levels(CibReading& reading, const XmlElement& section);
 void read_cib_alerts(CibReading& reading, const XmlElement& section);
 
@@ -74,7 +76,5 @@ void read_cib_alerts(CibReading& reading, const XmlElement& section);
                                                    const std::string& attribute);
 /// Pacemaker compares the names of nodes without case.
 [[nodiscard]] bool is_node_name(const Node& node, std::string_view name);
-/// By the POSIX extended expression, as in Pacemaker; empty if that is invalid.
-[[nodiscard]] std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text);
 
 }  // namespace duet::cli

@@ -38,4 +38,44 @@ TEST_CASE_METHOD(PcsCaller, "as pcs: errors and roles have the words that Ansibl
   CHECK(config().colocations.at(0).with_role == ResourceRole::promoted);
 }
 
+TEST_CASE_METHOD(PcsCaller, "patterns: a location applies to what matches, and a repeat adds what is new", "[cli]") {
+  const std::string rest = GENERATE("prefers server1=5", "rule score=5 defined rack");
+  pcs("resource create web1 ocf:heartbeat:Dummy");
+  CHECK_THAT(pcs("constraint location regexp%^web " + rest).err, Catch::Contains("matches now: web1"));
+  pcs("resource create web2 ocf:heartbeat:Dummy");
+  pcs("constraint location regexp%^web " + rest);
+  CHECK(config().locations.size() + config().rules.size() == 2);
+  pcs("constraint location regexp%^db " + rest, 105);
+  pcs("constraint location regexp%( " + rest, 64);
+  pcs("constraint location resource%hagroup " + rest);
+}
+
+TEST_CASE_METHOD(PcsCaller, "patterns: the targets of fencing levels", "[cli]") {
+  pcs("node attribute server4 rack=2");
+  pcs("stonith level add 1 regexp%^server vmfence");
+  pcs("stonith level add 2 attrib%rack=2 vmfence");
+  CHECK(config().levels.size() == 3);
+  pcs("stonith level delete 1 target node%server1 stonith vmfence");
+  CHECK(config().levels.size() == 2);
+  pcs("stonith level clear attrib%rack=3", 105);
+  pcs("stonith level clear attrib%rack=2");
+  CHECK(config().levels.empty());
+}
+
+TEST_CASE_METHOD(PcsCaller, "resource-discovery: a resource runs only on its exclusive nodes", "[cli]") {
+  pcs("constraint location add one hagroup server1 5 resource-discovery=sometimes", 64);
+  pcs("constraint location add one hagroup server1 5 resource-discovery=exclusive");
+  CHECK(config().locations.at(1).score == Score::minus_infinity());
+  SECTION("a second one") {
+    pcs("constraint location add two hagroup server4 3 resource-discovery=exclusive");
+    pcs("constraint location add one hagroup server1 5 resource-discovery=exclusive");
+    REQUIRE(config().locations.size() == 2);
+    CHECK(config().locations[1].score == Score{3});
+  }
+  SECTION("its deletion") {
+    pcs("constraint delete one");
+    CHECK(config().locations.empty());
+  }
+}
+
 }  // namespace duet::cli::test
