@@ -44,6 +44,8 @@ HandlerType node_standby, node_unstandby, node_maintenance, node_unmaintenance, 
 HandlerType debug_start, debug_stop, debug_monitor;
 // relocate.cpp
 HandlerType relocate_show, relocate_run, relocate_clear;
+// tag.cpp
+HandlerType tag_config, tag_create, tag_update, tag_delete;
 // utilization.cpp
 HandlerType resource_utilization, node_utilization;
 // property.cpp

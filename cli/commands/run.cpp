@@ -90,7 +90,7 @@ bool works_on_file(const Invocation& call) {
                                                           "verify"});
   const std::string_view name = call.command == nullptr ? std::string_view{} : call.command->words;
   return std::find(words.begin(), words.end(), name) != words.end() || name.starts_with("constraint") ||
-         name.starts_with("property") || name.starts_with("stonith level") ||
+         name.starts_with("property") || name.starts_with("tag") || name.starts_with("stonith level") ||
          (name.starts_with("alert") && name != "alert test");
 }
 

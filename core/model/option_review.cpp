@@ -131,8 +131,10 @@ class OptionReview {
     no_effect(owner, what, "stonith-enabled is false, so the resource is stopped or blocked instead");
   }
 
-  /// Descriptions are for people, and `resource utilization` has its own warning.
-  static bool is_note(std::string_view name) { return name == "description" || name.starts_with("utilization."); }
+  /// Descriptions and tags are for people, and `resource utilization` has its own warning.
+  static bool is_note(std::string_view name) {
+    return name == "description" || name.starts_with("utilization.") || name.starts_with("tag.");
+  }
 
   void unknown_meta(std::string_view owner, const std::string& name) {
     std::vector<std::string_view> known;

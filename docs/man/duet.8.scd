@@ -160,7 +160,7 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	Disable resources only if no other resource would stop as a result.
 
 *duet resource restart* _ID_ [_NODE_]
-	Restart a resource or group, waiting for both the stop and the start.
+	Restart a resource or group, waiting for both the stop and the start. With _NODE_, only that instance of a clone.
 
 *duet resource clone* _ID_ [_CLONE-ID_] [name=value]...
 	Run a resource or group on both nodes. The clone is called _ID_-clone. *duet-options*(7) lists its options.
@@ -203,6 +203,18 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 
 *duet resource utilization* [_ID_ [name=value]...]
 	Show or set the capacity that resources need, as integers. Does not affect placement.
+
+*duet tag* [config] [_TAG_...]
+	Show tags and their resources.
+
+*duet tag create* _TAG_ _ID_...
+	Name several resources, for *resource enable*, *disable*, *manage*, *unmanage* and *status*.
+
+*duet tag update* _TAG_ [add _ID_... [--before=_ID_ | --after=_ID_]] [remove _ID_...]
+	Change the resources of a tag.
+
+*duet tag delete* _TAG_...
+	Delete tags. Their resources stay.
 
 *duet resource manage* _ID_... [--monitor]
 	Let the cluster start and stop resources again.
@@ -418,7 +430,7 @@ An _AGENT_ is one of these:
 *duet constraint location* _RESOURCE_ rule [id=_ID_] [role=_ROLE_] [score=_SCORE_|score-attribute=_NAME_] _EXPRESSION_
 	Give the score to each node whose attributes satisfy the expression, such as *pingd lt 1 or not\_defined pingd*.
 
-*duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_ [role=_ROLE_]
+*duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_ [role=_ROLE_] [resource-discovery=_MODE_]
 	Add a location constraint with the given id.
 
 *duet constraint location delete* _ID_...

@@ -12,6 +12,7 @@
 #include "cli/render/result_json.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
@@ -32,6 +33,12 @@ Outcome<void> need_all(const ClusterConfig& config, const std::vector<std::strin
     if (auto found = need(config, id, wanted); !found) return found;
   }
   return {};
+}
+
+/// A failure to get the view is left to the command.
+Invocation with_tagged(Shell& shell, Invocation call) {
+  if (const auto view = shell.view()) call.args = with_tags_expanded((*view)->effective, call.args);
+  return call;
 }
 
 Goal goal_of_all(const ClusterConfig& config, const std::vector<std::string>& ids) {
@@ -203,15 +210,15 @@ Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
                  fmt::format("duet resource enable {}", group->id));
     }
   }
-  return set_meta(shell, call, "target-role", "");
+  return set_meta(shell, with_tagged(shell, call), "target-role", "");
 }
 
 Outcome<Exit> resource_disable(Shell& shell, const Invocation& call) {
-  return set_meta(shell, call, "target-role", "Stopped");
+  return set_meta(shell, with_tagged(shell, call), "target-role", "Stopped");
 }
 
 Outcome<Exit> resource_safe_disable(Shell& shell, const Invocation& call) {
-  Invocation safe = call;
+  Invocation safe = with_tagged(shell, call);
   safe.options.emplace_back("safe", "");
   return set_meta(shell, safe, "target-role", "Stopped");
 }
@@ -489,10 +496,10 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
 }  // namespace
 
 Outcome<Exit> resource_manage(Shell& shell, const Invocation& call) {
-  return set_managed(shell, call, true);
+  return set_managed(shell, with_tagged(shell, call), true);
 }
 Outcome<Exit> resource_unmanage(Shell& shell, const Invocation& call) {
-  return set_managed(shell, call, false);
+  return set_managed(shell, with_tagged(shell, call), false);
 }
 Outcome<Exit> resource_cleanup(Shell& shell, const Invocation& call) {
   return clean(shell, call, false);

@@ -16,6 +16,7 @@
 #include "cli/render/simple_json.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/members.hpp"
@@ -46,6 +47,7 @@ Outcome<Exit> resource_status(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   const bool old_show = call.words == "resource show" && (!filters->rest.empty() || call.has("full"));
   if (old_show) return show_config(shell, call, filters->rest, false);
+  filters->rest = with_tags_expanded((*view)->effective, filters->rest);
   for (const auto& id : filters->rest) {
     if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
   }

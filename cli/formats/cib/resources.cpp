@@ -6,6 +6,7 @@
 
 #include "cli/formats/cib/reading.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/option_tables.hpp"
@@ -230,8 +231,9 @@ void read_cib_tags(CibReading& reading, const XmlElement& section) {
     for (const XmlElement* reference : tag->all("obj_ref")) {
       std::ranges::copy(constrained_by(reading, *tag, (*reference)["id"]), std::back_inserter(members));
     }
+    if (reading.may_add(reading.cib.config.primitives.size() / 10)) set_tag(reading.cib.config, (*tag)["id"], members);
     reading.stands_for[(*tag)["id"]] = std::move(members);
-    reading.note(Fate::carried_over, *tag, "its constraints go to each of its members; the tag itself is left out");
+    reading.note(Fate::carried_over, *tag, "its constraints go to each of its members");
   }
 }
 

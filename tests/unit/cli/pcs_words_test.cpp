@@ -78,4 +78,25 @@ TEST_CASE_METHOD(PcsCaller, "resource-discovery: a resource runs only on its exc
   }
 }
 
+TEST_CASE_METHOD(PcsCaller, "tags: one name stands for several resources, and ends with the last", "[cli]") {
+  const ClusterConfig untagged = config();
+  pcs("tag create VIP haproxy", 108);
+  pcs("tag create front gone", 105);
+  pcs("resource create web ocf:heartbeat:Dummy");
+  pcs("tag create front web hagroup");
+  CHECK_THAT(pcs("tag create front web hagroup").err, Catch::Contains("unchanged"));
+  pcs("tag create front web", 108);
+  pcs("tag update front add VIP --before=web remove hagroup");
+  CHECK(pcs("tag").out == "front\n  VIP\n  web\n");
+  CHECK(against_schema(pcs("tag --output-format=json").out).empty());
+  pcs("resource disable front");
+  CHECK(config().primitive("web")->meta.at("target-role") == "Stopped");
+  CHECK_FALSE(config().primitive("haproxy")->meta.contains("target-role"));
+  pcs("resource enable front");
+  pcs("resource delete web --no-stop --yes");
+  pcs("tag update front remove VIP", 64);
+  pcs("tag delete front");
+  CHECK(config() == untagged);
+}
+
 }  // namespace duet::cli::test

@@ -137,6 +137,9 @@ resource defaults resource-stickiness=50
 resource defaults update resource-stickiness=50
 resource relations VIP --full
 resource utilization VIP cpu=2
+tag create front VIP
+tag update front add haproxy --after=VIP
+tag delete front
 resource debug-start VIP --full
 resource debug-stop VIP
 resource debug-monitor VIP --full
