@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Changes of resources that exist: delete, enable, disable, restart, move, ban, clear, manage, cleanup.
+// Changes of resources that exist: delete, enable, disable, move, ban, clear, manage, cleanup.
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/change/change.hpp"
 #include "cli/change/deleting.hpp"
-#include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"
@@ -131,26 +130,6 @@ Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id, bo
                   .subject = id});
 }
 
-/// `restart ID NODE`: a resource is on one node, so the node can only be that one.
-Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::string>& args) {
-  if (args.size() < 2) return {};
-  auto node = find_node(view.effective, args[1]);
-  if (!node) return tl::unexpected(node.error());
-  const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
-  if (nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr) {
-    return failure(
-        {.code = Exit::failed,
-         .what = "a single instance of a clone cannot be restarted with this command",
-         .fix = fmt::format("duet resource ban {0} {1} --wait, then duet resource clear {0} {1}", args[0], args[1]),
-         .subject = args[0]});
-  }
-  if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
-  return failure({.code = Exit::failed,
-                  .what = fmt::format("{} is not running on {}", args[0], args[1]),
-                  .fix = fmt::format("duet resource restart {}", args[0]),
-                  .subject = args[0]});
-}
-
 /// `lifetime=T` or `--lifetime=T`; 0 = for ever.
 Outcome<Duration> lifetime_of(const Invocation& call, const Filters& filters) {
   const auto word = filters.values.find("lifetime");
@@ -185,17 +164,6 @@ Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
   return failure({.code = Exit::failed, .what = "there is no other node"});
 }
 
-Outcome<void> check_enabled(const ClusterConfig& config, const ObjectId& id, std::string_view complaint) {
-  for (const auto& member : primitives_of(config, id)) {
-    if (!resource_options(config, *config.primitive(member)).stopped) continue;
-    return failure({.code = Exit::failed,
-                    .what = fmt::format("{} {}", member, complaint),
-                    .fix = fmt::format("duet resource enable {}", member),
-                    .subject = member});
-  }
-  return {};
-}
-
 }  // namespace
 
 Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
@@ -221,39 +189,6 @@ Outcome<Exit> resource_safe_disable(Shell& shell, const Invocation& call) {
   Invocation safe = with_tagged(shell, call);
   safe.options.emplace_back("safe", "");
   return set_meta(shell, safe, "target-role", "Stopped");
-}
-
-Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
-  if (auto good = runs_where_asked(**view, call.args); !good) return tl::unexpected(good.error());
-  if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
-  auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
-  Change stopping = disabling(**view, {id});
-  stopping.then = config;
-  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
-  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}};
-  if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
-  const auto started = pause->resume();
-  pause.reset();
-  if (!started) return tl::unexpected(started.error());
-  shell.forget_view();
-  view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
-    return tl::unexpected(good.error());
-  }
-  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id}, *limit);
-  if (up && *up == Exit::ok) {
-    shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
-                                           : fmt::format("{} successfully restarted\n", id));
-  }
-  return up;
 }
 
 Outcome<Exit> resource_delete(Shell& shell, const Invocation& call) {
