@@ -30,23 +30,32 @@ std::optional<std::string> own_target_role(const ClusterConfig& config, const Ob
   return std::nullopt;
 }
 
+/// Its lifetime tells it from somebody else's ban, and ends it if the command is killed.
+LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
+  return {fmt::format("cli-ban-{}-on-{}", id, config.node_name(node)), id, node, Score::minus_infinity(), 61min};
+}
+
 }  // namespace
 
-Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids) {
-  Goal goal{.named = join(ids, "', '"), .stopped = true};
+Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids, std::optional<NodeId> only_on) {
+  Goal goal{.named = join(ids, "', '"), .leave = only_on, .stopped = !only_on};
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : ids) {
+    std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
+    if (only_on) {
+      edits.emplace_back(AddLocation{temporary_ban(view.effective, id, *only_on)});
+      continue;
+    }
     const bool is_disabled = own_target_role(view.effective, id) == "Stopped";
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", is_disabled ? "Stopped" : temporarily_stopped}}, {}});
-    std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
   }
   // With a position no node takes it for an emergency: alone it could stop the service, and not start it again.
   return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position};
 }
 
 TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view,
-                             const std::vector<ObjectId>& ids)
-    : shell_{shell}, call_{call}, before_{view.effective}, ids_{ids}, disabling_{disabling(view, ids)} {}
+                             const std::vector<ObjectId>& ids, std::optional<NodeId> only_on)
+    : shell_{shell}, call_{call}, before_{view.effective}, ids_{ids}, disabling_{disabling(view, ids, only_on)} {}
 
 Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>& based_on) {
   const auto limit = wait_limit(call_);
@@ -62,13 +71,18 @@ Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>&
   return reply->error ? *disabling_.based_on : reply->position;
 }
 
-Outcome<AdminReply> TemporaryStop::restore_roles() {
+Outcome<AdminReply> TemporaryStop::take_back() {
   shell_.forget_view();
   const auto view = shell_.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& now = (*view)->effective;
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : ids_) {
+    if (const auto node = disabling_.goal.leave) {
+      const LocationConstraint ban = temporary_ban(now, id, *node);
+      if (std::ranges::count(now.locations, ban) > 0) edits.emplace_back(DeleteConstraints{{ban.id}});
+      continue;
+    }
     const Primitive* was = before_.primitive(id);
     const bool replaced = was != nullptr && (now.primitive(id) == nullptr || now.primitive(id)->agent != was->agent);
     if (replaced || own_target_role(now, id).value_or("Stopped") == "Stopped") continue;
@@ -79,18 +93,18 @@ Outcome<AdminReply> TemporaryStop::restore_roles() {
 
 Outcome<AdminReply> TemporaryStop::resume() {
   const Instant deadline = shell_.machine().now() + resume_patience;
-  auto reply = restore_roles();
+  auto reply = take_back();
   while (!reply && shell_.machine().now() < deadline) {
     shell_.live(fmt::format("enabling {} again: {}", join(ids_, ", "), reply.error().what));
     shell_.machine().sleep(1s);
-    reply = restore_roles();
+    reply = take_back();
   }
   shell_.end_live();
   if (reply) return reply;
   for (const ObjectId& id : ids_) {
     if (own_target_role(before_, id) == "Stopped") continue;
-    reply.error().detail.push_back(
-        fmt::format("{0} {1} disabled now. To start it again: duet resource enable {0}", id, certainty_));
+    reply.error().detail.push_back(fmt::format("{0} {1} disabled now. To start it again: duet resource {2} {0}", id,
+                                               certainty_, disabling_.goal.leave ? "clear" : "enable"));
   }
   return reply;
 }

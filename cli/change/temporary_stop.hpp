@@ -8,11 +8,14 @@
 namespace duet::cli {
 
 /// The change that disables all of them: one that is stopped may only be waiting for the stop of another.
-[[nodiscard]] Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids);
+/// With `only_on` it bans them from that node instead, which stops one instance of a clone.
+[[nodiscard]] Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids,
+                               std::optional<NodeId> only_on = {});
 
 class TemporaryStop {
  public:
-  TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view, const std::vector<ObjectId>& ids);
+  TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view, const std::vector<ObjectId>& ids,
+                std::optional<NodeId> only_on = {});
 
   /// Waits until they have stopped, and returns the commit that disabled them. After a failure, call give_up().
   [[nodiscard]] Outcome<ConfigPosition> stop(const std::optional<ConfigPosition>& based_on);
@@ -22,7 +25,7 @@ class TemporaryStop {
   [[nodiscard]] tl::unexpected<Failure> give_up(Failure why);
 
  private:
-  [[nodiscard]] Outcome<AdminReply> restore_roles();
+  [[nodiscard]] Outcome<AdminReply> take_back();
 
   Shell& shell_;
   const Invocation& call_;

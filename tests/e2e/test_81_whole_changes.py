@@ -83,6 +83,18 @@ def test_restore_fails_halfway(c):
     expect(not _runs_on(c, "worker"), "worker still runs")
 
 
+def test_restart_of_one_instance(c):
+    """`resource restart CLONE NODE` leaves the other instance alone, and no constraint behind."""
+    c.ready("server1")
+    c.duet("server1", "resource create worker ocf:labtest:Puppet clone --wait=20")
+    before = _export(c)["constraints"]
+    for node in c.nodes:
+        c.sh(node, ": >/var/log/puppet.log")
+    c.duet("server1", "resource restart worker-clone server4 --wait=30")
+    done = [[entry[2] for entry in c.puppet_log(node) if entry[2] != "monitor" and entry[3] == "0"] for node in c.nodes]
+    expect(done == [[], ["stop", "start"]] and _export(c)["constraints"] == before, str(done))
+
+
 def test_slow_answer(c):
     """A question is answered after duetd has closed the idle connection."""
     c.ready("server1")

@@ -16,19 +16,12 @@ namespace duet::cli {
 
 namespace {
 
-/// `restart ID NODE`: a resource is on one node, so the node can only be that one.
+/// `restart ID NODE` needs it to run there.
 Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::string>& args) {
   if (args.size() < 2) return {};
   auto node = find_node(view.effective, args[1]);
   if (!node) return tl::unexpected(node.error());
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
-  if (nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr) {
-    return failure(
-        {.code = Exit::failed,
-         .what = "a single instance of a clone cannot be restarted with this command",
-         .fix = fmt::format("duet resource ban {0} {1} --wait, then duet resource clear {0} {1}", args[0], args[1]),
-         .subject = args[0]});
-  }
   if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
   return failure({.code = Exit::failed,
                   .what = fmt::format("{} is not running on {}", args[0], args[1]),
@@ -59,11 +52,14 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  Change stopping = disabling(**view, {id});
+  const bool one_instance = call.args.size() > 1 && active_nodes(**view, primitives_of(config, id)).size() > 1 &&
+                            config.clone_around(id) != nullptr;
+  const auto only_on = one_instance ? std::optional{*find_node(config, call.args[1])} : std::nullopt;
+  Change stopping = disabling(**view, {id}, only_on);
   stopping.then = config;
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
   if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}};
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}, only_on};
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
   pause.reset();
@@ -74,7 +70,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
     return tl::unexpected(good.error());
   }
-  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id}, *limit);
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = only_on}, *limit);
   if (up && *up == Exit::ok) {
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));
