@@ -25,6 +25,8 @@ RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
+RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server",
+                                "prometheus-hacluster-exporter"]
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.
 RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",
