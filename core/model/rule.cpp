@@ -119,17 +119,18 @@ class RuleParser {
   std::size_t conditions_ = 0;
 };
 
+/// As in Pacemaker, what follows the number is ignored: "8GB" is 8, and as an integer 9.5 is 9.
 template <class Number>
 std::optional<Number> number_in(std::string_view text) {
   if (text.starts_with('+')) text.remove_prefix(1);
   Number number{};
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} && end == text.data() + text.size() ? std::optional{number} : std::nullopt;
+  return error == std::errc{} ? std::optional{number} : std::nullopt;
 }
 
 /// Missing components count as 0, so 1.2 equals 1.2.0.
-std::vector<std::uint64_t> version_in(std::string_view text) {
-  std::vector<std::uint64_t> parts;
+std::vector<std::int64_t> version_in(std::string_view text) {
+  std::vector<std::int64_t> parts;
   for (const char *at = text.data(), *end = at + text.size(); at < end; ++at) {
     at = std::from_chars(at, end, parts.emplace_back()).ptr;
     if (at == end || *at != '.') break;
@@ -141,10 +142,14 @@ std::vector<std::uint64_t> version_in(std::string_view text) {
 std::partial_ordering compare_with_rule(const std::string& value, const Rule& rule) {
   if (rule.type == "version") return version_in(value) <=> version_in(rule.value);
   const bool is_equality = rule.kind == Rule::Kind::eq || rule.kind == Rule::Kind::ne;
-  if (rule.type == "integer" || rule.type == "number" || (rule.type.empty() && !is_equality)) {
+  std::string_view type = rule.type;
+  if (type.empty() && !is_equality) type = (value + rule.value).find('.') == std::string::npos ? "integer" : "number";
+  if (type == "integer") {
     const auto whole = number_in<std::int64_t>(value);
     const auto whole_bound = number_in<std::int64_t>(rule.value);
     if (whole && whole_bound) return *whole <=> *whole_bound;
+  }
+  if (type == "number") {
     const auto real = number_in<double>(value);
     const auto real_bound = number_in<double>(rule.value);
     if (real && real_bound) return *real <=> *real_bound;
