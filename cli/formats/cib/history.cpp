@@ -98,6 +98,12 @@ void replay_operation(const ClusterView& view, const Node& node, const Primitive
     if (operation.name != "monitor") place.pending = PendingOp{{}, *action, ""};
     return;
   }
+  // Only the monitor that has failed can tell that the failure is over.
+  const auto is_its_own = [&](const FailureRecord& record) { return record.interval == operation.interval; };
+  if (operation.interval > Duration{0} && operation.is_as_expected() && place.needs_stop && !place.failures.empty() &&
+      std::ranges::none_of(place.failures, is_its_own)) {
+    return;
+  }
   // The history keeps only the last operation that is not a monitor, so the stop before a start may be missing.
   if (*action == Action::start || *action == Action::promote) place.needs_stop = false;
   if (operation.name == "start") {
@@ -151,7 +157,11 @@ void count_failures(const ClusterView& view, NodeId node, const Primitive& primi
     last_ms = std::max(last_ms, std::int64_t{small_number(value)} * 1000);
   }
   if (Score{0} < count && place.failures.empty()) place.failures.emplace_back();
-  if (Score{0} < count) place.failures.back().count = count.value();
+  const bool is_ignored = std::ranges::any_of(place.failures, [&](const FailureRecord& record) {
+    const FailureEffect effect = classify(view.effective, primitive, record.action, record.interval, record.last);
+    return effect.failure && effect.on_fail == OnFail::ignore;
+  });
+  if (Score{0} < count && !is_ignored) place.failures.back().count = count.value();
   const auto expiry = failure_expiry(view.effective, primitive, place);
   if (!expiry || last_ms == 0 || view.now_unix_ms <= last_ms + *expiry / 1ms) return;
   resource.forget_failures(node);

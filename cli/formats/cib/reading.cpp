@@ -10,6 +10,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/without_effect.hpp"
 
 namespace duet::cli {
 
@@ -81,6 +82,14 @@ std::vector<const XmlElement*> CibReading::ranked_sets(const XmlElement& owner, 
 
 bool CibReading::is_unconditional(const XmlElement& set) {
   if (set.child("rule").name.empty()) return true;
+  const auto is_idle = [&](const XmlElement* pair) {
+    const TuningProperty* tuning = tuning_property((*pair)["name"]);
+    return tuning != nullptr && tuning->accepts((*pair)["value"]);
+  };
+  if (set.name == "cluster_property_set" && std::ranges::all_of(set.all("nvpair"), is_idle)) {
+    note(Fate::no_effect, set, "its properties have no effect whenever its rule holds; left out");
+    return false;
+  }
   note(Fate::unsupported, set, "its values depend on a rule, and duet has rules only in location constraints");
   return false;
 }

@@ -9,8 +9,10 @@
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
+#include "core/model/text.hpp"
 
 namespace duet::cli {
 
@@ -39,6 +41,11 @@ std::optional<Operation> read_cib_operation(CibReading& reading, const XmlElemen
       reading.note(Fate::no_effect, element, "only a monitor recurs, so its interval is left out");
     }
     words.options.erase("interval");
+  }
+  if (const auto timeout = words.options.find("timeout");
+      timeout != words.options.end() && timeout->second.ends_with("INFINITY")) {
+    timeout->second = "24h";
+    reading.note(Fate::carried_over, element, "timeout=INFINITY becomes 24h");
   }
   for (const char* name : {"depth", "trace_ra", "trace_file"}) {
     if (words.options.erase(name) == 0) continue;
@@ -150,6 +157,33 @@ bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attribut
   return false;
 }
 
+Attributes& meta_of_child(ClusterConfig& config, const ObjectId& id) {
+  const auto group = std::ranges::find(config.groups, id, &Group::id);
+  return group != config.groups.end() ? group->meta : std::ranges::find(config.primitives, id, &Primitive::id)->meta;
+}
+
+/// In Pacemaker a member's own target-role wins over that of its group or clone; in Duet the lower one does. Where that
+/// matters, each child gets the role that it had in effect.
+void hand_down_target_role(CibReading& reading, const XmlElement& element, Attributes& meta,
+                           const std::vector<ObjectId>& children) {
+  ClusterConfig& config = reading.cib.config;
+  const auto rank = [](const Attributes& values) {
+    const std::string role = values.contains("target-role") ? ascii_lower(values.at("target-role")) : "stopped";
+    return role == "stopped" ? 0 : parse_role(role) == ResourceRole::unpromoted ? 1 : 2;
+  };
+  const auto is_higher = [&](const ObjectId& id) { return rank(meta_of_child(config, id)) > rank(meta); };
+  const auto overrides = [&](const ObjectId& id) {
+    return is_higher(id) || std::ranges::any_of(primitives_of(config, id), is_higher);
+  };
+  if (!meta.contains("target-role") || std::ranges::none_of(children, overrides)) return;
+  const std::string role = meta.extract("target-role").mapped();
+  for (const ObjectId& id : children) {
+    if (meta_of_child(config, id).contains("target-role")) continue;
+    for (const ObjectId& member : primitives_of(config, id)) meta_of_child(config, member).emplace("target-role", role);
+  }
+  reading.note(Fate::carried_over, element, "its target-role goes to the members that have none of their own");
+}
+
 /// The ids of the children that are resources; fence devices are taken out.
 std::vector<ObjectId> read_cib_children(CibReading& reading, const XmlElement& element, const Attributes& inherited);
 
@@ -175,6 +209,7 @@ bool read_cib_container(CibReading& reading, const XmlElement& element, Attribut
     reading.note(Fate::no_effect, element, "it holds no resource, and is left out");
     return false;
   }
+  if (reading.is_foreign() && !reading.is_too_large()) hand_down_target_role(reading, element, meta, children);
   if (is_group) {
     config.groups.push_back({element["id"], std::move(children), std::move(meta)});
     return true;

@@ -254,4 +254,35 @@ TEST_CASE("other names: the options of Pacemaker's programs become commands", "[
   }
 }
 
+TEST_CASE("simulate --cib: a member's target-role wins over that of its group", "[cli][cib]") {
+  const auto role = [](const char* value) { return pair_xml("meta_attributes", "target-role", value); };
+  CHECK(actions_in(predicted(
+            "<group id='g'>" + role("Stopped") + dummy_xml("a", role("Started")) + dummy_xml("b") + "</group>", "")) ==
+        "start a server1");
+}
+
+TEST_CASE("simulate --cib: a failure outlasts another monitor's success, and counts unless it is ignored",
+          "[cli][cib]") {
+  const std::string on_fail = GENERATE("ignore", "restart");
+  const std::string operations =
+      "<operations><op name='monitor' interval='10s' timeout='INFINITY' on-fail='" + on_fail + "'/></operations>";
+  std::string history = history_xml("a", "start", true);
+  history.insert(history.rfind('<'), "<lrm_rsc_op call-id='3' operation='monitor' interval='20000' rc-code='0'/>");
+  const std::string threshold = pair_xml("meta_attributes", "migration-threshold", on_fail == "ignore" ? "1" : "2");
+  const auto answer =
+      predicted(dummy_xml("a", operations + threshold),
+                node_state_xml("server1", history, pair_xml("instance_attributes", "fail-count-a", "1")) +
+                    node_state_xml("server4", ""));
+  CHECK(answer["unsupported"].empty());
+  CHECK(actions_in(answer) == (on_fail == "ignore" ? "" : "stop a server1, start a server1"));
+}
+
+TEST_CASE("import: a rule does not matter for properties that have no effect", "[cli][cib]") {
+  const std::string name = GENERATE("cluster-delay", "stonith-timeout");
+  const PlanFile file{cib_of("<crm_config><cluster_property_set><rule/><nvpair name='" + name +
+                             "' value='10s'/></cluster_property_set></crm_config>")};
+  FakeDaemon daemon;
+  CHECK(duet(daemon, "import " + file.path()).code == (name == "cluster-delay" ? 0 : 1));
+}
+
 }  // namespace duet::cli::test
