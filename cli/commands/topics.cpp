@@ -135,6 +135,15 @@ constexpr std::string_view differences = R"(Differences from pcs
                'web with db INFINITY': if web cannot run on db's node, both move, despite the stickiness of db. If
                web is a promoted role, its promotion score attracts db as a location score would
   unmanaged    the members of a group that come after an unmanaged one keep running when that one has stopped
+  on-fail      'stop' for an instance of a clone: the other instance runs on.
+               'block' for db in the group 'db web', or with 'start db then web': web runs on.
+               'ignore' never counts towards the migration-threshold, also in a clone.
+               'fence' and 'standby' do nothing for an unmanaged resource
+  followers    web's preference for a node never pushes db off it with 'web with db -INFINITY', and web's ban from a
+               node never pulls db away with 'web with db 100'
+  clone order  'start db-clone then web-clone': an instance of web is restarted when db stops on its node
+  target-role  a member of a disabled group or clone is stopped, even with target-role=Started. An import moves the
+               group's value to the other members instead
   roles        if probes find two promoted instances, both are demoted before one is promoted again
   migration    what must start after a resource that migrates is restarted, and does not migrate itself
   reload       needs the operation reload or reload-agent on the resource; 'resource create' adds it as pcs does
