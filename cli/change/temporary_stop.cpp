@@ -8,6 +8,7 @@
 #include <iterator>
 
 #include "cli/change/wait.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/members.hpp"
 
@@ -32,7 +33,7 @@ std::optional<std::string> own_target_role(const ClusterConfig& config, const Ob
 
 /// Its lifetime tells it from somebody else's ban, and ends it if the command is killed.
 LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
-  return {fmt::format("cli-ban-{}-on-{}", id, config.node_name(node)), id, node, Score::minus_infinity(), 61min};
+  return {ban_id(id, config.node_name(node)), id, node, Score::minus_infinity(), 61min};
 }
 
 }  // namespace

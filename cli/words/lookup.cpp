@@ -130,4 +130,8 @@ Outcome<void> check_id(std::string_view id, std::string_view what) {
                        "a letter or '_', then letters, digits, '_', '.', '-'; at most 64");
 }
 
+ObjectId ban_id(const ObjectId& resource, const std::string& node) {
+  return fmt::format("cli-ban-{}-on-{}", resource, node);
+}
+
 }  // namespace duet::cli

@@ -7,13 +7,9 @@
 #include "cli/change/change.hpp"
 #include "cli/commands/constraints/constraint_rule.hpp"
 #include "cli/commands/handlers.hpp"
-#include "cli/formats/constraint_text.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
-#include "core/base/ascii.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/text.hpp"
 
 namespace duet::cli {
 

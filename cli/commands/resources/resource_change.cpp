@@ -288,8 +288,7 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id, promoted);
   if (!node) return tl::unexpected(node.error());
   const std::string name = config.node_name(*node);
-  LocationConstraint ban{
-      fmt::format("cli-ban-{}-on-{}", id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
+  LocationConstraint ban{ban_id(id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
   if (auto same = find_location(config, ban.id); same != nullptr && *same == ban) return unchanged(shell);
   if (!call.has("dry-run")) {
     const std::string how_long = *lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(*lifetime);

@@ -16,13 +16,16 @@ namespace duet::cli {
 
 namespace {
 
-/// `restart ID NODE` needs it to run there.
-Outcome<void> runs_where_asked(const ClusterView& view, const std::vector<std::string>& args) {
-  if (args.size() < 2) return {};
+/// `restart ID NODE` needs it to run there. Returns that node if another instance is to keep running.
+Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, const std::vector<std::string>& args) {
+  if (args.size() < 2) return std::optional<NodeId>{};
   auto node = find_node(view.effective, args[1]);
   if (!node) return tl::unexpected(node.error());
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
-  if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) return {};
+  if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) {
+    const bool has_other_instance = nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr;
+    return has_other_instance ? std::optional{*node} : std::nullopt;
+  }
   return failure({.code = Exit::failed,
                   .what = fmt::format("{} is not running on {}", args[0], args[1]),
                   .fix = fmt::format("duet resource restart {}", args[0]),
@@ -48,18 +51,16 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   const ClusterConfig& config = (*view)->effective;
   const std::string& id = call.args[0];
   if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
-  if (auto good = runs_where_asked(**view, call.args); !good) return tl::unexpected(good.error());
+  const auto only_on = instance_to_restart(**view, call.args);
+  if (!only_on) return tl::unexpected(only_on.error());
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  const bool one_instance = call.args.size() > 1 && active_nodes(**view, primitives_of(config, id)).size() > 1 &&
-                            config.clone_around(id) != nullptr;
-  const auto only_on = one_instance ? std::optional{*find_node(config, call.args[1])} : std::nullopt;
-  Change stopping = disabling(**view, {id}, only_on);
+  Change stopping = disabling(**view, {id}, *only_on);
   stopping.then = config;
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
   if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}, only_on};
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}, *only_on};
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
   pause.reset();
@@ -70,7 +71,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
     return tl::unexpected(good.error());
   }
-  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = only_on}, *limit);
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, *limit);
   if (up && *up == Exit::ok) {
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));

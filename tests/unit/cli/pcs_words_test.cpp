@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // What scripts that were written for pcs type, and what they look for in the answers.
-#include "cli/shell/files.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"
@@ -33,7 +32,7 @@ TEST_CASE_METHOD(PcsCaller, "as pcs: errors and roles have the words that Ansibl
   CHECK_THAT(duet(daemon, "cluster cib").out, Catch::Contains(R"(with-rsc-role="Promoted")"));
   const PlanFile copy{pcs("cluster cib").out};
   pcs("-f " + copy.path() + " resource disable VIP");
-  CHECK_THAT(*read_small_file(copy.path()), Catch::Contains(R"(with-rsc-role="Master")"));
+  CHECK_THAT(copy.text(), Catch::Contains(R"(with-rsc-role="Master")"));
   pcs("cluster cib-push " + copy.path());
   CHECK(config().colocations.at(0).with_role == ResourceRole::promoted);
 }
