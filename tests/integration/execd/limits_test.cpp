@@ -67,7 +67,9 @@ TEST_CASE("execd: slow starts hold up no monitor", "[execd][L9]") {
   executor.start();
   Client client{executor};
   for (std::uint64_t run = 1; run <= parallel_looks; ++run) {
-    client.send(order(run, "slow", Action::start));
+    RunAgent start = order(run, "slow", Action::start);
+    start.resource = "slow" + std::to_string(run);  // the monitor of a started resource would run its start's agent
+    client.send(start);
     client.wait_for_begin(run);
   }
   CHECK(client.run(order(100, "opener", Action::monitor)).outcome.exit_code == 0);
