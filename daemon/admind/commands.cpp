@@ -60,15 +60,15 @@ SetupResult describe_nodes(const Tools& tools, const DescribeNodes& wanted) {
   if (!names && names.error().code == Errc::not_found) names = std::vector{tools.nodes.self()};
   if (!names) return failed(names.error());
   SetupResult result;
-  ask_all(tools.nodes, *names, DescribeNode{*names, wanted.examine}, question_limit,
-          [&](const std::string& name, const auto& answer) {
-            NodeOutcome& outcome = result.nodes.emplace_back(NodeOutcome{name, {}, {}, {}});
-            if (auto facts = part_of<NodeFacts>(answer, name)) {
-              outcome.facts = std::move(*facts);
-            } else {
-              outcome.error = facts.error();
-            }
-          });
+  const NodeRequestBody question = DescribeNode{*names, wanted.examine};
+  ask_all(tools.nodes, *names, question, limit_of(question), [&](const std::string& name, const auto& answer) {
+    NodeOutcome& outcome = result.nodes.emplace_back(NodeOutcome{name, {}, {}, {}});
+    if (auto facts = part_of<NodeFacts>(answer, name)) {
+      outcome.facts = std::move(*facts);
+    } else {
+      outcome.error = facts.error();
+    }
+  });
   return result;
 }
 

@@ -12,7 +12,7 @@
 namespace duet::admind {
 namespace {
 
-constexpr Duration test_limit{5s};  // all answers together have 10 s
+constexpr Duration test_limit{5s};  // all answers together have examination_limit
 
 /// While systemd does not answer.
 UnitFact guess_from_files(const std::string& name) {

@@ -11,6 +11,8 @@ namespace duet::admind {
 
 inline constexpr Duration file_limit{30s};  ///< 70 KiB, written and synced on a slow disk
 inline constexpr Duration question_limit{10s};
+/// An examination waits for systemd, for haproxy's test of its configuration and for the fence key, one after another.
+inline constexpr Duration examination_limit{30s};
 /// duetd waits for news as long as it is asked to, at most 30 s (core/message/ipc.hpp).
 inline constexpr Duration duetd_limit = 30s + question_limit;
 inline constexpr Duration spared_for{5s};  ///< see LocalNode::spare(); corosync usually notices a loss after 3 s
@@ -39,6 +41,9 @@ inline constexpr Duration stop_limit = 21min + 2min;
 
 [[nodiscard]] inline Duration limit_of(const NodeRequestBody& request) {
   if (const auto* control = std::get_if<ControlCluster>(&request)) return limit_of(control->verb);
+  if (const auto* describe = std::get_if<DescribeNode>(&request); describe != nullptr && describe->examine) {
+    return examination_limit;
+  }
   if (std::holds_alternative<AskDuetd>(request)) return duetd_limit;
   if (std::holds_alternative<StageChange>(request)) return file_limit + question_limit;
   // It may destroy another cluster first.

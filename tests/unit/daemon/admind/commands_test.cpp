@@ -216,6 +216,15 @@ TEST_CASE("commands: facts of both nodes, and the error of one that does not ans
   CHECK(result.nodes[1].error->code == Errc::timeout);
 }
 
+TEST_CASE("commands: a slow machine gets more time for an examination than for a plain question", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  pair.server4.facts = NodeFacts{};
+  pair.server4.answer_time = 15s;
+  CHECK(pair.run(DescribeNodes{{"server4"}, ExamineMachine{}}).nodes.at(0).facts);
+  CHECK(pair.run(DescribeNodes{{"server4"}}).nodes.at(0).error);
+}
+
 TEST_CASE("commands: a node that is forgotten forgets us, too", "[admind]") {
   PairOfNodes pair;
   REQUIRE_FALSE(pair.run(ForgetHosts{{"server4"}}).error);

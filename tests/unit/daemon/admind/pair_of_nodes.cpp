@@ -89,13 +89,14 @@ void TestNode::restart() {
 class PairOfNodes::View final : public admind::Nodes {
  public:
   View(PairOfNodes& pair, TestNode& from) : pair_{pair}, from_{from} {}
-  admind::NodeAnswer ask(const std::string& node, const NodeRequestBody& request, Duration) override {
+  admind::NodeAnswer ask(const std::string& node, const NodeRequestBody& request, Duration limit) override {
     TestNode& to = node == "server4" ? pair_.server4 : pair_.server1;
     if (node != to.name) return fail(Errc::not_found, node, "is not paired with this node");
     if (pair_.cut) {
       if (auto error = pair_.cut(node, request)) return tl::unexpected{*error};
     }
     if (&to != &from_ && (!to.reachable || !from_.reachable)) return fail(Errc::timeout, node, "does not answer");
+    if (to.answer_time > limit) return fail(Errc::timeout, node, "does not answer in time");
     if (to.facts && std::holds_alternative<DescribeNode>(request)) return *to.facts;
     View back{pair_, to};
     return to.local->answer(back, request);

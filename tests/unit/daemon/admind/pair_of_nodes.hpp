@@ -60,6 +60,7 @@ class TestNode {
   std::unique_ptr<admind::Changes> changes;
   std::unique_ptr<admind::LocalNode> local;
   bool reachable = true;
+  Duration answer_time{0};
   std::optional<NodeFacts> facts;  ///< told in the place of those of the machine that runs the tests
 };
 
