@@ -7,13 +7,11 @@ namespace duet::cli {
 namespace {
 
 // The members through which a set is tied to a neighbouring one.
-std::vector<ObjectId> head_of(const ResourceSet* set) {
-  if (set == nullptr) return {};
-  return set->sequential ? std::vector{set->members.front()} : set->members;
+std::vector<ObjectId> head_of(const ResourceSet& set) {
+  return set.sequential ? std::vector{set.members.front()} : set.members;
 }
-std::vector<ObjectId> tail_of(const ResourceSet* set) {
-  if (set == nullptr) return {};
-  return set->sequential ? std::vector{set->members.back()} : set->members;
+std::vector<ObjectId> tail_of(const ResourceSet& set) {
+  return set.sequential ? std::vector{set.members.back()} : set.members;
 }
 
 }  // namespace
@@ -25,8 +23,10 @@ std::vector<OrderConstraint> order_pairs(const std::vector<ResourceSet>& sets, c
   };
   const ResourceSet* previous = nullptr;
   for (const ResourceSet& set : sets) {
-    for (const ObjectId& first : tail_of(previous)) {
-      for (const ObjectId& then : head_of(&set)) add(first, previous->action, then, set.action);
+    if (previous != nullptr) {
+      for (const ObjectId& first : tail_of(*previous)) {
+        for (const ObjectId& then : head_of(set)) add(first, previous->action, then, set.action);
+      }
     }
     const bool all_pairs = common.kind == OrderKind::serialize;
     for (std::size_t k = 1; k < set.members.size() && (set.sequential || all_pairs); ++k) {
@@ -45,9 +45,11 @@ std::vector<ColocationConstraint> colocation_pairs(const std::vector<ResourceSet
   std::vector<ColocationConstraint> pairs;
   const ResourceSet* previous = nullptr;
   for (const ResourceSet& set : sets) {
-    for (const ObjectId& follower : head_of(previous)) {
-      for (const ObjectId& leader : tail_of(&set)) {
-        pairs.push_back({common.id, follower, leader, common.score, previous->role, set.role});
+    if (previous != nullptr) {
+      for (const ObjectId& follower : head_of(*previous)) {
+        for (const ObjectId& leader : tail_of(set)) {
+          pairs.push_back({common.id, follower, leader, common.score, previous->role, set.role});
+        }
       }
     }
     for (std::size_t k = 1; k < set.members.size() && set.sequential; ++k) {
