@@ -135,7 +135,8 @@ TEST_CASE("drill: a resource dies by what it lives by, if it lives here", "[exec
   bench.watches.watch({"web", AgentRef{"systemd", "", "web"}, {}});
   CHECK(test::run_until(*bench.loop, [&] { return bench.watches.lifeline("web").has_value(); }));
   CHECK(bench.accepted(fault_order(DrillFault::resource, "web")));
-  bench.loop->run_for(fault_pause + 100ms);
+  REQUIRE(test::run_until(*bench.loop, [&] { return !bench.systemd.jobs.empty(); }));
+  bench.loop->run_for(100ms);
   CHECK(bench.systemd.jobs == Jobs{"KillUnit web.service"});
 }
 
