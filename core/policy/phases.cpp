@@ -150,21 +150,36 @@ class PhasePlanner {
   }
 
   /// Agents know a recovery by the stop and the start in one notification; PAF fails any other stop of a crashed
-  /// instance. So if the start waits for a fencing, the stop does too.
+  /// instance. So if the start waits for the other node, the stop does too.
   void keep_recoveries_whole(const std::vector<Need>& needs) {
-    const auto lost = std::ranges::find_if(picture_.nodes, [](const NodeInfo& node) { return node.state->unclean; });
-    if (lost == picture_.nodes.end()) return;
     for (const std::size_t v : vertices_) {
       const Vertex& start = graph_[v];
       if (phase(start) != Phase::start || will_run(start, needs) ||
           facts_.at(start.step.resource, start.node).presence != Presence::failed)
         continue;
-      const Why why{Reason::node_unclean, fmt::format("its recovery waits for the fencing of {}", lost->name)};
+      const std::optional<Why> why = wait_for_other_node(start);
+      if (!why) continue;
       for (const std::size_t other : vertices_) {
         Vertex& stop = graph_[other];
-        if (stop.node == start.node && phase(stop) < Phase::start) stop.edges.push_back({EdgeKind::gate, {}, why});
+        if (stop.node == start.node && phase(stop) < Phase::start) stop.edges.push_back({EdgeKind::gate, {}, *why});
       }
     }
+  }
+
+  /// Nothing if the state of every other instance is known, or its node is known to be down.
+  [[nodiscard]] std::optional<Why> wait_for_other_node(const Vertex& start) const {
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      if (n == start.node) continue;
+      const NodeInfo& node = picture_.nodes[n];
+      const Claim claim = facts_.at(start.step.resource, n).claim;
+      if (node.state->unclean || claim == Claim::to_be_fenced) {
+        return Why{Reason::node_unclean, fmt::format("its recovery waits for the fencing of {}", node.name)};
+      }
+      if (claim == Claim::unreachable || claim == Claim::unreported || claim == Claim::unprobed) {
+        return Why{Reason::may_run, fmt::format("its recovery waits until its state on {} is known", node.name)};
+      }
+    }
+    return std::nullopt;
   }
 
   /// The old primary may be back at once, without its data. If it started now, its agent would still take it for the

@@ -72,4 +72,24 @@ TEST_CASE("notifications: an instance that fails before the peer is fenced is to
   CHECK(pair.promoted_on() == n4);
 }
 
+TEST_CASE("notifications: an instance that fails while the peer's duetd is away is told of a recovery", "[node]") {
+  Database pair{{{"notify", "true"}}};
+  pair.serve();
+  pair.lose(n1, LeaveReason::process_down);
+  pair.node(n4).next_exit["db monitor"] = 1;
+  pair.step(n4, ExecReplied{ResourceHint{"db", "gone"}});
+  pair.advance(10s);
+  CHECK(pair.changes_on(n4).empty());
+  SECTION("it returns") {
+    pair.restart(n1);
+    pair.meet();
+  }
+  SECTION("it stays away and is fenced") {}
+  pair.advance(60s);
+  REQUIRE(std::ranges::count(told(pair.node(n4)), "pre-stop") > 0);
+  CHECK(pair.node(n4).notifications.front().meta.at("notify_start_uname") == "server4");
+  CHECK(std::ranges::count(pair.changes_on(n4), "start db") == 1);
+  CHECK(pair.promoted_on());
+}
+
 }  // namespace duet::test
