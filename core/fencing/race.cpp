@@ -67,12 +67,14 @@ void wait_for_slot(const FenceRace& race, FenceRequest& request) {
 void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request) {
   wait_for_slot(race, request);
   if (race.loss) request.late_slots.origin = race.loss->reported;
-  if (race.loss && race.yields && race.delay > Duration{0} && !mutant::active("PM26")) {
+  const bool leaves = race.leaves && !mutant::active("PM32");
+  if (race.loss && (leaves || (race.yields && !mutant::active("PM26"))) && race.delay > Duration{0}) {
     // One round after the slots of a node that is late.
     const Instant last = next_own_slot(race, race.loss->reported + 2 * slot_length(race), now);
     request.delayed = true;
     request.wait = std::chrono::ceil<Tenths>(last - now);
-    request.wait_why = "the ring stalled while the preferred survivor was running";
+    request.wait_why = leaves ? "this node is shutting down, so the other node goes first"
+                              : "the ring stalled while the preferred survivor was running";
     return;
   }
   if (!race.loss || now <= race.loss->in_time_until || mutant::active("PM11")) {

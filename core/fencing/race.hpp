@@ -31,6 +31,7 @@ struct FenceRace {
   bool delay_is_configured = false;
   DelaySpread devices = {};
   bool yields = false;  ///< the ring stalled while the preferred survivor ran, so that node may be late
+  bool leaves = false;  ///< this node is shutting down: if it won the race, no node would be left to serve
 };
 
 /// The delays of the devices are added to each slot, so that they cannot make up for it.

@@ -70,7 +70,8 @@ FenceRace FenceTurns::race_against(NodeId other) {
           .delay = fence_delay(config_.options()),
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
           .devices = planner_.device_delays(),
-          .yields = ring_stalled_ && peer_was_favoured_};
+          .yields = ring_stalled_ && peer_was_favoured_,
+          .leaves = step_.is_shutting_down()};
 }
 
 }  // namespace duet::node

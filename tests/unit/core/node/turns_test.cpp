@@ -75,6 +75,23 @@ TEST_CASE("turns: the favoured node is first, the other one a delay later", "[no
   CHECK(race.shoots(id) == turn);
 }
 
+TEST_CASE("turns: a node that is shutting down goes last, also if it is favoured", "[node][S5][PM32]") {
+  Race race;
+  race.wire_cut = true;
+  race.step(n1, StopWanted{});
+  SECTION("it stops its resources and leaves") {
+    race.cut(n1);
+    race.advance(60s);
+    CHECK(race.node(n1).stopped == "");
+    CHECK(std::ranges::count(race.node(n1).fence_calls, "off vm4") == 0);
+  }
+  SECTION("it is still there when its slot comes") {
+    race.node(n1).hanging.insert("haproxy stop");
+    race.cut(n1);
+    CHECK(race.shoots(n1) == 30);
+  }
+}
+
 TEST_CASE("turns: who is told late comes after all turns that the other one can have", "[node][S5][PM11]") {
   const auto [id, turn] = GENERATE(std::pair{n1, 20}, std::pair{n4, 15});
   Race race;
