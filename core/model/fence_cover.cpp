@@ -41,7 +41,8 @@ bool is_stopped(std::string_view role) {
 }
 
 bool can_fence_node(const ClusterConfig& config, const FenceDevice& device, const Node& node) {
-  return device_covers(device, node) && !is_heuristic(device) && !shared_plug(config, device, node);
+  return device_covers(device, node) && !is_heuristic(device) && !shared_plug(config, device, node) &&
+         !levels_leave_out(config, device, node);
 }
 
 /// A device that covers the node, has it in its list if it was asked, and has answered at least once.
@@ -184,6 +185,29 @@ bool lists_without(const FenceDevice& device, const Node& node, const ClusterSta
   return asked;
 }
 
+bool levels_leave_out(const ClusterConfig& config, const FenceDevice& device, const Node& node) {
+  const auto covers = [&](const ObjectId& id) {
+    const FenceDevice* member = config.device(id);
+    return member != nullptr && device_covers(*member, node);
+  };
+  const auto uses_it = [&](const FenceLevel& level) {
+    return level.target == node.id && std::ranges::count(level.devices, device.id) > 0 &&
+           std::ranges::all_of(level.devices, covers);
+  };
+  return std::ranges::count(config.levels, node.id, &FenceLevel::target) > 0 &&
+         std::ranges::none_of(config.levels, uses_it);
+}
+
+std::string cover_fix(const ClusterConfig& config, NodeId node) {
+  const std::string name = config.node_name(node);
+  if (std::ranges::count(config.levels, node, &FenceLevel::target) > 0) {
+    return fmt::format(
+        "only the fencing levels of {0} count; enable their devices, or: duet stonith level add N {0} ID", name);
+  }
+  return fmt::format("add {0} to pcmk_host_map of a device: duet stonith update ID pcmk_host_map=\"{0}:PLUG;...\"",
+                     name);
+}
+
 bool node_covered(const ClusterConfig& config, const Node& node) {
   return std::any_of(config.devices.begin(), config.devices.end(),
                      [&](const FenceDevice& device) { return can_fence_node(config, device, node); });
@@ -248,9 +272,7 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
   for (const NodeId id : uncovered_nodes(config)) {
     const std::string name = config.node_name(id);
     findings.push_back({true, name, fmt::format("Resource start-up disabled since no fence device covers {}", name),
-                        fmt::format("add {} to pcmk_host_map of a device: duet stonith update ID "
-                                    "pcmk_host_map=\"{}:PLUG;...\"",
-                                    name, name)});
+                        cover_fix(config, id)});
   }
   for (const NodeId id : unlisted_nodes(config, state)) {
     const std::string name = config.node_name(id);

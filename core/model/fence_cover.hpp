@@ -70,7 +70,13 @@ struct HostMapEntry {
 /// "off" what they do not know. Once is enough, for some lists leave out what is off.
 [[nodiscard]] bool lists_without(const FenceDevice& device, const Node& node, const ClusterState& state);
 
-/// Some device covers the node.
+/// The node has fencing levels, and the device is in none whose devices all cover the node.
+[[nodiscard]] bool levels_leave_out(const ClusterConfig& config, const FenceDevice& device, const Node& node);
+
+/// What to do about a node that is not covered.
+[[nodiscard]] std::string cover_fix(const ClusterConfig& config, NodeId node);
+
+/// Some device covers the node, and its fencing levels, if it has any, use that device.
 [[nodiscard]] bool node_covered(const ClusterConfig& config, const Node& node);
 /// The same, of devices that have it in their list, if they were asked.
 [[nodiscard]] bool node_covered(const ClusterConfig& config, const Node& node, const ClusterState& state);

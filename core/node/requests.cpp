@@ -110,7 +110,8 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
       return Error{Errc::refused,
                    fmt::format("no fence device covers {}", target->name),
                    {},
-                   "duet stonith create ID AGENT pcmk_host_map=\"NODE:PLUG;NODE:PLUG\""};
+                   config.devices.empty() ? "duet stonith create ID AGENT pcmk_host_map=\"NODE:PLUG;NODE:PLUG\""
+                                          : cover_fix(config, target->id)};
     }
   }
   return channel_.can_send() ? std::nullopt : std::optional{no_corosync()};

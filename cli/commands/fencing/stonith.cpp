@@ -168,6 +168,11 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
   auto good = wants_device_trial(shell, call, *device) ? try_device(shell, call, config, *device)
                                                        : check_device_use(shell, config, *device);
   if (!good) return tl::unexpected(good.error());
+  for (const Node& node : config.nodes) {
+    if (!device_covers(*device, node) || !levels_leave_out(config, *device, node)) continue;
+    shell.warn(fmt::format("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
+               fmt::format("duet stonith level add N {} {}", node.name, id));
+  }
   std::vector<ConfigEdit> edits{CreateDevice{std::move(*device)}};
   auto done = submit(shell, call, {.body = std::move(edits)});
   if (done && *done == Exit::ok && proof) await_proof(shell, id);

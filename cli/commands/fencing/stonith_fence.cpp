@@ -112,16 +112,17 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   const std::string name = call.args[0];
   const Node* node = (*view)->effective.node(*target);
   const auto& devices = (*view)->effective.devices;
-  const bool covered = std::any_of(devices.begin(), devices.end(),
-                                   [&](const FenceDevice& device) { return device_covers(device, *node); });
-  if (!covered) {
+  const auto is_used = [&](const FenceDevice& device) {
+    return device_covers(device, *node) && !levels_leave_out((*view)->effective, device, *node);
+  };
+  if (std::ranges::none_of(devices, is_used)) {
     return failure({.code = Exit::failed,
                     .what = fmt::format("no fence device can fence {}", name),
-                    .fix = "duet stonith create --help; duet stonith config",
+                    .fix = devices.empty() ? "duet stonith create --help" : cover_fix((*view)->effective, *target),
                     .subject = name});
   }
   for (const auto& device : devices) {
-    if (device_covers(device, *node)) shell.note(fmt::format("{}: device {} ({})\n", name, device.id, device.agent));
+    if (is_used(device)) shell.note(fmt::format("{}: device {} ({})\n", name, device.id, device.agent));
   }
   const auto before = known_events(**view, *target);
   const FenceAction action = call.has("off") ? FenceAction::off : FenceAction::reboot;

@@ -447,6 +447,22 @@ TEST_CASE("stonith level: add, commas, delete, clear, verify", "[cli][stonith]")
   CHECK(duet(daemon, "stonith level clear").err == "unchanged\n");
 }
 
+TEST_CASE("stonith: a device outside the levels of a node is not offered for it", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.levels = {{server4, 1, {"vmfence"}}};
+  const auto created =
+      duet(daemon, "stonith create spare fence_xvm pcmk_host_map=server1:Node1;server4:Node4 --dry-run");
+  CHECK_THAT(created.err, Catch::Contains("spare is not used for server4") && !Catch::Contains("not used for server1"));
+
+  daemon.view.effective.devices.resize(2, daemon.view.effective.devices[0]);
+  daemon.view.effective.devices[1].id = "spare";
+  daemon.view.effective.devices[0].meta["target-role"] = "Stopped";
+  const auto fenced = duet(daemon, "stonith fence server4");
+  CHECK(fenced.code == 1);
+  CHECK_THAT(fenced.err, Catch::Contains("duet stonith level add N server4 ID"));
+}
+
 TEST_CASE("stonith level verify: a device that does not cover its node is told, in JSON, too", "[cli][stonith]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();

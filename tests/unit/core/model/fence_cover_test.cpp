@@ -120,6 +120,24 @@ TEST_CASE("fencing: a node that no device covers is named, switched off is a war
   CHECK_FALSE(fencing_findings(config, state)[0].error);
 }
 
+TEST_CASE("fencing: a node with levels is covered only by a whole level", "[model][S18]") {
+  ClusterConfig config = two_nodes();
+  config.devices = {device({}), device({}), device({})};
+  config.devices[0].id = "spare";
+  config.devices[1].id = "left";
+  config.devices[2].id = "right";
+  config.levels = {{NodeId{4}, 1, {"left", "right"}}};
+  ClusterState state;
+  for (const FenceDevice& one : config.devices) state.devices[one.id].verified = true;
+  CHECK_FALSE(fencing_missing(config, state));
+  config.devices[2].meta["target-role"] = "Stopped";
+  CHECK(uncovered_nodes(config) == std::vector<NodeId>{NodeId{4}});
+  REQUIRE(fencing_findings(config, state).size() == 1);
+  CHECK_THAT(fencing_findings(config, state)[0].fix, Catch::Contains("duet stonith level add N server4 ID"));
+  config.levels.push_back({NodeId{4}, 2, {"spare"}});
+  CHECK_FALSE(fencing_missing(config, state));
+}
+
 TEST_CASE("fencing: a device that has never answered is as good as none, once is enough", "[model][S18]") {
   ClusterConfig config = two_nodes();
   config.devices = {device({{"pcmk_host_map", "server1:Node1;server4:Node4"}})};
