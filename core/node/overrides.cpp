@@ -29,7 +29,8 @@ bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId se
     return std::all_of(node->values.begin(), node->values.end(),
                        [](const auto& value) { return value.first == "standby" || value.first == "maintenance"; });
   }
-  return std::holds_alternative<CreateDevice>(edit);
+  return std::holds_alternative<CreateDevice>(edit) || std::holds_alternative<AddLevel>(edit) ||
+         std::holds_alternative<DeleteLevels>(edit);
 }
 
 /// The edits of all of them, under their own words. One commit: what was ordered and taken back must move nothing.

@@ -50,6 +50,25 @@ TEST_CASE("emergency: a stop that is the first of several steps is refused while
   CHECK_FALSE(answer().error);
 }
 
+TEST_CASE("emergency: the fencing levels of a lost node can be repaired", "[node][S3b]") {
+  Serving pair;
+  const NodeId active = pair.active;
+  const NodeId other = pair.other;
+  const FenceDevice sound = pair.node(other).core->view(pair.now, {}).effective.devices.at(0);
+  FenceDevice broken = sound;
+  broken.id = "broken";
+  REQUIRE_FALSE(pair.edit(other, {CreateDevice{broken}, AddLevel{{active, 1, {"broken"}}}}).error);
+  REQUIRE_FALSE(pair.edit(other, {UpdateResource{"broken", {}, {{"target-role", "Stopped"}}, {}}}).error);
+  pair.lose(active);
+  pair.advance(20s);
+  REQUIRE(tries(pair.node(other)) == 0);
+  const ConfigEdit repair = GENERATE_COPY(ConfigEdit{AddLevel{{active, 2, {sound.id}}}}, ConfigEdit{DeleteLevels{}});
+  REQUIRE_FALSE(pair.edit(other, {repair}).error);
+  pair.advance(70s);
+  CHECK(pair.runs_on("VIP") == other);
+  CHECK(pair.node(other).disk.overrides.empty());
+}
+
 TEST_CASE("emergency: a fencing that cannot succeed is given up by an administrator's word, and taken up by one",
           "[node][S3b]") {
   Serving pair;
