@@ -62,6 +62,14 @@ TEST_CASE("fitness: a node without an executor leaves only if it may run somethi
   CHECK(pair.node(sick).stopped.has_value() == (sick == pair.active));
 }
 
+TEST_CASE("fitness: the peer names the missing executor as the cause of a leave", "[node]") {
+  SickPair pair;
+  pair.step(pair.active, ExecLost{});
+  pair.advance(16s);
+  pair.lose(pair.active, LeaveReason::process_down);
+  CHECK_THAT(pair.state(pair.other).node(pair.active).why, Catch::Contains("duet-execd is not running"));
+}
+
 TEST_CASE("fitness: a node without an executor stays if nobody would take over", "[node][PM30]") {
   SickPair pair;
   SECTION("maintenance") {
