@@ -141,6 +141,23 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
   return text;
 }
 
+/// A member of a group can run only where the members before it can.
+NodeVerdict verdict_in_group(const ClusterView& view, const Plan& plan, const ObjectId& id, NodeId node,
+                             NodeVerdict own) {
+  const Group* group = view.effective.group_of(id);
+  if (group == nullptr || !own.allowed) return own;
+  for (const ObjectId& member : group->members) {
+    const auto placed = plan.placement.find(member);
+    if (member == id || placed == plan.placement.end()) break;
+    const auto there = placed->second.verdicts.find(node);
+    if (there == placed->second.verdicts.end() || there->second.allowed || placed->second.includes(node)) continue;
+    NodeVerdict earlier = there->second;
+    for (Why& why : earlier.why) why.text = fmt::format("{}, which starts before it, cannot: {}", member, why.text);
+    return earlier;
+  }
+  return own;
+}
+
 std::string steps_text(const ClusterView& view, const Plan& plan, const std::string& id) {
   std::string text;
   for (const auto& op : plan.operations) {
@@ -274,7 +291,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     if (somewhere && !placed->second.why.text.empty()) {
       out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
     }
-    for (const auto& [node, verdict] : placed->second.verdicts) out.text += verdict_lines(view, item.id, node, verdict);
+    for (const auto& [node, verdict] : placed->second.verdicts) {
+      out.text += verdict_lines(view, item.id, node, verdict_in_group(view, plan, item.id, node, verdict));
+    }
   }
   const std::string steps = pending_text(view, item.id) + steps_text(view, plan, item.id);
   const bool has_failed = !view.fencing.empty() && !is_being_fenced(view, view.fencing.front().target);
@@ -343,8 +362,10 @@ Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::str
     return out;
   }
   const auto verdict = placed->second.verdicts.find(node);
-  if (verdict != placed->second.verdicts.end()) out.text = verdict_lines(view, first, node, verdict->second);
-  if (verdict != placed->second.verdicts.end() && verdict->second.allowed && placed->second.node) {
+  if (verdict == placed->second.verdicts.end()) return out;
+  const NodeVerdict there = verdict_in_group(view, plan, first, node, verdict->second);
+  out.text = verdict_lines(view, first, node, there);
+  if (there.allowed && placed->second.node) {
     out.text += fmt::format("  {} is better: {}\n  to move it once: duet resource move {} {}\n",
                             view.effective.node_name(*placed->second.node), escape_line(placed->second.why.text, 400),
                             id, name);

@@ -32,6 +32,18 @@ TEST_CASE("why: a fence device that fails on both nodes is a warning while the s
   CHECK_THAT(duet(daemon, "why health").out, Contains("WARNING: fence device vmfence: failing") && !Contains("DOWN"));
 }
 
+TEST_CASE("why: a node that an earlier member cannot use is not possible for a later one", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  stop_everywhere(daemon.view, "haproxy");
+  daemon.view.effective.locations.push_back({"away", "haproxy", server1, Score::minus_infinity()});
+  daemon.view.state.nodes[server4].fitness.add({Ability::start, "/run is full"});
+  for (const char* command : {"why haproxy", "why-not haproxy server4"}) {
+    CHECK_THAT(duet(daemon, command).out,
+               Contains("server4: no - VIP, which starts before it, cannot: ") && Contains("/run is full"));
+  }
+}
+
 TEST_CASE("why: a restart that is delayed is not announced for now", "[cli][why]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
