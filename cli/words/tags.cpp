@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "cli/words/lookup.hpp"
+#include "core/model/agent_calls.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {
@@ -45,6 +46,12 @@ std::vector<std::string> with_tags_expanded(const ClusterConfig& config, const s
     }
   }
   return expanded;
+}
+
+void keep_notes(const Attributes& now, Attributes& asked) {
+  for (const auto& [name, value] : now) {
+    if (name.starts_with(tag_prefix) || name.starts_with(utilization_prefix)) asked.emplace(name, value);
+  }
 }
 
 void set_tag(ClusterConfig& config, const std::string& tag, const std::vector<ObjectId>& members) {

@@ -15,6 +15,8 @@ using Tags = std::map<std::string, std::vector<ObjectId>>;
 /// With the members in place of each tag. The id of a resource wins over that of a tag.
 [[nodiscard]] std::vector<std::string> with_tags_expanded(const ClusterConfig& config,
                                                           const std::vector<std::string>& ids);
+/// Tags and utilization have commands of their own, so they make no difference to a `create` that is repeated.
+void keep_notes(const Attributes& now, Attributes& asked);
 void set_tag(ClusterConfig& config, const std::string& tag, const std::vector<ObjectId>& members);
 
 }  // namespace duet::cli

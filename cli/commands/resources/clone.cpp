@@ -11,6 +11,7 @@
 #include "cli/change/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/tags.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/clone.hpp"
@@ -39,6 +40,7 @@ Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::st
   }
   auto clone = clone_from(*parsed->clone, child, parsed->meta);
   if (!clone) return tl::unexpected(clone.error());
+  if (const Clone* same = config.clone(clone->id)) keep_notes(same->meta, clone->meta);
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : primitives_of(config, child)) {
     const Primitive& primitive = *config.primitive(id);

@@ -15,6 +15,7 @@
 #include "cli/render/difference.hpp"
 #include "cli/shell/secret_input.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
@@ -192,7 +193,7 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   if (!place) return tl::unexpected(place.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  const auto clone = wanted_clone(call, *words);
+  auto clone = wanted_clone(call, *words);
   if (!clone) return tl::unexpected(clone.error());
   auto primitive = build_primitive(shell, call, **view, *words, *clone);
   if (!primitive) return tl::unexpected(primitive.error());
@@ -200,6 +201,8 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   const bool known = config.primitive(primitive->id) != nullptr || config.group(primitive->id) != nullptr ||
                      config.device(primitive->id) != nullptr;
   const Primitive* now = config.primitive(primitive->id);
+  if (now != nullptr) keep_notes(now->meta, primitive->meta);
+  if (const Clone* same = *clone ? config.clone((*clone)->id) : nullptr) keep_notes(same->meta, (*clone)->meta);
   if (*clone && now != nullptr && difference(*now, *primitive).empty()) {
     return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{**clone}}});
   }

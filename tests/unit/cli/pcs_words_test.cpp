@@ -85,6 +85,7 @@ TEST_CASE_METHOD(PcsCaller, "tags: one name stands for several resources, and en
   pcs("tag create front web hagroup");
   CHECK_THAT(pcs("tag create front web hagroup").err, Catch::Contains("unchanged"));
   pcs("tag create front web", 108);
+  CHECK_THAT(pcs("resource create web ocf:heartbeat:Dummy").err, Catch::Contains("unchanged"));
   pcs("tag update front add VIP --before=web remove hagroup");
   CHECK(pcs("tag").out == "front\n  VIP\n  web\n");
   CHECK(against_schema(pcs("tag --output-format=json").out).empty());
