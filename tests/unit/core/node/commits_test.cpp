@@ -394,7 +394,7 @@ TEST_CASE("commits: a node that is leaving opens no solo epoch", "[node][S3]") {
   pair.node(pair.active).hanging = {"haproxy stop"};
   pair.step(pair.active, StopWanted{});
   pair.lose(pair.other);
-  pair.advance(16s);
+  pair.advance(36s);  // a node that is leaving fences last
   REQUIRE(pair.state(pair.active).nodes.at(pair.other).evidence);
   CHECK_FALSE(pair.state(pair.active).solo);
 }
