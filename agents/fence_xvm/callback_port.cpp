@@ -22,6 +22,10 @@ constexpr Duration long_turn = 600ms;
 constexpr Duration stranger_patience = 500ms;
 /// Turns pass so quickly that a holder has been stopped if none comes in this time.
 constexpr Duration turn_patience_max = 5s;
+constexpr Duration poll_min = 5ms;
+constexpr Duration poll_max = 250ms;
+/// A wait is prolonged by at most this fraction of itself.
+constexpr int poll_divisor = 10;
 
 Fd listen_on(Family family, std::uint16_t port) {
   Fd socket{::socket(static_cast<int>(family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
@@ -91,6 +95,13 @@ void CallbackPort::release(bool answered) {
   fixed_ = Fd{};
   waits_since_.reset();
   shared_.leave();
+}
+
+/// Many agents that all poll at the shortest interval take the processor from the one that has the turn. The host then
+/// hangs up on it for being slow, and the queue never gets shorter.
+Duration CallbackPort::poll_interval(Instant now) const {
+  if (fixed_ || !waits_since_) return poll_min;
+  return std::clamp<Duration>((now - *waits_since_) / poll_divisor, poll_min, poll_max);
 }
 
 bool CallbackPort::should_yield(Instant now, bool called) const {

@@ -25,6 +25,8 @@ class CallbackPort {
   void release(bool answered);
   /// Somebody waits for the fixed port, and this agent has had it for long enough. `called`: a host is connected.
   [[nodiscard]] bool should_yield(Instant now, bool called) const;
+  /// Nothing signals that the fixed port is free, or wanted: time until the next acquire() or should_yield().
+  [[nodiscard]] Duration poll_interval(Instant now) const;
 
   /// The port for a request to name; 0 if there is none now.
   [[nodiscard]] std::uint16_t number() const { return fixed_ ? wanted_ : free_number_; }

@@ -37,8 +37,6 @@ constexpr Duration head_start = 50ms;
 constexpr Duration drain_silence = 100ms;
 // fence_virtd stands still for 5 s at each call that is dropped, and may have two of them before it.
 constexpr Duration catch_up_limit = 12s;
-// Nothing signals that the fixed port is free, or wanted.
-constexpr Duration turn_poll = 5ms;
 
 struct Connection {
   Fd socket;
@@ -494,7 +492,7 @@ void Exchange::wait(Instant now) {
   if (port_) {
     polled.push_back({port_->fixed().get(), POLLIN, 0});
     polled.push_back({port_->free().get(), POLLIN, 0});
-    until = now + turn_poll;
+    until = now + port_->poll_interval(now);
   }
   if (may_send()) until = std::min(until, next_round_);
   if (rest_may_go()) until = std::min(until, rest_at_);

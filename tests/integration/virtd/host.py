@@ -8,6 +8,7 @@ import itertools
 import os
 import pathlib
 import re
+import resource
 import signal
 import socket
 import subprocess
@@ -725,17 +726,25 @@ def answered_and_not_closed():
 
 
 def many_at_once():
-    """200 questions at once are all answered."""
+    """200 questions at once are all answered, however slow the machine is. An agent that waits leaves it the time."""
     with HostLab(DAEMON) as lab:
         lab.daemon(domains=[domain("vm1", 1)])
+        question = ("-t", str(PATIENCE), "-o", "status", "-H", "vm1")
         begin = time.monotonic()
-        running = [lab.start(AGENT, "-o", "status", "-H", "vm1") for _ in range(200)]
-        codes = [process.wait(timeout=60) for process in running]
-        for process in running:
-            process.stdout.close()
-            process.stderr.close()
+        running = [lab.start(AGENT, *question) for _ in range(200)]
+        errors = [process.communicate(timeout=2 * PATIENCE)[1] for process in running]
         print(f"200 status requests: {time.monotonic() - begin:.2f} s")
-        check(codes == [0] * 200, f"not all were served: {sorted(set(codes))}, {lab.status()}")
+        failed = [error for process, error in zip(running, errors) if process.returncode != 0]
+        check(not failed, f"{len(failed)} were not served: {failed[:3]}, {lab.status()}")
+        with lab.open_socket(socket.SOCK_STREAM) as taken:
+            taken.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            taken.bind(("", 1229))
+            taken.listen(1)
+            lab.kill_daemons()
+            before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_nvcsw
+            lab.run(AGENT, "-t", "2", "-o", "status", "-H", "vm1")
+            wakeups = resource.getrusage(resource.RUSAGE_CHILDREN).ru_nvcsw - before
+        check(wakeups < 150, f"an agent woke {wakeups} times while it waited 2 s for its port")
 
 
 def main():
