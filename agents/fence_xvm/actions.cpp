@@ -14,6 +14,7 @@
 #include "agents/fence_xvm/exchange.hpp"
 #include "agents/fence_xvm/help.hpp"
 #include "agents/fence_xvm/key_file.hpp"
+#include "agents/fence_xvm/tcp_exchange.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
 #include "core/xvm/host_mark.hpp"
@@ -59,16 +60,19 @@ int print(const std::string& text) {
 void warn_of_weakness(const AgentOptions& options) {
   if (options.hash == HashType::none) warn("hash=none: requests are not signed, so any machine can forge them");
   if (options.hash == HashType::sha1) warn("hash=sha1 is weak; sha256 is the default");
-  if (options.auth == HashType::none) warn("auth=none: the host that calls back is not authenticated");
+  if (options.auth == HashType::none) warn("auth=none: the host is not authenticated");
   if (options.auth == HashType::sha1) warn("auth=sha1 is weak; sha256 is the default");
 }
 
 void tell_settings(const AgentOptions& options, const Secret* secret) {
   if (options.debug == 0) return;
-  complain(concat("action=", to_string(options.action), " domain=", escape_line(options.domain),
-                  " group=", to_text(options.group), " port=", options.port,
-                  " callback_port=", options.callback_port.value_or(options.port), " timeout=", options.timeout,
-                  " s retrans=", options.retrans, " x 0.1 s delay=", options.delay, " s hash=", to_string(options.hash),
+  const std::string where = options.agent == Agent::fence_virt
+                                ? concat(" ipaddr=", to_text(options.group), " port=", options.port)
+                                : concat(" group=", to_text(options.group), " port=", options.port,
+                                         " callback_port=", options.callback_port.value_or(options.port),
+                                         " retrans=", options.retrans, " x 0.1 s");
+  complain(concat("action=", to_string(options.action), " domain=", escape_line(options.domain), where,
+                  " timeout=", options.timeout, " s delay=", options.delay, " s hash=", to_string(options.hash),
                   " auth=", to_string(options.auth), " key_file=", escape_line(options.key_file)));
   if (secret != nullptr) {
     complain(concat("key: ", secret->size(), " bytes, fingerprint ", secret->fingerprint()));
@@ -78,6 +82,10 @@ void tell_settings(const AgentOptions& options, const Secret* secret) {
 void pause(const AgentOptions& options) {
   timespec left{.tv_sec = static_cast<time_t>(options.delay), .tv_nsec = 0};
   while (::nanosleep(&left, &left) != 0 && errno == EINTR) continue;
+}
+
+Outcome ask_host(const AgentOptions& options, const Question& question, const Secret* secret) {
+  return (options.agent == Agent::fence_virt ? tcp_exchange : exchange)(options, question, secret);
 }
 
 /// One call of the agent, after its options and key are known to be good.
@@ -99,7 +107,7 @@ class Run {
 };
 
 Outcome Run::ask(const Question& question) {
-  Outcome outcome = exchange(options_, question, secret_);
+  Outcome outcome = ask_host(options_, question, secret_);
   for (const std::string& error : outcome.errors) {  // trouble of single addresses, for somebody who looks
     if (options_.debug > 0) complain(escape_line(error));
   }
@@ -141,7 +149,7 @@ int Run::no_success_of_domain(const Outcome& outcome) {
   if (!is(outcome, Answer::failure)) return no_success(outcome);
   AgentOptions quick = options_;
   quick.timeout = std::min(quick.timeout, second_look_seconds);
-  const Outcome listed = exchange(quick, {Operation::list, options_.domain}, secret_);
+  const Outcome listed = ask_host(quick, {Operation::list, options_.domain}, secret_);
   if (is(listed, Answer::list_follows) && !knows_domain(listed.end.hosts, options_.domain)) {
     return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer));
   }
@@ -200,7 +208,7 @@ int act(const AgentOptions& options, const Secret* secret) {
     case Action::list_status:
       return run.list();
     case Action::metadata:
-      return print(metadata());
+      return print(metadata(options.agent));
     case Action::validate_all:
       return exit_ok;
   }
@@ -210,13 +218,14 @@ int act(const AgentOptions& options, const Secret* secret) {
 }  // namespace
 
 int run(const AgentCall& call) {
-  if (call.kind == AgentCall::Kind::help) return print(usage());
-  if (call.kind == AgentCall::Kind::version) return print(version());
-  ::openlog("fence_xvm", LOG_NDELAY | LOG_PID, LOG_DAEMON);
+  if (call.kind == AgentCall::Kind::help) return print(usage(call.options.agent));
+  if (call.kind == AgentCall::Kind::version) return print(version(call.options.agent));
+  static const std::string name{to_string(call.options.agent)};  // openlog keeps the pointer
+  ::openlog(name.c_str(), LOG_NDELAY | LOG_PID, LOG_DAEMON);
   for (const std::string& warning : call.warnings) complain(warning);
   if (!call.errors.empty()) {
     failed(call.errors);
-    complain("Run fence_xvm -h for a list of options.");
+    complain(concat("Run ", name, " -h for a list of options."));
     return exit_failed;
   }
   const AgentOptions& options = call.options;

@@ -52,7 +52,30 @@ Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const
           "if its firewall drops incoming UDP or outgoing TCP."};
 }
 
+Lines explain_no_connection(const Outcome& outcome, const AgentOptions& options) {
+  return {
+      concat("Unable to connect to the host ", to_text(options.group), " on TCP port ", options.port, ": ",
+             outcome.errors.empty() ? "" : outcome.errors.back()),
+      outcome.nobody_listens
+          ? "Hint: its daemon must run with listener = \"tcp\" and that address, and its firewall must allow the port."
+          : "Hint: check that the host is up, the route to it, and that its firewall allows the port."};
+}
+
+/// Over TCP, both daemons close the connection without a word if they do not accept a request.
+Lines explain_rejection(const Outcome& outcome, const AgentOptions& options, const Secret* secret) {
+  return {concat("The host ", to_text(outcome.peer), " rejected the request"), key_facts(options, secret),
+          concat("Hint: a host closes the connection if its key differs (compare with the fingerprint in its log), if "
+                 "it requires a stronger hash, or if this node's address ",
+                 to_text(outcome.source), " is in none of its groups.")};
+}
+
+/// What the other side has done to begin the session.
+std::string_view contact(const AgentOptions& options) {
+  return options.agent == Agent::fence_virt ? " accepted the connection" : " called back";
+}
+
 Lines explain_not_sent(const Outcome& outcome, const AgentOptions& options) {
+  if (options.agent == Agent::fence_virt) return explain_no_connection(outcome, options);
   Lines lines{"Operation failed: no request could be sent"};
   for (const std::string& error : outcome.errors) lines.push_back(escape_line(error, 300));
   if (outcome.nobody_listens) {
@@ -90,8 +113,13 @@ Lines explain_silent_or_closed(const Outcome& outcome, const AgentOptions& optio
                 concat("The host ", host, " answered without authentication (its auth is none); it may have acted."),
                 "Hint: set the same auth on both sides."};
       }
+      if (options.agent == Agent::fence_virt && end.kind == SessionEnd::Kind::silent) {
+        return {"Operation failed",
+                concat("The host ", host, " accepted the connection, but did not answer in ", options.timeout, " s."),
+                "Hint: its daemon may hang, or another program may have that port."};
+      }
       return {"Invalid response to challenge",
-              concat(host, " called back, then ", how, " instead of proving that it has the key."),
+              concat(host, contact(options), ", then ", how, " instead of proving that it has the key."),
               "Hint: is auth the same on both sides?"};
     case SessionPhase::challenge:
       return {"Operation failed",
@@ -99,7 +127,7 @@ Lines explain_silent_or_closed(const Outcome& outcome, const AgentOptions& optio
               "Hint: see the host's log. It may be too busy, or the request may have expired."};
     case SessionPhase::answer:
       if (options.auth == HashType::none) {
-        return {"Operation failed", concat(host, " called back, then ", how, " without an answer."),
+        return {"Operation failed", concat(host, contact(options), ", then ", how, " without an answer."),
                 "Hint: the host may require authentication, which auth=none disables."};
       }
       return {"Operation failed",
@@ -135,9 +163,12 @@ Lines explain_no_answer(const Outcome& outcome, const AgentOptions& options, con
         concat("The host ", to_text(outcome.peer), " called back, but perhaps for the request of an earlier agent."),
         "Hint: try again with a timeout of at least 20 s, so that the host can work off its queue."};
   }
+  const bool closed_at_once = outcome.end.kind == SessionEnd::Kind::closed &&
+                              outcome.end.phase == SessionPhase::response && outcome.end.bytes_in_phase == 0;
+  if (options.agent == Agent::fence_virt && closed_at_once) return explain_rejection(outcome, options, secret);
   if (outcome.end.kind != SessionEnd::Kind::wrong_response) return explain_silent_or_closed(outcome, options);
   return {"Invalid response to challenge",
-          concat(to_text(outcome.peer), " called back but could not prove that it has the same key."),
+          concat(to_text(outcome.peer), contact(options), " but could not prove that it has the same key."),
           wrong_response(outcome, options), key_facts(options, secret)};
 }
 

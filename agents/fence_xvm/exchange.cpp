@@ -14,7 +14,7 @@
 #include "agents/fence_xvm/callback_watch.hpp"
 #include "agents/fence_xvm/host_tally.hpp"
 #include "agents/fence_xvm/queue_probe.hpp"
-#include "agents/fence_xvm/socket_address.hpp"
+#include "agents/fence_xvm/session_socket.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
 
@@ -87,11 +87,7 @@ class Exchange {
       : options_{options},
         question_{question},
         secret_{secret},
-        port_{std::in_place, options, is_power(question.operation)} {
-    std::array<std::uint8_t, sizeof seqno_> bytes{};
-    fill_random(bytes);
-    seqno_ = ByteReader{bytes}.get_le<std::uint32_t>();
-  }
+        port_{std::in_place, options, is_power(question.operation)} {}
   Outcome run();
 
  private:
@@ -113,7 +109,6 @@ class Exchange {
   void report_unanswered();
   [[nodiscard]] bool is_good(const SessionEnd& end) const;
   [[nodiscard]] bool is_off(const SessionEnd& end) const;
-  [[nodiscard]] bool may_be_repeated(const SessionEnd& end) const;
   [[nodiscard]] bool all_shall_act() const;
   [[nodiscard]] bool all_shall_tell() const;
   void hear_others_out(const Address& peer, Instant now);
@@ -131,7 +126,7 @@ class Exchange {
   const AgentOptions& options_;
   const Question& question_;
   const Secret* secret_;
-  std::uint32_t seqno_ = 0;
+  std::uint32_t seqno_ = new_seqno();
   std::optional<CallbackPort> port_;  ///< empty when no further call-back is wanted
   Instant next_turn_;
   std::optional<Instant> drained_at_;   ///< call-backs that may be stale are being refused, until none comes any more
@@ -225,17 +220,9 @@ void Exchange::stop_listening() {
 }
 
 void Exchange::send_from(const LocalAddress& local, const Address& group, std::uint16_t port) {
-  Request request{
-      .operation = static_cast<std::uint8_t>(question_.operation),
-      .hash = options_.hash,
-      .uuid_flag = options_.use_uuid,
-      .domain = needs_domain(options_.action) && question_.operation != Operation::list ? options_.domain : "",
-      .callback = local.address,
-      .port = port,
-      .seqno = seqno_,
-      .names_run = options_.auth != HashType::none,
-      .report_hold = options_.report_hold};
-  fill_random(request.random);
+  Request request = request_for(options_, question_, seqno_);
+  request.callback = local.address;
+  request.port = port;
   const Datagram datagram = encode_request(request, secret_);
   const auto sent = send_datagram(local, group, options_.port, datagram);
   if (sent) {
@@ -309,10 +296,8 @@ void Exchange::accept_all(const Fd& listener, Instant now) {
     }
     // The request is repeated for a host that was refused; the one that has carried it out must not do so twice.
     if (all_shall_act() && best_rank_ == rank_good && address_of(peer) == outcome_.peer) continue;
-    const bool demands_name = &listener == &port_->fixed() && port_->expects_stale_call(address_of(peer));
-    AgentSession::Setup setup{secret_, options_.auth, question_.operation == Operation::list, {}, demands_name};
-    fill_random(setup.challenge);
-    name_run(setup.challenge, {static_cast<std::uint8_t>(question_.operation), seqno_});
+    AgentSession::Setup setup = session_setup(options_, question_, secret_, seqno_);
+    setup.demands_name = &listener == &port_->fixed() && port_->expects_stale_call(address_of(peer));
     AgentSession session{setup};
     const Instant deadline = now + step_limit(session);
     SocketAddress called;
@@ -325,21 +310,7 @@ void Exchange::accept_all(const Fd& listener, Instant now) {
 
 void Exchange::serve(Connection& connection, Instant now) {
   AgentSession& session = connection.session;
-  while (!session.ended()) {
-    const Bytes output = session.take_output();
-    if (!output.empty()) {  // 64 bytes always fit into the buffer of a socket that is served
-      const ssize_t sent = ::send(connection.socket.get(), output.data(), output.size(), MSG_NOSIGNAL);
-      if (sent != static_cast<ssize_t>(output.size())) session.close();
-    }
-    std::array<std::uint8_t, 16 * 1024> input{};
-    const ssize_t got = ::recv(connection.socket.get(), input.data(), input.size(), 0);
-    if (got < 0 && errno == EINTR) continue;
-    if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return;
-    if (got <= 0) {
-      session.close();
-      return;
-    }
-    session.receive(ByteView{input}.first(static_cast<std::size_t>(got)));
+  while (!session.ended() && advance_session(connection.socket, session)) {
     if (session.phase() == SessionPhase::answer && port_ && connection.turn == port_->turns()) {
       port_->caught_up(connection.peer, true);
       refused_.erase(connection.peer);
@@ -361,13 +332,6 @@ bool Exchange::is_off(const SessionEnd& end) const {
          end.answer == static_cast<std::uint8_t>(Answer::off);
 }
 
-/// A busy host hangs up on who keeps others waiting, and many agents at once are slow. A question changes nothing.
-bool Exchange::may_be_repeated(const SessionEnd& end) const {
-  const bool question = question_.operation == Operation::status || question_.operation == Operation::list ||
-                        question_.operation == Operation::monitor;
-  return question && end.kind == SessionEnd::Kind::closed && end.phase != SessionPhase::records;
-}
-
 /// To switch off is for every host that has the domain: it may be off already on one and run on another.
 bool Exchange::all_shall_act() const {
   return question_.operation == Operation::off || question_.operation == Operation::reboot;
@@ -384,7 +348,7 @@ int Exchange::rank_of(const SessionEnd& end, bool trusted) const {
       end.kind == SessionEnd::Kind::answered && (end.answer == static_cast<std::uint8_t>(Answer::held) ||
                                                  end.answer == static_cast<std::uint8_t>(Answer::rejoining));
   if (held && all_shall_act()) return rank_held;
-  if (trusted && may_be_repeated(end)) return rank_open;
+  if (trusted && is_repeatable_query(question_.operation, end)) return rank_open;
   return is_off(end) ? rank_off : rank(end, trusted);
 }
 
@@ -392,7 +356,7 @@ std::optional<Duration> Exchange::grace_after(const SessionEnd& end, bool truste
   if (is_off(end)) return head_start;
   if (rank_of(end, trusted) == rank_held) return Duration{0};
   if (is_good(end)) return all_shall_tell() ? refusal_grace : Duration{0};
-  if (trusted && may_be_repeated(end)) return std::nullopt;
+  if (trusted && is_repeatable_query(question_.operation, end)) return std::nullopt;
   if (trusted) return refusal_grace;
   // Who connects and says nothing (somebody looks for open ports) tells nothing, either.
   if (end.bytes_in_phase == 0 && end.kind != SessionEnd::Kind::wrong_response) return std::nullopt;
@@ -553,6 +517,37 @@ Outcome Exchange::run() {
 }
 
 }  // namespace
+
+std::uint32_t new_seqno() {
+  std::array<std::uint8_t, sizeof(std::uint32_t)> bytes{};
+  fill_random(bytes);
+  return ByteReader{bytes}.get_le<std::uint32_t>();
+}
+
+Request request_for(const AgentOptions& options, const Question& question, std::uint32_t seqno) {
+  Request request{.operation = static_cast<std::uint8_t>(question.operation),
+                  .hash = options.hash,
+                  .uuid_flag = options.use_uuid,
+                  .domain = needs_domain(options.action) && question.operation != Operation::list ? options.domain : "",
+                  .seqno = seqno,
+                  .names_run = options.auth != HashType::none,
+                  .report_hold = options.report_hold};
+  fill_random(request.random);
+  return request;
+}
+
+AgentSession::Setup session_setup(const AgentOptions& options, const Question& question, const Secret* secret,
+                                  std::uint32_t seqno) {
+  AgentSession::Setup setup{secret, options.auth, question.operation == Operation::list};
+  fill_random(setup.challenge);
+  name_run(setup.challenge, {static_cast<std::uint8_t>(question.operation), seqno});
+  return setup;
+}
+
+bool is_repeatable_query(Operation operation, const SessionEnd& end) {
+  const bool query = operation == Operation::status || operation == Operation::list || operation == Operation::monitor;
+  return query && end.kind == SessionEnd::Kind::closed && end.phase != SessionPhase::records;
+}
 
 Outcome exchange(const AgentOptions& options, const Question& question, const Secret* secret) {
   return Exchange{options, question, secret}.run();

@@ -24,6 +24,7 @@ struct Outcome {
   Kind kind = Kind::not_sent;
   SessionEnd end;                    ///< of the call-back that counts
   Address peer;                      ///< who called back
+  Address source;                    ///< of fence_virt's connection
   std::optional<ResponseClue> clue;  ///< if the response was wrong
   std::vector<LocalAddress> tried;
   std::vector<std::string> errors;
@@ -37,6 +38,17 @@ struct Question {
   Operation operation = Operation::null;
   std::string looking_for = {};  ///< with list: hosts that do not know this domain are heard, but not the last word
 };
+
+/// Random: it names one run of an agent.
+[[nodiscard]] std::uint32_t new_seqno();
+/// With fresh random bytes, and without a callback.
+[[nodiscard]] Request request_for(const AgentOptions& options, const Question& question, std::uint32_t seqno);
+/// With a fresh challenge.
+[[nodiscard]] AgentSession::Setup session_setup(const AgentOptions& options, const Question& question,
+                                                const Secret* secret, std::uint32_t seqno);
+/// A busy host hangs up on an agent that keeps others waiting, and many agents at once are slow. A query changes
+/// nothing.
+[[nodiscard]] bool is_repeatable_query(Operation operation, const SessionEnd& end);
 
 /// Asks about options.domain. `secret` may be nullptr only with hash and auth none.
 ///

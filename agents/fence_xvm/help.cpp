@@ -23,28 +23,29 @@ void append_parameter(std::string& out, const AgentParameter& parameter) {
 
 }  // namespace
 
-std::string metadata() {
+std::string metadata(Agent agent) {
   std::string out =
-      "<?xml version=\"1.0\" ?>\n"
-      "<resource-agent name=\"fence_xvm\" shortdesc=\"Fence agent for virtual machines and containers\">\n"
-      "<longdesc>Powers a libvirt domain off and on through the host daemon of its hypervisor (duet-virtd or "
-      "fence_virtd), which is contacted by multicast and authenticated with a shared key.\n\n"
-      "With duet-virtd, a reboot always leaves the domain running; fence_virtd does not start a domain that was "
-      "off.</longdesc>\n"
-      "<vendor-url>https://libvirt.org</vendor-url>\n"
-      "<parameters>\n";
-  for (const AgentParameter& parameter : agent_parameters()) append_parameter(out, parameter);
+      concat("<?xml version=\"1.0\" ?>\n<resource-agent name=\"", to_string(agent),
+             "\" shortdesc=\"Fence agent for virtual machines and containers\">\n"
+             "<longdesc>Powers a libvirt domain off and on through the host daemon of its hypervisor (duet-virtd or "
+             "fence_virtd), which is contacted ",
+             agent == Agent::fence_xvm ? "by multicast" : "over TCP",
+             " and authenticated with a shared key.\n\n"
+             "With duet-virtd, a reboot always leaves the domain running; fence_virtd does not start a domain that was "
+             "off.</longdesc>\n"
+             "<vendor-url>https://libvirt.org</vendor-url>\n"
+             "<parameters>\n");
+  for (const AgentParameter& parameter : agent_parameters(agent)) append_parameter(out, parameter);
   out += "</parameters>\n<actions>\n";
   for (const Action action : all_actions) out += concat("\t<action name=\"", to_string(action), "\" />\n");
   out += "</actions>\n</resource-agent>\n";
   return out;
 }
 
-std::string usage() {
-  std::string out =
-      "usage: fence_xvm [options]\n"
-      "Without options, key=value lines are read from standard input.\n\n";
-  for (const AgentParameter& parameter : agent_parameters()) {
+std::string usage(Agent agent) {
+  std::string out = concat("usage: ", to_string(agent), " [options]\n",
+                           "Without options, key=value lines are read from standard input.\n\n");
+  for (const AgentParameter& parameter : agent_parameters(agent)) {
     const std::string option = parameter.letter == 0 ? std::string{} : concat("-", parameter.letter);
     const std::string fallback = parameter.fallback.empty() ? "" : concat(" (default ", parameter.fallback, ")");
     out += concat("  ", padded(option, 4), padded(parameter.name, 20), parameter.brief, fallback, "\n");
@@ -56,8 +57,8 @@ std::string usage() {
   return out;
 }
 
-std::string version() {
-  return concat("fence_xvm 1.9.0\nfence release ", DUET_VERSION, " (Duet)\n");
+std::string version(Agent agent) {
+  return concat(to_string(agent), " 1.9.0\nfence release ", DUET_VERSION, " (Duet)\n");
 }
 
 }  // namespace duet::xvm

@@ -4,13 +4,15 @@
 
 #include <string>
 
+#include "core/xvm/agent_options.hpp"
+
 namespace duet::xvm {
 
 /// XML, as resource managers read it: the parameters and actions of the original in its order, then what is ours.
-[[nodiscard]] std::string metadata();
+[[nodiscard]] std::string metadata(Agent agent = Agent::fence_xvm);
 /// Options and keys, as -h prints them.
-[[nodiscard]] std::string usage();
+[[nodiscard]] std::string usage(Agent agent = Agent::fence_xvm);
 /// As -V prints it, two lines.
-[[nodiscard]] std::string version();
+[[nodiscard]] std::string version(Agent agent = Agent::fence_xvm);
 
 }  // namespace duet::xvm

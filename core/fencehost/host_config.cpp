@@ -31,10 +31,15 @@ int leading_number(const std::string* text) {
   return number;
 }
 
-Result<void> read_hash(const ConfNode& from, const char* key, xvm::HashType& into, std::vector<std::string>& warnings) {
+std::string listener_key(const HostConfig& config, const char* key) {
+  return std::string{"listeners/"} + to_string(config.listener) + "/" + key;
+}
+
+Result<void> read_hash(const ConfNode& from, const char* key, xvm::HashType& into, HostConfig& config) {
+  std::vector<std::string>& warnings = config.warnings;
   if (const std::string* text = from.find_value(key)) {
     const auto type = xvm::parse_hash_type(*text);
-    const std::string where = std::string{"listeners/multicast/"} + key;
+    const std::string where = listener_key(config, key);
     if (!type) return tl::unexpected{bad_value(where, *text, "none, sha1, sha256, sha512")};
     into = *type;
     if (into == xvm::HashType::none) {
@@ -48,25 +53,30 @@ Result<void> read_hash(const ConfNode& from, const char* key, xvm::HashType& int
   return {};
 }
 
-Result<void> read_port(const ConfNode& from, std::uint16_t& into) {
+Result<void> read_port(const ConfNode& from, HostConfig& config) {
   const std::string* text = from.find_value("port");
   if (text == nullptr) return {};
   const auto port = parse_port(*text);
-  if (!port) return tl::unexpected{bad_value("listeners/multicast/port", *text, "1 .. 65535")};
-  into = *port;
+  if (!port) return tl::unexpected{bad_value(listener_key(config, "port"), *text, "1 .. 65535")};
+  config.port = *port;
   return {};
 }
 
-Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
+/// What both listeners have.
+Result<void> read_listener(const ConfNode& from, HostConfig& config) {
   if (const std::string* key_file = from.find_value("key_file")) config.key_file = *key_file;
-  if (auto read = read_hash(from, "hash", config.least_hash, config.warnings); !read) return read;
-  if (auto read = read_hash(from, "auth", config.auth, config.warnings); !read) return read;
+  if (auto read = read_hash(from, "hash", config.least_hash, config); !read) return read;
+  if (auto read = read_hash(from, "auth", config.auth, config); !read) return read;
   if (const std::string* family = from.find_value("family")) {
     if (!same_word(*family, "ipv4") && !same_word(*family, "ipv6")) {
-      return tl::unexpected{bad_value("listeners/multicast/family", *family, "ipv4, ipv6")};
+      return tl::unexpected{bad_value(listener_key(config, "family"), *family, "ipv4, ipv6")};
     }
     config.family = same_word(*family, "ipv6") ? xvm::Family::ipv6 : xvm::Family::ipv4;
   }
+  return read_port(from, config);
+}
+
+Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
   const std::string* address = from.find_value("address");
   const std::string text{address != nullptr ? *address : xvm::default_group(config.family)};
   const auto group = xvm::parse_address(text);
@@ -81,7 +91,33 @@ Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
   // "none" is what `fence_virtd -c` offers for no particular interface, and people copy it into the file.
   const std::string* interface = from.find_value("interface");
   if (interface != nullptr && !same_word(*interface, "none")) config.interface = *interface;
-  return read_port(from, config.port);
+  return {};
+}
+
+Result<void> read_tcp(const ConfNode& from, HostConfig& config) {
+  const bool v6 = config.family == xvm::Family::ipv6;
+  const std::string* given = from.find_value("address");
+  const std::string text = given != nullptr ? *given : v6 ? "::1" : "127.0.0.1";
+  const auto address = xvm::parse_address(text);
+  if (!address || address->family != config.family || xvm::is_multicast(*address) || xvm::is_link_local(*address) ||
+      xvm::is_mapped(*address)) {
+    return tl::unexpected{
+        bad_value("listeners/tcp/address", text,
+                  v6 ? "an IPv6 address of this host that is not link-local, or ::"
+                     : "an IPv4 address of this host, or 0.0.0.0 (for IPv6 also set family = \"ipv6\")")};
+  }
+  config.address = *address;
+  if (xvm::is_loopback(*address)) {
+    config.warnings.push_back("listeners/tcp/address is " + text + ": no other machine can connect to it");
+  }
+  if (from.find_value("interface") != nullptr) {
+    config.warnings.emplace_back("listeners/tcp/interface has no effect: use address, and groups to limit the nodes");
+  }
+  if (config.auth != xvm::HashType::sha256) {
+    config.warnings.push_back("listeners/tcp/auth: the agents need auth=" + std::string{xvm::to_string(config.auth)} +
+                              "; fence_virtd uses sha256 whatever this says");
+  }
+  return {};
 }
 
 Result<void> read_pause_hold(const ConfNode& from, Duration& into) {
@@ -147,23 +183,37 @@ void read_groups(const ConfNode& root, HostConfig& config) {
   config.warnings.insert(config.warnings.end(), shared.begin(), shared.end());
 }
 
-Result<void> choose(const ConfNode& daemon, const char* key, const char* supported, std::string_view others) {
+/// `supported`: the usual one first.
+Result<void> choose(const ConfNode& daemon, const char* key, std::initializer_list<const char*> supported,
+                    std::string_view others) {
+  std::string all;
+  for (const char* name : supported) all += (all.empty() ? "" : ", ") + std::string{name};
+  const std::string usual = *supported.begin();
   const std::string* chosen = daemon.find_value(key);
   if (chosen == nullptr) {
     return fail(Errc::invalid_config, std::string{"fence_virtd/"} + key + " is not set",
-                std::string{"this version supports: "} + supported,
-                std::string{key} + " = \"" + supported + "\"; in the section fence_virtd");
+                "this version supports: " + all, std::string{key} + " = \"" + usual + "\"; in the section fence_virtd");
   }
-  if (same_word(*chosen, supported)) return {};
+  if (std::ranges::any_of(supported, [&](const char* name) { return same_word(*chosen, name); })) return {};
   const bool known = others.find(std::string{"|"} + *chosen + "|") != std::string_view::npos;
   return fail(known ? Errc::refused : Errc::invalid_config,
               std::string{"fence_virtd/"} + key + " = \"" + escape_line(*chosen, 64) + "\" is " +
                   (known ? "not supported by duet-virtd" : "unknown"),
-              std::string{"this version supports: "} + supported,
-              known ? "use fence_virtd for it, or change it to " + std::string{supported} : "");
+              "this version supports: " + all, known ? "use fence_virtd for it, or change it to " + usual : "");
 }
 
 }  // namespace
+
+const char* to_string(Listener listener) {
+  return listener == Listener::tcp ? "tcp" : "multicast";
+}
+
+std::optional<Listener> parse_listener(std::string_view name) {
+  for (const Listener listener : {Listener::multicast, Listener::tcp}) {
+    if (same_word(name, to_string(listener))) return listener;
+  }
+  return std::nullopt;
+}
 
 std::optional<std::uint16_t> parse_port(std::string_view text) {
   std::uint16_t port = 0;
@@ -178,17 +228,21 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
     return fail(Errc::invalid_config, "there is no section fence_virtd",
                 root.nodes.empty() ? "" : "the first section is " + escape_line(root.nodes.front().name, 64));
   }
-  if (auto chosen = choose(*daemon, "listener", "multicast", "|tcp|serial|vsock|"); !chosen) {
+  if (auto chosen = choose(*daemon, "listener", {"multicast", "tcp"}, "|serial|vsock|"); !chosen) {
     return tl::unexpected{chosen.error()};
   }
-  if (auto chosen = choose(*daemon, "backend", "libvirt", "|cpg|"); !chosen) return tl::unexpected{chosen.error()};
+  if (auto chosen = choose(*daemon, "backend", {"libvirt"}, "|cpg|"); !chosen) return tl::unexpected{chosen.error()};
   HostConfig config;
   config.foreground = leading_number(daemon->find_value("foreground")) != 0;
   const std::string* wait = daemon->find_value("wait_for_init");
   config.wait_for_init = leading_number(wait != nullptr ? wait : daemon->find_value("wait_for_backend")) != 0;
   config.debug = leading_number(daemon->find_value("debug"));
-  const ConfNode& multicast = section(section(root, "listeners"), "multicast");
-  if (auto read = read_multicast(multicast, config); !read) return tl::unexpected{read.error()};
+  config.listener = *parse_listener(*daemon->find_value("listener"));
+  const ConfNode& listener = section(section(root, "listeners"), to_string(config.listener));
+  if (auto read = read_listener(listener, config); !read) return tl::unexpected{read.error()};
+  if (auto read = (config.listener == Listener::tcp ? read_tcp : read_multicast)(listener, config); !read) {
+    return tl::unexpected{read.error()};
+  }
   if (auto read = read_libvirt(section(section(root, "backends"), "libvirt"), config); !read) {
     return tl::unexpected{read.error()};
   }

@@ -21,13 +21,20 @@ namespace duet::fencehost {
 inline constexpr const char* default_conf_file = "/etc/fence_virt.conf";
 inline constexpr std::size_t uris_max = 16;
 
+enum class Listener : std::uint8_t { multicast, tcp };
+/// As in the file: the value of fence_virtd/listener, and the name of the section under `listeners`.
+[[nodiscard]] const char* to_string(Listener listener);
+[[nodiscard]] std::optional<Listener> parse_listener(std::string_view name);
+
 struct HostConfig {
+  Listener listener = Listener::multicast;
   std::string key_file{xvm::default_key_file};
   xvm::HashType least_hash = xvm::HashType::sha256;  ///< weaker datagrams are dropped
   xvm::HashType auth = xvm::HashType::sha256;        ///< of the challenges, exactly this one
   xvm::Family family = xvm::Family::ipv4;
   xvm::Address group;                        ///< multicast
-  std::uint16_t port = xvm::default_port;    ///< UDP, 1 .. 65535
+  xvm::Address address;                      ///< of the TCP listener; may be unspecified, for all of this machine
+  std::uint16_t port = xvm::default_port;    ///< 1 .. 65535
   std::string interface;                     ///< empty: the kernel's choice by its routes
   std::vector<std::string> uris;             ///< 1 .. uris_max
   std::optional<std::vector<Group>> groups;  ///< nullopt: no `groups` section

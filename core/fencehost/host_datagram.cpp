@@ -6,6 +6,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/fencehost/host_service.hpp"
+#include "core/xvm/tcp_request.hpp"
 
 namespace duet::fencehost {
 
@@ -20,6 +21,25 @@ std::string endpoint(const xvm::Request& request) {
 void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) {
   if (xvm::looks_like_notice(bytes)) return;  // of another host to its nodes
   ++counters_.datagrams;
+  auto waiting = authenticate(now, bytes, arrival.from, std::nullopt);
+  if (!waiting) return;
+  const xvm::Request& request = waiting->request;
+  if (!acceptable(request, arrival)) {
+    say_seldom(now, "callback",
+               describe(request) + " from " + xvm::to_text(arrival.from) + " dropped: it asks for a callback to " +
+                   endpoint(request) +
+                   (permissions_.knows(request.callback) ? ", which is not a usable callback address"
+                                                         : ", which is in no group"));
+    return;
+  }
+  waiting->scope = arrival.scope;
+  enqueue(now, std::move(*waiting));
+  pump(now);
+}
+
+std::optional<HostService::Waiting> HostService::authenticate(Instant now, ByteView bytes, const xvm::Address& from,
+                                                              std::optional<CallId> caller) {
+  const char* const noun = caller ? "request" : "datagram";
   const xvm::Secret* secret = rules_.secret;
   xvm::MacVerdict verdict = xvm::verify_request(bytes, rules_.least_hash, secret);
   if (verdict == xvm::MacVerdict::mismatch && rules_.former != nullptr) {
@@ -32,10 +52,10 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
     const auto silence = said_.find("mac");
     if (silence != said_.end() && silence->second.until > now) {
       ++silence->second.left_out;
-      return;
+      return std::nullopt;
     }
     std::string text =
-        "datagram from " + xvm::to_text(arrival.from) + " dropped: " + std::string{xvm::to_string(verdict)};
+        std::string{noun} + " from " + xvm::to_text(from) + " dropped: " + std::string{xvm::to_string(verdict)};
     if (verdict == xvm::MacVerdict::mismatch && rules_.secret != nullptr) {
       text += " (this host's key has fingerprint " + rules_.secret->fingerprint() + ")";
       if (!trimmed_) trimmed_ = rules_.secret->without_newline();
@@ -44,37 +64,21 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
       }
     }
     say_seldom(now, "mac", text);
-    return;
+    return std::nullopt;
   }
-  const auto request = xvm::decode_request(bytes);
+  const auto request = caller ? xvm::decode_tcp_request(bytes) : xvm::decode_request(bytes);
   if (!request) {
     ++counters_.malformed;
-    say_seldom(now, "malformed",
-               "request from " + xvm::to_text(arrival.from) + " dropped: " + request.error().what + ": " +
-                   request.error().why);
-    return;
+    say_seldom(now, "malformed", "request from " + xvm::to_text(from) + " dropped: " + request.error().what);
+    return std::nullopt;
   }
   if (!remember(*request, bytes)) {
     ++counters_.replayed;
     say_seldom(now, "replay",
-               describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: replay of an earlier datagram");
-    return;
+               describe(*request) + " from " + xvm::to_text(from) + " dropped: replay of an earlier " + noun);
+    return std::nullopt;
   }
-  if (!acceptable(*request, arrival)) {
-    say_seldom(now, "callback",
-               describe(*request) + " from " + xvm::to_text(arrival.from) + " dropped: it asks for a callback to " +
-                   endpoint(*request) +
-                   (permissions_.knows(request->callback) ? ", which is not a usable callback address"
-                                                          : ", which is in no group"));
-    return;
-  }
-  const auto run = runs_.find(key_of(*request));
-  if (run != runs_.end() && run->second.served) {
-    ++counters_.repeated;
-    return;
-  }
-  enqueue(now, Waiting{*request, arrival.scope, secret});
-  pump(now);
+  return Waiting{*request, 0, secret, caller};
 }
 
 void HostService::count_refused(xvm::MacVerdict verdict) {
@@ -136,9 +140,10 @@ void HostService::enqueue(Instant now, Waiting waiting) {
   };
   const bool there = std::any_of(queue_.begin(), queue_.end(), [&](const Waiting& w) { return same(w.request); }) ||
                      std::any_of(calls_.begin(), calls_.end(), [&](const auto& c) { return same(c.second.request); });
-  if (there) {
+  const auto run = runs_.find(key_of(waiting.request));
+  if (there || (run != runs_.end() && run->second.served)) {
     ++counters_.repeated;
-    return;
+    return discard(waiting);
   }
   runs_[key_of(waiting.request)].touched = now;
   forget_runs(now);
@@ -147,7 +152,13 @@ void HostService::enqueue(Instant now, Waiting waiting) {
   ++counters_.overflow;
   const auto victim =
       std::find_if(queue_.begin(), queue_.end(), [&](const Waiting& w) { return failing(w.request.callback, now); });
-  queue_.erase(victim != queue_.end() ? victim : queue_.begin());
+  const auto dropped = victim != queue_.end() ? victim : queue_.begin();
+  discard(*dropped);
+  queue_.erase(dropped);
+}
+
+void HostService::discard(const Waiting& waiting) {
+  if (waiting.caller) close_caller(*waiting.caller);
 }
 
 void HostService::forget_runs(Instant now) {
@@ -241,8 +252,8 @@ void HostService::pump(Instant now) {
 
 void HostService::begin(Instant now, const Waiting& waiting) {
   const auto run = runs_.find(key_of(waiting.request));
-  if (run == runs_.end() || run->second.served) return;
-  const CallId id = next_call_++;
+  if (run == runs_.end() || run->second.served) return discard(waiting);
+  const CallId id = waiting.caller ? *waiting.caller : next_call_++;
   Call call{.request = waiting.request, .verb = std::nullopt, .shake = Callback{waiting.secret, rules_.auth}};
   call.began = now;
   call.until = now + callback_limit;
@@ -253,7 +264,15 @@ void HostService::begin(Instant now, const Waiting& waiting) {
   if (operation == xvm::Operation::status) call.verb = Verb::status;
   if (operation == xvm::Operation::list) call.verb = Verb::list;
   if (operation == xvm::Operation::monitor) call.verb = waiting.request.domain.empty() ? Verb::probe : Verb::status;
-  calls_.emplace(id, std::move(call));
+  Call& begun = calls_.emplace(id, std::move(call)).first->second;
+  if (waiting.caller) {
+    const Caller caller = std::move(callers_.extract(id).mapped());
+    const ByteView challenge = ByteView{caller.received}.subspan(xvm::request_bytes);
+    begin_handshake(now, id, begun, caller.random);
+    // With auth none it may have been answered already.
+    if (calls_.contains(id)) continue_handshake(now, id, begun, challenge);
+    return;
+  }
   ++counters_.calls;
   commands_.emplace_back(ConnectTo{id, waiting.request.callback, waiting.request.port, waiting.scope});
 }

@@ -8,6 +8,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencehost/overload.hpp"
+#include "core/xvm/host_mark.hpp"
 
 namespace duet::fencehost {
 
@@ -58,18 +59,27 @@ std::vector<HostCommand> HostService::take() {
 void HostService::connected(Instant now, CallId id, const xvm::Block& random) {
   const auto found = calls_.find(id);
   if (found == calls_.end() || found->second.phase != Phase::connecting) return;
-  Call& call = found->second;
+  begin_handshake(now, id, found->second, random);
+  pump(now);
+}
+
+void HostService::begin_handshake(Instant now, CallId id, Call& call, const xvm::Block& random) {
   call.random = random;
   if (call.request.names_run) xvm::name_run(call.random, {call.request.operation, call.request.seqno});
   call.phase = Phase::challenge;
   if (rules_.auth == xvm::HashType::none) challenged(now, id, call);
-  pump(now);
 }
 
 void HostService::received(Instant now, CallId id, ByteView bytes) {
-  const auto found = calls_.find(id);
-  if (found == calls_.end()) return;
-  Call& call = found->second;
+  if (const auto caller = callers_.find(id); caller != callers_.end()) {
+    caller_sent(now, id, caller->second, bytes);
+  } else if (const auto call = calls_.find(id); call != calls_.end()) {
+    continue_handshake(now, id, call->second, bytes);
+  }
+  pump(now);
+}
+
+void HostService::continue_handshake(Instant now, CallId id, Call& call, ByteView bytes) {
   if (call.phase == Phase::acting || call.phase == Phase::overdue) return;  // nothing that it says now changes anything
   switch (call.shake.receive(bytes)) {
     case Callback::Progress::more:
@@ -82,6 +92,12 @@ void HostService::received(Instant now, CallId id, ByteView bytes) {
       if (ours) {
         ++counters_.wrong_proof;
         give_up(now, id, "sent this host's challenge back", true);
+        break;
+      }
+      // The same with another host that has this key: anybody may connect to a TCP listener.
+      if (std::equal(xvm::challenge_mark.begin(), xvm::challenge_mark.end(), call.shake.challenge().begin())) {
+        ++counters_.wrong_proof;
+        give_up(now, id, "sent the challenge of another host", true);
         break;
       }
       if (!is_requester(call.request, call.shake.challenge()) && !mutant::active("HM1")) {
@@ -102,7 +118,6 @@ void HostService::received(Instant now, CallId id, ByteView bytes) {
       give_up(now, id, "has a different key or auth type", true);
       break;
   }
-  pump(now);
 }
 
 /// Power needs its lane before the proof; everything else goes straight on.
@@ -332,6 +347,7 @@ void HostService::release(Instant now, CallId id) {
 }
 
 void HostService::ended(Instant now, CallId id, std::string_view why) {
+  if (callers_.contains(id)) return drop_caller(now, id, why);
   const auto found = calls_.find(id);
   if (found == calls_.end()) return;
   Call& call = found->second;
@@ -412,6 +428,7 @@ void HostService::time_passed(Instant now) {
               true);
     }
   }
+  expire_callers(now);
   forget_runs(now);
   pump(now);
 }
@@ -425,6 +442,9 @@ std::optional<Instant> HostService::next_wakeup() const {
     if (!by_lane) want(call.until);
     // What has passed already was judged at that time: it does not stand in the way.
     if (!queue_.empty() && unproven(call) && call.began + patience > last_) want(call.began + patience);
+  }
+  for (const auto& [id, caller] : callers_) {
+    if (!caller.has_request()) want(caller.until);
   }
   return first;
 }

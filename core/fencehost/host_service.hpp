@@ -8,6 +8,8 @@
 //     off, on, reboot:  look the domain up -> wait for its lane -> our challenge, 1 s -> helper -> answer
 //     everything else:  our challenge, 2 s -> helper -> answer
 //
+// With the TCP listener the agent connects, and sends its request first: accepted -> queued -> (agent's challenge).
+//
 // While a power-off is held (holds.hpp), its look-up is repeated and it takes no lane.
 //
 // The requester proves that it is there *after* it got its lane: a node that was powered off meanwhile cannot (S5).
@@ -41,6 +43,7 @@ inline constexpr std::size_t unproven_calls_max = 4;  ///< security.md 6.2
 inline constexpr std::size_t calls_max = 128;         ///< connections at once, those that wait for a lane included
 inline constexpr std::size_t calls_of_one_max = 8;    ///< of them, to one address: a node has one peer to fence
 inline constexpr std::size_t queue_max = 512;         ///< call-backs not begun yet
+inline constexpr std::size_t unsigned_max = 64;       ///< accepted connections whose request is not complete
 inline constexpr std::size_t runs_max = 1024;         ///< runs of agents remembered; the oldest finished go first
 inline constexpr std::size_t failing_max = 256;       ///< addresses remembered as failing
 inline constexpr Duration callback_limit = 2s;        ///< to connect and to challenge us; security.md 6.2
@@ -99,6 +102,8 @@ using HostCommand = std::variant<ConnectTo, SendTo, AnswerTo, HangUp, AskHelper,
 // --- what is counted -------------------------------------------------------------------------------------------------
 struct HostCounters {
   std::uint64_t datagrams = 0;
+  std::uint64_t accepted = 0;    ///< connections to the TCP listener
+  std::uint64_t incomplete = 0;  ///< of them, ended before their request was complete
   std::uint64_t wrong_size = 0;
   std::uint64_t bad_mac = 0;
   std::uint64_t weak_hash = 0;
@@ -140,6 +145,8 @@ class HostService {
   HostService(HostRules rules, const Permissions& permissions, ReplayMemory memory);
 
   void datagram(Instant now, ByteView bytes, const Arrival& arrival);
+  /// A connection to the TCP listener. It is refused by a HangUp. `random`: as for connected().
+  [[nodiscard]] CallId accepted(Instant now, const xvm::Address& from, std::uint16_t port, const xvm::Block& random);
   /// `random`: 64 fresh random bytes, used as our challenge.
   void connected(Instant now, CallId call, const xvm::Block& random);
   void received(Instant now, CallId call, ByteView bytes);
@@ -152,7 +159,7 @@ class HostService {
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
   [[nodiscard]] const HostCounters& counters() const { return counters_; }
   [[nodiscard]] const Backend& backend() const { return backend_; }
-  [[nodiscard]] std::size_t open_calls() const { return calls_.size(); }
+  [[nodiscard]] std::size_t open_calls() const { return calls_.size() + callers_.size(); }
   [[nodiscard]] std::size_t lanes_held() const { return lanes_.held(); }
   [[nodiscard]] std::size_t remembered() const { return memory_.lasting(); }
   /// Nobody waits for the helper.
@@ -175,6 +182,16 @@ class HostService {
     xvm::Request request;
     std::uint32_t scope = 0;
     const xvm::Secret* secret = nullptr;  ///< by which it was signed: both sides of the call have to prove that one
+    std::optional<CallId> caller = std::nullopt;  ///< the connection that brought it
+  };
+  /// An accepted connection, until its request leaves the queue.
+  struct Caller {
+    xvm::Address from;
+    std::uint16_t port = 0;
+    xvm::Block random{};
+    Instant until{};   ///< for the request
+    Bytes received{};  ///< the request, then the agent's challenge
+    [[nodiscard]] bool has_request() const { return received.size() >= xvm::request_bytes; }
   };
   struct Call {
     xvm::Request request;
@@ -192,10 +209,14 @@ class HostService {
   };
 
   // host_datagram.cpp: from the datagram to the connection
+  /// The request, if it is signed, well-formed and new.
+  [[nodiscard]] std::optional<Waiting> authenticate(Instant now, ByteView bytes, const xvm::Address& from,
+                                                    std::optional<CallId> caller);
   [[nodiscard]] bool acceptable(const xvm::Request& request, const Arrival& arrival);
   [[nodiscard]] bool remember(const xvm::Request& request, ByteView bytes);
   void count_refused(xvm::MacVerdict verdict);
   void enqueue(Instant now, Waiting waiting);
+  void discard(const Waiting& waiting);
   void pump(Instant now);
   [[nodiscard]] std::optional<std::size_t> best_waiting(Instant now, bool any_address) const;
   [[nodiscard]] bool make_room(Instant now);
@@ -206,7 +227,16 @@ class HostService {
   void forget_runs(Instant now);
   [[nodiscard]] static RunKey key_of(const xvm::Request& request);
 
+  // host_callers.cpp: from an accepted connection to its request
+  void make_room_for_caller(Instant now);
+  void caller_sent(Instant now, CallId id, Caller& caller, ByteView bytes);
+  void drop_caller(Instant now, CallId id, std::string_view why);
+  void close_caller(CallId id);
+  void expire_callers(Instant now);
+
   // host_service.cpp: from the connection to the answer
+  void begin_handshake(Instant now, CallId id, Call& call, const xvm::Block& random);
+  void continue_handshake(Instant now, CallId id, Call& call, ByteView bytes);
   void challenged(Instant now, CallId id, Call& call);
   void demand_proof(Instant now, CallId id, Call& call);
   void proved(Instant now, CallId id, Call& call);
@@ -235,6 +265,7 @@ class HostService {
   HostCounters counters_;
   std::map<RunKey, Run> runs_;
   std::deque<Waiting> queue_;  ///< newest at the back
+  std::map<CallId, Caller> callers_;
   std::map<CallId, Call> calls_;
   std::map<std::uint64_t, CallId> orders_;
   std::map<xvm::Address, Instant> failing_;

@@ -17,7 +17,7 @@ namespace duet::fencehost {
 
 struct NoticeToSend {
   xvm::Datagram datagram{};
-  std::vector<xvm::Address> to;  ///< none: the multicast group
+  std::vector<xvm::Address> to;  ///< none: the multicast group, or the nodes that have used the TCP listener
 };
 
 class Notifier {

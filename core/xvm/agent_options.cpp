@@ -37,6 +37,31 @@ constexpr std::array<AgentParameter, 17> parameters{{
      "Exit with 4 instead of waiting while the host holds a power-off; duetd sets this itself"},
 }};
 
+constexpr AgentParameter as_for_xvm(std::string_view name) {
+  return *std::ranges::find(parameters, name, &AgentParameter::name);
+}
+
+// ipaddr and vsock have no default here: their presence selects the mode.
+constexpr std::array<AgentParameter, 17> virt_parameters{{
+    as_for_xvm("debug"),
+    {"serial_device", 'D', true, "string", "/dev/ttyS1", "Serial device; needs the original fence_virt"},
+    {"serial_params", 'P', true, "string", "115200,8N1", "Settings of the serial line; needs the original fence_virt"},
+    {"channel_address", 'A', true, "string", "10.0.2.179", "Address of the VM channel; needs the original fence_virt"},
+    {"ipport", 'p', true, "string", "1229", "TCP port of the host"},
+    as_for_xvm("plug"),
+    as_for_xvm("port"),
+    as_for_xvm("action"),
+    {"timeout", 't', true, "string", "30", "Seconds to wait for each answer of the host"},
+    {"ipaddr", 'T', true, "string", "", "IPv4 or IPv6 address of the host; selects TCP"},
+    {"vsock", 'S', false, "integer", "", "Context id of the host; selects vsock, and needs the original fence_virt"},
+    {"auth", 'C', true, "string", "sha256", "Authentication of the connection: none, sha1, sha256 or sha512"},
+    as_for_xvm("hash"),
+    as_for_xvm("key_file"),
+    as_for_xvm("delay"),
+    as_for_xvm("domain"),
+    as_for_xvm("report_hold"),
+}};
+
 std::string quoted_option(std::string_view text) {
   return "'" + escape_line(text, 200) + "'";
 }
@@ -63,6 +88,8 @@ constexpr unsigned day = 86'400;
 /// Collects settings from either source, in order; the last one wins, but for the domain.
 class Reader {
  public:
+  explicit Reader(Agent agent) { call_.options.agent = agent; }
+  [[nodiscard]] Agent agent() const { return call_.options.agent; }
   void set(std::string_view key, std::optional<std::string_view> value);
   void error(std::string text) { call_.errors.push_back(std::move(text)); }
   void warn(std::string text) { call_.warnings.push_back(std::move(text)); }
@@ -74,6 +101,7 @@ class Reader {
   void set_debug(std::optional<std::string_view> value);
   void set_family(std::string_view value);
   void set_group(std::string_view value);
+  void set_host(std::string_view value);
   void set_action(std::string_view value);
   void set_type(HashType& field, std::string_view key, std::string_view value);
   template <class Number>
@@ -84,6 +112,8 @@ class Reader {
   std::string domain_key_;
   std::optional<Family> family_;
   std::optional<Address> group_;
+  bool has_ipaddr_ = false;
+  bool has_vsock_ = false;
 };
 
 template <class Number>
@@ -139,6 +169,14 @@ void Reader::set_group(std::string_view value) {
   if (!group_ || is_unspecified(*group_)) error("Not an IP address: multicast_address " + quoted_option(value));
 }
 
+void Reader::set_host(std::string_view value) {
+  has_ipaddr_ = true;
+  group_ = parse_address(value);
+  if (!group_ || is_unspecified(*group_) || is_multicast(*group_)) {
+    error("Not the IP address of a host: ipaddr " + quoted_option(value));
+  }
+}
+
 void Reader::set_action(std::string_view value) {
   for (const Action action : all_actions) {
     if (same_word(value, to_string(action))) {
@@ -157,7 +195,15 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
     return;
   }
   if (key == "report_hold") return set_number(options.report_hold, key, value.value_or("1"), 0, 1);
+  if (key == "vsock") {
+    has_vsock_ = true;
+    return;
+  }
   if (!value) return error(concat(key, " has no value"));
+  if (key == "ipaddr") return set_host(*value);
+  if (key == "serial_device" || key == "serial_params" || key == "channel_address") {
+    return warn(concat(key, " has no effect with ipaddr"));
+  }
   if (key == "plug" || key == "port" || key == "domain") return set_domain(key, *value);
   if (key == "ip_family") return set_family(*value);
   if (key == "multicast_address") return set_group(*value);
@@ -187,18 +233,23 @@ AgentCall Reader::finish() {
   const AgentOptions& options = call_.options;
   if (options.key_file.empty()) error("key_file has no value");
   if (needs_domain(options.action) && options.domain.empty() && domain_key_.empty()) error("No domain specified!");
+  const bool other_mode = agent() == Agent::fence_virt && (has_vsock_ || !has_ipaddr_);
+  if (other_mode && call_.kind == AgentCall::Kind::run && options.action != Action::metadata) {
+    call_.kind = AgentCall::Kind::other_mode;
+  }
   return std::move(call_);
 }
 
-const AgentParameter* by_letter(char letter) {
-  const auto found = std::find_if(parameters.begin(), parameters.end(),
+const AgentParameter* by_letter(Agent agent, char letter) {
+  const auto known = agent_parameters(agent);
+  const auto found = std::find_if(known.begin(), known.end(),
                                   [&](const AgentParameter& p) { return p.letter != 0 && p.letter == letter; });
-  return found == parameters.end() ? nullptr : &*found;
+  return found == known.end() ? nullptr : &*found;
 }
 
-std::optional<std::string_view> by_key(std::string_view key) {
+std::optional<std::string_view> by_key(Agent agent, std::string_view key) {
   if (same_word(key, "option")) return "action";
-  for (const AgentParameter& parameter : parameters) {
+  for (const AgentParameter& parameter : agent_parameters(agent)) {
     if (same_word(key, parameter.name)) return parameter.name;
   }
   return std::nullopt;
@@ -212,7 +263,7 @@ std::size_t read_letters(Reader& reader, std::string_view letters, std::optional
       reader.set_kind(letter == 'V' ? AgentCall::Kind::version : AgentCall::Kind::help);
       continue;
     }
-    const AgentParameter* const parameter = by_letter(letter);
+    const AgentParameter* const parameter = by_letter(reader.agent(), letter);
     if (parameter == nullptr) {
       reader.error(concat("Unknown option: ", quoted_option(std::string{"-"} + letter)));
       continue;
@@ -243,12 +294,16 @@ void read_line(Reader& reader, std::string_view line) {
   for (const std::string_view ignored : {"agent", "self", "nodename"}) {
     if (same_word(key, ignored)) return;
   }
-  const auto name = by_key(key);
+  const auto name = by_key(reader.agent(), key);
   if (!name) return reader.warn("Parse error: Ignoring unknown option " + quoted_option(key));
   reader.set(*name, equals == std::string_view::npos ? std::nullopt : std::optional{line.substr(equals + 1)});
 }
 
 }  // namespace
+
+std::string_view to_string(Agent agent) {
+  return agent == Agent::fence_xvm ? "fence_xvm" : "fence_virt";
+}
 
 std::string_view to_string(Action action) {
   switch (action) {
@@ -322,8 +377,8 @@ unsigned attempts(const AgentOptions& options) {
   return std::max(1U, options.timeout * 10 / options.retrans);
 }
 
-AgentCall read_arguments(std::span<const std::string_view> arguments) {
-  Reader reader;
+AgentCall read_arguments(std::span<const std::string_view> arguments, Agent agent) {
+  Reader reader{agent};
   std::size_t at = 0;
   while (at < arguments.size()) {
     const std::string_view argument = arguments[at];
@@ -341,8 +396,8 @@ AgentCall read_arguments(std::span<const std::string_view> arguments) {
   return reader.finish();
 }
 
-AgentCall read_stdin(std::string_view text) {
-  Reader reader;
+AgentCall read_stdin(std::string_view text, Agent agent) {
+  Reader reader{agent};
   if (text.size() > stdin_max) reader.error(concat("More than ", stdin_max, " bytes on standard input"));
   text = text.substr(0, stdin_max);
   while (!text.empty()) {
@@ -353,8 +408,8 @@ AgentCall read_stdin(std::string_view text) {
   return reader.finish();
 }
 
-std::span<const AgentParameter> agent_parameters() {
-  return parameters;
+std::span<const AgentParameter> agent_parameters(Agent agent) {
+  return agent == Agent::fence_xvm ? parameters : virt_parameters;
 }
 
 }  // namespace duet::xvm

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What fence_xvm is asked: options of the command line, or lines of stdin. Names, letters and defaults are those of the
-// original, so that every configuration works with both; what is stricter here is listed in the manual page.
+// What fence_xvm or fence_virt is asked: options of the command line, or lines of stdin. Names, letters and defaults
+// are those of the original, so that every configuration works with both; what is stricter is listed in the manual
+// page.
 #pragma once
 
 #include <array>
@@ -15,6 +16,9 @@
 
 namespace duet::xvm {
 
+enum class Agent : std::uint8_t { fence_xvm, fence_virt };
+[[nodiscard]] std::string_view to_string(Agent agent);
+
 /// In the order of the metadata.
 enum class Action : std::uint8_t { null, on, off, reboot, metadata, status, monitor, list, list_status, validate_all };
 inline constexpr std::array<Action, 10> all_actions{
@@ -28,6 +32,7 @@ inline constexpr std::array<Action, 10> all_actions{
 [[nodiscard]] bool needs_domain(Action action);
 
 struct AgentOptions {
+  Agent agent = Agent::fence_xvm;
   int debug = 0;                 ///< 1 and more: tell on stderr what is done
   Family family = Family::ipv4;  ///< from ip_family, else from the address
   Address group;                 ///< multicast group, or the unicast address of one host
@@ -52,7 +57,12 @@ struct AgentOptions {
 [[nodiscard]] unsigned attempts(const AgentOptions& options);
 
 struct AgentCall {
-  enum class Kind : std::uint8_t { run, help, version };
+  enum class Kind : std::uint8_t {
+    run,
+    help,
+    version,
+    other_mode,  ///< of fence_virt: serial, VM channel or vsock. Only the original has these, and judges their options
+  };
   Kind kind = Kind::run;
   AgentOptions options;
   std::vector<std::string> errors;    ///< any: do not run
@@ -60,11 +70,11 @@ struct AgentCall {
 };
 
 /// The arguments without the name of the program.
-[[nodiscard]] AgentCall read_arguments(std::span<const std::string_view> arguments);
+[[nodiscard]] AgentCall read_arguments(std::span<const std::string_view> arguments, Agent agent = Agent::fence_xvm);
 
 inline constexpr std::size_t stdin_max = 64 * 1024;  ///< a longer input is refused; usual is 200 bytes
 /// All of stdin: "key=value" lines. Unknown keys give a warning: managers send keys of their own.
-[[nodiscard]] AgentCall read_stdin(std::string_view text);
+[[nodiscard]] AgentCall read_stdin(std::string_view text, Agent agent = Agent::fence_xvm);
 
 /// One parameter: for parsing, help and metadata.
 struct AgentParameter {
@@ -79,6 +89,6 @@ struct AgentParameter {
   bool deprecated = false;
 };
 /// In the order of the original's metadata, then what is ours.
-[[nodiscard]] std::span<const AgentParameter> agent_parameters();
+[[nodiscard]] std::span<const AgentParameter> agent_parameters(Agent agent = Agent::fence_xvm);
 
 }  // namespace duet::xvm

@@ -6,6 +6,7 @@
 
 #include "core/base/concat.hpp"
 #include "core/base/invariant.hpp"
+#include "core/xvm/tcp_request.hpp"
 
 namespace duet::xvm {
 
@@ -39,6 +40,74 @@ Block mac_over(ByteView datagram, HashType type, const Secret& secret) {
   Datagram copy{};
   std::copy_n(datagram.begin(), at_mac, copy.begin());  // the field of the MAC itself counts as zero
   return secret.digest(type, copy);
+}
+
+enum class Reply : std::uint8_t { by_callback, on_same_connection };
+
+Datagram write_request(const Request& request, const Secret* secret, Reply reply) {
+  DUET_INVARIANT(request.domain.size() <= domain_length_max);
+  DUET_INVARIANT(request.domain.find('\0') == std::string::npos);
+  DUET_INVARIANT(secret != nullptr || request.hash == HashType::none);
+  Datagram out{};
+  out[at_operation] = request.operation;
+  out[at_hash_type] = static_cast<std::uint8_t>(request.hash);
+  out[at_flags] = request.uuid_flag ? flag_uuid : 0;
+  if (request.names_run) out[at_flags] |= flag_names_run;
+  if (request.report_hold) out[at_flags] |= flag_report_hold;
+  std::copy(request.domain.begin(), request.domain.end(), out.begin() + at_domain);
+  put_le(out, at_seqno, request.seqno);
+  if (reply == Reply::by_callback) {
+    const std::size_t address_length = byte_length(request.callback.family);
+    out[at_address_length] = static_cast<std::uint8_t>(address_length);
+    std::copy_n(request.callback.bytes.begin(), address_length, out.begin() + at_address);
+    put_le(out, at_port, request.port);
+    put_le(out, at_family, static_cast<std::uint32_t>(request.callback.family));
+  }
+  if (request.hash != HashType::none) {
+    std::copy(request.random.begin(), request.random.end(), out.begin() + at_random);
+    const Block mac = mac_over(out, request.hash, *secret);
+    std::copy(mac.begin(), mac.end(), out.begin() + at_mac);
+  }
+  return out;
+}
+
+Result<Request> read_request(ByteView datagram, Reply reply) {
+  if (datagram.size() != request_bytes) {
+    return fail(Errc::malformed, concat("request of ", datagram.size(), " bytes, not ", request_bytes));
+  }
+  Request request;
+  request.operation = datagram[at_operation];
+  if (datagram[at_hash_type] > static_cast<std::uint8_t>(HashType::sha512)) {
+    return fail(Errc::malformed, concat("unknown hash type ", datagram[at_hash_type]));
+  }
+  request.hash = HashType{datagram[at_hash_type]};
+  request.uuid_flag = (datagram[at_flags] & flag_uuid) != 0;
+  request.names_run = (datagram[at_flags] & flag_names_run) != 0;
+  request.report_hold = (datagram[at_flags] & flag_report_hold) != 0;
+
+  const ByteView domain = datagram.subspan(at_domain, domain_bytes);
+  const auto end = std::find(domain.begin(), domain.end(), 0);
+  if (end == domain.end()) return fail(Errc::malformed, "domain name of more than 63 bytes");
+  request.domain.assign(domain.begin(), end);
+
+  ByteReader tail{datagram.subspan(at_port)};
+  request.port = tail.get_le<std::uint16_t>();
+  const ByteView random = tail.get(request.random.size());
+  std::copy(random.begin(), random.end(), request.random.begin());
+  request.seqno = tail.get_le<std::uint32_t>();
+  const auto family = tail.get_le<std::uint32_t>();
+  DUET_INVARIANT(tail.ok());
+  if (reply == Reply::on_same_connection) {
+    if (family != 0 || request.port != 0) return fail(Errc::malformed, "it names a callback, as for multicast");
+    return request;
+  }
+  if (family != static_cast<std::uint32_t>(Family::ipv4) && family != static_cast<std::uint32_t>(Family::ipv6)) {
+    return fail(Errc::malformed, concat("unknown address family ", family));
+  }
+  if (request.port == 0) return fail(Errc::malformed, "callback port 0");
+  request.callback.family = Family{family};
+  std::copy_n(datagram.begin() + at_address, byte_length(request.callback.family), request.callback.bytes.begin());
+  return request;
 }
 
 }  // namespace
@@ -87,28 +156,11 @@ std::optional<Operation> operation_of(const Request& request) {
 }
 
 Datagram encode_request(const Request& request, const Secret* secret) {
-  DUET_INVARIANT(request.domain.size() <= domain_length_max);
-  DUET_INVARIANT(request.domain.find('\0') == std::string::npos);
-  DUET_INVARIANT(secret != nullptr || request.hash == HashType::none);
-  Datagram out{};
-  out[at_operation] = request.operation;
-  out[at_hash_type] = static_cast<std::uint8_t>(request.hash);
-  const std::size_t address_length = byte_length(request.callback.family);
-  out[at_address_length] = static_cast<std::uint8_t>(address_length);
-  out[at_flags] = request.uuid_flag ? flag_uuid : 0;
-  if (request.names_run) out[at_flags] |= flag_names_run;
-  if (request.report_hold) out[at_flags] |= flag_report_hold;
-  std::copy(request.domain.begin(), request.domain.end(), out.begin() + at_domain);
-  std::copy_n(request.callback.bytes.begin(), address_length, out.begin() + at_address);
-  put_le(out, at_port, request.port);
-  put_le(out, at_seqno, request.seqno);
-  put_le(out, at_family, static_cast<std::uint32_t>(request.callback.family));
-  if (request.hash != HashType::none) {
-    std::copy(request.random.begin(), request.random.end(), out.begin() + at_random);
-    const Block mac = mac_over(out, request.hash, *secret);
-    std::copy(mac.begin(), mac.end(), out.begin() + at_mac);
-  }
-  return out;
+  return write_request(request, secret, Reply::by_callback);
+}
+
+Datagram encode_tcp_request(const Request& request, const Secret* secret) {
+  return write_request(request, secret, Reply::on_same_connection);
 }
 
 MacVerdict verify_request(ByteView datagram, HashType minimum, const Secret* secret) {
@@ -123,38 +175,11 @@ MacVerdict verify_request(ByteView datagram, HashType minimum, const Secret* sec
 }
 
 Result<Request> decode_request(ByteView datagram) {
-  if (datagram.size() != request_bytes) {
-    return fail(Errc::malformed, concat("request of ", datagram.size(), " bytes, not ", request_bytes));
-  }
-  Request request;
-  request.operation = datagram[at_operation];
-  if (datagram[at_hash_type] > static_cast<std::uint8_t>(HashType::sha512)) {
-    return fail(Errc::malformed, concat("unknown hash type ", datagram[at_hash_type]));
-  }
-  request.hash = HashType{datagram[at_hash_type]};
-  request.uuid_flag = (datagram[at_flags] & flag_uuid) != 0;
-  request.names_run = (datagram[at_flags] & flag_names_run) != 0;
-  request.report_hold = (datagram[at_flags] & flag_report_hold) != 0;
+  return read_request(datagram, Reply::by_callback);
+}
 
-  const ByteView domain = datagram.subspan(at_domain, domain_bytes);
-  const auto end = std::find(domain.begin(), domain.end(), 0);
-  if (end == domain.end()) return fail(Errc::malformed, "domain name of more than 63 bytes");
-  request.domain.assign(domain.begin(), end);
-
-  ByteReader tail{datagram.subspan(at_port)};
-  request.port = tail.get_le<std::uint16_t>();
-  const ByteView random = tail.get(request.random.size());
-  std::copy(random.begin(), random.end(), request.random.begin());
-  request.seqno = tail.get_le<std::uint32_t>();
-  const auto family = tail.get_le<std::uint32_t>();
-  DUET_INVARIANT(tail.ok());
-  if (family != static_cast<std::uint32_t>(Family::ipv4) && family != static_cast<std::uint32_t>(Family::ipv6)) {
-    return fail(Errc::malformed, concat("unknown address family ", family));
-  }
-  if (request.port == 0) return fail(Errc::malformed, "callback port 0");
-  request.callback.family = Family{family};
-  std::copy_n(datagram.begin() + at_address, byte_length(request.callback.family), request.callback.bytes.begin());
-  return request;
+Result<Request> decode_tcp_request(ByteView bytes) {
+  return read_request(bytes, Reply::on_same_connection);
 }
 
 Block mac_of(ByteView datagram) {

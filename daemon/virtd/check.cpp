@@ -12,7 +12,9 @@
 #include <thread>
 
 #include "core/base/escape.hpp"
+#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/files.hpp"
+#include "daemon/virtd/tcp_listener.hpp"
 #include "platform/net/multicast_listener.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/read_file.hpp"
@@ -59,7 +61,26 @@ void check_bridge(const std::string& interface, Report& report) {
   }
 }
 
+void check_tcp(const fencehost::HostConfig& config, Report& report) {
+  const std::string address = xvm::to_text(config.address);
+  const auto network = net::read_network();
+  if (!network) return report.bad(network.error());
+  const auto is_it = [&](const net::Address& own) { return own.address == to_net(config.address); };
+  if (!xvm::is_unspecified(config.address) && !xvm::is_loopback(config.address) &&
+      std::ranges::none_of(network->addresses, is_it)) {
+    return report.bad({Errc::not_found, "address " + address, "no interface of this host has it",
+                       "check listeners/tcp/address; the daemon starts anyway and can be reached once it appears"});
+  }
+  const std::string port = std::to_string(config.port);
+  const auto listener = TcpListener::open(config.address, config.port);
+  if (!listener && listener.error().code != Errc::busy) return report.bad(listener.error());
+  if (!listener) report.warn("TCP port " + port + " is in use: the daemon may already be running");
+  report.good("TCP listener for the agent fence_virt, with ipaddr=" +
+              (xvm::is_unspecified(config.address) ? "ADDRESS" : address) + " ipport=" + port);
+}
+
 void check_network(const fencehost::HostConfig& config, Report& report) {
+  if (config.listener == fencehost::Listener::tcp) return check_tcp(config, report);
   if (!config.interface.empty()) {
     const auto network = net::read_network();
     const net::Link* link = network ? network->find_link(config.interface) : nullptr;

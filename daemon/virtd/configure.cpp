@@ -2,6 +2,8 @@
 // The dialogue as questions with a default and a check each.
 #include "daemon/virtd/configure.hpp"
 
+#include <algorithm>
+
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
 #include "core/fencehost/host_config.hpp"
@@ -9,6 +11,7 @@
 namespace duet::virtd {
 
 using fencehost::ConfNode;
+using fencehost::Listener;
 
 namespace {
 
@@ -68,13 +71,15 @@ class Questions {
   }
 
   [[nodiscard]] bool choice(ConfNode& node, const char* key, const std::string& label,
-                            const std::string& supported) const {
+                            const std::vector<std::string>& supported) const {
+    std::string all;
+    for (const std::string& name : supported) all += (all.empty() ? "" : ", ") + name;
     for (;;) {
-      const auto answer = text(label, value_or(node, key, supported));
+      const auto answer = text(label, value_or(node, key, supported.front()));
       if (!answer) return false;
       if (!writable(*answer)) continue;
-      if (!same_word(*answer, supported)) {
-        dialogue_.print("No such module: " + escape_line(*answer, 64) + ". duet-virtd supports: " + supported + "\n");
+      if (std::ranges::none_of(supported, [&](const std::string& name) { return same_word(*answer, name); })) {
+        dialogue_.print("No such module: " + escape_line(*answer, 64) + ". duet-virtd supports: " + all + "\n");
         const auto anyway = yes("Use this value anyway", false);
         if (!anyway) return false;
         if (!*anyway) continue;
@@ -84,14 +89,16 @@ class Questions {
     }
   }
 
-  [[nodiscard]] bool multicast_address(ConfNode& node) const {
+  [[nodiscard]] bool listen_address(ConfNode& node, Listener listener) const {
+    const bool tcp = listener == Listener::tcp;
     for (;;) {
-      const auto answer =
-          text("Multicast IP Address", value_or(node, "address", xvm::default_group(xvm::Family::ipv4)));
+      const auto answer = text(tcp ? "TCP Listen IP Address" : "Multicast IP Address",
+                               value_or(node, "address", tcp ? "127.0.0.1" : xvm::default_group(xvm::Family::ipv4)));
       if (!answer) return false;
       const auto address = xvm::parse_address(*answer);
-      if (!address || !xvm::is_multicast(*address)) {
-        dialogue_.print("Not a multicast address: " + escape_line(*answer, 64) + "\n");
+      if (!address || xvm::is_multicast(*address) == tcp) {
+        dialogue_.print((tcp ? "Not the address of a host: " : "Not a multicast address: ") + escape_line(*answer, 64) +
+                        "\n");
         continue;
       }
       const bool v6 = address->family == xvm::Family::ipv6;
@@ -102,9 +109,9 @@ class Questions {
     }
   }
 
-  [[nodiscard]] bool port(ConfNode& node) const {
+  [[nodiscard]] bool port(ConfNode& node, const std::string& label) const {
     for (;;) {
-      const auto answer = text("Multicast IP Port", value_or(node, "port", std::to_string(xvm::default_port)));
+      const auto answer = text(label, value_or(node, "port", std::to_string(xvm::default_port)));
       if (!answer) return false;
       const auto number = fencehost::parse_port(*answer);
       if (!number) {
@@ -136,33 +143,41 @@ class Questions {
     }
   }
 
+  [[nodiscard]] bool listener_section(ConfNode& node, Listener listener) const {
+    if (listener == Listener::tcp) {
+      explain("The address of this host to which fence_virt connects, for example that of the bridge.");
+      if (!listen_address(node, listener) || !port(node, "TCP Listen Port")) return false;
+    } else {
+      explain("The group to which fence_xvm sends, by default 225.0.0.12 (IPv4) or ff05::3:1 (IPv6).");
+      if (!listen_address(node, listener) || !port(node, "Multicast IP Port")) return false;
+      explain("The bridge of the virtual machines, for example virbr0. With none, the route to the group decides.");
+      if (!plain(node, "interface", "Interface", "none", true)) return false;
+    }
+    explain("The key that this host shares with the fence agents. The same file must be on each node.");
+    return key_file(node);
+  }
+
   /// False: the input ended.
   [[nodiscard]] bool ask() const {
     // In the order in which the sections of a new file are to stand; the questions have another one.
     ConfNode& backends = root_.node("backends");
     backends.node("libvirt");
-    root_.node("listeners").node("multicast");
+    root_.node("listeners");
     ConfNode& daemon = root_.node("fence_virtd");
     explain(
         "duet-virtd has its listener and its back end built in. The path is kept for the original fence_virtd,\n"
         "which can use the same file.");
     if (!plain(daemon, "module_path", "Module search path", module_path_default)) return false;
-    dialogue_.print("\nAvailable backends:\n    libvirt\nAvailable listeners:\n    multicast\n");
+    dialogue_.print("\nAvailable backends:\n    libvirt\nAvailable listeners:\n    multicast\n    tcp\n");
     explain("The listener receives requests from the fence agents in the virtual machines.");
-    if (!choice(daemon, "listener", "Listener module", "multicast")) return false;
-    if (same_word(value_or(daemon, "listener", ""), "multicast")) {
-      ConfNode& multicast = root_.node("listeners").node("multicast");
-      explain("The group to which fence_xvm sends, by default 225.0.0.12 (IPv4) or ff05::3:1 (IPv6).");
-      if (!multicast_address(multicast) || !port(multicast)) return false;
-      explain("The bridge of the virtual machines, for example virbr0. With none, the route to the group decides.");
-      if (!plain(multicast, "interface", "Interface", "none", true)) return false;
-      explain("The key that this host shares with the fence agents. The same file must be on each node.");
-      if (!key_file(multicast)) return false;
+    if (!choice(daemon, "listener", "Listener module", {"multicast", "tcp"})) return false;
+    if (const auto listener = fencehost::parse_listener(value_or(daemon, "listener", ""))) {
+      if (!listener_section(root_.node("listeners").node(to_string(*listener)), *listener)) return false;
     } else {
       dialogue_.print("This listener cannot be configured here; its section is kept as it is.\n");
     }
     explain("The back end talks to the hypervisor.");
-    if (!choice(daemon, "backend", "Backend module", "libvirt")) return false;
+    if (!choice(daemon, "backend", "Backend module", {"libvirt"})) return false;
     if (!same_word(value_or(daemon, "backend", ""), "libvirt")) return true;
     explain("The hypervisor: qemu:///system for KVM, lxc:///system for containers.");
     return plain(root_.node("backends").node("libvirt"), "uri", "Libvirt URI", "qemu:///system");

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/order_channel.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
@@ -22,14 +23,6 @@ constexpr std::size_t datagrams_at_once = 64;  ///< then the other descriptors h
 constexpr Duration rejoin_interval = 10s;      ///< V42
 constexpr Duration settle_time = 200ms;        ///< after a link event
 constexpr Duration flush_limit = 2s;           ///< for a disk that is only slow
-
-xvm::Address to_wire(const net::IpAddress& address) {
-  xvm::Address out;
-  out.family = address.family() == net::Family::ipv4 ? xvm::Family::ipv4 : xvm::Family::ipv6;
-  const ByteView bytes = address.bytes();
-  std::copy(bytes.begin(), bytes.end(), out.bytes.begin());
-  return out;
-}
 
 log::Level level_of(Weight weight) {
   switch (weight) {
@@ -58,30 +51,36 @@ Host::Host(Loop& loop, HostParts parts, const fencehost::HostRules& rules, const
     : loop_{loop},
       parts_{std::move(parts)},
       service_{rules, permissions, parts_.replay.take_memory()},
-      notices_{loop, std::move(parts_.follower), std::move(parts_.notice_keys), permissions, parts_.listener},
+      notices_{loop, std::move(parts_.follower), std::move(parts_.notice_keys), permissions,
+               [this](const fencehost::NoticeToSend& notice) { send_notice(notice); }},
       wakeup_{loop, [this] { tick(); }},
       rejoin_{loop, [this] { join_again(); }},
       started_{boot_now()} {}
 
 Result<void> Host::open() {
   parts_.replay.start();
-  auto links = net::AddressWatch::open();
-  if (!links) return tl::unexpected{links.error()};
-  links_ = std::move(*links);
   const auto watch = [this](int fd, FdWatch& into, void (Host::*ready)()) -> Result<void> {
     auto made = loop_.watch(fd, POLLIN, [this, ready](short) { (this->*ready)(); });
     if (!made) return tl::unexpected{made.error()};
     into = std::move(*made);
     return {};
   };
-  if (auto made = watch(parts_.listener.fd(), datagrams_, &Host::read_datagrams); !made) return made;
-  if (auto made = watch(links_->fd(), link_events_, &Host::read_links); !made) return made;
   if (auto made = watch(parts_.helper.get(), helper_events_, &Host::read_helper); !made) return made;
   if (parts_.status) {
     if (auto made = watch(parts_.status.get(), status_requests_, &Host::give_status); !made) return made;
   }
   if (auto started = notices_.start(); !started) return started;
   rejoin_.arm_in(rejoin_interval);
+  if (parts_.listener.tcp) {
+    joined_ = "any";
+    log::write(log::Level::notice, "listening on " + parts_.description);
+    return watch(parts_.listener.tcp->fd(), requests_, &Host::accept_callers);
+  }
+  auto links = net::AddressWatch::open();
+  if (!links) return tl::unexpected{links.error()};
+  links_ = std::move(*links);
+  if (auto made = watch(parts_.listener.multicast->fd(), requests_, &Host::read_datagrams); !made) return made;
+  if (auto made = watch(links_->fd(), link_events_, &Host::read_links); !made) return made;
   return join();
 }
 
@@ -96,7 +95,8 @@ void Host::join_again() {
 }
 
 Result<void> Host::join() {
-  const auto names = parts_.listener.refresh();
+  if (!parts_.listener.multicast) return {};
+  const auto names = parts_.listener.multicast->refresh();
   if (!names) return tl::unexpected{names.error()};
   std::string now;
   for (const std::string& name : *names) now += (now.empty() ? "" : ", ") + name;
@@ -131,10 +131,18 @@ void Host::read_links() {
 
 void Host::read_datagrams() {
   const Instant now = boot_now();
-  parts_.listener.receive(datagrams_at_once, xvm::request_bytes, [&](const net::MulticastDatagram& datagram) {
-    service_.datagram(now, datagram.bytes, {to_wire(datagram.from), datagram.from_here, datagram.interface});
-  });
+  parts_.listener.multicast->receive(
+      datagrams_at_once, xvm::request_bytes, [&](const net::MulticastDatagram& datagram) {
+        service_.datagram(now, datagram.bytes, {to_wire(datagram.from), datagram.from_here, datagram.interface});
+      });
   drain();
+}
+
+void Host::send_notice(const fencehost::NoticeToSend& notice) const {
+  if (parts_.listener.tcp) return parts_.listener.tcp->notify(notice.to, notice.datagram);
+  const net::MulticastListener& multicast = *parts_.listener.multicast;
+  if (notice.to.empty()) multicast.send(multicast.group(), notice.datagram);
+  for (const xvm::Address& address : notice.to) multicast.send(to_net(address), notice.datagram);
 }
 
 void Host::read_helper() {
@@ -234,7 +242,8 @@ void Host::perform(const fencehost::Say& command) {
 void Host::stop() {
   if (stopping_) return;
   stopping_ = true;
-  datagrams_.reset();
+  requests_.reset();
+  if (parts_.listener.tcp) parts_.listener.tcp->close();
   rejoin_.cancel();
   log::write(log::Level::notice, "ending");
   finish_if_idle();
@@ -270,6 +279,8 @@ std::string Host::status() const {
   number("remembered power requests", service_.remembered());
   number("of them not on the disk yet", parts_.replay.waiting());
   number("datagrams", count.datagrams);
+  number("connections accepted", count.accepted);
+  number("dropped: incomplete request", count.incomplete);
   number("dropped: wrong size", count.wrong_size);
   number("dropped: wrong key", count.bad_mac);
   number("dropped: weak hash", count.weak_hash);
@@ -278,7 +289,7 @@ std::string Host::status() const {
   number("dropped: repeated", count.repeated);
   number("dropped: address in no group", count.not_listed);
   number("dropped: impossible address", count.bad_callback);
-  number("dropped: other interface", parts_.listener.elsewhere());
+  number("dropped: other interface", parts_.listener.multicast ? parts_.listener.multicast->elsewhere() : 0);
   number("dropped: no room", count.overflow);
   number("calls to agents", count.calls);
   number("calls failed", count.calls_failed);

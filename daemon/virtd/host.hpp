@@ -11,14 +11,21 @@
 #include "core/fencehost/host_service.hpp"
 #include "daemon/virtd/notice_sender.hpp"
 #include "daemon/virtd/replay_store.hpp"
+#include "daemon/virtd/tcp_listener.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/address_watch.hpp"
 #include "platform/net/multicast_listener.hpp"
 
 namespace duet::virtd {
 
+/// Exactly one of the two.
+struct Listening {
+  std::optional<net::MulticastListener> multicast = std::nullopt;
+  std::optional<TcpListener> tcp = std::nullopt;
+};
+
 struct HostParts {
-  net::MulticastListener listener;
+  Listening listener;
   ReplayStore replay;
   UniqueFd helper;          ///< socket pair
   UniqueFd follower;        ///< socket pair; none: nobody is told that a domain has ended
@@ -49,6 +56,7 @@ class Host {
   struct Peer {
     UniqueFd fd;
     FdWatch watch;
+    xvm::Address address;  ///< of an accepted connection
     bool connecting = true;
     bool answered = false;  ///< the service knows it no more: what is left is sent, then it is closed
     Bytes rest;             ///< of the answer
@@ -57,10 +65,13 @@ class Host {
   Host(Loop& loop, HostParts parts, const fencehost::HostRules& rules, const fencehost::Permissions& permissions);
   Result<void> open();
   bool make_room_for_peer();
+  bool add_peer(fencehost::CallId call, Peer peer);
   Result<void> join();
   void join_again();
   void tell_replay_news();
   void read_datagrams();
+  void accept_callers();
+  void send_notice(const fencehost::NoticeToSend& notice) const;
   void read_links();
   void read_helper();
   void give_status();
@@ -86,7 +97,7 @@ class Host {
   NoticeSender notices_;
   std::map<fencehost::CallId, Peer> peers_;
   std::unique_ptr<net::AddressWatch> links_;
-  FdWatch datagrams_;
+  FdWatch requests_;
   FdWatch link_events_;
   FdWatch helper_events_;
   FdWatch status_requests_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connections of the host daemon to agents.
+// Connections of the host daemon to agents, and those of agents to its TCP listener.
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -22,6 +22,9 @@ namespace {
 
 constexpr Duration answer_limit = 5s;  ///< for an agent to take its answer, a long list included
 constexpr std::size_t peers_max = 2 * fencehost::calls_max;
+/// A queued request keeps its connection. With the others, that is less than the usual limit of 1024 descriptors.
+constexpr std::size_t tcp_peers_max = peers_max + fencehost::unsigned_max + fencehost::queue_max;
+constexpr std::size_t callers_at_once = 16;  ///< then the other descriptors have their turn
 
 int begin_connect(int fd, const fencehost::ConnectTo& command) {
   if (command.address.family == xvm::Family::ipv4) {
@@ -44,6 +47,14 @@ void set(int fd, int level, int option, int value) {
   static_cast<void>(setsockopt(fd, level, option, &value, sizeof value));
 }
 
+void tune(int fd) {
+  set(fd, IPPROTO_TCP, TCP_NODELAY, 1);
+  set(fd, SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(fd, IPPROTO_TCP, TCP_KEEPIDLE, 2);
+  set(fd, IPPROTO_TCP, TCP_KEEPINTVL, 2);
+  set(fd, IPPROTO_TCP, TCP_KEEPCNT, 3);
+}
+
 /// Nobody may foresee the bytes after the mark and the name.
 xvm::Block fresh_random() {
   xvm::Block block{};
@@ -57,7 +68,7 @@ xvm::Block fresh_random() {
 /// Who has its answer, and does not close, is in nobody's way: the oldest of them goes. The service's own calls are
 /// fewer than peers_max.
 bool Host::make_room_for_peer() {
-  if (peers_.size() < peers_max) return true;
+  if (peers_.size() < (parts_.listener.tcp ? tcp_peers_max : peers_max)) return true;
   auto oldest = peers_.end();
   for (auto it = peers_.begin(); it != peers_.end(); ++it) {
     if (it->second.answered && (oldest == peers_.end() || it->second.until < oldest->second.until)) oldest = it;
@@ -76,19 +87,39 @@ void Host::perform(const fencehost::ConnectTo& command) {
   };
   if (!peer.fd) return failed("cannot be called: ");
   if (!make_room_for_peer()) return service_.ended(boot_now(), command.call, "cannot be called: too many connections");
-  set(peer.fd.get(), IPPROTO_TCP, TCP_NODELAY, 1);
-  set(peer.fd.get(), SOL_SOCKET, SO_KEEPALIVE, 1);
-  set(peer.fd.get(), IPPROTO_TCP, TCP_KEEPIDLE, 2);
-  set(peer.fd.get(), IPPROTO_TCP, TCP_KEEPINTVL, 2);
-  set(peer.fd.get(), IPPROTO_TCP, TCP_KEEPCNT, 3);
+  tune(peer.fd.get());
   if (begin_connect(peer.fd.get(), command) != 0 && errno != EINPROGRESS) return failed("cannot be reached: ");
-  auto watch = loop_.watch(peer.fd.get(), POLLOUT, [this, call = command.call](short events) {
+  if (!add_peer(command.call, std::move(peer))) failed("cannot be watched: ");
+}
+
+void Host::accept_callers() {
+  for (std::size_t count = 0; count < callers_at_once; ++count) {
+    auto caller = parts_.listener.tcp->accept();
+    if (!caller) return;
+    if (!make_room_for_peer()) continue;
+    tune(caller->fd.get());
+    Peer peer;
+    peer.fd = std::move(caller->fd);
+    peer.address = caller->from;
+    peer.connecting = false;
+    const CallId call = service_.accepted(boot_now(), caller->from, caller->port, fresh_random());
+    if (!add_peer(call, std::move(peer))) service_.ended(boot_now(), call, "cannot be watched");
+    // Its request has usually arrived, and then no flood of further connections can displace it.
+    peer_ready(call, POLLIN);
+    drain();
+  }
+}
+
+bool Host::add_peer(CallId call, Peer peer) {
+  const short wanted = peer.connecting ? POLLOUT : POLLIN;
+  auto watch = loop_.watch(peer.fd.get(), wanted, [this, call](short events) {
     peer_ready(call, events);
     drain();
   });
-  if (!watch) return failed("cannot be watched: ");
+  if (!watch) return false;
   peer.watch = std::move(*watch);
-  peers_.emplace(command.call, std::move(peer));
+  peers_.emplace(call, std::move(peer));
+  return true;
 }
 
 void Host::peer_ready(CallId call, short events) {
@@ -143,6 +174,7 @@ void Host::perform(const fencehost::SendTo& command) {
 void Host::perform(const fencehost::AnswerTo& command) {
   const auto found = peers_.find(command.call);
   if (found == peers_.end()) return;
+  if (parts_.listener.tcp) parts_.listener.tcp->remember(found->second.address);
   found->second.answered = true;
   found->second.rest = command.bytes;
   found->second.until = boot_now() + answer_limit;

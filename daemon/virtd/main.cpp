@@ -96,7 +96,7 @@ int run(const Options& options) {
     case duet::virtd::Job::show_status:
       return show_status(options);
     case duet::virtd::Job::list_plugins:
-      print("Available backends:\n    libvirt\nAvailable listeners:\n    multicast\n");
+      print("Available backends:\n    libvirt\nAvailable listeners:\n    multicast\n    tcp\n");
       return 0;
     case duet::virtd::Job::version:
       print(std::string{"duet-virtd "} + duet::virtd::version_text + "\n");

@@ -21,11 +21,12 @@ std::uint64_t fresh_sender() {
 }  // namespace
 
 NoticeSender::NoticeSender(Loop& loop, UniqueFd follower, std::vector<Sha256> keys,
-                           const fencehost::Permissions& permissions, const net::MulticastListener& socket)
+                           const fencehost::Permissions& permissions,
+                           std::function<void(const fencehost::NoticeToSend&)> transmit)
     : loop_{loop},
       follower_{std::move(follower)},
       notifier_{std::move(keys), permissions, fresh_sender()},
-      socket_{socket},
+      transmit_{std::move(transmit)},
       wakeup_{loop, [this] { send(); }} {}
 
 Result<void> NoticeSender::start() {
@@ -62,13 +63,7 @@ void NoticeSender::tell_running(const xvm::Address& to, const fencehost::DomainI
 }
 
 void NoticeSender::send() {
-  const auto to_net = [](const xvm::Address& address) { return net::IpAddress::parse(xvm::to_text(address)); };
-  for (const fencehost::NoticeToSend& notice : notifier_.take(boot_now())) {
-    if (notice.to.empty()) socket_.send(socket_.group(), notice.datagram);
-    for (const xvm::Address& address : notice.to) {
-      if (const auto to = to_net(address)) socket_.send(*to, notice.datagram);
-    }
-  }
+  for (const fencehost::NoticeToSend& notice : notifier_.take(boot_now())) transmit_(notice);
   if (const auto next = notifier_.next_wakeup()) wakeup_.arm(*next);
 }
 

@@ -2,20 +2,20 @@
 // NoticeSender: the parser's part of notices. The follower says which domain has ended, Notifier whom to tell.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "core/fencehost/notifier.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/loop/unique_fd.hpp"
-#include "platform/net/multicast_listener.hpp"
 
 namespace duet::virtd {
 
 class NoticeSender {
  public:
-  /// `keys`: xvm::notice_key of each fence key that is valid. `permissions` and `socket` must outlive it.
+  /// `keys`: xvm::notice_key of each fence key that is valid. `permissions` must outlive it.
   NoticeSender(Loop& loop, UniqueFd follower, std::vector<Sha256> keys, const fencehost::Permissions& permissions,
-               const net::MulticastListener& socket);
+               std::function<void(const fencehost::NoticeToSend&)> transmit);
   /// Error: backend.
   [[nodiscard]] Result<void> start();
   void tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane, bool cut_off);
@@ -28,7 +28,7 @@ class NoticeSender {
   Loop& loop_;
   UniqueFd follower_;
   fencehost::Notifier notifier_;
-  const net::MulticastListener& socket_;
+  std::function<void(const fencehost::NoticeToSend&)> transmit_;
   FdWatch events_;
   Timer wakeup_;
 };

@@ -12,8 +12,8 @@ namespace duet::virtd {
 const char* const usage_text =
     "Usage: duet-virtd [options]\n"
     "       duet-virtd setup [--interface IF] [--domains NODE:DOMAIN,...] [--uri URI] [--key-file FILE]\n"
-    "                        [--from NODE --token CODE] [--no-restart]\n"
-    "Powers libvirt domains on and off for the fence agents of their cluster (fence_xvm).\n"
+    "                        [--listener multicast|tcp] [--address IP] [--from NODE --token CODE] [--no-restart]\n"
+    "Powers libvirt domains on and off for the fence agents of their cluster (fence_xvm, fence_virt).\n"
     "  -f FILE   configuration, instead of /etc/fence_virt.conf\n"
     "  -F        stay in the foreground, log to stderr\n"
     "  -d N      debug level\n"
@@ -23,7 +23,7 @@ const char* const usage_text =
     "  -c        write the configuration interactively\n"
     "  -l        list listeners and back ends\n"
     "  -V, -h    version, this help\n"
-    "  --check   check the configuration, key, interface, multicast and libvirt\n"
+    "  --check   check the configuration, key, listener and libvirt\n"
     "  --status  show the state and counters of the running daemon\n"
     "  --user NAME, --helper-user NAME      users of the two processes; by default the helper runs as root\n"
     "  --state-directory PATH, --run-directory PATH\n";
@@ -39,6 +39,8 @@ enum Long : int {
   run_directory,
   help,
   version,
+  listener,
+  address,
   interface,
   domains,
   uri,
@@ -61,6 +63,8 @@ bool take(int found, const char* value, SetUpWishes& wishes) {
     return true;
   }
   std::string* const wish = found == interface  ? &wishes.interface
+                            : found == listener ? &wishes.listener
+: found == address ? &wishes.address
                             : found == domains  ? &wishes.domains
                             : found == uri      ? &wishes.uri
                             : found == key_file ? &wishes.key_file
@@ -138,6 +142,8 @@ Result<Options> read_options(int argc, char** argv) {
                           {"run-directory", required_argument, nullptr, run_directory},
                           {"help", no_argument, nullptr, help},
                           {"version", no_argument, nullptr, version},
+                          {"listener", required_argument, nullptr, listener},
+                          {"address", required_argument, nullptr, address},
                           {"interface", required_argument, nullptr, interface},
                           {"domains", required_argument, nullptr, domains},
                           {"uri", required_argument, nullptr, uri},

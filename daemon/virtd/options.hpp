@@ -13,6 +13,8 @@ enum class Job { serve, set_up, configure, check, show_status, list_plugins, ver
 
 /// Of `duet-virtd setup`; empty: found out, or as it is.
 struct SetUpWishes {
+  std::string listener;
+  std::string address;  ///< of the TCP listener, or the multicast group
   std::string interface;
   std::string uri;
   std::string key_file;

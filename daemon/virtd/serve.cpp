@@ -12,6 +12,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/files.hpp"
 #include "daemon/virtd/follower.hpp"
 #include "daemon/virtd/helper.hpp"
@@ -109,6 +110,24 @@ Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore
   return {};
 }
 
+Result<Listening> open_listener(const fencehost::HostConfig& config, std::string& description) {
+  if (config.listener == fencehost::Listener::tcp) {
+    description = xvm::to_text(config.address) + " TCP port " + std::to_string(config.port);
+    auto tcp = TcpListener::open(config.address, config.port);
+    if (!tcp) return tl::unexpected{tcp.error()};
+    return Listening{.tcp = std::move(*tcp)};
+  }
+  const net::IpAddress group = to_net(config.group);
+  description = group.to_string() + " port " + std::to_string(config.port) +
+                (config.interface.empty() ? "" : " on " + config.interface);
+  // Agents that get no answer also ask all hosts; not if they have a group of their own, which chooses some.
+  const bool usual_group = group.to_string() == xvm::default_group(config.family);
+  auto multicast = net::MulticastListener::open(
+      {.group = group, .port = config.port, .interface = config.interface, .all_hosts = usual_group});
+  if (!multicast) return tl::unexpected{multicast.error()};
+  return Listening{.multicast = std::move(*multicast)};
+}
+
 /// Everything that needs root, except the helper.
 Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueFd helper, UniqueFd follower) {
   fencehost::HostConfig& config = prepared.config;
@@ -121,12 +140,7 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
     }
     config.warnings.push_back(secret.error().what + ": " + secret.error().why + "; only unsigned requests are served");
   }
-  const auto group = net::IpAddress::parse(xvm::to_text(config.group));
-  if (!group) return tl::unexpected{group.error()};
-  // Agents that get no answer also ask all hosts; not if they have a group of their own, which chooses some.
-  const bool usual_group = group->to_string() == xvm::default_group(config.family);
-  auto listener = net::MulticastListener::open(
-      {.group = *group, .port = config.port, .interface = config.interface, .all_hosts = usual_group});
+  auto listener = open_listener(config, prepared.description);
   if (!listener) return tl::unexpected{listener.error()};
   if (auto made = make_directory(options.state_directory, 0700); !made) return tl::unexpected{made.error()};
   if (auto made = make_directory(options.run_directory, 0755); !made) return tl::unexpected{made.error()};
@@ -141,8 +155,6 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
   }
   auto status = ipc::listen_on_path(options.run_directory + "/status", 0600);
   if (!status) return tl::unexpected{status.error()};
-  prepared.description = group->to_string() + " port " + std::to_string(config.port) +
-                         (config.interface.empty() ? "" : " on " + config.interface);
   std::vector<Sha256> notice_keys;
   for (const auto* key : {&prepared.secret, &prepared.former}) {
     if (*key) notice_keys.push_back(xvm::notice_key(**key));

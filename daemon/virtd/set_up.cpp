@@ -19,11 +19,13 @@
 #include "daemon/virtd/key_pair.hpp"
 #include "daemon/virtd/name_lookup.hpp"
 #include "platform/clock/random.hpp"
+#include "platform/net/network.hpp"
 #include "platform/process/child.hpp"
 
 namespace duet::virtd {
 
 using fencehost::ConfNode;
+using fencehost::Listener;
 using Print = std::function<void(const std::string&)>;
 
 namespace {
@@ -66,15 +68,66 @@ Result<std::vector<NodeDomain>> nodes_of(const SetUpWishes& wishes) {
   return nodes;
 }
 
-/// The interface is looked for only where neither a wish nor the file names one.
-Result<std::string> interface_for(const std::optional<ConfNode>& existing, const SetUpWishes& wishes) {
-  if (!wishes.interface.empty()) return wishes.interface;
-  const ConfNode* const listeners = existing ? existing->find_node("listeners") : nullptr;
-  if (listeners != nullptr && listeners->find_node("multicast") != nullptr) return std::string{};
-  return bridge_of_domains(links_folder);
+/// The listener of the file; multicast if it names none that this daemon has.
+Listener listener_of(const ConfNode& root) {
+  const ConfNode* const daemon = root.find_node("fence_virtd");
+  const std::string* const name = daemon != nullptr ? daemon->find_value("listener") : nullptr;
+  return fencehost::parse_listener(name != nullptr ? *name : "").value_or(Listener::multicast);
 }
 
-Result<void> write_conf(const Options& options, const Print& print) {
+Result<Listener> listener_for(const ConfNode& root, const SetUpWishes& wishes) {
+  if (wishes.listener.empty()) return listener_of(root);
+  if (const auto listener = fencehost::parse_listener(wishes.listener)) return *listener;
+  return fail(Errc::invalid_argument, "'" + escape_line(wishes.listener, 64) + "' is not a listener of duet-virtd", "",
+              "--listener=multicast or --listener=tcp");
+}
+
+const ConfNode* section_of(const ConfNode& root, Listener listener) {
+  const ConfNode* const listeners = root.find_node("listeners");
+  return listeners != nullptr ? listeners->find_node(to_string(listener)) : nullptr;
+}
+
+/// The first IPv4 address, or else the first IPv6 address that is not link-local.
+Result<std::string> address_on(const std::string& interface) {
+  const auto network = net::read_network();
+  if (!network) return tl::unexpected{network.error()};
+  const net::Link* const link = network->find_link(interface);
+  for (const net::Family family : {net::Family::ipv4, net::Family::ipv6}) {
+    for (const net::Address& own : network->addresses) {
+      const bool usable = own.address->family() == family && !own.address->is_link_local();
+      if (usable && link != nullptr && own.link_index == link->index) return own.address->to_string();
+    }
+  }
+  return fail(Errc::not_found, "interface " + escape_line(interface, 64),
+              link == nullptr ? "no such interface" : "it has no address to listen on", "name one: --address=IP");
+}
+
+/// Adds where the listener is to listen, if neither an option nor the file says that.
+Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
+  const auto listener = listener_for(root, wishes);
+  if (!listener) return tl::unexpected{listener.error()};
+  const ConfNode* const section = section_of(root, *listener);
+  const bool tcp = *listener == Listener::tcp;
+  if (tcp && !wishes.address.empty()) {
+    if (wishes.interface.empty()) return wishes;
+    return fail(Errc::invalid_argument, "--address and --interface", "the TCP listener has only one address",
+                "give one of them");
+  }
+  if (wishes.interface.empty()) {
+    if (section != nullptr && (!tcp || section->find_value("address") != nullptr)) return wishes;
+    const auto bridge = bridge_of_domains(links_folder);
+    if (!bridge) return tl::unexpected{bridge.error()};
+    wishes.interface = *bridge;
+  }
+  if (!tcp) return wishes;
+  const auto address = address_on(std::exchange(wishes.interface, {}));
+  if (!address) return tl::unexpected{address.error()};
+  wishes.address = *address;
+  return wishes;
+}
+
+/// True if the file has changed.
+Result<bool> write_conf(const Options& options, const Print& print) {
   std::optional<ConfNode> existing;
   if (auto read = read_conf_file(options.conf_file)) {
     existing = std::move(*read);
@@ -83,18 +136,19 @@ Result<void> write_conf(const Options& options, const Print& print) {
   }
   const auto nodes = nodes_of(options.set_up);
   if (!nodes) return tl::unexpected{nodes.error()};
-  const auto interface = interface_for(existing, options.set_up);
-  if (!interface) return tl::unexpected{interface.error()};
+  const auto wishes = with_place(existing.value_or(ConfNode{}), options.set_up);
+  if (!wishes) return tl::unexpected{wishes.error()};
   const auto before = existing ? fencehost::write_conf(*existing) : Result<std::string>{std::string{}};
-  const auto text = configured(std::move(existing), options.set_up, *interface, *nodes);
+  const auto text = configured(std::move(existing), *wishes, wishes->interface, *nodes);
   if (!text) return tl::unexpected{text.error()};
   if (before && *before == *text) {
     print(options.conf_file + " exists and is left unchanged");
-    return {};
+    return false;
   }
-  if (auto written = replace_with_backup(options.conf_file, *text); !written) return written;
-  print(options.conf_file + " written" + (interface->empty() ? "" : ", interface " + *interface));
-  return {};
+  if (auto written = replace_with_backup(options.conf_file, *text); !written) return tl::unexpected{written.error()};
+  print(options.conf_file + " written" + (wishes->interface.empty() ? "" : ", interface " + wishes->interface) +
+        (wishes->address.empty() ? "" : ", address " + wishes->address));
+  return true;
 }
 
 Result<void> make_key(const std::string& path, const Print& print) {
@@ -175,11 +229,23 @@ Result<std::string> configured(std::optional<ConfNode> existing, const SetUpWish
   ConfNode& libvirt = root.node("backends").node("libvirt");
   set_wanted(libvirt, "uri", wishes.uri);
   set_missing(libvirt, "uri", "qemu:///system");
-  ConfNode& multicast = root.node("listeners").node("multicast");
-  set_wanted(multicast, "interface", interface);
-  set_wanted(multicast, "key_file", wishes.key_file);
-  set_missing(multicast, "key_file", xvm::default_key_file);
+  const auto listener = listener_for(root, wishes);
+  if (!listener) return tl::unexpected{listener.error()};
+  const ConfNode* const used = section_of(root, listener_of(root));
+  const std::string* const used_key = used != nullptr ? used->find_value("key_file") : nullptr;
+  // The nodes keep their key when the listener changes.
+  const std::string key_file{used_key != nullptr ? *used_key : xvm::default_key_file};
+  const bool has_nodes = used != nullptr;
+  ConfNode& section = root.node("listeners").node(to_string(*listener));
+  set_wanted(section, "interface", interface);
+  set_wanted(section, "address", wishes.address);
+  if (const auto address = xvm::parse_address(wishes.address)) {
+    section.set("family", address->family == xvm::Family::ipv6 ? "ipv6" : "ipv4");
+  }
+  if (has_nodes || section.find_value("key_file") == nullptr) section.set("key_file", key_file);
+  set_wanted(section, "key_file", wishes.key_file);
   ConfNode& daemon = root.node("fence_virtd");
+  if (!wishes.listener.empty()) daemon.set("listener", to_string(*listener));
   set_missing(daemon, "listener", "multicast");
   set_missing(daemon, "backend", "libvirt");
   if (!nodes.empty()) set_group(root, nodes);
@@ -194,12 +260,16 @@ Result<std::string> configured(std::optional<ConfNode> existing, const SetUpWish
 
 int set_up(const Options& options, const Print& print) {
   const auto done = [&]() -> Result<void> {
-    if (auto written = write_conf(options, print); !written) return written;
+    const auto changed = write_conf(options, print);
+    if (!changed) return tl::unexpected{changed.error()};
     const auto root = read_conf_file(options.conf_file);
     if (!root) return tl::unexpected{root.error()};
     const auto config = fencehost::read_host_config(*root);
     if (!config) return tl::unexpected{config.error()};
-    return options.set_up.from.empty() ? make_key(config->key_file, print) : take_key(options, config->key_file, print);
+    const SetUpWishes& wishes = options.set_up;
+    auto key = wishes.from.empty() ? make_key(config->key_file, print) : take_key(options, config->key_file, print);
+    const bool moved = *changed && !(wishes.listener.empty() && wishes.address.empty() && wishes.interface.empty());
+    return key && moved ? restart_daemon(options, print) : key;
   }();
   if (!done) {
     const Error& error = done.error();

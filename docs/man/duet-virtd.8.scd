@@ -11,7 +11,7 @@ duet-virtd - powers libvirt domains on and off for the fence agents of their clu
 
 *duet-virtd* [*-F*] [*-w*] [*-d* _LEVEL_] [*-f* _FILE_] [*-p* _FILE_]
 
-*duet-virtd* *setup* [*--interface* _IF_] [*--domains* _NODE:DOMAIN,..._] [*--uri* _URI_] [*--key-file* _FILE_] [*--from* _NODE_ *--token* _CODE_] [*--no-restart*] [*-f* _FILE_]
+*duet-virtd* *setup* [*--listener* *multicast*|*tcp*] [*--address* _IP_] [*--interface* _IF_] [*--domains* _NODE:DOMAIN,..._] [*--uri* _URI_] [*--key-file* _FILE_] [*--from* _NODE_ *--token* _CODE_] [*--no-restart*] [*-f* _FILE_]
 
 *duet-virtd* *-c* | *--check* | *--status* | *-l* | *-V* | *-h*
 
@@ -20,9 +20,13 @@ duet-virtd - powers libvirt domains on and off for the fence agents of their clu
 The daemon runs on the host on which the cluster nodes run as virtual machines or containers. It receives requests from
 *fence_xvm*(8), verifies that they were signed with the shared key, calls the agent back, and powers the domain on or
 off through libvirt. It replaces fence_virtd and reads the same configuration file, *fence_virt.conf*(5); both the
-original agent and Duet's work with either daemon. Only one of the two daemons can run, because both use UDP port 1229.
-If the host is itself a cluster node, *duetd*(8) also uses that port for host notices, so one of them needs a different
-port.
+original agent and Duet's work with either daemon. Only one of the two daemons can run, because both use port 1229.
+If the host is itself a cluster node, *duetd*(8) also uses that UDP port for host notices, so one of them needs a
+different port.
+
+With the TCP listener instead of multicast, the agent *fence_virt* connects to the daemon. Key, groups, queues and
+actions are the same. A connection has 2 s to send a signed request. At most 64 may be without one; beyond that, the
+address that has most loses its oldest.
 
 The daemon consists of several processes. The _parser_ handles network input; it runs as an unprivileged user without
 capabilities. The _helper_ talks to libvirt; it accepts input only from the parser and has no network access. For each
@@ -34,6 +38,12 @@ processes and their privileges itself, with or without systemd.
 
 *duet-virtd setup* writes the configuration and the key without prompting, runs the same checks as *--check*, and prints
 the next command to run. Existing settings are kept unless an option overrides them.
+
+*--listener* *multicast*|*tcp*
+	The listener; the daemon runs one at a time. Default: that of the file, otherwise multicast. The key stays the same.
+
+*--address* _IP_
+	The address of the TCP listener, or the multicast group. Default for TCP: the first address of the interface.
 
 *--interface* _IF_
 	The interface that the nodes are attached to. Default: the bridge that has domain interfaces, if there is exactly
@@ -56,7 +66,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	Only one setup at a time can change keys.
 
 *--no-restart*
-	Do not restart a running daemon. The daemon reads keys and configuration only when it starts.
+	Do not restart a running daemon after a change of its key, listener, address or interface. The daemon reads keys
+	and configuration only when it starts.
 
 # OPTIONS
 
@@ -81,13 +92,15 @@ the next command to run. Existing settings are kept unless an option overrides t
 	configuration. The previous file is kept as _FILE_.bak; comments are not carried over.
 
 *--check*
-	Check everything that a fence request needs: the configuration, the key and its file mode, the user, the interface,
-	multicast, bridge settings, libvirt, and the domains listed in groups. Exits with status 1 if a check fails.
+	Check everything that a fence request needs: the configuration, the key and its file mode, the user, the address or
+	interface, multicast, bridge settings, libvirt, and the domains listed in groups. Exits with status 1 if a check
+	fails.
 
 *--status*
 	Show the running daemon's counters: requests served, and requests refused by reason. Needs root. Each line is
 	a fixed key and its value. *lanes in use* counts the locks that running power actions hold, *questions answered* the
 	status and list requests, and *ends of domains told* the domain stops that were reported to the nodes.
+	*connections accepted* and *dropped: incomplete request* concern the TCP listener.
 
 *-l*
 	List the listeners and backends. *-V* shows the version, *-h* the help.
@@ -151,9 +164,10 @@ the next command to run. Existing settings are kept unless an option overrides t
 *notices*
 	When a domain crashes, panics or is powered off, the daemon immediately notifies its cluster with a signed datagram
 	(a host notice). The notice goes to the addresses in the groups that list the domain or, without groups, to the
-	multicast group. A node listens for notices if its fence device has *notice=yes*; it uses the same UDP port as the
-	requests, which the node's firewall must allow. On a notice, the node queries the status of the domain and fences it
-	if the status is off. A kernel panic is detected only if the domain has a panic device.
+	multicast group. With the TCP listener and no groups, it goes to the last 64 addresses that got an answer since the
+	daemon started. A node listens for notices if its fence device has *notice=yes*; it uses the UDP port with the
+	number of the listener's port, which the node's firewall must allow. On a notice, the node queries the status of
+	the domain and fences it if the status is off. A kernel panic is detected only if the domain has a panic device.
 
 	With a single local hypervisor, the daemon also sends a notice with each status answer "on". From these a node learns
 	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s. It skips the delay if the notice
@@ -190,7 +204,8 @@ crashes, systemd also kills the helper (KillMode=mixed); a domain that was being
 - A replayed request is never served, even after a restart.
 - Requests that wait for an unreachable address or a slow hypervisor do not block other requests.
 - Invalid options are errors. When the daemon starts in the background, the exit status shows whether it is serving.
-- The tcp, serial and vsock listeners and the cpg backend are not supported and are refused.
+- The TCP listener honours *auth*. fence_virtd takes that setting for *hash*, and always challenges with sha256.
+- The serial and vsock listeners and the cpg backend are not supported and are refused.
 
 # EXIT STATUS
 

@@ -52,7 +52,8 @@ ignored. *duet-virtd --check* shows how the file is interpreted.
 # SECTION fence_virtd
 
 *listener*
-	Must be multicast. (fence_virtd also supports tcp, serial and vsock; duet-virtd refuses them.)
+	multicast for the agent fence_xvm, or tcp for fence_virt. (fence_virtd also supports serial and vsock; duet-virtd
+	refuses them.)
 
 *backend*
 	Must be libvirt. (fence_virtd also supports cpg.)
@@ -81,6 +82,16 @@ ignored. *duet-virtd --check* shows how the file is interpreted.
 	Default: sha256. The digest for the callback; it must match the agent's. With none, the daemon cannot verify that a
 	node whose request was queued is still waiting, and has not been fenced in the meantime.
 
+# SECTION listeners/tcp
+
+*address*, *family*, *port*
+	Default: 127.0.0.1, ipv4, 1229; with *family = "ipv6"* ::1. The address of this host that the nodes have as *ipaddr*;
+	it need not exist when the daemon starts. 0.0.0.0 or :: means all addresses of the family. Connections are accepted
+	from every interface, so limit them with groups or a firewall.
+
+*key_file*, *hash*, *auth*
+	As for multicast.
+
 # SECTION backends/libvirt
 
 *uri*, *uri1*, *uri2*, ...
@@ -97,7 +108,8 @@ ignored. *duet-virtd --check* shows how the file is interpreted.
 # SECTION groups
 
 Each *group* specifies which addresses (*ip*) may act on which domains (*uuid*, a domain name or UUID); both settings
-may be repeated. *name* is used in the log.
+may be repeated. *name* is used in the log. With the TCP listener, *ip* is the source of the connection as this host
+sees it, after any NAT.
 
 Without this section, any machine that has the key may power any domain on or off. With it, everything that is not
 listed is denied; a group without ip or without uuid allows nothing.

@@ -67,6 +67,15 @@ SocketAddress socket_address(const IpAddress& address, std::uint16_t port, int i
   return out;
 }
 
+IpAddress address_of(const sockaddr_storage& from) {
+  const auto* v4 = reinterpret_cast<const sockaddr_in*>(&from);
+  const auto* v6 = reinterpret_cast<const sockaddr_in6*>(&from);
+  const ByteView bytes = from.ss_family == AF_INET
+                             ? ByteView{reinterpret_cast<const std::uint8_t*>(&v4->sin_addr), 4}
+                             : ByteView{reinterpret_cast<const std::uint8_t*>(&v6->sin6_addr), 16};
+  return *IpAddress::from_bytes(bytes);
+}
+
 Result<UniqueFd> open_at(const Place& place, std::uint16_t port) {
   const Family family = place.address.family();
   UniqueFd fd{socket(family == Family::ipv4 ? AF_INET : AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};

@@ -24,15 +24,6 @@ IpAddress all_hosts(Family family) {
   return *IpAddress::parse(family == Family::ipv4 ? "224.0.0.1" : "ff02::1");
 }
 
-IpAddress sender_of(const sockaddr_storage& from) {
-  const auto* v4 = reinterpret_cast<const sockaddr_in*>(&from);
-  const auto* v6 = reinterpret_cast<const sockaddr_in6*>(&from);
-  const ByteView bytes = from.ss_family == AF_INET
-                             ? ByteView{reinterpret_cast<const std::uint8_t*>(&v4->sin_addr), 4}
-                             : ByteView{reinterpret_cast<const std::uint8_t*>(&v6->sin6_addr), 16};
-  return *IpAddress::from_bytes(bytes);
-}
-
 std::uint32_t interface_of(msghdr& header) {
   for (cmsghdr* part = CMSG_FIRSTHDR(&header); part != nullptr; part = CMSG_NXTHDR(&header, part)) {
     if (part->cmsg_level == IPPROTO_IP && part->cmsg_type == IP_PKTINFO) {
@@ -193,7 +184,7 @@ void MulticastListener::receive_at(int fd, std::size_t most, std::size_t size,
     if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return;
     // Everything else concerns one datagram (or an ICMP error for an answer that we never send).
     if (got < 0 || (from.ss_family != AF_INET && from.ss_family != AF_INET6)) continue;
-    MulticastDatagram datagram{ByteView{buffer_}.first(static_cast<std::size_t>(got)), sender_of(from),
+    MulticastDatagram datagram{ByteView{buffer_}.first(static_cast<std::size_t>(got)), address_of(from),
                                interface_of(header), false};
     datagram.from_here = datagram.interface == loopback_index;
     if (!datagram.from_here && !links_.contains(static_cast<int>(datagram.interface))) {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/fencehost/host_service.hpp"
+#include "core/xvm/tcp_request.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {
@@ -24,6 +25,8 @@ xvm::Block block_of(CallId call, std::uint8_t kind) {
   block[8] = kind;
   return block;
 }
+
+constexpr std::uint8_t first_tcp_step = 250;
 
 class World {
  public:
@@ -61,7 +64,9 @@ class World {
   }
 
   void step() {
-    switch (byte() % 10) {
+    const std::uint8_t kind = byte();
+    if (kind >= first_tcp_step) return accept(kind);
+    switch (kind % 10) {
       case 0: {
         const ByteView raw = script_.get(byte());
         service_.datagram(now_, raw, {});
@@ -88,7 +93,7 @@ class World {
       case 5: {
         const CallId call = some_call();
         if (asked_.contains(call)) proved_.insert(call);
-        service_.received(now_, call, xvm::respond(key(), xvm::HashType::sha256, block_of(call, 2)));
+        service_.received(now_, call, xvm::respond(key(), xvm::HashType::sha256, challenge_for(call)));
         break;
       }
       case 6: {
@@ -112,7 +117,24 @@ class World {
     }
   }
 
-  void request() {
+  void request() { service_.datagram(now_, xvm::encode_request(some_request(), &key()), {}); }
+
+  /// A connection to the TCP listener, which stays silent or sends a signed request.
+  void accept(std::uint8_t kind) {
+    const xvm::Request made = some_request();
+    const xvm::Block challenge = block_of(++accepted_, 3);
+    last_call_ = service_.accepted(now_, made.callback, byte(), challenge);
+    challenges_[last_call_] = challenge;
+    connections_.insert(last_call_);
+    if (kind != first_tcp_step) service_.received(now_, last_call_, xvm::encode_tcp_request(made, &key()));
+  }
+
+  [[nodiscard]] xvm::Block challenge_for(CallId call) const {
+    const auto found = challenges_.find(call);
+    return found != challenges_.end() ? found->second : block_of(call, 2);
+  }
+
+  xvm::Request some_request() {
     xvm::Request made;
     made.operation = static_cast<std::uint8_t>(byte() % 9);
     made.domain = std::string{"vm"} + static_cast<char>('a' + byte() % 3);
@@ -120,7 +142,7 @@ class World {
     made.port = 1229;
     made.seqno = byte() % 16;
     made.random[0] = byte();
-    service_.datagram(now_, xvm::encode_request(made, &key()), {});
+    return made;
   }
 
   void outcome() {
@@ -150,7 +172,8 @@ class World {
       if (const auto* hang_up = std::get_if<HangUp>(&command)) connections_.erase(hang_up->call);
       if (const auto* answer = std::get_if<AnswerTo>(&command)) connections_.erase(answer->call);
       if (const auto* sent = std::get_if<SendTo>(&command)) {
-        const xvm::Block ours = block_of(sent->call, 2);
+        last_call_ = sent->call;  // a queued connection begins when another call ends
+        const xvm::Block ours = challenge_for(sent->call);
         if (sent->bytes == Bytes(ours.begin(), ours.end())) asked_.insert(sent->call);
       }
       if (const auto* ask = std::get_if<AskHelper>(&command)) {
@@ -161,7 +184,7 @@ class World {
         if (ask->with) DUET_INVARIANT(at_work_.insert(lane_of_.at(*ask->with)).second);
       }
     }
-    DUET_INVARIANT(service_.open_calls() <= calls_max);
+    DUET_INVARIANT(service_.open_calls() <= calls_max + (accepted_ == 0 ? 0 : unsigned_max + queue_max));
     DUET_INVARIANT(service_.lanes_held() <= 2);
     DUET_INVARIANT(service_.open_calls() == 0 || service_.next_wakeup().has_value() || !at_work_.empty());
   }
@@ -171,6 +194,8 @@ class World {
   Permissions permissions_{std::nullopt};
   HostService service_{HostRules{.secret = &key()}, permissions_, ReplayMemory{1000, 1000}};
   std::set<CallId> connections_;
+  CallId accepted_ = 0;
+  std::map<CallId, xvm::Block> challenges_;  ///< of accepted connections
   std::set<CallId> asked_;
   std::set<CallId> proved_;
   struct Asked {

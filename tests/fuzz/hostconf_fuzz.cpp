@@ -22,7 +22,9 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     DUET_INVARIANT(!config.error().what.empty());
     return 0;
   }
-  DUET_INVARIANT(config->port != 0 && !config->uris.empty() && xvm::is_multicast(config->group));
+  DUET_INVARIANT(config->port != 0 && !config->uris.empty());
+  DUET_INVARIANT(config->listener == Listener::tcp ? !xvm::is_multicast(config->address)
+                                                   : xvm::is_multicast(config->group));
   DUET_INVARIANT(config->groups.has_value() == (root->find_node("groups") != nullptr));
   return 0;
 }

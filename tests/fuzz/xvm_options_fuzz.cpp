@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FZ: options of fence_xvm: standard input, and the same bytes as arguments, cut at NUL.
+// FZ: options of fence_xvm and fence_virt: standard input, and the same bytes as arguments, cut at NUL.
 #include <algorithm>
 
 #include "core/base/escape.hpp"
@@ -37,6 +37,7 @@ void check_call(const AgentCall& call) {
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   std::string_view text{reinterpret_cast<const char*>(data), size};
   check_call(read_stdin(text));
+  check_call(read_stdin(text, Agent::fence_virt));
   std::vector<std::string_view> arguments;
   while (!text.empty()) {
     const std::size_t end = text.find('\0');
@@ -44,5 +45,6 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
   }
   check_call(read_arguments(arguments));
+  check_call(read_arguments(arguments, Agent::fence_virt));
   return 0;
 }

@@ -2,7 +2,7 @@
 // Request datagrams: as they come, and signed with a key that the check knows, so that the fuzzer need not find a MAC.
 #include <algorithm>
 
-#include "core/xvm/request.hpp"
+#include "core/xvm/tcp_request.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {
@@ -16,17 +16,20 @@ const Secret& secret() {
 }
 
 void settle(ByteView datagram) {
-  const auto request = decode_request(datagram);
+  const bool tcp = decode_tcp_request(datagram).has_value();
+  DUET_INVARIANT(!tcp || !decode_request(datagram));  // none is valid for both listeners
+  const auto decode = tcp ? decode_tcp_request : decode_request;
+  const auto request = decode(datagram);
   if (!request) {
     DUET_INVARIANT(!request.error().what.empty());
     return;
   }
   DUET_INVARIANT(request->domain.size() <= domain_length_max);
-  const Datagram again = encode_request(*request, &secret());
+  const Datagram again = (tcp ? encode_tcp_request : encode_request)(*request, &secret());
   DUET_INVARIANT(verify_request(again, request->hash, &secret()) == MacVerdict::good);
   Request expected = *request;
   if (expected.hash == HashType::none) expected.random = {};
-  DUET_INVARIANT(decode_request(again) == expected);
+  DUET_INVARIANT(decode(again) == expected);
 }
 
 }  // namespace

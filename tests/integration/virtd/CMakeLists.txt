@@ -21,8 +21,19 @@ foreach(test states saved_memory saved_and_started migration notices hung_emulat
       --agent $<TARGET_FILE:fence_xvm> ${test})
   set_tests_properties(virtd.qemu.${test} PROPERTIES LABELS integration TIMEOUT 900 RESOURCE_LOCK virtd.host)
 endforeach()
+add_test(NAME virtd.qemu.over_tcp
+  COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/qemu.py" --daemon $<TARGET_FILE:duet-virtd>
+    --agent $<TARGET_FILE:fence_virt> over_tcp)
+set_tests_properties(virtd.qemu.over_tcp PROPERTIES LABELS integration TIMEOUT 900 RESOURCE_LOCK virtd.host)
+foreach(test our_host original_host hashes_and_auth groups diagnosis replay silent_connections late_address
+        other_modes set_up)
+  add_test(NAME virtd.tcp.${test}
+    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/tcp.py" --daemon $<TARGET_FILE:duet-virtd>
+      --agent $<TARGET_FILE:fence_virt> ${test})
+  set_tests_properties(virtd.tcp.${test} PROPERTIES LABELS integration TIMEOUT 900 RESOURCE_LOCK virtd.tcp)
+endforeach()
 if(TARGET duet_integration_tests)
-  add_dependencies(duet_integration_tests duet-virtd fence_xvm)
+  add_dependencies(duet_integration_tests duet-virtd fence_xvm fence_virt)
 endif()
 
 duet_test(libvirt_test LABEL integration SOURCES libvirt_test.cpp DEPENDS base clock virt)

@@ -130,12 +130,12 @@ class QemuLab(HostLab):
                      if f"guest={guest},".encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes()]
         os.kill(emulator, signal.SIGSTOP)
 
-    def serve(self, *hosts, hold=None):
+    def serve(self, *hosts, hold=None, listener=""):
         """duet-virtd for the guests of these libvirt daemons, in place of the one before."""
         if self.host:
             self.end(self.host)
         self.backend = "" if hold is None else f'pause_hold = "{hold}";'
-        self.host = self.daemon(uri=[self.uris[name] for name in hosts])
+        self.host = self.daemon(listener, uri=[self.uris[name] for name in hosts])
         wanted = f"{len(hosts)} of {len(hosts)} connected"
         self.wait(lambda: self.status()["hypervisors"] == wanted, wanted)
 
@@ -361,6 +361,26 @@ def notices():
         lab.end(lab.host)
         lab.host = None
         lab.wait(lambda: not pathlib.Path(f"/proc/{heir}").exists(), "the end of the follower")
+
+
+def over_tcp():
+    """With the TCP listener and fence_virt as the agent: the hold, and notices to a node that no group names."""
+    host = ("-T", "10.99.0.1")
+    with QemuLab() as lab:
+        listener = Listener(lab)
+        lab.listener = "tcp"
+        lab.serve("a", hold=120, listener='address = "10.99.0.1";')
+        lab.boot("guest")
+        with lab.begin_job("guest", "dump", "--memory-only") as pipe:
+            waiting = lab.start(AGENT, *host, "-t", "120", "-o", "reboot", "-H", "guest")
+            lab.wait_log(b"held while the domain is paused")
+            lab.ask("off", "guest", HELD, *host, "-R")
+            pipe.read()
+        _, err = waiting.communicate(timeout=60)
+        check(waiting.returncode == FAILED and "has not powered the domain off" in err, err)
+        check(lab.state("guest") == "running (unpaused)", lab.state("guest"))
+        lab.virsh("a", "destroy", "guest")
+        check(listener.next() == (3, "guest"), "powered off")
 
 
 def main():

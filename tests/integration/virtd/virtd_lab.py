@@ -33,10 +33,10 @@ class HostLab(Lab):
         node = self.write(f"node{host}.xml", "<node>" + "".join(USUAL if domains is None else domains) + "</node>")
         uris = uri if isinstance(uri, list) else [uri or f"test://{node}"]
         keys = " ".join(f'uri{number or ""} = "{one}";' for number, one in enumerate(uris))
-        where = f'interface = "{interface}";' if interface else ""
+        where = f'interface = "{interface}";' if interface and self.listener == "multicast" else ""
         return self.write(
-            f"virt{host}.conf", 'fence_virtd { listener = "multicast"; backend = "libvirt"; }\n'
-            f'listeners {{ multicast {{ key_file = "{self.folder / key}"; {where} {listener} }} }}\n'
+            f"virt{host}.conf", f'fence_virtd {{ listener = "{self.listener}"; backend = "libvirt"; }}\n'
+            f'listeners {{ {self.listener} {{ key_file = "{self.folder / key}"; {where} {listener} }} }}\n'
             f'backends {{ libvirt {{ {keys} {self.backend} }} }}\n{groups}\n')
 
     def command(self, host=1, conf=None):

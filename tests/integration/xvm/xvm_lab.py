@@ -16,6 +16,7 @@ import tempfile
 import time
 
 ORIGINAL_AGENT = "/usr/sbin/fence_xvm"
+ORIGINAL_TCP_AGENT = "/usr/sbin/fence_virt"
 ORIGINAL_DAEMON = "/usr/sbin/fence_virtd"
 # Seconds after which a wait has hung: no promise of any program, so that nothing depends on how busy the machine is.
 PATIENCE = 120
@@ -52,6 +53,7 @@ class Lab:
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="xvm-lab-"))
         self.tag = f"xvm{os.getpid()}"
         self.namespaces, self.daemons = [], []
+        self.listener = "multicast"  # of the daemons that are started from now on
         self.guest = self.tag + "g"
         self._namespace(self.guest)
         self._ip(self.guest, "link add br0 address 52:54:00:99:00:02 type bridge mcast_snooping 0")
@@ -117,8 +119,9 @@ class Lab:
     def daemon(self, listener="", groups="", domains=None, key="key", host=1):
         """Starts the original daemon and waits until it listens. Returns its process."""
         node = self.write(f"node{host}.xml", "<node>" + "".join(USUAL if domains is None else domains) + "</node>")
-        conf = self.write(f"virt{host}.conf", 'fence_virtd { listener = "multicast"; backend = "libvirt"; }\n'
-                          f'listeners {{ multicast {{ key_file = "{self.folder / key}"; interface = "eth0"; '
+        conf = self.write(f"virt{host}.conf",
+                          f'fence_virtd {{ listener = "{self.listener}"; backend = "libvirt"; }}\n'
+                          f'listeners {{ {self.listener} {{ key_file = "{self.folder / key}"; interface = "eth0"; '
                           f'{listener} }} }}\n'
                           f'backends {{ libvirt {{ uri = "test://{node}"; }} }}\n{groups}\n')
         log = self.folder / f"log{host}"

@@ -5,6 +5,7 @@ duet_test(fencehost_test LABEL unit
     callback_test.cpp
     conf_tree_test.cpp
     holds_test.cpp
+    host_callers_test.cpp
     host_config_test.cpp
     host_datagram_test.cpp
     host_service_test.cpp

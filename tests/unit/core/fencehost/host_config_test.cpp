@@ -30,6 +30,29 @@ bool warns(const HostConfig& config, std::string_view of) {
 
 }  // namespace
 
+TEST_CASE("host_config: the TCP listener has a section of its own", "[fencehost]") {
+  const auto tcp = [](const std::string& settings) {
+    return read(R"(fence_virtd { listener = "TCP"; backend = "libvirt"; } backends { libvirt { uri = "test:///"; } }
+                   listeners { multicast { port = "1"; } tcp { )" +
+                settings + " } }");
+  };
+  const auto usual = tcp("");
+  REQUIRE(usual);
+  CHECK(usual->listener == Listener::tcp);
+  CHECK(xvm::to_text(usual->address) == "127.0.0.1");
+  CHECK(usual->port == 1229);
+  CHECK(warns(*usual, "no other machine can connect"));
+  CHECK(warns(tcp(R"(auth = "sha512";)").value(), "fence_virtd uses sha256"));
+  CHECK(warns(tcp(R"(interface = "br0";)").value(), "has no effect"));
+  CHECK(tcp(R"(family = "ipv6"; address = "::";)"));
+  for (const char* wrong : {R"(address = "225.0.0.12";)", R"(address = "fd00::1";)", R"(address = "host";)",
+                            R"(family = "ipv6"; address = "fe80::1";)", R"(port = "0";)", R"(hash = "md5";)"}) {
+    const auto refused = tcp(wrong);
+    REQUIRE_FALSE(refused);
+    CHECK_THAT(refused.error().what, Catch::StartsWith("listeners/tcp/"));
+  }
+}
+
 TEST_CASE("host_config: defaults are those of the original", "[fencehost]") {
   const auto config = read(file(""));
   REQUIRE(config);
@@ -88,7 +111,7 @@ TEST_CASE("host_config: what is wrong or not supported is refused, with the plac
       {file(R"(address = "192.0.2.1";)"), Errc::invalid_config, "listeners/multicast/address"},
       {file("", "backends { libvirt { } }"), Errc::invalid_config, "backends/libvirt/uri"},
       {file("", backend, R"(backend = "libvirt";)"), Errc::invalid_config, "fence_virtd/listener"},
-      {file("", backend, R"(listener = "tcp"; backend = "libvirt";)"), Errc::refused, "not supported"},
+      {file("", backend, R"(listener = "vsock"; backend = "libvirt";)"), Errc::refused, "not supported"},
       {file("", backend, R"(listener = "serial"; backend = "libvirt";)"), Errc::refused, "not supported"},
       {file("", backend, R"(listener = "vsock"; backend = "libvirt";)"), Errc::refused, "not supported"},
       {file("", backend, R"(listener = "multicast"; backend = "cpg";)"), Errc::refused, "not supported"},

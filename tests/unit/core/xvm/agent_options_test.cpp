@@ -210,3 +210,21 @@ TEST_CASE("fence_xvm options: only what is answered here has no operation", "[xv
   CHECK_FALSE(operation_of(Action::validate_all));
   CHECK(agent_parameters().size() == 17);
 }
+
+TEST_CASE("fence_virt options: ipaddr selects TCP, and everything else is for the original", "[xvm]") {
+  using Kind = AgentCall::Kind;
+  const auto virt = [](const std::string& lines) { return read_stdin("plug=vm1\n" + lines, Agent::fence_virt); };
+  const AgentCall tcp = virt("ipaddr=fd00::1\nipport=4000\nserial_device=/dev/ttyS1");
+  CHECK((tcp.kind == Kind::run && tcp.errors.empty() && tcp.options.family == Family::ipv6));
+  CHECK(to_text(tcp.options.group) == "fd00::1");
+  CHECK(tcp.options.port == 4000);
+  CHECK(all(tcp.warnings) == "serial_device has no effect with ipaddr\n");
+  for (const char* wrong : {"ipaddr=host", "ipaddr=", "ipaddr=0.0.0.0", "ipaddr=225.0.0.12"}) {
+    CHECK((virt(wrong).kind == Kind::run && !virt(wrong).errors.empty()));
+  }
+  for (const char* other : {"", "serial_device=/dev/ttyS1", "vsock=2", "ipaddr=192.0.2.1\nvsock"}) {
+    CHECK(virt(other).kind == Kind::other_mode);
+  }
+  CHECK(virt("action=metadata").kind == Kind::run);
+  CHECK_FALSE(args({"-H", "vm1", "-T", "192.0.2.1"}).errors.empty());
+}

@@ -84,6 +84,17 @@ TEST_CASE("configure: the present file gives the defaults and keeps what is not 
   CHECK(config->groups->size() == 1);
 }
 
+TEST_CASE("configure: the TCP listener needs the address of a host", "[virtd]") {
+  Typed typed{{"y", "", "tcp", "225.0.0.12", "192.0.2.1", "4000", "", "", "", "y"}, {}};
+  const Configuration result = configure(typed.dialogue(), "f", std::nullopt, "no file");
+  REQUIRE(result.end == Configured::write);
+  const auto config = fencehost::read_host_config(*fencehost::parse_conf(result.text));
+  REQUIRE(config);
+  CHECK(config->listener == fencehost::Listener::tcp);
+  CHECK(xvm::to_text(config->address) == "192.0.2.1");
+  CHECK(config->port == 4000);
+}
+
 TEST_CASE("configure: no is no, and the end of the input ends it everywhere", "[virtd]") {
   Typed no{{"n"}, {}};
   CHECK(configure(no.dialogue(), "f", std::nullopt, "no file").end == Configured::declined);

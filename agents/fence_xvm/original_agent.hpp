@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Duet's fence_virt stands in for the original in every mode, but has only TCP. The other modes are handed on.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace duet::xvm {
+
+/// Replaces this process by the original fence_virt, with the same arguments and with `input` as its standard input.
+/// Returns only if that fails, with the reason.
+[[nodiscard]] std::string exec_original_agent(char** argv, std::string_view input);
+
+}  // namespace duet::xvm

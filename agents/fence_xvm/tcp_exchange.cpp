@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// See tcp_exchange.hpp. A request is sent again only if the host cannot have changed anything because of it.
+#include "agents/fence_xvm/tcp_exchange.hpp"
+
+#include <netinet/tcp.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "agents/fence_xvm/session_socket.hpp"
+#include "core/xvm/tcp_request.hpp"
+#include "platform/clock/clock.hpp"
+#include "platform/clock/random.hpp"
+
+namespace duet::xvm {
+
+namespace {
+
+/// Covers two lost SYNs, and a restart of the daemon (V41). A dead host must not keep the next device waiting longer.
+constexpr Duration connect_limit = 5s;
+constexpr Duration reconnect_pause = 100ms;
+/// A host closes the connection on a wrong key, but also when it is stopped or flooded.
+constexpr unsigned rejections_max = 3;
+
+/// False at the deadline. `fd` may be -1, to wait only for that.
+bool wait_for(int fd, short events, Instant deadline) {
+  for (;;) {
+    const Duration left = std::max(deadline - boot_now(), Duration{0});
+    const timespec limit{.tv_sec = left / 1s, .tv_nsec = (left % 1s).count()};
+    pollfd polled{fd, events, 0};
+    const int ready = ::ppoll(&polled, 1, &limit, nullptr);
+    if (ready >= 0 || errno != EINTR) return ready > 0;
+  }
+}
+
+/// 0, or errno.
+int connect_socket(const Fd& socket, const AgentOptions& options, Instant deadline) {
+  const int on = 1;
+  ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  const SocketAddress host = socket_address(options.group, options.port);
+  if (::connect(socket.get(), host.get(), host.length) != 0 && errno != EINPROGRESS) return errno;
+  if (!wait_for(socket.get(), POLLOUT, deadline)) return ETIMEDOUT;
+  int error = 0;
+  socklen_t size = sizeof error;
+  return ::getsockopt(socket.get(), SOL_SOCKET, SO_ERROR, &error, &size) == 0 ? error : errno;
+}
+
+/// Empty if there is no connection by the deadline; `outcome` then has the reason.
+Fd connect_to_host(const AgentOptions& options, Instant deadline, Outcome& outcome) {
+  for (;;) {
+    Fd socket{::socket(static_cast<int>(options.family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+    const int error = socket ? connect_socket(socket, options, deadline) : errno;
+    if (error == 0) return socket;
+    // The deadline can cut the last attempt short, which then says less than those before it.
+    if (error != ETIMEDOUT || outcome.errors.empty()) {
+      outcome.errors = {std::strerror(error)};
+      outcome.nobody_listens = error == ECONNREFUSED;
+    }
+    const Instant next = boot_now() + reconnect_pause;
+    if (next >= deadline) return Fd{};
+    wait_for(-1, 0, next);
+  }
+}
+
+Outcome ask_on(const Fd& socket, const AgentOptions& options, const Question& question, const Secret* secret) {
+  const std::uint32_t seqno = new_seqno();
+  const Datagram request = encode_tcp_request(request_for(options, question, seqno), secret);
+  AgentSession session{session_setup(options, question, secret, seqno)};
+  if (::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) != static_cast<ssize_t>(request.size())) {
+    session.close();
+  }
+  const Duration limit = std::chrono::seconds{options.timeout};
+  Instant deadline = boot_now() + limit;
+  while (!session.ended()) {
+    if (advance_session(socket, session)) {
+      if (session.trusted()) deadline = boot_now() + limit;  // a peer without the key cannot prolong it drop by drop
+    } else if (!session.ended() && !wait_for(socket.get(), POLLIN, deadline)) {
+      session.time_out();
+    }
+  }
+  Outcome outcome;
+  outcome.end = session.end();
+  outcome.kind = outcome.end.kind == SessionEnd::Kind::answered ? Outcome::Kind::answered : Outcome::Kind::failed;
+  outcome.peer = options.group;
+  if (outcome.end.kind == SessionEnd::Kind::wrong_response) {
+    outcome.clue = explain_response(*secret, session.challenge(), outcome.end.response);
+  }
+  SocketAddress own;
+  if (::getsockname(socket.get(), own.get(), &own.length) == 0) outcome.source = address_of(own);
+  return outcome;
+}
+
+/// Before the host has shown the key. With auth none it never does, and every close may be a rejection.
+bool is_rejection(const SessionEnd& end, const AgentOptions& options) {
+  return end.kind == SessionEnd::Kind::closed &&
+         (end.phase == SessionPhase::response || options.auth == HashType::none);
+}
+
+}  // namespace
+
+Outcome tcp_exchange(const AgentOptions& options, const Question& question, const Secret* secret) {
+  const Instant give_up = boot_now() + std::chrono::seconds{options.timeout};
+  for (unsigned rejections = 0;;) {
+    Outcome outcome;
+    const Fd socket = connect_to_host(options, std::min(give_up, boot_now() + connect_limit), outcome);
+    if (!socket) return outcome;
+    outcome = ask_on(socket, options, question, secret);
+    const SessionEnd& end = outcome.end;
+    // A host that has sent nothing has not had our proof either.
+    const bool harmless =
+        is_repeatable_query(question.operation, end) ||
+        (is_rejection(end, options) && end.phase == SessionPhase::response && end.bytes_in_phase == 0);
+    if (is_rejection(end, options)) ++rejections;
+    const Instant next = boot_now() + reconnect_pause;
+    if (!harmless || rejections == rejections_max || next + reconnect_pause >= give_up) return outcome;
+    wait_for(-1, 0, next);
+  }
+}
+
+}  // namespace duet::xvm
