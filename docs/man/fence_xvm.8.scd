@@ -1,24 +1,27 @@
 fence_xvm(8) "Duet" "Fence agents"
 
 ; SPDX-License-Identifier: Apache-2.0
-; Manual page of the fence agent for libvirt domains.
+; Manual page of the fence agents for libvirt domains.
 
 # NAME
 
-fence_xvm - fence agent for libvirt virtual machines and containers
+fence_xvm, fence_virt - fence agents for libvirt virtual machines and containers
 
 # SYNOPSIS
 
 *fence_xvm* *-o* _ACTION_ [*-H* _DOMAIN_] [_options_]
 
-*fence_xvm* < _lines key=value_
+*fence_virt* *-T* _ADDRESS_ *-o* _ACTION_ [*-H* _DOMAIN_] [_options_]
+
+*fence_xvm* | *fence_virt* < _lines key=value_
 
 # DESCRIPTION
 
 The agent asks the daemon on the hypervisor host, *duet-virtd* or *fence_virtd*, to power a domain off or on. It sends a
 signed datagram to a multicast group. The host calls back over TCP, both sides prove that they hold the same key, and
 the host performs the action and responds with one byte. The wire format, options, metadata and exit status match those
-of fence-virt's fence_xvm, so the two agents are interchangeable.
+of fence-virt's fence_xvm, so the two agents are interchangeable. *fence_virt* connects to one host instead, and needs
+no multicast: see *FENCE_VIRT* below.
 
 Without options, the agent reads one _key=value_ pair per line from standard input. Keys are case-insensitive. Anything
 after the first space that is not at the start of the line is ignored, as are lines that begin with #. Unknown keys are
@@ -128,6 +131,30 @@ these cases:
 
 *Permission denied*
 	The groups in fence_virt.conf do not allow this node to act on the domain.
+
+# FENCE_VIRT
+
+*fence_virt* connects to the TCP listener of one host. Its actions, key, exit status and options are those above, except
+that it has no *-a*, *-i*, *-l*, *-r* and *-u*, and that *-p* is a TCP port.
+
+*-T*, ipaddr
+	IPv4 or IPv6 address of the host; not a name, and not link-local.
+
+*-D*, serial_device; *-P*, serial_params; *-A*, channel_address; *-S*, vsock
+	For the modes that only the original agent has. Without ipaddr, or with vsock, the call is handed to
+	/usr/sbin/fence_virt of the package fence-virt, and fails if that is not installed.
+
+The agent tries to connect for 5 s, or for *timeout* if that is shorter. It repeats a power request only if the host has
+closed the connection without sending anything, and at most twice.
+
+*Unable to connect to the host*
+	Its daemon is not running or has another listener or address, or a firewall blocks the port.
+
+*The host ... rejected the request*
+	The keys differ, the host requires a stronger hash, or this node's address is in no group. The host's log says which.
+
+A Duet cluster always runs /usr/libexec/duet/fence_virt. /usr/sbin/fence_virt, which Pacemaker runs, is a link to it
+only while the package fence-virt is not installed.
 
 # DIFFERENCES FROM THE ORIGINAL AGENT
 

@@ -213,6 +213,12 @@ def test_beside_fence_virt(c):
         text = c.sh("server4", f"{path} --version 2>&1; {path} -V 2>&1", check=False)
         return "ours" if re.search("duet", text, re.IGNORECASE) else "theirs" if "fence_xvm" in text else text
 
+    def check_fence_virt(duets, when):
+        """That name is never taken from fence-virt, whose other modes Pacemaker may be using."""
+        text = c.sh("server4", "/usr/sbin/fence_virt -V")
+        expect(("Duet" in text) == duets, f"fence_virt, {when}: {text}")
+
+    check_fence_virt(False, "both installed")
     expect((which(), which(ORIGINAL)) == ("ours", "theirs"), f"both installed: {which()}, {which(ORIGINAL)}")
     c.sh("server4", "dpkg -r duet 2>&1", timeout=120)
     expect(which() == "theirs", f"Duet removed: {which()}")
@@ -220,8 +226,19 @@ def test_beside_fence_virt(c):
     c.sh("server4", "dpkg -r fence-virt 2>&1")
     c.install("server4", ours)
     expect(which() == "ours", f"Duet alone: {which()}")
+    check_fence_virt(True, "Duet alone")
+    c.sh("server4", "fence_virt -o monitor 2>&1 | grep 'install the package fence-virt'")
+    postrm, link = "/var/lib/dpkg/info/duet.postrm", "-L /usr/sbin/fence_virt"
+    c.sh("server4", f"{postrm} upgrade 0.3.1 && test {link} && {postrm} upgrade 0.2.0 && test ! {link}")
+    c.install("server4", ours)
+    c.sh("server4", f"test {link} && dpkg -r duet 2>&1 && test ! {link}", timeout=120)
+    c.install("server4", ours)
     c.install("server4", theirs)
     expect((which(), which(ORIGINAL)) == ("ours", "theirs"), f"fence-virt came later: {which()}, {which(ORIGINAL)}")
+    check_fence_virt(False, "fence-virt came later")
+    c.sh("server4", "dpkg -r fence-virt 2>&1")
+    check_fence_virt(True, "fence-virt removed")
+    c.install("server4", theirs)
     c.sh("server4", "systemctl start duetd")
     c.wait_online(30)
 
