@@ -18,6 +18,7 @@
 #include "core/fencing/device_check.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 #include "core/xvm/request.hpp"
 
 namespace duet::cli {
@@ -43,7 +44,15 @@ std::string between(std::string_view text, std::string_view before, std::string_
 
 /// What fence_xvm's error output says. Fields that the output does not contain are empty.
 struct XvmDiagnosis {
-  enum class Kind : std::uint8_t { other, no_callback, callback_dropped, wrong_key, unknown_domain };
+  enum class Kind : std::uint8_t {
+    other,
+    no_callback,
+    callback_dropped,
+    no_connection,
+    rejected,
+    wrong_key,
+    unknown_domain
+  };
   Kind kind = Kind::other;
   std::string seconds_waited;
   std::string callback_port;
@@ -63,6 +72,10 @@ XvmDiagnosis parse_xvm_output(std::string_view output) {
   } else if (says("Timed out waiting for response")) {
     diagnosis.kind = Kind::no_callback;
     diagnosis.seconds_waited = between(output, "No host called back within ", " s.");
+  } else if (says("Unable to connect to the host") || says("Unable to connect to fence_virtd host")) {
+    diagnosis.kind = Kind::no_connection;
+  } else if (says("is in none of its groups")) {
+    diagnosis.kind = Kind::rejected;
   } else if (says("Invalid response to challenge")) {
     diagnosis.kind = Kind::wrong_key;
   } else if (says("knows no domain")) {
@@ -127,6 +140,25 @@ Failure callback_dropped(const Trouble& trouble, const std::string& port) {
       .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update))};
 }
 
+Failure no_connection(const Trouble& trouble) {
+  const std::string port = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
+  return {.id = "E12",
+          .what = fmt::format("{}: no connection to TCP port {} of the host {}", trouble.device.id, port,
+                              shown(trouble.value("ipaddr", ""))),
+          .detail = lines_of(trouble.finding.said),
+          .why = fmt::format("{} could not connect{}", trouble.where,
+                             trouble.everywhere ? "" : "; the other node could, so check the network to the host"),
+          .fix = trouble.fix(fmt::format("on the host: duet-virtd setup --listener=tcp, and allow TCP port {}", port))};
+}
+
+Failure request_rejected(const Trouble& trouble) {
+  return {.id = "E13",
+          .what = fmt::format("{}: the host rejects the requests of {}", trouble.device.id, trouble.where),
+          .detail = lines_of(trouble.finding.said),
+          .why = "its key or hash type differs, or its groups lack the node's address; its log says which",
+          .fix = trouble.fix("duet stonith key distribute HOST")};
+}
+
 Failure other_key(const Trouble& trouble) {
   return {.id = "E13",
           .what = fmt::format("{}: a host answered, but the key differs", trouble.device.id),
@@ -180,7 +212,7 @@ Failure no_agent(const Trouble& trouble) {
 Failure no_answer(const Trouble& trouble) {
   const TrialFinding& finding = trouble.finding;
   auto lines = lines_of(finding.said);
-  const bool error_comes_first = trouble.device.agent == "fence_xvm" && !lines.empty();  // hints or options follow
+  const bool error_comes_first = is_virt_agent(trouble.device.agent) && !lines.empty();  // hints or options follow
   std::string why = error_comes_first ? lines[0] : escape_line(fence_agent_error(finding.said), line_shown);
   if (why.empty()) why = "its agent printed no error message";
   std::erase_if(lines, [&](const std::string& line) {
@@ -217,6 +249,10 @@ Failure words_for(const Trouble& trouble) {
       return nobody_answered(trouble, diagnosis.seconds_waited);
     case XvmDiagnosis::Kind::callback_dropped:
       return callback_dropped(trouble, diagnosis.callback_port);
+    case XvmDiagnosis::Kind::no_connection:
+      return no_connection(trouble);
+    case XvmDiagnosis::Kind::rejected:
+      return request_rejected(trouble);
     case XvmDiagnosis::Kind::wrong_key:
       return other_key(trouble);
     case XvmDiagnosis::Kind::unknown_domain:
@@ -239,7 +275,7 @@ int weight(TrialFault fault) {
 /// What fencing itself would ask.
 RunFenceAgent question(const DeviceStep& step, const Node& node) {
   RunFenceAgent call = agent_call(step, node.name, step.status_action, step.status_timeout, 0);
-  if (step.agent == "fence_xvm") call.parameters["timeout"] = confirm_timeout;
+  if (is_virt_agent(step.agent)) call.parameters["timeout"] = confirm_timeout;
   return call;
 }
 

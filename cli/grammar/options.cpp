@@ -108,6 +108,8 @@ constexpr std::array known_options{
     OptionInfo{"config", "", 0, Arity::none, if_listed, "", "the configuration without the status, as always"},
     OptionInfo{"cib", "", 0, Arity::required, if_listed, "FILE", "use the configuration and status of Pacemaker's CIB"},
     OptionInfo{"fence-map", "", 0, Arity::required, if_listed, "MAP", "virtual machine of each node: NODE:VM;NODE:VM"},
+    OptionInfo{"fence-host", "", 0, Arity::required, if_listed, "ADDRESS",
+               "fence through the TCP listener of this host instead of by multicast"},
     OptionInfo{"vip", "", 0, Arity::required, if_listed, "ADDRESS/LENGTH",
                "virtual IP address that moves with the service"},
     OptionInfo{"nic", "", 0, Arity::required, if_listed, "INTERFACE", "network interface for the virtual IP address"},

@@ -7,8 +7,10 @@
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/power_state.hpp"
+#include "core/model/virt_agent.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/detection.hpp"
+#include "core/xvm/request.hpp"
 
 namespace duet::doctor {
 
@@ -167,8 +169,10 @@ void check_power_states(const ClusterConfig& config, Report& report) {
 
 void check_fence_key(const Facts& facts, Report& report) {
   const auto& devices = facts.view->effective.devices;
-  const bool used = std::any_of(devices.begin(), devices.end(),
-                                [](const FenceDevice& device) { return device.agent == "fence_xvm"; });
+  const bool used = std::any_of(devices.begin(), devices.end(), [](const FenceDevice& device) {
+    return may_reach_duet_virtd(device) &&
+           device_parameter(device, "key_file", xvm::default_key_file) == xvm::default_key_file;
+  });
   if (!used) return;
   std::string digests;
   for (const Machine& machine : facts.machines) {

@@ -16,6 +16,7 @@
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 
 namespace duet {
 
@@ -226,7 +227,7 @@ class DeviceChecker {
     const auto wanted = parse_bool(value("notice"));
     if (!wanted) {
       refuse(setting("notice") + " is not valid", "true or false");
-    } else if (*wanted && device_.agent != "fence_xvm") {
+    } else if (*wanted && !may_reach_duet_virtd(device_)) {
       warn("notice has no effect unless duet-virtd runs on the host and the device uses its key, as fence_xvm does");
     }
   }

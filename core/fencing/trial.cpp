@@ -13,6 +13,7 @@
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 
 namespace duet {
 
@@ -35,7 +36,7 @@ std::string words_of(const OpOutcome& outcome, const std::string& output) {
 }
 
 RunFenceAgent with_short_xvm_timeout(RunFenceAgent call) {
-  if (call.agent == "fence_xvm") call.parameters.emplace("timeout", xvm_timeout);
+  if (is_virt_agent(call.agent)) call.parameters.emplace("timeout", xvm_timeout);
   return call;
 }
 

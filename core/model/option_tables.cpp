@@ -100,7 +100,7 @@ constexpr std::array device_parameters{
     AttributeInfo{"pcmk_ACTION_retries", ValueKind::number, "", "No effect: fencing is retried until it succeeds"},
     AttributeInfo{"notice", ValueKind::boolean, "false",
                   "true: duet-virtd on the host notifies the cluster immediately when a node's virtual machine stops "
-                  "(fence_xvm only)"},
+                  "(fence_xvm and fence_virt only)"},
 };
 
 constexpr std::array<std::string_view, 6> agent_actions{"reboot", "off", "on", "status", "monitor", "list"};

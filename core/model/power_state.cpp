@@ -7,6 +7,7 @@
 
 #include "core/base/mutant.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 
 namespace duet {
 
@@ -37,7 +38,7 @@ OffTrust known_off_trust(const FenceDevice& device) {
   if (mutant::active("PM19")) return OffTrust::full;
   const bool asks_status = device_parameter(device, "pcmk_status_action", "status") == "status";
   if (!asks_status || !source_of_false_off(device).empty()) return OffTrust::none;
-  if (device.agent == "fence_xvm") return OffTrust::from_duet_virtd;
+  if (may_reach_duet_virtd(device)) return OffTrust::from_duet_virtd;
   return std::ranges::count(exact_off_agents, device.agent) > 0 ? OffTrust::full : OffTrust::none;
 }
 

@@ -27,7 +27,11 @@ NoticeSource notice_source(const Attributes& parameters) {
     const auto found = parameters.find(name);
     if (found != parameters.end()) lines += found->first + "=" + found->second + "\n";
   }
-  const xvm::AgentOptions options = xvm::read_stdin(lines).options;
+  const auto host = parameters.find("ipaddr");  // of fence_virt
+  const bool tcp = host != parameters.end();
+  if (tcp) lines += "ipaddr=" + host->second + "\n";
+  const xvm::AgentOptions options =
+      xvm::read_stdin(lines, tcp ? xvm::Agent::fence_virt : xvm::Agent::fence_xvm).options;
   // A host that is asked by its own address tells its notices to the usual group all the same.
   const bool group = xvm::is_multicast(options.group);
   return {group ? options.group : *xvm::parse_address(xvm::default_group(options.family)), options.port,

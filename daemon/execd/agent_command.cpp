@@ -20,6 +20,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/virt_agent.hpp"
 #include "core/xvm/host_mark.hpp"
 #include "daemon/execd/node_files.hpp"
 #include "platform/clock/clock.hpp"
@@ -265,7 +266,7 @@ Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& s
   // The agents drop their own short timeouts when they see this, and leave the limit to the cluster manager.
   auto environment = plain_environment();
   environment.emplace_back("PCMK_service=pacemaker-fenced");
-  if (order.agent == "fence_xvm") environment.push_back(std::string{xvm::name_host_variable} + "=1");
+  if (is_virt_agent(order.agent)) environment.push_back(std::string{xvm::name_host_variable} + "=1");
   return AgentCommand{.file = std::move(*file),
                       .arguments = {},
                       .environment = std::move(environment),

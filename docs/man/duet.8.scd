@@ -586,7 +586,7 @@ Alerts report failovers, failures and changes of health. *duet-alertd*(8) delive
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
-*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_]] [--group=_G_] [--no-start]
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_]] [--group=_G_] [--no-start]
 	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
 	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
 	on both nodes and creates the fence device. It puts the address and the unit in one group. If a step fails, the
@@ -920,6 +920,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--fence-map*=_MAP_
 	Virtual machine of each node: _NODE:VM;NODE:VM_.
+
+*--fence-host*=_ADDRESS_
+	Fence with *fence_virt* through the TCP listener at this IP address, instead of with *fence_xvm* by multicast.
 
 *--vip*=_ADDRESS_/_LENGTH_, *--nic*=_INTERFACE_, *--service*=_UNIT_
 	The virtual IP address that moves with the service, its network interface, and the systemd unit that the cluster

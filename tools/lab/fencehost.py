@@ -9,10 +9,10 @@ import signal
 
 from . import hypervisor, procs
 from .network import inside
-from .settings import BRIDGE, LabError
+from .settings import BRIDGE, HOST_IP, LabError
 
 CONF = """fence_virtd {{
-    listener = "multicast";
+    listener = "{listener}";
     backend = "libvirt";
     module_path = "{modules}";
 }}
@@ -24,6 +24,10 @@ listeners {{
         port = "1229";
         family = "ipv4";
         interface = "{bridge}";
+    }}
+    tcp {{
+        key_file = "{key}";
+        address = "{address}";
     }}
 }}
 
@@ -101,7 +105,7 @@ def seen_off(line):
     return found and (found.group("original") or found.group("ours"))
 
 
-def start(settings, journal):
+def start(settings, journal, listener="multicast"):
     """Starts the fence host; in libvirtd's mount namespace, where {driver}:///system is the lab's."""
     if journal.last_process("fence_virtd"):
         return
@@ -111,7 +115,8 @@ def start(settings, journal):
     conf = os.path.join(settings.data, "fence_virt.conf")
     modules = f"/usr/lib/{os.uname().machine}-linux-gnu/fence-virt"
     with open(os.open(conf, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="ascii") as out:
-        out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver))
+        out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver,
+                              listener=listener, address=HOST_IP))
     command = inside(settings, ["nsenter", f"--mount=/proc/{libvirtd[0]}/ns/mnt", "-W/", *_command(settings, conf)])
     child = procs.spawn(command, log_path(settings), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"})
     journal.add_process(child.pid, "fence_virtd")
@@ -120,7 +125,7 @@ def start(settings, journal):
     def listens():
         if child.poll() is not None:
             raise LabError(f"the fence host ended at once; see {log_path(settings)}")
-        sockets = procs.run(inside(settings, ["ss", "-Hnlu", "sport", "=", ":1229"])).stdout
+        sockets = procs.run(inside(settings, ["ss", "-Hnltu", "sport", "=", ":1229"])).stdout
         return "1229" in sockets
 
     procs.wait_until(listens, 10, "fence_virtd")

@@ -10,6 +10,7 @@
 #include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/service_check.hpp"
+#include "core/xvm/address.hpp"
 
 namespace duet::cli {
 
@@ -27,10 +28,20 @@ void add_cluster(std::vector<Words>& steps, const Invocation& call, const std::s
   steps.push_back(std::move(setup));
 }
 
-void add_fencing(std::vector<Words>& steps, const std::string& map) {
+Outcome<void> add_fencing(std::vector<Words>& steps, const Invocation& call) {
+  const auto map = call.value("fence-map");
+  const auto host = call.value("fence-host");
+  if (host && !map) return usage_failure("'--fence-host' needs '--fence-map'");
+  if (host && !xvm::parse_address(*host)) {
+    return usage_failure(fmt::format("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
+  }
+  if (!map) return {};
   steps.push_back({"stonith", "key", "distribute"});
-  steps.push_back({"stonith", "create", "vmfence", "fence_xvm", "pcmk_host_map=" + map, "notice=yes", "op", "monitor",
-                   "interval=30s"});
+  Words device{"stonith", "create", "vmfence", host ? "fence_virt" : "fence_xvm"};
+  if (host) device.push_back("ipaddr=" + *host);
+  device.insert(device.end(), {"pcmk_host_map=" + *map, "notice=yes", "op", "monitor", "interval=30s"});
+  steps.push_back(std::move(device));
+  return {};
 }
 
 /// "haproxy" of "haproxy.service"
@@ -79,7 +90,7 @@ Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
   if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
   std::vector<Words> steps;
   add_cluster(steps, call, shell.machine().host_name);
-  if (const auto map = call.value("fence-map")) add_fencing(steps, *map);
+  if (auto good = add_fencing(steps, call); !good) return tl::unexpected(good.error());
   if (auto good = add_resources(steps, call); !good) return tl::unexpected(good.error());
   return steps;
 }

@@ -11,6 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -29,7 +30,7 @@ struct Tried {
 std::string in_words(const TrialStep& step, const std::string& agent) {
   if (step.question == "status") return fmt::format("{} {}", escape_line(step.plug, 64), step.off ? "off" : "on");
   if (step.question == "list") return "list of machines";
-  return agent == "fence_xvm" ? "host and key" : "answer";
+  return is_virt_agent(agent) ? "host and key" : "answer";
 }
 
 std::string line_of(const TrialFinding& finding, const std::string& agent) {

@@ -56,6 +56,17 @@ TEST_CASE("stonith: a fault that a stored device already has does not block anot
   CHECK_THAT(done.err, Catch::Contains("Warning: vmfence: it is not configured which node"));
 }
 
+TEST_CASE("stonith test: a host that fence_virt cannot reach is told from one that rejects it", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.devices[0].agent = "fence_virt";
+  daemon.view.effective.devices[0].parameters["ipaddr"] = "192.0.2.1";
+  daemon.trial[0] = {server1, TrialFault::no_answer, "", "", "Unable to connect to the host 192.0.2.1 on TCP port"};
+  CHECK_THAT(duet(daemon, "stonith test").err, Catch::Contains("no connection to TCP port 1229 of the host 192.0.2.1"));
+  daemon.trial[0].said = "Hint: ... if this node's address 192.0.2.11 is in none of its groups.";
+  CHECK_THAT(duet(daemon, "stonith test").err, Catch::Contains("the host rejects the requests of server1"));
+}
+
 TEST_CASE("stonith test: the cause is the agent's error, not its first or its last line", "[cli][stonith]") {
   const auto row = GENERATE(values<std::pair<std::string, std::string>>({
       {"2026-01-02 03:04:05,678 WARNING: Parse error: Ignoring unknown option 'x=1'\n\n"

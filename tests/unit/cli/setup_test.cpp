@@ -208,6 +208,15 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
   CHECK(daemon.view.effective.devices.size() == 1);
 }
 
+TEST_CASE("init: --fence-host fences over TCP", "[cli][init]") {
+  FakeDaemon daemon;
+  const std::string line = "init TestCluster server4 --dry-run --fence-host=";
+  CHECK_THAT(duet(daemon, line + "192.0.2.1 --fence-map=a:A").out,
+             Catch::Contains("create vmfence fence_virt ipaddr=192.0.2.1 pcmk_host_map=a:A notice=yes"));
+  CHECK_THAT(duet(daemon, line + "kvm1 --fence-map=a:A").err, Catch::Contains("is not an IP address"));
+  CHECK_THAT(duet(daemon, line + "192.0.2.1").err, Catch::Contains("needs '--fence-map'"));
+}
+
 TEST_CASE("init: --check-url gives the service a check", "[cli][init]") {
   FakeDaemon daemon;
   const std::string line = "init TestCluster server4 --dry-run --check-url=";

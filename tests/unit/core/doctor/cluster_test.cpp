@@ -73,6 +73,21 @@ TEST_CASE("cluster: files that differ", "[doctor]") {
                              "node: duet stonith key distribute"}));
 }
 
+TEST_CASE("cluster: the fence key matters for the devices that read it", "[doctor]") {
+  const auto misses_key = [](Attributes parameters) {
+    Facts facts = healthy_pair();
+    facts.machines[1].facts->examined->fence_key_sha256.clear();
+    FenceDevice& device = facts.view->effective.devices.at(0);
+    device.agent = "fence_virt";
+    device.parameters.merge(parameters);
+    return std::ranges::any_of(findings(facts, check_cluster),
+                               [](const std::string& line) { return line.find("no usable") != std::string::npos; });
+  };
+  CHECK(misses_key({{"ipaddr", "192.0.2.1"}}));
+  CHECK_FALSE(misses_key({{"ipaddr", "192.0.2.1"}, {"key_file", "/etc/fence_virt.key"}}));
+  CHECK_FALSE(misses_key({{"serial_device", "/dev/ttyS1"}}));
+}
+
 TEST_CASE("cluster: a mistyped option has no effect, which nobody else says", "[doctor]") {
   Facts facts = healthy_pair();
   facts.corosync_conf += "totem {\ntokn: 1000\n}\n";

@@ -14,6 +14,15 @@ TEST_CASE("power state: a parameter can make an exact agent inexact", "[model]")
   CHECK(source_of_false_off(device) == "missing_as_off");
 }
 
+TEST_CASE("power state: fence_virt is exact only where duet-virtd can answer", "[model]") {
+  FenceDevice device{"host", "fence_virt", {}, {}, {}};
+  CHECK(known_off_trust(device) == OffTrust::none);
+  device.parameters["ipaddr"] = "192.0.2.1";
+  CHECK(known_off_trust(device) == OffTrust::from_duet_virtd);
+  device.parameters["vsock"] = "2";
+  CHECK(known_off_trust(device) == OffTrust::none);
+}
+
 TEST_CASE("power state: only an explicit true vouches for every device", "[model]") {
   ClusterConfig config;
   CHECK_FALSE(trusts_every_off(config));
