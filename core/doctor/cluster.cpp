@@ -159,6 +159,9 @@ void check_power_states(const ClusterConfig& config, Report& report) {
           device.id + ": 'off' is exact from duet-virtd, but not from fence_virtd after a migration";
       if (vouched) report.hint(Area::fence, text, "with fence_virtd: duet property unset power-state-check");
       if (!vouched) report.passed(Area::fence, "", text);
+    } else if (trust == OffTrust::after_notice) {
+      report.hint(Area::fence, device.id + " asks one host, which reports a machine that has migrated away as off",
+                  "migrate with --undefinesource and update the device, or use fence_xvm");
     } else if (trust == OffTrust::none && !vouched) {
       report.passed(Area::fence, "",
                     fmt::format("{}: 'off' from {} is not known to be exact, so it shortens no failover", device.id,

@@ -38,7 +38,8 @@ OffTrust known_off_trust(const FenceDevice& device) {
   if (mutant::active("PM19")) return OffTrust::full;
   const bool asks_status = device_parameter(device, "pcmk_status_action", "status") == "status";
   if (!asks_status || !source_of_false_off(device).empty()) return OffTrust::none;
-  if (may_reach_duet_virtd(device)) return OffTrust::from_duet_virtd;
+  if (may_reach_duet_virtd(device))
+    return device.agent == "fence_xvm" ? OffTrust::from_duet_virtd : OffTrust::after_notice;
   return std::ranges::count(exact_off_agents, device.agent) > 0 ? OffTrust::full : OffTrust::none;
 }
 

@@ -12,6 +12,7 @@ namespace duet {
 
 enum class OffTrust : std::uint8_t {
   none,
+  after_notice,     ///< fence_virt: it asks one host, which may have only a definition that a migration left there
   from_duet_virtd,  ///< fence_xvm, for which fence_virtd may answer too
   full,
 };

@@ -46,7 +46,7 @@ std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const
     if (std::ranges::none_of(level.steps, is_named)) continue;
     // Only duet-virtd sends notices, also in the versions that do not mark their answers.
     for (DeviceStep& step : level.steps) {
-      if (is_named(step) && step.off_trust == OffTrust::from_duet_virtd) step.off_trust = OffTrust::full;
+      if (is_named(step) && step.off_trust != OffTrust::none) step.off_trust = OffTrust::full;
     }
     const auto is_trusted = [this](const DeviceStep& step) { return fencer_.trusts_off(step, true); };
     if (std::ranges::all_of(level.steps, is_trusted)) return std::move(level.steps);

@@ -14,11 +14,11 @@ TEST_CASE("power state: a parameter can make an exact agent inexact", "[model]")
   CHECK(source_of_false_off(device) == "missing_as_off");
 }
 
-TEST_CASE("power state: fence_virt is exact only where duet-virtd can answer", "[model]") {
+TEST_CASE("power state: fence_virt is exact only when duet-virtd has seen the machine end", "[model]") {
   FenceDevice device{"host", "fence_virt", {}, {}, {}};
   CHECK(known_off_trust(device) == OffTrust::none);
   device.parameters["ipaddr"] = "192.0.2.1";
-  CHECK(known_off_trust(device) == OffTrust::from_duet_virtd);
+  CHECK(known_off_trust(device) == OffTrust::after_notice);
   device.parameters["vsock"] = "2";
   CHECK(known_off_trust(device) == OffTrust::none);
 }
