@@ -61,7 +61,7 @@ def test_ha_cluster_exporter(c):
     c.install("server1", debs.make(c.build_dir).files["duet-pcs"])
     c.duet("server1", "resource create state ocf:heartbeat:Stateful promotable --wait=30")
     c.duet("server1", "constraint location hagroup prefers server1=50")
-    c.sh("server1", "systemctl kill -s KILL haproxy; systemctl restart prometheus-hacluster-exporter")
+    c.sh("server1", "systemctl kill -s KILL haproxy; systemctl restart ha_cluster_exporter")
     wanted = [r'scrape_success\{collector="pacemaker"\} 1', r"pacemaker_stonith_enabled 1",
               r'nodes\{node="server4",status="online".*\} 1', r'location_constraints\{.*resource="hagroup".*\} 50',
               r'resources\{.*node="server1",resource="haproxy",role="started",status="active"\} 1',

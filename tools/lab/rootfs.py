@@ -25,7 +25,7 @@ RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
-RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server",
+RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server", "sudo",
                                 "prometheus-hacluster-exporter"]
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.

@@ -69,7 +69,7 @@
         stdin: "{{ duet_config | to_json }}"
       register: duet_applied
       check_mode: false
-      changed_when: duet_applied.rc == 0 and (duet_applied.stdout | from_json).changed
+      changed_when: duet_applied.rc == 0 and (duet_applied.stdout | from_json)['dry_run' if ansible_check_mode else 'changed']
       failed_when: false
       when: duet_config | length > 0
       no_log: true
