@@ -164,7 +164,8 @@ constexpr std::string_view differences = R"(Differences from pcs
   requires     the values nothing, quorum and unfencing are refused: a resource never starts while it may still be
                running on an unreachable node
   sets         a resource set is stored as the constraints between pairs that it stands for
-  attributes   what agents write is kept beside the configuration, and is not part of its history or its export
+  attributes   what agents write is kept beside the configuration, and is not part of its history or its export.
+               A node that stops and leaves a resource running, as in maintenance, keeps its transient attributes
   prediction   'simulate --cib' fences no node that has never been a member, or that no other node is online to fence
   Not supported: SBD, stonith plug-ins, placement by utilization, require-all=false,
   unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.

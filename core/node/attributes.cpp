@@ -67,18 +67,40 @@ void AttributeStore::ask(ClientId client, const WriteAttribute& request) {
   const auto known = registers_.find(key);
   const bool is_known = known != registers_.end() && known->second.write.boot == boot;
   const bool changes = is_known ? known->second.write.value != request.value : request.value.has_value();
-  if (changes) {
-    const std::uint32_t epoch =
-        std::max(config_.chain().solo_base().epoch, is_known ? known->second.write.stamp.epoch : 0);
-    adopt({key, request.value, {epoch, clock_ + 1, self()}, boot, request.delay});
-    step_.log(Level::info, fmt::format("attribute {}{} {}", escape_line(key.name, 80),
-                                       key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node),
-                                       request.value ? "is now " + escape_line(*request.value, 200) : "is deleted"));
-    step_.status_changed();
-  }
+  if (changes) write_anew(request, boot);
   if (ends_with_boot(key.kind) || (!changes && !is_known)) return answer(client, new_reply());
   const Instant peer_deadline = changes ? now() + limits::attribute_copy_wait : now();
   callers_.push_back({client, key, registers_.at(key).write.stamp, peer_deadline});
+}
+
+void AttributeStore::write_anew(const WriteAttribute& request, const BootId& boot) {
+  const AttributeKey& key = request.key;
+  const auto known = registers_.find(key);
+  const bool is_known = known != registers_.end() && known->second.write.boot == boot;
+  const std::uint32_t epoch =
+      std::max(config_.chain().solo_base().epoch, is_known ? known->second.write.stamp.epoch : 0);
+  adopt({key, request.value, {epoch, clock_ + 1, self()}, boot, request.delay});
+  step_.log(Level::info, fmt::format("attribute {}{} {}", escape_line(key.name, 80),
+                                     key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node),
+                                     request.value ? "is now " + escape_line(*request.value, 200) : "is deleted"));
+  step_.status_changed();
+}
+
+bool AttributeStore::clear_transient() {
+  const auto is_own = [this](const AttributeKey& key) { return key.node == self() && ends_with_boot(key.kind); };
+  if (!clearing_until_) {  // once, so that a program that keeps writing does not hold up the leave
+    clearing_until_ = now() + limits::attribute_copy_wait;
+    for (const auto& [key, known] : registers_) {
+      if (is_own(key) && known.write.value) write_anew({key, std::nullopt}, boot_of(self()));
+    }
+    poll();
+  }
+  const bool is_stored = std::ranges::all_of(registers_, [&](const auto& item) {
+    return !is_own(item.first) || item.second.stored == item.second.write.stamp;
+  });
+  if (is_stored || now() >= *clearing_until_) return true;
+  step_.wake_at(*clearing_until_);
+  return false;
 }
 
 void AttributeStore::adopt(const AttributeWrite& write) {

@@ -24,6 +24,9 @@ class AttributeStore : public Component {
   void apply(StateWriter& writer, const AttributeSettled& settled);
   /// Before the join report and before any result, so that both nodes have a write before what follows from it.
   void poll();
+  /// For a clean leave: deletes this node's transient and private attributes. False while it is worth waiting for the
+  /// disk, from which the next duetd would read them again.
+  [[nodiscard]] bool clear_transient();
   /// Adds the writes that the shared state lacks, so that an agent reads its own.
   void add_unpublished(ClusterState& copy) const;
 
@@ -51,6 +54,7 @@ class AttributeStore : public Component {
   [[nodiscard]] std::optional<Error> refusal(const WriteAttribute& request) const;
   [[nodiscard]] BootId boot_of(NodeId node) const;
   [[nodiscard]] bool is_member() const;
+  void write_anew(const WriteAttribute& request, const BootId& boot);
   void adopt(const AttributeWrite& write);
   void record_as_cause(const AttributeWrite& write);
   void compare_with_state();
@@ -67,7 +71,8 @@ class AttributeStore : public Component {
   bool in_step_ = false;                        ///< nothing has changed since compare_with_state() sent everything
   bool unstored_ = false;                       ///< a register may be newer than the disk
   bool writing_ = false;
-  std::optional<Instant> retry_at_;  ///< after a failed write
+  std::optional<Instant> retry_at_;        ///< after a failed write
+  std::optional<Instant> clearing_until_;  ///< clear_transient() waits no longer
 };
 
 }  // namespace duet::node

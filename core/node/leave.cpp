@@ -71,6 +71,8 @@ void ShutdownProtocol::send_clean_leave() {
   left.insert(left.end(), resources_.orphans().begin(), resources_.orphans().end());
   std::ranges::sort(left);
   if (may_run_anything(state_, self(), left) || somebody_joins(state_, self())) return;
+  // What is left running still needs its attributes: without its promotion score a primary would be demoted.
+  if (left.empty() && !attributes_.clear_transient()) return;
   if (!clean_leave_sent_) {
     step_.trace(TraceKind::clean_leave, {});  // before the message, which may be the last thing that this process does
     clean_leave_sent_ = channel_.send(CleanLeave{step_.incarnation(), left});

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "core/node/attributes.hpp"
 #include "core/node/evidence.hpp"
 #include "core/node/local_resources.hpp"
 
@@ -13,8 +14,9 @@ namespace duet::node {
 
 class ShutdownProtocol : public Component {
  public:
-  ShutdownProtocol(Services& services, const LocalResources& resources, EvidenceLog& evidence)
-      : Component{services}, resources_{resources}, evidence_{evidence} {}
+  ShutdownProtocol(Services& services, const LocalResources& resources, AttributeStore& attributes,
+                   EvidenceLog& evidence)
+      : Component{services}, resources_{resources}, attributes_{attributes}, evidence_{evidence} {}
 
   void begin();
   void poll();
@@ -38,6 +40,7 @@ class ShutdownProtocol : public Component {
   void record_leave(NodeId node, const CleanLeave& leave);
 
   const LocalResources& resources_;
+  AttributeStore& attributes_;
   EvidenceLog& evidence_;
   // This node's leave.
   Instant began_;

@@ -93,7 +93,7 @@ struct MemberParts {
   ConfigParts& config;
   FencingParts& fencing;
   OwnFitness fitness{services, base.heartbeat, fencing.devices};
-  ShutdownProtocol shutdown{services, config.resources, fencing.evidence};
+  ShutdownProtocol shutdown{services, config.resources, config.attributes, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};
   JoinProtocol join{services,       base.heartbeat,   base.turns, base.self_fence, config.commits, fencing.causes,

@@ -60,14 +60,22 @@ crm_mon -1 --output-as=xml --node server4 | grep -c '<resource id="marker"'
 crm_mon -1 --exclude=all --include=nodes | grep -e Online -e marker
 crm_resource -B -r marker -N server1 -Q; sleep 5
 crm_resource --resource marker --locate""".splitlines()
+# After server4 has been stopped and started again.
+LATER_CALLS = ["attrd_updater -p -N server4 -n gtid -Q", "crm_attribute -N server4 -l forever -n last -Gq",
+               *(f"crm_attribute -N {node} -l reboot -n cookie -Gq" for node in ("server1", "server4"))]
 
 
 def _answers(c, tool):
     c.sh("server1", f"{tool} resource create marker ocf:heartbeat:Dummy --disabled && "
                     f"{tool} constraint location marker prefers server1=50 && "
                     f"{tool} resource enable marker --wait=60", timeout=120)
-    ended = (c.server1.run(["sh", "-ec", f"{AGENTS_PATH}; {call}"], check=False) for call in CALLS)
-    return [(one.returncode, one.stdout) for one in ended]
+
+    def answers(calls):
+        ended = (c.server1.run(["sh", "-ec", f"{AGENTS_PATH}; {call}"], check=False) for call in calls)
+        return [(one.returncode, one.stdout) for one in ended]
+    first = answers(CALLS)
+    c.sh("server4", f"{tool} cluster stop --force && {tool} cluster start --wait=90; sleep 2", timeout=200)
+    return first + answers(LATER_CALLS)
 
 
 def test_answers_are_those_of_pacemaker(c):
@@ -77,7 +85,7 @@ def test_answers_are_those_of_pacemaker(c):
     c.fresh()
     c.ready("server1")
     differences = [f"{call}: Pacemaker {one}, Duet {other}"
-                   for call, one, other in zip(CALLS, theirs, _answers(c, "duet")) if one != other]
+                   for call, one, other in zip(CALLS + LATER_CALLS, theirs, _answers(c, "duet")) if one != other]
     expect(not differences, "\n".join(differences))
 
 

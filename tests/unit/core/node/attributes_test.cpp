@@ -81,6 +81,61 @@ TEST_CASE("attributes: after a power cut of both, only the permanent ones remain
   CHECK(pair.node(n1).disk.attributes.size() == 1);
 }
 
+TEST_CASE("attributes: a node that stops everything and leaves loses its transient ones", "[node]") {
+  Fenced pair;
+  const AttributeKey permanent{AttributeKind::permanent, n4, "a"};
+  const AttributeKey hidden{AttributeKind::hidden, n4, "b"};
+  for (const AttributeKey& key : {permanent, hidden}) REQUIRE_FALSE(pair.act(n1, WriteAttribute{key, "1"}).error);
+  for (const NodeId id : {n1, n4}) pair.write(id, "c", "1");
+  pair.node(n4).disk_slow = GENERATE(false, true);
+  pair.step(n4, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(pair.node(n4).stopped == "");
+  pair.lose(n4, LeaveReason::leave);
+  pair.node(n4).disk_slow = false;
+  pair.restart(n4);
+  pair.meet();
+  for (const NodeId id : {n1, n4}) {
+    CHECK(shared_value(pair, id, permanent) == "1");
+    CHECK(shared_value(pair, id, hidden) == "unset");
+    CHECK(shared_value(pair, id, {AttributeKind::transient, n4, "c"}) == "unset");
+    CHECK(shared_value(pair, id, {AttributeKind::transient, n1, "c"}) == "1");
+  }
+}
+
+TEST_CASE("attributes: the last node to leave waits until its disk has lost the transient ones", "[node]") {
+  Fenced pair;
+  pair.write(n1, "c", "1");
+  pair.step(n4, StopWanted{});
+  pair.advance(2s);
+  pair.lose(n4, LeaveReason::leave);
+  pair.node(n1).disk_slow = true;
+  pair.step(n1, StopWanted{});
+  pair.advance(500ms);
+  CHECK_FALSE(pair.node(n1).stopped);
+  pair.flush_disk(n1);
+  pair.run();
+  REQUIRE(pair.node(n1).stopped == "");
+  pair.node(n1).disk_slow = false;
+  pair.separate();
+  for (const NodeId id : {n1, n4}) pair.restart(id);
+  pair.meet();
+  CHECK(shared_value(pair, n4, {AttributeKind::transient, n1, "c"}) == "unset");
+}
+
+TEST_CASE("attributes: a node that leaves its primary running keeps the score", "[node]") {
+  Database pair;
+  pair.serve();
+  pair.change({SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
+  pair.step(n1, StopWanted{});
+  pair.advance(2s);
+  REQUIRE(pair.node(n1).stopped == "");
+  pair.lose(n1, LeaveReason::leave);
+  pair.restart(n1);
+  pair.meet();
+  CHECK(shared_value(pair, n4, {AttributeKind::transient, n1, "master-db"}) != "unset");
+}
+
 TEST_CASE("attributes: what a node wrote alone is published before its join report", "[node][RM3]") {
   Fenced pair;
   pair.lose(n1);
