@@ -31,9 +31,9 @@ std::optional<std::string> own_target_role(const ClusterConfig& config, const Ob
   return std::nullopt;
 }
 
-/// Its lifetime tells it from somebody else's ban, and ends it if the command is killed.
+/// Its id leaves room for a ban of the promoted role, and its lifetime ends it if the command is killed.
 LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
-  return {ban_id(id, config.node_name(node)), id, node, Score::minus_infinity(), 61min};
+  return {ban_id(id, config.node_name(node)) + "-restart", id, node, Score::minus_infinity(), 61min};
 }
 
 }  // namespace

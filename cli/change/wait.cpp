@@ -80,9 +80,9 @@ bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitiv
     return stopped_everywhere(view, primitive.id);
   }
   if (goal.leave && on(*goal.leave)) return false;
-  if (goal.target) return running.size() == 1 && on(*goal.target);
-  // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
   const std::size_t most = clone_options(view.effective, primitive.id).value_or(CloneOptions{.max = 1}).max;
+  if (goal.target) return running.size() <= (goal.promoted ? 1 : most) && on(*goal.target);
+  // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
   return goal.ids.empty() || goal.leave || (running.size() <= most && (!running.empty() || most == 0));
 }
 

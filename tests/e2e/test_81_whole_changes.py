@@ -93,6 +93,11 @@ def test_restart_of_one_instance(c):
     c.duet("server1", "resource restart worker-clone server4 --wait=30")
     done = [[entry[2] for entry in c.puppet_log(node) if entry[2] != "monitor" and entry[3] == "0"] for node in c.nodes]
     expect(done == [[], ["stop", "start"]] and _export(c)["constraints"] == before, str(done))
+    c.duet("server1", "resource create state ocf:heartbeat:Stateful promotable --wait=30")
+    c.duet("server1", "resource ban state-clone server4 --promoted --wait=30")
+    before = _export(c)["constraints"]
+    c.duet("server1", "resource restart state-clone server4 --wait=30")
+    expect(_export(c)["constraints"] == before, "the ban of the role has changed")
 
 
 def test_slow_answer(c):
