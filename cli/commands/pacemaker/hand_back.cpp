@@ -41,7 +41,7 @@ Outcome<void> retire_duetd(Shell& shell, const Invocation& call, const std::vect
       const auto cib = pacemaker.last_cib();
       if (!cib) return tl::unexpected(cib.error());
       handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
-      if (auto kept = pacemaker.store(handover_record(*handover)); !kept) return kept;
+      if (auto kept = store_handover(pacemaker, *cib, *handover, (*view)->committed.position.index); !kept) return kept;
     }
   }
   return control_managers(shell, ClusterVerb::stop_duetd);

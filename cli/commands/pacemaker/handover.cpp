@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See handover.hpp. The record is a line of words: its version, then "boot,NODE" and "KIND,NODE,NAME,VALUE"
-// with each text in hexadecimal, for an agent's value may have any byte.
+// See handover.hpp. The record is a line of words: its version, then "epoch,NUMBER", "boot,NODE" and
+// "KIND,NODE,NAME,VALUE" with each text in hexadecimal, for an agent's value may have any byte.
 #include "cli/commands/pacemaker/handover.hpp"
 
 #include <fmt/core.h>
@@ -36,10 +36,17 @@ std::string handover_text(std::string_view field) {
   return text;
 }
 
+std::uint64_t handover_number(std::string_view text) {
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
 }  // namespace
 
 AgentValue handover_record(const Handover& handover) {
   std::string line = "1";
+  if (handover.admin_epoch) line += fmt::format(" epoch,{}", *handover.admin_epoch);
   for (const std::string& node : handover.nodes_at_boot) line += " boot" + handover_field(node);
   for (const AgentValue& value : handover.values) {
     for (const auto& [word, kind] : handover_kinds) {
@@ -57,6 +64,7 @@ std::optional<Handover> recorded_handover(const XmlElement& cib) {
   Handover handover;
   for (const std::string_view entry : split(*line, ' ')) {
     const auto fields = split(entry, ',');
+    if (fields.size() == 2 && fields[0] == "epoch") handover.admin_epoch = handover_number(fields[1]);
     if (fields.size() == 2 && fields[0] == "boot") handover.nodes_at_boot.push_back(handover_text(fields[1]));
     for (const auto& [word, kind] : handover_kinds) {
       if (fields.size() != 4 || fields[0] != word) continue;
@@ -64,6 +72,15 @@ std::optional<Handover> recorded_handover(const XmlElement& cib) {
     }
   }
   return handover;
+}
+
+/// The epochs of the two CIBs only count the edits on each disk, and say nothing about which edit was the last.
+Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handover handover, std::uint64_t commit) {
+  const std::uint64_t present = handover_number(cib["admin_epoch"]);
+  const std::uint64_t at_takeover = recorded_handover(cib).value_or(Handover{}).admin_epoch.value_or(present);
+  handover.admin_epoch = at_takeover;
+  if (auto kept = pacemaker.store(handover_record(handover)); !kept) return kept;
+  return pacemaker.store_admin_epoch(std::max(present, at_takeover + commit));
 }
 
 std::vector<AgentValue> agent_values(const ClusterView& view) {

@@ -3,6 +3,7 @@
 // that an interrupted command can be repeated on either node.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,11 +17,16 @@ inline constexpr const char* handover_property = "duet-takeover-state";
 struct Handover {
   std::vector<std::string> nodes_at_boot = {};  ///< where a cluster manager is enabled
   std::vector<AgentValue> values = {};
+  std::optional<std::uint64_t> admin_epoch = {};  ///< what the CIB had before a hand-back raised it
 };
 
 /// The cluster property that records it.
 [[nodiscard]] AgentValue handover_record(const Handover& handover);
 [[nodiscard]] std::optional<Handover> recorded_handover(const XmlElement& cib);
+/// Stores it on this node's disk while Pacemaker does not run, so that it wins against the other node's CIB unless
+/// that has a record of a later `commit` of Duet.
+[[nodiscard]] Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handover handover,
+                                           std::uint64_t commit);
 
 /// The attributes that agents have written, without Pacemaker's own.
 [[nodiscard]] std::vector<AgentValue> agent_values(const ClusterView& view);

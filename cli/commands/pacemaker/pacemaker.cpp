@@ -141,10 +141,12 @@ Outcome<void> Pacemaker::erase(const AgentValue& value) {
 
 Outcome<void> Pacemaker::store(const AgentValue& property) {
   const std::string action = property.value.empty() ? "--delete" : "--update=" + property.value;
-  auto stored = run_for_effect({.command = attribute_command(property, action), .environment = {cib_on_disk}});
-  if (!stored || property.value.empty()) return stored;
-  // The other node's copy may have had a deletion, and must not be as new as this one.
-  return run_for_effect({.command = {"cibadmin", "--bump"}, .environment = {cib_on_disk}});
+  return run_for_effect({.command = attribute_command(property, action), .environment = {cib_on_disk}});
+}
+
+Outcome<void> Pacemaker::store_admin_epoch(std::uint64_t admin_epoch) {
+  const std::string element = fmt::format("<cib admin_epoch=\"{}\"/>", admin_epoch);
+  return run_for_effect({.command = {"cibadmin", "--modify", "--xml-text", element}, .environment = {cib_on_disk}});
 }
 
 Outcome<void> Pacemaker::probe_again() {

@@ -2,6 +2,7 @@
 // The Pacemaker of this pair, through its own programs on this node and its units on both.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -46,9 +47,10 @@ class Pacemaker {
   [[nodiscard]] Outcome<void> wait_until_idle();
   [[nodiscard]] Outcome<void> write(const AgentValue& value);
   [[nodiscard]] Outcome<void> erase(const AgentValue& value);
-  /// Sets a property on this node's disk while Pacemaker does not run; an empty value deletes it. At the next start
-  /// this CIB is the newer one.
+  /// Sets a property on this node's disk while Pacemaker does not run; an empty value deletes it.
   [[nodiscard]] Outcome<void> store(const AgentValue& property);
+  /// Also on the disk. At the next start both nodes take the CIB with the higher admin_epoch, whatever their epochs.
+  [[nodiscard]] Outcome<void> store_admin_epoch(std::uint64_t admin_epoch);
   /// Forgets all results, and waits for new probes.
   [[nodiscard]] Outcome<void> probe_again();
 
