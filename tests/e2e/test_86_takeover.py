@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as docs/from-pacemaker.md describes them."""
 
+import itertools
 import json
+import re
 import time
+from pathlib import Path
 
 from harness.roles import wait_promoted
-from harness.runner import PAUSE, expect
+from harness.runner import PAUSE, ROOT, expect
 from harness.watch import Watch
 from lab import debs
 from lab.bench import Bench, PacemakerPair
@@ -141,15 +144,15 @@ def test_postgresql(c):
     expect(stored >= set(rows), "rows are lost")
 
 
-def _interrupt(c, command, line):
-    """Kills the command on server1 as soon as it has printed that."""
-    c.sh("server1", f": >/run/said; duet cluster {command} --yes >/run/said 2>&1 & "
-                    f"until grep -q '{line}' /run/said; do kill -0 $! || {{ cat /run/said >&2; exit 1; }}; sleep 0.02; "
-                    "done; kill -KILL $!", timeout=400)
+def _interrupt(c, command, line, node="server1"):
+    """Kills the command as soon as it has printed that."""
+    c.sh(node, f": >/run/said; duet cluster {command} --yes >/run/said 2>&1 & "
+               f"until grep -q '{line}' /run/said; do kill -0 $! || {{ cat /run/said >&2; exit 1; }}; sleep 0.02; "
+               "done; kill -KILL $!", timeout=400)
 
 
 def test_interruptions(c):
-    """Each direction is killed at each step, and repeated on the other node: nothing restarts, no attribute is lost."""
+    """Each direction is killed at each step, and repeated on either node: nothing restarts, no attribute is lost."""
     _pacemaker_pair(c, database=True)
     Database(c.lab, "pcs").set_up(synchronous=True)
     c.sh("server1", "pcs cluster enable --all; pcs property set dc-deadtime=3s; "
@@ -165,13 +168,14 @@ def test_interruptions(c):
         return [c.sh(node, look, check=False) for node in c.nodes], c.boots()
     before = facts()
     expect("a <b>, c" in before[0][0], str(before))
-    for there, back in (("Putting Pacemaker", "Stopping duetd"), ("Stopping Pacemaker", "Starting Pacemaker"),
-                        ("Starting Cluster", "Waiting for Pacemaker"), ("Probing the", "Pacemaker Enabled"),
-                        ("Pacemaker Disabled", "Giving Pacemaker")):
+    steps = (("Putting Pacemaker", "Stopping duetd"), ("Stopping Pacemaker", "Starting Pacemaker"),
+             ("Starting Cluster", "Waiting for Pacemaker"), ("Probing the", "Pacemaker Enabled"),
+             ("Pacemaker Disabled", "Giving Pacemaker"))
+    for first, (there, back) in itertools.product(c.nodes, steps):
         for command, line, managers in (("take-over", there, ("duetd", "pacemaker")),
                                         ("hand-back", back, ("pacemaker", "duetd"))):
             _interrupt(c, command, line)
-            for node in ("server4", "server1"):
+            for node in (first, c.other(first)):
                 said = c.duet(node, f"cluster {command} --yes", timeout=400).stderr
             expect("already" in said, f"{line}: {said}")
             _expect_in_charge(c, *managers)
@@ -179,6 +183,25 @@ def test_interruptions(c):
             if command == "take-over":
                 expect("data-status" not in c.duet("server1", "export").stdout, "an agent's state is configuration")
     _expect_one_manager_at_a_time(c)
+
+
+def test_abandoned_hand_back(c):
+    """The attributes that an abandoned hand-back has left on one node lose against those of a later one."""
+    _pacemaker_pair(c)
+    c.sh("server1", "pcs property set dc-deadtime=3s")
+    _install_duet(c)
+    _take_over(c)
+    for value, node in (("older", "server1"), ("old", "server1"), ("new", "server4")):
+        c.duet(node, "cluster start --all --wait=60")
+        c.duet(node, "cluster enable --all")
+        c.duet(node, "property set maintenance-mode=false")
+        c.sh("server1", f"{AGENTS_PATH}; crm_attribute -N server1 -l forever -n note -v {value}")
+        _interrupt(c, "hand-back", "Stopping duetd", node)
+        c.wait(lambda: _units(c, "duetd") == {"inactive\ndisabled"}, 60, "duetd has stopped", 0.5)
+    c.duet("server1", "cluster hand-back --yes", timeout=400)
+    _expect_in_charge(c, "pacemaker", "duetd")
+    note = c.sh("server1", "crm_attribute -N server1 -l forever -n note -Gq")
+    expect(note == "new", note)
 
 
 def test_dry_run_knows_the_alert_user(c):
@@ -199,6 +222,36 @@ def test_dry_run_knows_the_alert_user(c):
     _take_over(c)
 
 
+def test_removal_of_pacemaker(c):
+    """The guide's commands restart nothing and leave all agents in use. On server4 the reader skips `apt-mark`."""
+    _pacemaker_pair(c)
+    alert = "/usr/share/pacemaker/alerts/alert_file.sh.sample"
+    for node in c.nodes:
+        c.sh(node, "install -m 666 /dev/null /var/log/told; "
+                   "apt-mark auto corosync resource-agents pacemaker-cli-utils")
+    c.sh("server1", f"pcs alert create id=tell path={alert}; pcs alert recipient add tell value=/var/log/told; "
+                    "pcs resource create reach ocf:pacemaker:ping host_list=127.0.0.1 attempts=1 clone --wait=60",
+         timeout=120)
+    active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
+    _install_duet(c)
+    _take_over(c)
+    before = c.unit_start(active), c.boots()
+    guide = Path(ROOT, "docs/from-pacemaker.md").read_text().split("no longer need the way back")[1].split("\n## ")[0]
+    commands = re.findall(r"(?m)^    sudo (.*)", guide)
+    for node, lines in (("server1", commands), ("server4", [line for line in commands if "apt-mark" not in line])):
+        for line in lines:
+            c.sh(node, f"yes | DEBIAN_FRONTEND=noninteractive {line}", timeout=300)
+        c.sh(node, "test ! -e /usr/sbin/pacemakerd; test ! -e /usr/bin/ruby; : >/var/log/told")
+    c.duet("server1", "resource restart reach-clone --wait=60")
+    c.wait(lambda: all("reach" in c.sh(node, "cat /var/log/told") for node in c.nodes), 30, "the alert agent runs", 1)
+    c.wait_settled()
+    expect((c.unit_start(active), c.boots()) == before, "something was restarted")
+    c.nodes[active].crash()
+    c.wait_served(c.other(active), 60)
+    c.wait_online(60)
+    c.wait_settled()
+
+
 for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql, test_interruptions,
-              test_dry_run_knows_the_alert_user):
+              test_abandoned_hand_back, test_dry_run_knows_the_alert_user, test_removal_of_pacemaker):
     _test.own_lab = _test.slow = True
