@@ -137,7 +137,14 @@ class Schedules(unittest.TestCase):
         def names(count):
             return {one.kind for plan in drawn(5, count) for one in plan.steps}
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
-        self.assertEqual(set(kinds.KINDS), names(500))
+        self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS), names(500))
+
+    def test_a_host_fails_only_where_there_are_two(self):
+        drawn = {step.kind for one in itertools.islice(schedule.draw(1, True), 500) for step in one.steps}
+        self.assertEqual(set(kinds.KINDS), drawn)
+        line = "web=primary 0+10:host-power-cut@primary"
+        self.assertEqual(str(schedule.parse(line, True)[0]), line)
+        self.assertRaisesRegex(schedule.ScheduleError, "add --two-hosts", schedule.parse, line)
 
     def test_mistakes_are_named(self):
         for text, words in (("", "no round"), ("web=primary", "no round"), ("0:move@primary", "no round"),

@@ -44,7 +44,8 @@ def _in_containers(settings):
 def _members(settings, records):
     """(pid, start) of everything that belongs to the lab: the nodes first, then all in its network namespace."""
     own = os.getpid()
-    found = [pid for pid in network.pids_in(settings.netns) if pid != own]
+    namespaces = {settings.netns, *(record["name"] for record in records if record["kind"] == "netns")}
+    found = [pid for name in namespaces for pid in network.pids_in(name) if pid != own]
     inits = [child for pid in found if procs.comm(pid) == "libvirt_lxc" for child in procs.children(pid)]
     listed = [(pid, procs.start_time(pid)) for pid in inits + _in_containers(settings) + found]
     for record in records:

@@ -17,7 +17,7 @@ def run(args):
     packages.check_machine()
     lab = Lab(args.id or ("vm" if args.vm else "demo"), Progress(), args.vm)
     if args.command == "up":
-        return up(lab, args.build)
+        return up(lab, args.build, args.two_hosts)
     if not lab.exists():
         if args.command == "down":
             print("nothing to undo")
@@ -26,7 +26,7 @@ def run(args):
     return globals()["do_" + args.command](lab, args)
 
 
-def up(lab, build_dir):
+def up(lab, build_dir, two_hosts=False):
     """`up`: from nothing to a page fetched through the floating address."""
     progress = lab.progress
     with progress.step("packages"):
@@ -43,7 +43,7 @@ def up(lab, build_dir):
             while not wait([root], procs.SIGN_OF_LIFE).done:
                 progress.say("  still downloading and unpacking packages")
             root.result()
-    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), files=example.files())
+    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), files=example.files(), two_hosts=two_hosts)
     with progress.step("corosync: both members"):
         lab.wait_corosync(120 if lab.settings.vm else 40)
     server1 = lab.node("server1")
@@ -111,7 +111,7 @@ def do_down(lab, _):
 def do_status(lab, _):
     """`status`: power of both nodes, the view of one whose duetd answers, who serves."""
     for node in lab.nodes.values():
-        power = node.power() or "unknown"
+        power = node.power() or ("unknown" if node.is_on() else "shut off")
         print(f"{node.name} ({node.spec.domain}): {power}")
     told = [(node.name, status(node)) for node in lab.nodes.values() if node.power() == "running"]
     if told:  # right after a crash the first one is booting, and the other one knows what has happened
@@ -119,8 +119,10 @@ def do_status(lab, _):
         print(f"\n{name}# duet status\n{text}")
     page = fetch(lab)
     print(f"\n{URL} " + (f"says: {page}" if page else "does not answer"))
-    running = lab.journal().last_process("fence_virtd") is not None
-    print("fence host: " + ("running" if running else "stopped"))
+    for host in lab.settings.hosts():
+        running = lab.journal().last_process(host.process("fence_virtd")) is not None
+        state = "running" if running else "no power" if os.path.exists(host.power_cut_mark) else "stopped"
+        print(f"fence host {host.host_name}".rstrip() + f": {state}")
     return 0
 
 
@@ -204,8 +206,24 @@ def do_fencehost(lab, args):
     lab.lock()
     if args.what == "start":
         fencehost.start(lab.settings, lab.journal())
-    elif not fencehost.stop(lab.journal()):
+    elif not any([fencehost.stop(lab.journal(), host) for host in lab.settings.hosts()]):
         print("it did not run")
+    return 0
+
+
+def do_host(lab, args):
+    """`host crash|start|unplug|plug HOST`"""
+    hosts = lab.hosts()
+    if not hosts:
+        raise LabError("this demo has one host; for two: tools/demo up --two-hosts")
+    if args.host not in hosts:
+        raise LabError(f"no host '{args.host}'; there are: {', '.join(hosts)}")
+    host = hosts[args.host]
+    if args.what == "start":
+        host.power_on(lab.journal())
+        host.node.wait_booted()
+    else:
+        {"crash": host.cut_power, "unplug": host.unplug, "plug": host.plug}[args.what]()
     return 0
 
 

@@ -9,7 +9,7 @@ import signal
 
 from . import hypervisor, procs
 from .network import inside
-from .settings import BRIDGE, HOST_IP, LabError
+from .settings import BRIDGE, LabError
 
 CONF = """fence_virtd {{
     listener = "{listener}";
@@ -40,20 +40,22 @@ backends {{
 
 
 def key_path(settings):
-    """The lab's fence key."""
-    return os.path.join(settings.data, "fence_xvm.key")
+    """The host's fence key."""
+    return os.path.join(settings.host_data, "fence_xvm.key")
 
 
 def make_key(settings):
     """A fresh random key; returns it."""
     key = os.urandom(4096)
-    with open(os.open(key_path(settings), os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as out:
-        out.write(key)
+    for host in settings.hosts():
+        os.makedirs(host.host_data, exist_ok=True)
+        with open(os.open(key_path(host), os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as out:
+            out.write(key)
     return key
 
 
 def log_path(settings):
-    """The daemon's output: a line for each power action."""
+    """The output of the daemons of all hosts: a line for each power action."""
     return os.path.join(settings.logs, "fence_virtd.log")
 
 
@@ -77,11 +79,11 @@ def _command(settings, conf):
     ours = _program(settings)
     if ours is None:
         return ["stdbuf", "-oL", "fence_virtd", "-F", "-d", "5", "-f", conf, "-p",
-                os.path.join(settings.run, "fence_virtd.pid")]
+                os.path.join(settings.host_run, "fence_virtd.pid")]
     # The user duet-virtd is in the nodes, not on the machine that plays the host.
     return [ours, "-F", "-d", "5", "-f", conf, "--user", "nobody",
-            "--state-directory", os.path.join(settings.data, "virtd"),
-            "--run-directory", os.path.join(settings.run, "virtd")]
+            "--state-directory", os.path.join(settings.host_data, "virtd"),
+            "--run-directory", os.path.join(settings.host_run, "virtd")]
 
 
 _SWITCHED_OFF = re.compile(r"^\[virt:(?:OFF|REBOOT)\] Calling virDomainDestroy.* (?P<original>\S+)$|"
@@ -106,20 +108,27 @@ def seen_off(line):
 
 
 def start(settings, journal, listener="multicast"):
-    """Starts the fence host; in libvirtd's mount namespace, where {driver}:///system is the lab's."""
-    if journal.last_process("fence_virtd"):
-        return
-    libvirtd = journal.last_process("libvirtd")
-    if libvirtd is None:
-        raise LabError("libvirtd does not run")
-    conf = os.path.join(settings.data, "fence_virt.conf")
+    """Starts the daemon on each host that has power."""
+    for host in settings.hosts():
+        if not journal.last_process(host.process("fence_virtd")) and not os.path.exists(host.power_cut_mark):
+            _start(host, journal, listener)
+
+
+def _on_host(settings, journal, argv):
+    """In libvirtd's mount namespace, where {driver}:///system is the host's."""
+    mounts = f"--mount=/proc/{hypervisor.mounts_pid(settings, journal)}/ns/mnt"
+    return inside(settings, ["nsenter", mounts, "-W/", *argv])
+
+
+def _start(settings, journal, listener):
+    conf = os.path.join(settings.host_data, "fence_virt.conf")
     modules = f"/usr/lib/{os.uname().machine}-linux-gnu/fence-virt"
     with open(os.open(conf, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="ascii") as out:
         out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver,
-                              listener=listener, address=HOST_IP))
-    command = inside(settings, ["nsenter", f"--mount=/proc/{libvirtd[0]}/ns/mnt", "-W/", *_command(settings, conf)])
+                              listener=listener, address=settings.addresses[0]))
+    command = _on_host(settings, journal, _command(settings, conf))
     child = procs.spawn(command, log_path(settings), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"})
-    journal.add_process(child.pid, "fence_virtd")
+    journal.add_process(child.pid, settings.process("fence_virtd"))
     hypervisor.favour_process(settings, child.pid)
 
     def listens():
@@ -133,19 +142,18 @@ def start(settings, journal, listener="multicast"):
 
 def set_up(settings, journal, words):
     """Runs `duet-virtd WORDS...`, as a node has printed it, on the lab's host, and starts its daemon again."""
-    libvirtd = journal.last_process("libvirtd")
     program = os.path.join(unpacked(settings), "usr/sbin/duet-virtd")
-    done = procs.run(inside(settings, [
-        "nsenter", f"--mount=/proc/{libvirtd[0]}/ns/mnt", "-W/", program, *words, "--no-restart", "--user", "nobody",
-        "-f", os.path.join(settings.data, "fence_virt.conf")]), check=False)
-    stop(journal)
+    done = procs.run(_on_host(settings, journal, [
+        program, *words, "--no-restart", "--user", "nobody",
+        "-f", os.path.join(settings.host_data, "fence_virt.conf")]), check=False)
+    stop(journal, settings)
     start(settings, journal)
     return done
 
 
-def stop(journal):
-    """Stops the fence host; False if it did not run."""
-    running = journal.last_process("fence_virtd")
+def stop(journal, host=None):
+    """Stops the daemon; False if it did not run. `host`: the settings of its host, needed in a lab with two."""
+    running = journal.last_process(host.process("fence_virtd") if host else "fence_virtd")
     if running is None:
         return False
     procs.kill(*running, signal.SIGKILL)

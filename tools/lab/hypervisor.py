@@ -14,7 +14,7 @@ from xml.etree import ElementTree
 
 from . import procs, shared
 from .network import inside
-from .settings import BRIDGE, NODES, LabError
+from .settings import BRIDGE, LabError
 
 DOMAIN = """<domain type='lxc'>
   <name>{domain}</name>
@@ -127,7 +127,7 @@ def start(settings, journal, layers, prepare=()):
     `prepare`: command lines run for each node before that, with {root} replaced by the node's mounted root.
     """
     overlays = []
-    for spec in NODES:
+    for spec in settings.specs:
         base = settings.node_dir(spec)
         for part in ("upper", "work", "root"):
             os.makedirs(os.path.join(base, part), exist_ok=True)
@@ -142,7 +142,8 @@ def launch_covered(settings, journal, more=()):
     """Starts libvirtd in a mount namespace where the lab's folders lie over libvirt's; `more`: mounts of its own."""
     binds = []
     for target, name in COVERED.items():
-        source = settings.libvirt_run if target == "/run/libvirt" else os.path.join(settings.data, "libvirt", name)
+        kept = os.path.join(settings.host_data, "libvirt", name)
+        source = settings.libvirt_run if target == "/run/libvirt" else kept
         os.makedirs(source, exist_ok=True)
         shared.ensure_folder(target)
         binds.append(f"mount --bind {shlex.quote(source)} {target}")
@@ -151,23 +152,37 @@ def launch_covered(settings, journal, more=()):
 
 
 def _daemon(settings):
-    return ["libvirtd", "--pid-file", settings.run + "/libvirtd.pid"]
+    return ["libvirtd", "--pid-file", settings.host_run + "/libvirtd.pid"]
 
 
 def _launch(settings, journal, command, **kwargs):
     """Starts libvirtd by this command and waits until it answers."""
-    child = procs.spawn(inside(settings, command), os.path.join(settings.logs, "libvirtd.log"),
-                        env=_environment(settings), **kwargs)
-    journal.add_process(child.pid, "libvirtd")
+    log = os.path.join(settings.logs, settings.process("libvirtd") + ".log")
+    child = procs.spawn(inside(settings, command), log, env=_environment(settings), **kwargs)
+    journal.add_process(child.pid, settings.process("libvirtd"))
     favour_process(settings, child.pid)
     socket = os.path.join(settings.libvirt_run, "libvirt-sock")
 
     def answers():
         if child.poll() is not None:
-            raise LabError(f"libvirtd ended at once; see {settings.logs}/libvirtd.log")
+            raise LabError(f"libvirtd ended at once; see {log}")
         return os.path.exists(socket) and virsh(settings, "list", check=False, timeout=10).returncode == 0
 
     procs.wait_until(answers, 20, "libvirtd")
+
+
+def mounts_pid(settings, journal):
+    """A process in the mount namespace of the host's libvirtd."""
+    found = journal.last_process(settings.process("mounts")) or journal.last_process(settings.process("libvirtd"))
+    if found is None:
+        raise LabError("libvirtd does not run")
+    return found[0]
+
+
+def restart_daemon(settings, journal):
+    """Starts libvirtd after a power cut of its host."""
+    mounts = f"--mount=/proc/{mounts_pid(settings, journal)}/ns/mnt"
+    _launch(settings, journal, ["nsenter", mounts, "-W/", *_daemon(settings)])
 
 
 def freeze_daemon(journal, frozen):
@@ -218,8 +233,8 @@ def virsh(settings, *words, check=True, timeout=30):
 
 
 def define(settings):
-    """Makes both domains known to libvirtd."""
-    for spec in NODES:
+    """Makes the host's domains known to libvirtd."""
+    for spec in settings.specs:
         xml = DOMAIN.format(domain=spec.domain, partition=settings.cgroup, bridge=BRIDGE,
                             root=os.path.join(settings.node_dir(spec), "root"),
                             mac=mac(spec))
@@ -241,11 +256,11 @@ def mac(spec):
 
 def state(settings, spec):
     """libvirt's word for the domain: running, paused, shut off."""
-    return virsh(settings, "domstate", spec.domain, check=False).stdout.strip()
+    return virsh(settings.host_of(spec), "domstate", spec.domain, check=False).stdout.strip()
 
 
 def _run_file(settings, spec, suffix):
-    return os.path.join(settings.libvirt_run, "qemu" if settings.vm else "lxc", spec.domain + suffix)
+    return os.path.join(settings.host_of(spec).libvirt_run, "qemu" if settings.vm else "lxc", spec.domain + suffix)
 
 
 def known_boot(settings, spec):

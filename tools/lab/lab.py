@@ -6,6 +6,7 @@ import sys
 import time
 
 from . import backends, cleanup, debs, fencehost, hypervisor, layer, machine, network, nodefiles, procs, rootfs
+from .host import Host
 from .journal import Journal
 from .machine import Machine
 from .node import Node
@@ -56,6 +57,10 @@ class Lab:
         """The node with this host or domain name."""
         return self.nodes[node_spec(name).name]
 
+    def hosts(self):
+        """{name: Host} of a lab with two hosts; empty for a lab with one."""
+        return {node.spec.host: Host(node) for node in self.nodes.values() if self.settings.has_two_hosts()}
+
     def journal(self):
         """The lab's journal (makes the lab's run folder)."""
         return Journal(self.settings)
@@ -71,16 +76,18 @@ class Lab:
         return journal
 
     def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None, packages=None,
-           prepare=()):
+           prepare=(), two_hosts=False):
         """Makes everything and boots both nodes. `journal` comes from lock(). An older lab of this id is undone first.
 
         build_dir: a built tree of Duet, whose packages are installed; or None. cluster: write corosync.conf and key.
         enable: the cluster at boot.
         files: {path in the node: (path here, mode)} that both nodes get before they boot.
         packages: debs.Packages that the nodes get in place of those of build_dir; without build_dir, the host too.
-        prepare: more command lines for hypervisor.start().
+        prepare: more command lines for hypervisor.start(). two_hosts: each node has a host of its own (host.py).
         """
         settings = self.settings
+        if two_hosts and settings.vm:
+            raise LabError("a lab with two hosts has containers as nodes, not virtual machines")
         recipe = "vm" if settings.vm else recipe
         if journal.records():
             with self.progress.step("undo the previous lab"):
@@ -90,6 +97,8 @@ class Lab:
             self.progress.say(("made " if made else "cached: ") + root)
         journal.add("data", path=settings.data)
         os.makedirs(settings.logs, exist_ok=True)
+        if two_hosts:
+            nodefiles.write(settings.two_hosts_mark, "")
         layers = [root]
         if build_dir or packages:
             with self.progress.step("Duet's packages"):
@@ -97,14 +106,19 @@ class Lab:
         with self.progress.step("network, libvirtd, fence host, web back ends"):
             self._write_nodes(cluster, enable, files or {})
             network.create(settings, journal)
+            for host in self.hosts().values():
+                host.create(journal)
             hypervisor.make_partition(settings, journal)
             hypervisor.favour_process(settings, os.getpid())  # what is run in a node begins as a child of this process
             prepare = [*(layer.preparation(enable) if build_dir or packages else ()), *prepare]
             if settings.vm:
                 machine.start(settings, journal, layers, prepare)
             else:
-                hypervisor.start(settings, journal, layers, prepare)
-                hypervisor.define(settings)
+                for host_settings in settings.hosts():
+                    hypervisor.start(host_settings, journal, layers, prepare)
+                    hypervisor.define(host_settings)
+            for host in self.hosts().values():
+                host.keep_mounts(journal)
             fencehost.start(settings, journal)
             for name, address in BACKENDS.items():
                 backends.start(settings, journal, name, address)
@@ -150,7 +164,7 @@ class Lab:
     def cut_nodes(self, cut):
         """Cuts, or heals, only the traffic between the nodes; both keep reaching the host."""
         first, second = self.nodes.values()
-        network.cut_between(self.settings, first.port() if cut else None, second.spec.address, cut)
+        network.cut_between(first.host, first.port() if cut else None, second.spec.address, cut)
 
     def wait_corosync(self, timeout=30):
         """Waits until both nodes see both members."""

@@ -6,7 +6,7 @@ import ctypes
 import os
 
 from . import procs, shared
-from .settings import BACKENDS, BRIDGE, BRIDGE_MAC, HOST_IP, PREFIX
+from .settings import BRIDGE, PREFIX
 
 CLONE_NEWNET = 0x40000000
 LIBC = ctypes.CDLL(None, use_errno=True)
@@ -42,13 +42,12 @@ def create(settings, journal):
     # No spanning tree, no delay, no snooping: fence_xvm's multicast has no querier here and would get lost.
     batch = [
         "link set lo up",
-        f"link add {BRIDGE} address {BRIDGE_MAC} type bridge mcast_snooping 0 stp_state 0 forward_delay 0",
+        f"link add {BRIDGE} address {settings.bridge_mac} type bridge mcast_snooping 0 stp_state 0 forward_delay 0",
         "link add keep0 type veth peer name keep1",
         f"link set keep0 master {BRIDGE}",
         "link set keep1 arp off",
         "link set keep0 up",
-        f"address add {HOST_IP}/{PREFIX} dev {BRIDGE}",
-        *[f"address add {address}/{PREFIX} dev {BRIDGE}" for address in BACKENDS.values()],
+        *[f"address add {address}/{PREFIX} dev {BRIDGE}" for address in settings.addresses],
         f"link set {BRIDGE} up",
         f"route add 224.0.0.0/4 dev {BRIDGE}",
     ]
@@ -56,6 +55,14 @@ def create(settings, journal):
     for line in batch:
         procs.run(inside(settings, ["ip", *line.split()]))
     procs.run(inside(settings, ["sh", "-c", quiet]))
+
+
+def add_uplink(settings, host, port):
+    """Joins the bridge of a host to the lab's, at the port of this name."""
+    procs.run(inside(settings, ["ip", "link", "add", port, "type", "veth", "peer", "name", "uplink",
+                                "netns", host.netns]))
+    for side, name in ((settings, port), (host, "uplink")):
+        procs.run(inside(side, ["ip", "link", "set", name, "master", BRIDGE, "up"]))
 
 
 def delete(name):

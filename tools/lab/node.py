@@ -22,6 +22,11 @@ class Node:
         self.spec = spec
         self.name = spec.name
 
+    @property
+    def host(self):
+        """The settings of its host."""
+        return self.settings.host_of(self.spec)
+
     def init(self):
         """Pid of the node's init; LabError when it is off."""
         pid = hypervisor.init_pid(self.settings, self.spec)
@@ -81,9 +86,11 @@ class Node:
     def start(self):
         """Switches the node on. A node that fencing switches on at the same moment is on, too; one is not that went off
         and whose end a busy libvirtd has not seen yet."""
+        if os.path.exists(self.host.power_cut_mark):
+            raise LabError(f"{self.name} cannot be powered on, because its host {self.spec.host} is off")
         end = time.monotonic() + 10
         while True:
-            done = hypervisor.virsh(self.settings, "start", self.spec.domain, check=False)
+            done = hypervisor.virsh(self.host, "start", self.spec.domain, check=False)
             if done.returncode == 0 or self.is_on():
                 return
             if "already active" not in done.stderr or time.monotonic() > end + 10:
@@ -94,7 +101,7 @@ class Node:
 
     def destroy(self):
         """libvirt's own power-off: SIGTERM to all, then SIGKILL after 1.6 s. Not a power cut."""
-        hypervisor.virsh(self.settings, "destroy", self.spec.domain, check=False)
+        hypervisor.virsh(self.host, "destroy", self.spec.domain, check=False)
 
     def cut_power(self):
         """Power cut that nobody tells libvirt of. Returns the moment."""
@@ -129,22 +136,22 @@ class Node:
 
     def port(self):
         """Host-side end of the node's cable. A restarted container has another one, plugged."""
-        return network.port_of(self.settings, self.run(["ip", "-o", "link", "show", "eth0"]).stdout)
+        return network.port_of(self.host, self.run(["ip", "-o", "link", "show", "eth0"]).stdout)
 
     def unplug(self):
         """Pulls the network cable at the host's end; returns the port, for plug()."""
         port = self.port()
-        network.set_port(self.settings, port, False)
+        network.set_port(self.host, port, False)
         return port
 
     def plug(self, port=None):
         """Puts the cable back in."""
-        network.set_port(self.settings, port or self.port(), True)
+        network.set_port(self.host, port or self.port(), True)
 
     def freeze(self):
         """Hangs the whole node (cgroup freezer) while its domain stays "running" for who does not look closely."""
-        hypervisor.virsh(self.settings, "suspend", self.spec.domain)
+        hypervisor.virsh(self.host, "suspend", self.spec.domain)
 
     def thaw(self):
         """Lets a frozen node go on."""
-        hypervisor.virsh(self.settings, "resume", self.spec.domain)
+        hypervisor.virsh(self.host, "resume", self.spec.domain)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Names, addresses and folders of one lab. All labs have the same addresses, each in its own network namespace."""
 
+import copy
 import os
 import re
 from dataclasses import dataclass
@@ -26,11 +27,13 @@ class NodeSpec:
     address: str
     nodeid: int
     machine_id: str
+    host: str  # in a lab with two hosts
+    host_address: str
 
 
 NODES = (
-    NodeSpec("server1", "Node1", "10.77.0.11", 1, "d0e70000000000000000000000000011"),
-    NodeSpec("server4", "Node4", "10.77.0.14", 2, "d0e70000000000000000000000000014"),
+    NodeSpec("server1", "Node1", "10.77.0.11", 1, "d0e70000000000000000000000000011", "hv1", "10.77.0.21"),
+    NodeSpec("server4", "Node4", "10.77.0.14", 2, "d0e70000000000000000000000000014", "hv4", "10.77.0.24"),
 )
 
 
@@ -51,11 +54,45 @@ class Settings:
         self.cgroup = f"duet-{lab_id}"  # libvirt calls it /duet-ID and writes duet-ID.partition on disk
         self.run = os.path.join(RUN, lab_id)
         self.data = os.path.join(DATA, lab_id)
-        self.libvirt_run = os.path.join(self.run, "libvirt")
         self.vm = vm
         self.driver = "qemu" if vm else "lxc"
-        self.uri = f"{self.driver}+unix:///system?socket={self.libvirt_run}/libvirt-sock"
         self.logs = os.path.join(self.data, "logs")
+        self.two_hosts_mark = os.path.join(self.run, "two-hosts")  # a file, so that every process of the lab knows
+        # What follows is of one host. The lab is its own host unless it has two; see host_of().
+        self.host_name = ""
+        self.specs = NODES
+        self.addresses = (HOST_IP, *BACKENDS.values())
+        self.bridge_mac = BRIDGE_MAC
+        self._place_host(self.run, self.data)
+
+    def _place_host(self, run, data):
+        self.host_run, self.host_data = run, data
+        self.libvirt_run = os.path.join(run, "libvirt")
+        self.uri = f"{self.driver}+unix:///system?socket={self.libvirt_run}/libvirt-sock"
+        self.power_cut_mark = os.path.join(run, "power-cut")
+
+    def has_two_hosts(self):
+        """Of the lab that is up."""
+        return os.path.exists(self.two_hosts_mark)
+
+    def host_of(self, spec):
+        """The settings of the host that runs this node."""
+        if self.host_name or not self.has_two_hosts():
+            return self
+        host = copy.copy(self)
+        host.host_name, host.specs, host.addresses = spec.host, (spec,), (spec.host_address,)
+        host.netns = f"{self.netns}-{spec.host}"
+        host.bridge_mac = BRIDGE_MAC[:-2] + f"f{spec.nodeid}"
+        host._place_host(os.path.join(self.run, spec.host), os.path.join(self.data, spec.host))
+        return host
+
+    def hosts(self):
+        """The settings of each host."""
+        return list(dict.fromkeys(self.host_of(spec) for spec in self.specs))
+
+    def process(self, what):
+        """The journal's name for a process of this host."""
+        return f"{what}-{self.host_name}" if self.host_name else what
 
     def node_dir(self, spec):
         """Upper and work directory of the node's overlay, and its mount point."""

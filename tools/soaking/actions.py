@@ -11,6 +11,7 @@ from functools import partial
 from typing import Callable
 
 from lab import fencehost, procs
+from lab.host import Host
 from lab.node import Node
 from lab.settings import PREFIX, VIP, LabError
 
@@ -43,6 +44,11 @@ class Target:
                 if self.node.init() == init:
                     repair()
         self.undo.callback(attempt)
+
+    def start_node(self) -> None:
+        """A host that is off starts its node when it boots."""
+        if not os.path.exists(self.node.host.power_cut_mark):
+            self.node.start()
 
     def shell(self, script: str, repair: str = "") -> None:
         """A fault that a script makes in the node."""
@@ -97,6 +103,9 @@ def _drop(match: str, target: Target, undo: contextlib.ExitStack | None = None) 
     """The bridge drops packets between the nodes; both still reach the host and the clients."""
     table = f"table bridge soak{threading.get_native_id()}"
     rule = match.format(address=target.node.spec.address)
+    if target.pair.two_hosts:  # the way to the other node's host leads over this bridge too
+        hosts = ", ".join(node.spec.host_address for node in target.pair.nodes)
+        rule = f"ip saddr {{ {hosts} }} accept; ip daddr {{ {hosts}, 224.0.0.0/4 }} accept; {rule}"
     target.pair.lab.host(["nft", f"{table} {{ chain lose {{ type filter hook forward priority 0; {rule} drop; }}; }}"])
     (undo or target.undo).callback(target.pair.lab.host, ["nft", f"delete {table}"])
 
@@ -121,17 +130,29 @@ def _pause(target: Target) -> None:
 
 
 def _power_cut(target: Target) -> None:
-    target.undo.callback(target.node.start)
+    target.undo.callback(target.start_node)
     target.node.crash()
 
 
+def _host_power_cut(target: Target) -> None:
+    host = Host(target.node)
+    target.undo.callback(host.repair, target.pair.journal)
+    host.cut_power()
+
+
+def _host_unplug(target: Target) -> None:
+    host = Host(target.node)
+    target.undo.callback(host.plug)
+    host.unplug()
+
+
 def _kill_virtd(target: Target) -> None:
-    target.undo.callback(fencehost.start, target.pair.lab.settings, target.pair.journal)
-    fencehost.stop(target.pair.journal)
+    target.undo.callback(fencehost.start, target.node.host, target.pair.journal)
+    fencehost.stop(target.pair.journal, target.node.host)
 
 
 def _stop_virtd(target: Target) -> None:
-    process = target.pair.journal.last_process("fence_virtd")
+    process = target.pair.journal.last_process(target.node.host.process("fence_virtd"))
     if process is None:
         raise LabError("duet-virtd does not run")
     pid, start = process
@@ -169,7 +190,7 @@ def _cluster_stop(target: Target) -> None:
 
 
 def _fence(target: Target) -> None:
-    target.undo.callback(target.node.start)
+    target.undo.callback(target.start_node)
     target.command(f"duet stonith fence {target.node.name} --off --yes", target.peer)
 
 
@@ -206,6 +227,8 @@ ACTIONS: dict[str, Callable[[Target], object]] = {
     "unplug": _unplug,
     "pause": _pause,
     "power-cut": _power_cut,
+    "host-power-cut": _host_power_cut,
+    "host-unplug": _host_unplug,
     "standby": _standby,
     "move": lambda target: target.command("duet resource move hagroup --wait=30"),
     "switchover": lambda target: target.command("duet resource move db-clone --promoted --wait=30"),

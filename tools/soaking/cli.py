@@ -49,6 +49,7 @@ def _options(text: str) -> argparse.Namespace:
     tested.add_argument("--release", choices=_RELEASES, help="test an earlier release")
     parser.add_argument("--minutes", type=_positive,
                         help=f"begin no round after this time (default for drawn rounds: {_DEFAULT_MINUTES})")
+    parser.add_argument("--two-hosts", action="store_true", help="give each node a host of its own, which can fail too")
     parser.add_argument("--keep-going", action="store_true", help="go on after a failed round")
     parser.add_argument("--id", default="soak", help="the lab's name; soaks side by side need different ones")
     parser.add_argument("--output", metavar="DIR", type=Path, default=Path(ROOT, "build/soak"),
@@ -59,11 +60,12 @@ def _options(text: str) -> argparse.Namespace:
 
 def _rounds(options: argparse.Namespace) -> Iterable[Round]:
     if options.schedule or options.replay is not None:
-        given = schedule.parse(options.schedule.read_text("utf-8", "replace") if options.schedule else options.replay)
+        text = options.schedule.read_text("utf-8", "replace") if options.schedule else options.replay
+        given = schedule.parse(text, options.two_hosts)
         return _limited(given, options.minutes) if options.minutes else given
     seed = random.randrange(10 ** 9) if options.seed is None else options.seed
     print(f"# seed {seed}", flush=True)
-    return _limited(schedule.draw(seed), options.minutes or _DEFAULT_MINUTES)
+    return _limited(schedule.draw(seed, options.two_hosts), options.minutes or _DEFAULT_MINUTES)
 
 
 def _limited(rounds: Iterable[Round], minutes: int) -> Iterator[Round]:
@@ -160,7 +162,9 @@ def _soak(options: argparse.Namespace, rounds: Iterable[Round]) -> int:
     packages.install("package", "lab", tell=print)
     with tempfile.TemporaryDirectory() as scratch:
         tested, option = _software(options, Path(scratch))
-        soak = _Soak(Pair(options.id, tested), options.output / time.strftime(f"{options.id}-%Y%m%d-%H%M%S"), option)
+        soak = _Soak(Pair(options.id, tested, options.two_hosts),
+                     options.output / time.strftime(f"{options.id}-%Y%m%d-%H%M%S"),
+                     [*option, "--two-hosts"] if options.two_hosts else option)
         try:
             soak.run(rounds, options.keep_going)
         finally:

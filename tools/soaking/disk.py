@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 from typing import Iterator
 
-from lab import procs
+from lab import hypervisor, procs
 from lab.lab import Lab
 from lab.node import Node
 from lab.settings import LabError
@@ -26,16 +26,13 @@ class Disk:
     """Reached from outside the node, which may be off."""
 
     def __init__(self, lab: Lab, node: Node) -> None:
-        self.lab = lab
+        self.lab, self.node = lab, node
         self.root = os.path.join(lab.settings.node_dir(node.spec), "root")
         self.freezer: subprocess.Popen[bytes] | None = None
 
     def _folder(self) -> Path:
         """Refuses any file system but the one in this node's image."""
-        libvirtd = self.lab.journal().last_process("libvirtd")
-        if libvirtd is None:
-            raise LabError("the lab's libvirtd does not run")
-        folder = Path(f"/proc/{libvirtd[0]}/root{self.root}{_STATE}")
+        folder = Path(f"/proc/{hypervisor.mounts_pid(self.node.host, self.lab.journal())}/root{self.root}{_STATE}")
         device = folder.stat().st_dev
         image = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/loop/backing_file")
         if not image.exists() or image.read_text(encoding="utf-8").strip() != os.path.realpath(self.root + ".img"):

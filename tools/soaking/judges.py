@@ -72,6 +72,7 @@ def _no_fit_node(record: Record) -> Iterator[Span]:
     def place(step: Applied) -> str | Place:
         return step.node if KINDS[step.kind].place is Place.NODE else KINDS[step.kind].place
 
+    yield from (Span(step.begin, step.end + AFTERMATH) for step in record.steps if KINDS[step.kind].blocks)
     for one, other in combinations([step for step in record.steps if KINDS[step.kind].impairs], 2):
         if place(one) != place(other):
             yield Span(max(one.begin, other.begin), min(one.end, other.end) + AFTERMATH)

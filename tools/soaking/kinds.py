@@ -21,6 +21,7 @@ class Kind(NamedTuple):
     place: Place = Place.NODE
     housekeeping: bool = False  # duetd must go on answering
     kills_duetd: bool = False
+    blocks: bool = False  # the node is lost together with its fence device, so nothing may be taken over
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -62,6 +63,11 @@ FAULTS = {
     "pause": _LOST,
     "power-cut": Kind(lasts=True, impairs=True, fence_after=0),
 }
+# Only with two hosts. When a host's cable is back, each node may still be trying to fence the other.
+HOST_FAULTS = {
+    "host-power-cut": Kind(lasts=True, impairs=True, fence_after=0, blocks=True),
+    "host-unplug": _BAD_LINK._replace(blocks=True),
+}
 COMMANDS = {
     "standby": Kind(lasts=True, impairs=True),
     "move": Kind(),
@@ -76,4 +82,4 @@ COMMANDS = {
     "reboot": Kind(impairs=True),
     "fence": Kind(lasts=True, impairs=True, fence_after=0),
 }
-KINDS = FAULTS | COMMANDS
+KINDS = FAULTS | HOST_FAULTS | COMMANDS

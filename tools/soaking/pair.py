@@ -46,8 +46,8 @@ def holds(node: Node, address: str) -> bool:
 class Pair:
     """Owns a lab from its construction until down()."""
 
-    def __init__(self, lab_id: str, software: Software) -> None:
-        self.lab, self.software = Lab(lab_id), software
+    def __init__(self, lab_id: str, software: Software, two_hosts: bool = False) -> None:
+        self.lab, self.software, self.two_hosts = Lab(lab_id), software, two_hosts
         self.journal = self.lab.lock()
         self.nodes: list[Node] = list(self.lab.nodes.values())
         self.database = Database(self.lab, "duet", DATABASE_ADDRESS)
@@ -58,7 +58,7 @@ class Pair:
         """From nothing, or in place of the present nodes."""
         self.acknowledged = []
         self.lab.up(self.journal, "database", packages=self.software.packages, files=self.software.files | _FILES,
-                    prepare=disk.PREPARATION)
+                    prepare=disk.PREPARATION, two_hosts=self.two_hosts)
         first, second = self.nodes
         for node in self.nodes:
             for name, text in _UNITS.items():
@@ -95,6 +95,8 @@ class Pair:
 
     def power_on(self) -> None:
         """Starts each node that is off."""
+        for host in self.lab.hosts().values():
+            host.repair(self.journal)
         for node in self.nodes:
             if not node.is_on():
                 node.start()

@@ -6,7 +6,7 @@ import re
 from typing import Iterator, NamedTuple
 
 from .judges import BOUNDS
-from .kinds import FAULTS, KINDS
+from .kinds import COMMANDS, FAULTS, HOST_FAULTS, KINDS
 
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
@@ -38,12 +38,13 @@ class Round(NamedTuple):
         return " ".join([f"web={self.web}", *map(str, self.steps)])
 
 
-def draw(seed: int) -> Iterator[Round]:
+def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
     """Endless rounds of a fault and another step, in either order. Each fault has its turn before one repeats."""
     dice = random.Random(seed)
+    faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     while True:
-        for fault in dice.sample(sorted(FAULTS), len(FAULTS)):
-            other = dice.choice([name for name in sorted(KINDS) if not _conflict(name, fault)])
+        for fault in dice.sample(sorted(faults), len(faults)):
+            other = dice.choice([name for name in sorted(faults | COMMANDS) if not _conflict(name, fault)])
             first, second = sorted(dice.sample([fault, other], 2), key=lambda name: not KINDS[name].lasts)
             at = dice.randint(0, 6 if KINDS[first].lasts else 1)
             # Only a fault that outlasts the bound shows whether the service returns without its repair.
@@ -58,11 +59,13 @@ def draw(seed: int) -> Iterator[Round]:
 
 def _conflict(one: str, other: str) -> bool:
     """Two faults of one disk or daemon would prevent or undo each other. Two power cuts do not."""
+    if one in HOST_FAULTS and other in HOST_FAULTS:
+        return True
     subject = one.rpartition("-")[2]
     return subject == other.rpartition("-")[2] and subject != "cut"
 
 
-def parse(text: str) -> list[Round]:
+def parse(text: str, two_hosts: bool = False) -> list[Round]:
     """Rounds are separated by newlines or semicolons; # begins a comment."""
     rounds = []
     for line in filter(str.strip, re.split(r"[;\n]", re.sub(r"#.*", "", text))):
@@ -72,6 +75,9 @@ def parse(text: str) -> list[Round]:
         rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps))))
     if not rounds:
         raise ScheduleError("the schedule has no round; an example: web=primary 0:kill-haproxy@primary")
+    for step in (step for one in rounds for step in one.steps):
+        if step.kind in HOST_FAULTS and not two_hosts:
+            raise ScheduleError(f"'{step}' needs a host for each node; add --two-hosts")
     return rounds
 
 

@@ -7,6 +7,7 @@ The packages are downloaded and unpacked into the lab, so neither this machine n
 import contextlib
 import glob
 import os
+import pathlib
 import shlex
 import subprocess
 
@@ -35,12 +36,21 @@ EMULATION = """mc_setbmc 0x20
 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
 mc_enable 0x20
 """
-# A controller acknowledges an order at once and carries it out afterwards.
+# A controller acknowledges an order at once and carries it out afterwards. It has standby power when its host has none.
+# A container that is suspended first ends at once, as at a power cut, and not by SIGTERM.
 CHASSIS = """#!/bin/sh
 lab() {{ virsh -q -c {uri} "$1" {domain}; }}
+off() {{
+    if [ -e {folder}/seconds ]; then sleep "$(cat {folder}/seconds)"; lab suspend; fi
+    lab destroy
+}}
 case "$*" in
-"get power") state=$(lab domstate) || exit 1; if [ "$state" = "shut off" ]; then echo power:0; else echo power:1; fi ;;
-"set power 0") echo off >>{log}; lab destroy >/dev/null 2>&1 & ;;
+"get power")
+    if [ -e {power_cut} ]; then state="shut off"; else state=$(lab domstate) || exit 1; fi
+    if [ "$state" = "shut off" ]; then echo power:0; else echo power:1; fi ;;
+"set power 0")
+    if rm {folder}/fails 2>/dev/null; then echo failed >>{log}; exit 1; fi
+    echo off >>{log}; off >/dev/null 2>&1 & ;;
 "set power 1") echo on >>{log}; lab start >/dev/null 2>&1 & ;;
 *) exit 1 ;;
 esac
@@ -78,18 +88,35 @@ def _path(c, name, file):
 
 
 def orders(c, name):
-    """The power orders that a node's controller has received: "off" and "on"."""
+    """The power orders that a node's controller has received: "off", "on", and "failed" for an "off" that it refused."""
     with open(_path(c, name, "orders"), encoding="ascii") as log:
         return log.read().split()
 
 
+def behave(c, name, seconds, fails_once=False):
+    """From now on the controller needs so long to power its node off; with `fails_once` it refuses the next order."""
+    pathlib.Path(_path(c, name, "seconds")).write_text(str(seconds), encoding="ascii")
+    fails = pathlib.Path(_path(c, name, "fails"))
+    fails.unlink(missing_ok=True)
+    if fails_once:
+        fails.touch()
+
+
+def create_device(c, name, *more):
+    """The device ipmi-NODE for a node's controller."""
+    c.duet("server1", ["stonith", "create", f"ipmi-{name}", "fence_ipmilan", *parameters(name),
+                       f"pcmk_host_list={name}", *more])
+    c.devices += (f"ipmi-{name}",)
+
+
 def _start(c, name, root):
-    settings = c.lab.settings
+    settings, host = c.lab.settings, c.nodes[name].host
     os.makedirs(_path(c, name, "state"), exist_ok=True)
     files = {"orders": "", "commands": EMULATION,
              "lan.conf": LAN.format(name=name, address=HOST_IP, port=PORTS[name], script=_path(c, name, "chassis"),
                                     user=USER, password=PASSWORD),
-             "chassis": CHASSIS.format(uri=shlex.quote(settings.uri), domain=c.nodes[name].spec.domain,
+             "chassis": CHASSIS.format(uri=shlex.quote(host.uri), domain=c.nodes[name].spec.domain,
+                                       folder=_path(c, name, ""), power_cut=host.power_cut_mark,
                                        log=_path(c, name, "orders"))}
     for file, text in files.items():
         with open(_path(c, name, file), "w", encoding="ascii") as out:

@@ -30,6 +30,8 @@ class Cluster:
         self.patience = 4 if vm else 1  # emulated machines: all that waits, waits longer
         self.group = (*GROUP, "life") if vm else GROUP  # what runs in it
         self.build_dir = build_dir
+        self.two_hosts = False  # of the next lab
+        self.devices = ()  # further fence devices that belong to the known state
         self.journal = self.lab.lock()
         self.nodes = self.lab.nodes
         self.server1, self.server4 = self.lab.node("server1"), self.lab.node("server4")
@@ -48,11 +50,13 @@ class Cluster:
     def fresh(self, recipe="base", packages=None):
         """A new lab with both nodes online and no configuration; `recipe` of the nodes' root file system, `packages`
         in place of those of this build."""
+        self.devices = ()
         files = dict(example.files())
         for agent in ("Puppet", "Life"):
             files[f"/usr/lib/ocf/resource.d/labtest/{agent}"] = (os.path.join(HERE, "agents", agent), 0o755)
         files.update(checkers.node_files(self.lab.settings))
-        self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files, packages=packages)
+        self.lab.up(self.journal, recipe=recipe, build_dir=self.build_dir, files=files, packages=packages,
+                    two_hosts=self.two_hosts)
         checkers.observe(self)
         self.lab.wait_corosync(40 * self.patience)
         self.wait_online(timeout=40)
@@ -60,7 +64,8 @@ class Cluster:
     def machines(self):
         """A new lab whose nodes have the programs and no cluster; haproxy is configured."""
         files = {**example.files(), **checkers.node_files(self.lab.settings)}
-        self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files)
+        self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files,
+                    two_hosts=self.two_hosts)
         checkers.observe(self)
 
     def close(self):
@@ -200,6 +205,8 @@ class Cluster:
 
     def ready(self, where="server1"):
         """Back to the known state: both nodes up and online, only the tutorial's configuration, group on `where`."""
+        for host in self.lab.hosts().values():
+            host.repair(self.journal)
         for name, node in self.nodes.items():
             if node.power() == "paused":
                 node.thaw()
@@ -230,7 +237,7 @@ class Cluster:
 
     def _tidy(self, where):
         status = self.status(where)
-        keep = {"hagroup", "vmfence", *self.group}
+        keep = {"hagroup", "vmfence", *self.group, *self.devices}
         self.duet(where, "property set stonith-enabled=true maintenance-mode=false")
         for name in self.nodes:
             if self.node_state(name, status=status).get("standby"):

@@ -4,7 +4,7 @@
 import contextlib
 from dataclasses import asdict, dataclass, field
 
-from . import links
+from . import bmc, links
 from .watch import Watch
 
 LONGEST_PAUSE = 0.25  # seconds between two looks of the sampler; beyond that it proves nothing
@@ -38,32 +38,72 @@ class Race:
         return asdict(self)
 
 
-def run(c, active, second_link=None):
+def run(c, active, second_link=None, power_offs=None, may_lose=False):
     """Cuts the nodes while `active` serves, waits for the fencing, heals, waits for the return. The cluster must be in
     its known state with the group on `active`; afterwards it is again, unless the race has faults.
-    `second_link`: the match for the packets of a link that is cut too."""
-    loser, result = c.other(active), Race(active)
-    boots, kills, served = c.boots(), c.fencings(), c.unit_start(active)
+    `second_link`: the match for the packets of a link that is cut too. `power_offs`: in place of c.fencings, where
+    the fence host is not what fences. `may_lose`: the active node's first attempt fails, so either node may win."""
+    power_offs, result = power_offs or c.fencings, Race(active)
+    boots, kills, served = c.boots(), power_offs(), c.unit_start(active)
     with Watch(c) as watch:
         cut = c.now()
         c.lab.cut_nodes(True)
         try:
             with links.dropping(c, second_link) if second_link else contextlib.nullcontext():
-                c.wait(lambda: any(c.boots()[name] != boots[name] for name in boots), 40, "a node was switched off")
+                c.wait(lambda: any(c.boots()[name] != boots[name] for name in boots), 60, "a node was switched off")
+                result.decided = c.now() - cut
         finally:
             c.lab.cut_nodes(False)
         c.wait(lambda: all(c.boots().values()), 30, "both nodes on")
-        c.nodes[loser].wait_booted(60)
+        for node in c.nodes.values():
+            node.wait_booted(60)
         c.wait_online(60)
         result.whole = c.now() - cut
         seen = watch.stop(1)
-    result.kills = {domain: count - kills.get(domain, 0) for domain, count in c.fencings().items()}
+    result.kills = {domain: count - kills.get(domain, 0) for domain, count in power_offs().items()}
     result.both, result.samples, result.pause = seen.both, seen.samples, seen.longest_pause
     result.failed, result.pause_served = len(seen.requests) - len(seen.served()), seen.gap()
     moments = [moment for node in c.nodes.values() for moment in seen.fenced(node.spec.domain)]
-    result.decided = min(moments, default=cut) - cut
-    _judge(c, result, seen, (boots, served))
+    result.decided = min(moments, default=cut + result.decided) - cut
+    if may_lose and c.boots()[active] != boots[active]:
+        _judge_lost(c, result, boots)
+    else:
+        _judge(c, result, seen, (boots, served))
     return result
+
+
+def _judge_lost(c, result, boots):
+    """The active node was powered off, so the other one serves."""
+    winner = c.other(result.active)
+    c.wait_served(winner)
+    facts = {
+        f"switched off {result.kills}, expected one node once": sum(result.kills.values()) == 1,
+        "both nodes were restarted": c.boots()[winner] == boots[winner],
+        f"the address was on both nodes in {result.both} samples": result.both == 0,
+        f"the sampler paused for {result.pause:.3f} s": result.pause <= LONGEST_PAUSE,
+    }
+    result.faults = [text for text, holds in facts.items() if not holds]
+
+
+def use_controllers(c):
+    """Within bmc.controllers(): they are the only fence devices. The agent gives up if the power is still on 4 s
+    after its order, so that a retry would come just as the other node's turn does."""
+    c.pair()
+    for name in c.nodes:
+        bmc.create_device(c, name, "disable_timeout=false", "power_timeout=2")
+    c.duet("server1", "stonith delete vmfence")
+
+
+def run_with_controllers(c, active, number):
+    """A race with controllers that need 2 s. By `number`, none fails, the active node's order fails once, or the first
+    order of each node does."""
+    failing = ((), (c.other(active),), tuple(c.nodes))[number % 3]
+    for name in c.nodes:
+        bmc.behave(c, name, 2, fails_once=name in failing)
+
+    def power_offs():
+        return {node.spec.domain: bmc.orders(c, name).count("off") for name, node in c.nodes.items()}
+    return run(c, active, power_offs=power_offs, may_lose=bool(failing))
 
 
 def _judge(c, result, seen, before):

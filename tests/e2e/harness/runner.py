@@ -7,7 +7,7 @@ too. `machines` instead asks for two machines that have the programs and are in 
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
 kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
 as if its file were in ALONE. `slow = True` on all tests of a file lets tools/test begin with it.
-`own_lab = True`: the test brings its lab up itself.
+`own_lab = True`: the test brings its lab up itself. `two_hosts = True` gives each node a host of its own.
 """
 
 import argparse
@@ -151,6 +151,8 @@ def run_all(cluster, tests, stop_at_failure):
         began = time.monotonic()
         try:
             broken = cluster.turn_into(getattr(function, "vm", False)) or broken
+            two_hosts = getattr(function, "two_hosts", False)
+            broken, cluster.two_hosts = broken or two_hosts != cluster.two_hosts, two_hosts
             if getattr(function, "machines", False):
                 cluster.machines()
             elif getattr(function, "own_lab", False):

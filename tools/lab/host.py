@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""One host of a lab with two: a network namespace with a bridge, libvirtd, the fence daemon and one node.
+
+    lab's bridge (clients, back ends, management controllers)
+       |- port hv1 -- bridge of hv1 -- server1
+       `- port hv4 -- bridge of hv4 -- server4
+"""
+
+import contextlib
+import os
+import signal
+
+from . import fencehost, hypervisor, network, procs
+from .journal import Journal
+from .node import Node
+from .settings import LabError
+
+
+class Host:
+    """Holds no state of its own, so any process may make one."""
+
+    def __init__(self, node: Node) -> None:
+        self.node, self.lab, self.settings = node, node.settings, node.host
+        self.name: str = node.spec.host
+
+    def create(self, journal: Journal) -> None:
+        """Its network, plugged into the lab's."""
+        network.create(self.settings, journal)
+        network.add_uplink(self.lab, self.settings, self.name)
+
+    def keep_mounts(self, journal: Journal) -> None:
+        """The node's root is mounted in libvirtd's namespace, which has to outlast a power cut, as a disk does."""
+        command = ["nsenter", f"--mount=/proc/{hypervisor.mounts_pid(self.settings, journal)}/ns/mnt", "-W/",
+                   "sleep", "infinity"]
+        holder = procs.spawn(command, os.devnull)
+        journal.add_process(holder.pid, self.settings.process("mounts"))
+        procs.wait_until(lambda: procs.comm(holder.pid) == "sleep", 5, f"the mounts of {self.name}")
+
+    def is_on(self) -> bool:
+        """Whether it has power."""
+        return not os.path.exists(self.settings.power_cut_mark)
+
+    def unplug(self) -> None:
+        """The host and its node keep running, and reach only each other."""
+        network.set_port(self.lab, self.name, False)
+
+    def plug(self) -> None:
+        """A host without power has no link, whatever its cable does."""
+        if self.is_on():
+            network.set_port(self.lab, self.name, True)
+
+    def cut_power(self) -> None:
+        """The link goes first, so that no notice or closed connection reports what follows."""
+        if not self.is_on():
+            raise LabError(f"{self.name} is off already")
+        self.unplug()
+        if self.node.power() == "paused":
+            self.node.thaw()  # a frozen process does not take SIGKILL
+        with contextlib.suppress(LabError):  # it may be off
+            self.node.cut_power()
+        while pids := network.pids_in(self.settings.netns):
+            for pid in [*(child for parent in pids for child in procs.children(parent)), *pids]:
+                procs.kill(pid, procs.start_time(pid), signal.SIGKILL)
+        with open(self.settings.power_cut_mark, "w", encoding="ascii"):
+            pass
+
+    def power_on(self, journal: Journal) -> None:
+        """The host boots, and starts its node."""
+        if self.is_on():
+            raise LabError(f"{self.name} is on already")
+        hypervisor.restart_daemon(self.settings, journal)
+        os.unlink(self.settings.power_cut_mark)
+        fencehost.start(self.settings, journal)
+        self.plug()
+        self.node.start()
+
+    def repair(self, journal: Journal) -> None:
+        """Afterwards it has power and a link."""
+        if not self.is_on():
+            self.power_on(journal)
+        self.plug()
