@@ -17,6 +17,7 @@
 #include "agents/fence_xvm/tcp_exchange.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
+#include "core/xvm/host_address.hpp"
 #include "core/xvm/host_mark.hpp"
 #include "platform/syslog/syslog_queue.hpp"
 
@@ -128,6 +129,11 @@ std::string host_name_line(const Outcome& outcome) {
   return outcome.end.from_duet_virtd && ::secure_getenv(name_host_variable) != nullptr ? host_line_text : "";
 }
 
+std::string host_address_line(const Outcome& outcome) {
+  if (::secure_getenv(name_host_variable) == nullptr) return {};
+  return concat(host_address_prefix, to_text(outcome.peer), "\n");
+}
+
 int Run::power(Operation operation) {
   const Outcome outcome = ask({operation});
   if (is(outcome, Answer::success)) {
@@ -158,7 +164,7 @@ int Run::no_success_of_domain(const Outcome& outcome) {
 
 int Run::status() {
   const Outcome outcome = ask({Operation::status});
-  if (is(outcome, Answer::success)) return print("Status: ON\n");
+  if (is(outcome, Answer::success)) return print("Status: ON\n" + host_address_line(outcome));
   if (is(outcome, Answer::off)) {
     const int printed = print("Status: OFF\n" + host_name_line(outcome));
     return printed == exit_ok ? static_cast<int>(Answer::off) : printed;

@@ -136,6 +136,7 @@ DeviceStep make_step(const ClusterConfig& config, const FenceDevice& device, con
   step.on_timeout = timeout_parameter(device, "pcmk_on_timeout", reboot_timeout);
   step.status_timeout = timeout_parameter(device, "pcmk_status_timeout", reboot_timeout);
   step.delay_base = configured_delay(device, target, salt);
+  step.agent_delay = agent_pause(device, agent, "delay");
   return step;
 }
 
@@ -218,7 +219,8 @@ DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
     for (std::size_t i = 1; i < levels.size(); ++i) total += longest_level_delay(config, levels[i], target, agents);
     later = std::max(later, total);
   }
-  return {longest - std::min(shortest, longest), later};
+  const Duration common = std::min(shortest, longest);
+  return {longest - common, later, common};
 }
 
 Duration fence_request_limit(const ClusterConfig& config, const Node& target) {

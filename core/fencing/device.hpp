@@ -34,6 +34,7 @@ struct DeviceStep {
   bool heuristic = false;               ///< see is_heuristic()
   bool fabric = false;                  ///< see is_fabric()
   OffTrust off_trust = OffTrust::none;  ///< before a power-off
+  Duration agent_delay{0};              ///< the agent's own `delay`, for which it waits before each power-off
 };
 
 /// Devices of one level, all of which must succeed.
@@ -58,8 +59,9 @@ struct DeviceLevel {
 /// By how much the delays before a node is off can differ between the nodes: pcmk_delay_base, pcmk_delay_max, and the
 /// pauses of the agents themselves.
 struct DelaySpread {
-  Duration first{0};  ///< of the level that is tried first
-  Duration later{0};  ///< of all others together
+  Duration first{0};   ///< of the level that is tried first
+  Duration later{0};   ///< of all others together
+  Duration common{0};  ///< the part of the first level's delay that both nodes have
 };
 [[nodiscard]] DelaySpread delay_spread(const ClusterConfig& config, const ClusterState& state,
                                        const FenceAgents& agents);

@@ -11,6 +11,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
+#include "core/fencing/off_time.hpp"
 
 namespace duet {
 
@@ -18,11 +19,6 @@ namespace {
 
 Duration duration_of(const OpOutcome& outcome) {
   return std::chrono::milliseconds{outcome.took_ms};
-}
-
-/// Somebody has asked for it, or the target is off already: there is no race that a delay could decide.
-bool at_once(const FenceRequest& request) {
-  return request.cause == CauseKind::administrator || request.cause == CauseKind::notice;
 }
 
 }  // namespace
@@ -64,7 +60,7 @@ bool Fencer::restores_power(const DeviceStep& step) const {
 Duration Fencer::delay() const {
   const Duration base = levels_.empty() ? Duration{0} : levels_[0].delay();
   if (request_->delayed) return request_->wait + base;
-  return at_once(*request_) ? Duration{0} : base;
+  return request_->is_urgent() ? Duration{0} : base;
 }
 
 void Fencer::note(FencerNote::Kind kind, const std::string& step_name, const std::string& text, bool ok,
@@ -99,14 +95,15 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
   }
   if (!same) {
     start(*request, now);
-  } else if ((request_->delayed && !request->delayed) || (at_once(*request) && request_->cause != request->cause)) {
+  } else if ((request_->delayed && !request->delayed) || (request->is_urgent() && request_->cause != request->cause)) {
     request_ = *request;  // asked for, or known to be off, while it was waiting or had another cause, now gone
-    if (phase_ == Phase::held && at_once(*request)) due_ = now;
+    if (phase_ == Phase::held && request->is_urgent()) due_ = now;
     if (phase_ != Phase::waiting && phase_ != Phase::asking_state) return;
     if (call_) to_cancel_.push_back(std::exchange(call_, std::nullopt)->run);  // its answer no longer matters (L9)
     step_ = 0;
     phase_ = Phase::ready;
-  } else if (!at_once(*request_)) {  // the attempt goes on, for what is true now
+  } else if (!request_->is_urgent()) {  // the attempt goes on, for what is true now
+    if (request_->cause != request->cause) request_->late_slots = request->late_slots;
     request_->cause = request->cause;
     request_->why = request->why;
   }
@@ -123,6 +120,8 @@ void Fencer::start(const FenceRequest& request, Instant now) {
   state_known_ = false;
   last_error_.clear();
   hold_.reset();
+  turn_ = Turn::free;
+  silences_.clear();
   note(FencerNote::Kind::cause, "", request.why, true);
   phase_ = request.delayed && !mutant::active("M23") ? Phase::asking_state : Phase::ready;
   if (!request.delayed && delay() > Duration{0}) {
@@ -135,6 +134,8 @@ void Fencer::start(const FenceRequest& request, Instant now) {
 void Fencer::cancel(const std::string& why) {
   if (call_) to_cancel_.push_back(call_->run);
   call_.reset();
+  end_probe();
+  turn_ = Turn::free;
   note(FencerNote::Kind::cancelled, "", why, true);
   std::erase_if(supplies_, [this](const DeviceStep& supply) { return !restores_power(supply); });
   if (!supplies_.empty()) switch_on_ = SwitchOn{*request_, std::exchange(supplies_, {}), 0, 0, {}, true};
@@ -148,12 +149,16 @@ void Fencer::forget_supply(const DeviceStep& supply) {
 }
 
 bool Fencer::could_rely_on_host() const {
-  return request_ && request_->arbitrated_wait && attempts_ == 0 &&
+  return request_ && (turn_ == Turn::awaited || (request_->arbitrated_wait && attempts_ == 0)) &&
          (phase_ == Phase::asking_state || phase_ == Phase::waiting);
 }
 
 void Fencer::rely_on_host(bool target_cut_off) {
   if (!could_rely_on_host()) return;
+  if (std::exchange(turn_, Turn::free) == Turn::awaited) {
+    due_ = raised_;
+    return note(FencerNote::Kind::delay, "", "one fence host runs both nodes and lets only one win: not waiting", true);
+  }
   request_->wait = *std::exchange(request_->arbitrated_wait, std::nullopt);
   if (target_cut_off) request_->wait = Duration{0};
   due_ = raised_ + delay();
@@ -194,8 +199,13 @@ bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, boo
     switch_on_ended(outcome, now);
     return true;
   }
+  if (probe_run_ != 0 && probe_run_ == run) {
+    probe_ended(outcome, now);
+    return true;
+  }
   if (!call_ || (call_->run != run && !mutant::active("M36"))) return false;
   call_.reset();
+  end_probe();
   if (phase_ == Phase::asking_state) {
     state_ended(outcome, now, from_duet_virtd);
   } else if (phase_ == Phase::off) {
@@ -211,6 +221,7 @@ bool Fencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, boo
 /// lasts.
 void Fencer::state_ended(const OpOutcome& outcome, Instant now, bool from_duet_virtd) {
   const bool off = exited_with(outcome, status_off);
+  count_silence(outcome);
   const bool first_answer = !std::exchange(state_known_, true);
   const bool trusted = off && (trusts_off(*step(), from_duet_virtd) || mutant::active("PM20"));
   if (first_answer || trusted) {
@@ -224,12 +235,13 @@ void Fencer::state_ended(const OpOutcome& outcome, Instant now, bool from_duet_v
   if (trusted) {
     step_ = asked_all ? 0 : step_ + 1;
     if (asked_all) phase_ = Phase::ready;
+    if (asked_all) turn_ = Turn::free;
     return;
   }
   step_ = 0;
   const Duration wait = delay();
   phase_ = Phase::waiting;
-  due_ = raised_ + wait;
+  if (attempts_ == 0) due_ = raised_ + wait;
   if (may_ask(now + limits::fence_status_again)) ask_again_ = now + limits::fence_status_again;
   if (first_answer) {
     note(FencerNote::Kind::delay, "", fmt::format("{}: waiting {}", request_->wait_why, format_duration(wait)), true);
@@ -243,6 +255,7 @@ void Fencer::off_ended(const OpOutcome& outcome, Instant now) {
     level_failed(agent_failure_text(outcome), now);
     return;
   }
+  notes_.back().off_time = off_time(*step(), agents_, duration_of(outcome)).value_or(Duration{0});
   if (reset_sent_ && request_->action == FenceAction::off) {  // requested while the reset was under way
     step_ = 0;
     phase_ = Phase::ready;
@@ -307,11 +320,12 @@ void Fencer::step_is_off(Instant now) {
 
 void Fencer::level_failed(const std::string& why, Instant now) {
   last_error_ = why;
+  if (attempts_ > 0) turn_ = Turn::to_be_checked;
   step_ = 0;
   if (level_ + 1 < levels_.size()) {
     ++level_;
     const Duration stagger = level_ == 1 ? request_->fallback_wait : Duration{0};
-    const Duration wait = attempts_ == 1 && !at_once(*request_) ? stagger + levels_[level_].delay() : Duration{0};
+    const Duration wait = attempts_ == 1 && !request_->is_urgent() ? stagger + levels_[level_].delay() : Duration{0};
     phase_ = wait > Duration{0} ? Phase::waiting : Phase::ready;
     due_ = now + wait;
     ask_again_.reset();
@@ -320,7 +334,7 @@ void Fencer::level_failed(const std::string& why, Instant now) {
   note(FencerNote::Kind::failed, "", why, false);
   level_ = 0;
   phase_ = Phase::backing_off;
-  due_ = now + (mutant::active("M21") ? Duration{0} : backoff_);
+  due_ = now + (mutant::active("M21") ? Duration{0} : backoff());
   if (mutant::active("M22") && attempts_ >= 5) due_ = now + 24h;
   backoff_ = std::min(backoff_ * 2, limits::fence_backoff_max);
 }

@@ -4,11 +4,13 @@
 //   idle -> [asking state <-> waiting] -> off -> verify -> (next device of the level) -> success -> switching on
 //                                          \-> failed level -> next level -> back-off -> off ...
 //
+// After a failure, each `off` waits for a slot of this node.
 // A result counts only for the boot that it aimed at, and only if nothing was heard of that boot after the dispatch
 // (protocol.md 7). Local; pure.
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -21,12 +23,15 @@
 
 namespace duet {
 
-/// The slots that belong to this node after it has missed its first one (race.hpp).
+/// The slots that belong to this node after it has missed its first one, or has failed in it (race.hpp).
 struct LateSlots {
   std::optional<Instant> origin = {};  ///< the loss; if empty, when the cause arose
   Duration first{0};                   ///< after the origin
   Duration round{0};                   ///< 0: there are no slots
   bool favoured = false;
+  Duration own{0};       ///< after the origin: the power-off of its first slot
+  Duration retry{0};     ///< likewise, of the first slot that belongs to its id
+  Duration open_for{0};  ///< a power-off that begins later in a slot may last into the next
 };
 
 /// Why, whom and how. Two requests are the same attempt if target and boot are equal.
@@ -43,6 +48,9 @@ struct FenceRequest {
   Duration fallback_wait{0};                     ///< if delayed: a further wait when the first level has failed
   std::optional<Duration> arbitrated_wait = {};  ///< replaces `wait` at Fencer::rely_on_host()
   LateSlots late_slots = {};
+
+  /// Somebody has asked for it, or the target is off already: there is no race that a delay could decide.
+  [[nodiscard]] bool is_urgent() const { return cause == CauseKind::administrator || cause == CauseKind::notice; }
 };
 
 struct FencerNote {
@@ -59,6 +67,8 @@ struct FencerNote {
   Duration took{0};         ///< device_result, switched_on: the agent; done: since the cause arose
   bool verified = false;    ///< done: every device has confirmed it when asked; otherwise an agent was believed
   bool trusts_off = false;  ///< "off" from all that are asked ends the wait, for fence_xvm if duet-virtd says it
+  Duration slot_wait{0};    ///< delay: from now until this node's next slot, after a failure
+  Duration off_time{0};     ///< device_result of a power-off: see off_time()
 };
 
 /// Each of these supplies has said "off", so that boot should be over.
@@ -73,6 +83,9 @@ class Fencer {
   void know_agent(const std::string& agent, FenceAgent metadata);
   [[nodiscard]] const FenceAgents& agents() const { return agents_; }
   [[nodiscard]] bool offers(const std::string& agent, const std::string& action) const;
+
+  /// How long the device's last health check took. A status query that takes much longer shows that it is dead.
+  void know_answer_time(const ObjectId& device, Duration took) { answer_times_[device] = took; }
 
   /// These devices have said "off" of a machine that was running.
   void distrust(std::set<ObjectId> devices) { refuted_ = std::move(devices); }
@@ -108,7 +121,9 @@ class Fencer {
   /// orderly way because of it (libvirt ends a container by SIGTERM first): that takes no cause away.
   [[nodiscard]] std::optional<FenceRequest> begun() const { return attempts_ > 0 ? request_ : std::nullopt; }
   /// The last try has failed, and the next one has not begun.
-  [[nodiscard]] bool backs_off() const { return phase_ == Phase::backing_off; }
+  [[nodiscard]] bool backs_off() const {
+    return phase_ == Phase::backing_off || (turn_ == Turn::awaited && level_ == 0);
+  }
   /// It waits for its turn, and would wait less if one host were known to arbitrate between the nodes.
   [[nodiscard]] bool could_rely_on_host() const;
   /// `target_cut_off`: that host sees that no request can come from the target, so there is none to wait for.
@@ -118,6 +133,8 @@ class Fencer {
 
  private:
   enum class Phase { idle, asking_state, waiting, ready, off, held, verify, backing_off };
+  enum class Turn : std::uint8_t { free, to_be_checked, awaited };
+  static constexpr const char* slot_wait_text = "waiting for this node's next fencing slot";
   struct Call {
     std::uint64_t run = 0;
     Instant dispatched;
@@ -140,11 +157,25 @@ class Fencer {
   void cancel(const std::string& why);
   void dispatch(const DeviceStep& step, const std::string& action, Duration timeout, Instant now,
                 std::uint64_t& next_run, std::vector<ExecRequest>& out);
+  void dispatch_off(Instant now, std::uint64_t& next_run, std::vector<ExecRequest>& out);
   void off_ended(const OpOutcome& outcome, Instant now);
   // fencer_hold.cpp: a host that holds the power-off
   void ask_to_report_hold(RunFenceAgent& call) const;
   [[nodiscard]] bool stays_held(const OpOutcome& outcome, Instant now);
   [[nodiscard]] FencingProgress hold_progress() const;
+  // fencer_slots.cpp: what follows a failure
+  [[nodiscard]] bool races() const;
+  [[nodiscard]] Duration backoff() const;
+  void keep_to_slot(Instant now);
+  // fencer_silence.cpp: a device that has died
+  [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
+  [[nodiscard]] bool may_give_way(const DeviceStep& step) const;
+  void count_silence(const OpOutcome& outcome);
+  /// For a power-off that is dispatched now. Returns its timeout.
+  [[nodiscard]] Duration watch_for_silence(const DeviceStep& step, Duration timeout, Instant now);
+  void advance_probe(Instant now, std::uint64_t& next_run, std::vector<ExecRequest>& out);
+  void probe_ended(const OpOutcome& outcome, Instant now);
+  void end_probe();
 
   void verify_step(Instant now);
   void verify_ended(const OpOutcome& outcome, Instant now);
@@ -189,6 +220,11 @@ class Fencer {
   Instant on_doubted_until_;           ///< an `on` was killed: so long its device may still carry it out
   std::vector<DeviceStep> supplies_;   ///< switched off, or tried to: a machine with several may go on with the others
   std::optional<HostHold> hold_;
+  Turn turn_ = Turn::free;  ///< whether the next level that is begun has to keep to a slot
+  std::map<ObjectId, Duration> answer_times_;
+  std::map<ObjectId, Duration> silences_;  ///< for how long the queries of this wait have gone unanswered
+  std::optional<Instant> probe_due_;       ///< of the status query beside a power-off
+  std::uint64_t probe_run_ = 0;
   std::string last_error_;
   std::optional<FenceRequest> success_;
   std::optional<SwitchOn> switch_on_;

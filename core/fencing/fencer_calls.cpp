@@ -20,10 +20,28 @@ void Fencer::dispatch(const DeviceStep& target_step, const std::string& action, 
   if (phase_ == Phase::off) ask_to_report_hold(std::get<RunFenceAgent>(out.back()));
 }
 
+void Fencer::dispatch_off(Instant now, std::uint64_t& next_run, std::vector<ExecRequest>& out) {
+  const DeviceStep& next = *step();
+  if (level_ == 0 && step_ == 0 && !hold_) ++attempts_;
+  if (step_ == 0) heard_since_dispatch_ = asks_again_ = unverified_ = reset_sent_ = false;
+  phase_ = Phase::off;
+  turn_ = Turn::free;
+  stop_switching_on(now, out);
+  if (!next.heuristic) reset_sent_ = resets(next);
+  if (levels_[level_].fencing_steps() > 1) {
+    forget_supply(next);  // its parameters may have changed
+    supplies_.push_back(next);
+  }
+  note(FencerNote::Kind::dispatch, "off", request_->why, true);
+  const Duration timeout = watch_for_silence(next, resets(next) ? next.reboot_timeout : next.off_timeout, now);
+  dispatch(next, resets(next) ? "reboot" : next.off_action, timeout, now, next_run, out);
+}
+
 std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
   std::vector<ExecRequest> out;
   for (const auto run : std::exchange(to_cancel_, {})) out.emplace_back(CancelRun{run});
   advance_switch_on(now, next_run, out);
+  advance_probe(now, next_run, out);
   if (!request_ || call_) return out;
   if (phase_ == Phase::waiting && ask_again_ && now >= *ask_again_) {
     ask_again_.reset();
@@ -40,6 +58,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
     level_failed("no usable fence device covers it", now);
     return out;
   }
+  if (phase_ == Phase::ready) keep_to_slot(now);
   switch (phase_) {
     case Phase::asking_state:
       dispatch(*next, next->status_action, limits::fence_status_timeout, now, next_run, out);
@@ -48,21 +67,7 @@ std::vector<ExecRequest> Fencer::advance(Instant now, std::uint64_t& next_run) {
       dispatch(*next, next->status_action, next->status_timeout, now, next_run, out);
       break;
     case Phase::ready:
-      if (level_ == 0 && step_ == 0 && !hold_) ++attempts_;
-      if (step_ == 0) heard_since_dispatch_ = asks_again_ = unverified_ = reset_sent_ = false;
-      phase_ = Phase::off;
-      stop_switching_on(now, out);
-      if (!next->heuristic) reset_sent_ = resets(*next);
-      if (levels_[level_].fencing_steps() > 1) {
-        forget_supply(*next);  // its parameters may have changed
-        supplies_.push_back(*next);
-      }
-      note(FencerNote::Kind::dispatch, "off", request_->why, true);
-      if (resets(*next)) {
-        dispatch(*next, "reboot", next->reboot_timeout, now, next_run, out);
-      } else {
-        dispatch(*next, next->off_action, next->off_timeout, now, next_run, out);
-      }
+      dispatch_off(now, next_run, out);
       break;
     case Phase::idle:
     case Phase::waiting:
@@ -125,6 +130,7 @@ std::optional<Instant> Fencer::next_wakeup() const {
   std::optional<Instant> next;
   if (request_ && (phase_ == Phase::waiting || phase_ == Phase::backing_off || phase_ == Phase::held)) next = due_;
   if (request_ && phase_ == Phase::waiting && ask_again_) next = std::min(due_, *ask_again_);
+  if (probe_due_) next = probe_due_;
   if (switch_on_ && switch_on_->run == 0 && (!next || switch_on_->due < *next)) next = switch_on_->due;
   return next;
 }
@@ -147,6 +153,7 @@ std::optional<FencingProgress> Fencer::progress(Instant now) const {
     case Phase::waiting:
       progress.step = waiting ? "delayed because " + request_->wait_why : "querying the power state through " + device;
       if (waiting && !request_->delayed) progress.step = "delayed by pcmk_delay_base or pcmk_delay_max";
+      if (turn_ == Turn::awaited) progress.step = backs_off() ? "retry" : slot_wait_text;
       break;
     case Phase::backing_off:
       progress.step = "retry";

@@ -17,7 +17,8 @@ constexpr std::int32_t exit_rejoining = 5;  ///< the same, but the pause is over
 /// The longest that duet-virtd holds a request after a pause.
 constexpr Duration rejoin_hold = 10s;
 constexpr Duration hold_asked_again = 1s;
-/// So long after the host's last word, an agent that was killed says nothing about the hold.
+/// So long after the host's last word, a failure says nothing about the hold: the agent was killed, or only the host of
+/// the other node has answered, which does not know the machine.
 constexpr Duration hold_outlasts = 5s;
 /// Longer than any hold that duet-virtd can be configured for.
 constexpr Duration hold_believed = 11min;
@@ -47,7 +48,8 @@ bool Fencer::stays_held(const OpOutcome& outcome, Instant now) {
   if (held && !hold_) hold_ = HostHold{now, now};
   if (held) hold_->last = now;
   if (!hold_) return false;
-  const bool unanswered = outcome.status != OpStatus::done && now - hold_->last < hold_outlasts;
+  const bool failed = mutant::active("TM8") ? outcome.status != OpStatus::done : !exited_with(outcome, 0);
+  const bool unanswered = failed && now - hold_->last < hold_outlasts;
   if (!(held || unanswered) || now - hold_->first > hold_believed || mutant::active("HM10")) {
     hold_.reset();
     return false;
@@ -56,8 +58,8 @@ bool Fencer::stays_held(const OpOutcome& outcome, Instant now) {
   due_ = now + hold_asked_again;
   // A paused node cannot strike, but one that has resumed can, and the hold may end in its slot (S5). Only once: by
   // then the peer has had its turn, and the host bounds a series of jobs only while the requests go on.
-  const bool races = request_->late_slots.round > Duration{0} && !mutant::active("HM15");
-  if (rejoining && races && !std::exchange(hold_->waited_for_slot, true)) {
+  const bool has_slots = request_->late_slots.round > Duration{0} && !mutant::active("HM15");
+  if (rejoining && has_slots && !std::exchange(hold_->waited_for_slot, true)) {
     due_ = slot_after_hold(request_->late_slots, raised_, now) + levels_[level_].delay();
     note(FencerNote::Kind::delay, "", "the pause is over: waiting for the node to rejoin, or for a later fencing slot",
          true);

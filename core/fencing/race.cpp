@@ -33,7 +33,11 @@ std::optional<Duration> arbitrated_wait(const FenceRace& race) {
 LateSlots late_slots(const FenceRace& race) {
   return {.first = (race.has_lower_id ? 4 : 3) * slot_length(race),
           .round = 2 * slot_length(race),
-          .favoured = own_slot(race) == 0};
+          .favoured = own_slot(race) == 0,
+          .own = race.devices.common + own_slot(race) * slot_length(race),
+          .retry = race.devices.common + (race.has_lower_id ? 2 : 3) * slot_length(race),
+          // The device has half of the delay, and the nodes' slots may differ by a tenth.
+          .open_for = race.delay * 2 / 5};
 }
 
 /// The first of this node's later slots that leaves the peer a whole delay to show that it is back.
@@ -47,6 +51,12 @@ Instant next_slot(const LateSlots& slots, Instant origin, Instant earliest) {
   const Instant first = origin + slots.first;
   if (first >= earliest || slots.round == Duration{0}) return first;
   return first + ((earliest - first) / slots.round + 1) * slots.round;
+}
+
+Instant next_turn(const LateSlots& slots, Instant origin, Instant earliest) {
+  const Instant not_closed = earliest - slots.open_for;
+  if (origin + slots.own >= not_closed) return std::max(earliest, origin + slots.own);
+  return std::max(earliest, next_slot({.first = slots.retry, .round = slots.round}, origin, not_closed));
 }
 
 Duration fence_delay(const ClusterOptions& options) {

@@ -5,6 +5,8 @@
 //                           favoured   not favoured   lower id   higher id   lower id   higher id   lower id
 //                                                     `- if it cannot know -´
 //                                                                `- a node that missed its slot takes its next one
+//
+// After a failure a node uses the rest of its first slot, and then each slot of its id.
 #pragma once
 
 #include <optional>
@@ -42,6 +44,8 @@ void wait_for_slot(const FenceRace& race, FenceRequest& request);
 void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request);
 /// The first of these slots that does not begin before `earliest`.
 [[nodiscard]] Instant next_slot(const LateSlots& slots, Instant origin, Instant earliest);
+/// When a power-off that follows a failed one may begin, at `earliest` or later.
+[[nodiscard]] Instant next_turn(const LateSlots& slots, Instant origin, Instant earliest);
 /// If the first level fails on both nodes, as fence_kdump usually does, the delays of the later levels must not make up
 /// for the slots either.
 [[nodiscard]] Duration fallback_wait(const FenceRace& race, const FenceRequest& request);

@@ -14,6 +14,7 @@
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
+#include "core/xvm/host_address.hpp"
 
 namespace duet {
 
@@ -46,13 +47,17 @@ std::string names_of(const std::vector<ListedTarget>& targets) {
   return targets.size() > names_shown ? names + ", ..." : names;
 }
 
-/// "12 monitor", "11 status on Node 1": a line each, the name last since it may have blanks in it.
+/// "12 monitor", "11 status on Node 1": a line each, the name last since it may have blanks in it. Then
+/// "host 1 10.0.0.1" for each step that has a host, by its index; an older version stops reading there.
 std::string in_lines(const std::vector<TrialStep>& steps) {
   std::string lines;
   for (const TrialStep& step : steps) {
     lines += fmt::format("{} {}", step.took_ms, step.question);
     if (!step.plug.empty()) lines += fmt::format(" {} {}", step.off ? "off" : "on", step.plug);
     lines += '\n';
+  }
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    if (!steps[i].host.empty()) lines += fmt::format("host {} {}\n", i, steps[i].host);
   }
   return lines;
 }
@@ -67,6 +72,10 @@ std::vector<TrialStep> trial_steps(const TrialFinding& finding) {
     std::istringstream words{line};
     TrialStep step;
     std::string state;
+    if (std::size_t index = 0; line.starts_with("host ")) {
+      if (words >> state >> index && index < steps.size()) words >> steps[index].host;
+      continue;
+    }
     if (!(words >> step.took_ms >> step.question)) break;
     if (words >> state) std::getline(words >> std::ws, step.plug);
     step.off = state == "off";
@@ -214,7 +223,7 @@ void DeviceTrial::status_ended(const OpOutcome& outcome, const std::string& outp
   if (last_of_node && all_off && alive.contains(node) && !plug.step.fabric) {
     return found(TrialFault::alive_but_off, &plug, {});
   }
-  steps_.push_back({"status", plug.name, plug.off, outcome.took_ms});
+  steps_.push_back({"status", plug.name, plug.off, outcome.took_ms, xvm::host_address_in(output)});
   if (++plug_ == plugs_.size()) proven();
 }
 

@@ -23,6 +23,7 @@ struct TrialStep {
   std::string plug = {};  ///< of status
   bool off = false;       ///< its answer to status
   std::int64_t took_ms = 0;
+  std::string host = {};  ///< of status: the address of the host that runs the machine, if the agent tells it
   friend bool operator==(const TrialStep&, const TrialStep&) = default;
 };
 /// Those of a finding without fault, in their order: it has no other words. Empty from a node that does not tell them.

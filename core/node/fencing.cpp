@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "core/base/duration_text.hpp"
 #include "core/base/mutant.hpp"
 #include "core/xvm/host_mark.hpp"
 
@@ -79,6 +80,10 @@ void FenceController::report(const FencerNote& note) {
     case FencerNote::Kind::delay:
       step_.log(Level::notice, fmt::format("fencing {}: {}", target, note.text));
       text["delay_ms"] = std::to_string(note.delay / 1ms);
+      if (note.slot_wait > Duration{0}) {
+        text["slot_ms"] = std::to_string(note.slot_wait / 1ms);
+        text["round_ms"] = std::to_string(note.request.late_slots.round / 1ms);
+      }
       return step_.trace(TraceKind::fence_delay, text);
     case FencerNote::Kind::dispatch:
       step_.log(Level::notice, fmt::format("fencing {} through {}, try {}", target, note.device, note.attempt));
@@ -90,6 +95,11 @@ void FenceController::report(const FencerNote& note) {
       }
       return;
     case FencerNote::Kind::device_result:
+      if (const Duration delay = fence_delay(config_.options()); delay > Duration{0} && 2 * note.off_time > delay) {
+        step_.log(Level::warning,
+                  fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",
+                              note.device, format_duration(delay), target));
+      }
       return step_.log(note.ok ? Level::info : Level::warning,
                        fmt::format("{} {} of {}: {}", note.device, note.step, target, note.text));
     case FencerNote::Kind::done:

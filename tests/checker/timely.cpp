@@ -2,7 +2,8 @@
 // L9: a fencing is dispatched 0.2 s after it is due, at the latest, whatever else goes on. Due is: the cause, and the
 // delay of this node; at once when every device that is asked for the power state says off and is trusted; after a
 // failure the back-off of L5. A cause that is dropped and raised again counts from its first time, unless something has
-// happened meanwhile that can take a cause away.
+// happened meanwhile that can take a cause away. After the back-off a node may wait once for its next slot, which is
+// less than a round away.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -48,6 +49,8 @@ class Timely final : public Checker {
         return raised(now, event, self);
       case TraceKind::fence_dispatch:
         return dispatched(now, event, self);
+      case TraceKind::fence_delay:
+        return postponed(now, event, self);
       case TraceKind::dev_result:
         return answered(now, event, self);
       case TraceKind::fence_done:
@@ -78,6 +81,7 @@ class Timely final : public Checker {
     bool begun = false;
     bool held_up = false;  ///< execd went before the first dispatch: its turn may be over when it can act again
     Duration backoff{backoff_first};
+    bool may_await_slot = false;
   };
   struct Node {
     std::optional<Request> request;
@@ -135,6 +139,13 @@ class Timely final : public Checker {
     request.begun = true;
   }
 
+  static void postponed(Duration now, const TraceEvent& event, Node& self) {
+    if (!self.request || !self.request->due || !event.text.contains("slot_ms")) return;
+    if (!std::exchange(self.request->may_await_slot, false)) return;
+    const Duration wait = std::chrono::milliseconds{std::min(number(event, "slot_ms"), number(event, "round_ms"))};
+    self.request->due = now + wait;
+  }
+
   /// Before the first dispatch only status is asked. An answer to an agent that was killed by then, or to a question of
   /// an earlier request, reaches nobody.
   void answered(Duration now, const TraceEvent& event, Node& self) {
@@ -150,7 +161,7 @@ class Timely final : public Checker {
   void done(Duration now, const TraceEvent& event, Node& self) {
     if (event.get("result") == "ok") return self.forget();
     if (!self.request) return;
-    self.request->begun = true;
+    self.request->begun = self.request->may_await_slot = true;
     self.request->due = now + self.request->backoff;
     self.request->backoff = std::min(self.request->backoff * 2, backoff_max);
   }
@@ -164,6 +175,7 @@ class Timely final : public Checker {
         if (!execd) return self.forget();
         self.execd = event.kind == TraceKind::proc_start;
         if (self.request && !self.request->begun) self.request->held_up = true;
+        if (self.request && self.request->begun) self.request->may_await_slot = true;  // it may have missed one
         if (self.request && self.request->due) self.request->due = std::max(*self.request->due, now + reconnected);
         return;
       case TraceKind::boot:

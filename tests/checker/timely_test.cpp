@@ -144,6 +144,20 @@ TEST_CASE("due time: the next try comes when the back-off is over", "[checker][L
   CHECK(late(twice + much_later));
 }
 
+TEST_CASE("due time: a retry may wait for a slot once, and for less than a round", "[checker][L9]") {
+  const auto waits = [](const std::string& at, const std::string& slot_ms) {
+    return at + " n1/a fence_delay cause=F1 target=2 target_boot=b round_ms=10000 slot_ms=" + slot_ms + "\n";
+  };
+  const std::string failed =
+      favoured + dispatch_at("6") + "8 n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";
+  CHECK_FALSE(late(failed + waits("9", "7000") + dispatch_at("16.1") + much_later));
+  CHECK(late(failed + waits("9", "7000") + dispatch_at("16.3")));
+  CHECK(late(failed + waits("9.3", "6700") + dispatch_at("16")));
+  CHECK(late(failed + waits("9", "17000") + dispatch_at("26")));
+  CHECK(late(failed + waits("9", "7000") + waits("16", "10000") + dispatch_at("26")));
+  CHECK(late(favoured + waits("6", "7000") + dispatch_at("13")));
+}
+
 TEST_CASE("due time: while execd does not run no agent can begin", "[checker][L9]") {
   const std::string away = "6.05 n1/a proc_exit process=duet-execd\n9 n1/a proc_start process=duet-execd\n";
   CHECK_FALSE(late(favoured + away + dispatch_at("9.5") + much_later));

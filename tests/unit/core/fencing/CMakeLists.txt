@@ -4,5 +4,6 @@ duet_test(fencing_test LABEL unit
   SOURCES agent_test.cpp device_check_test.cpp device_test.cpp device_use_test.cpp fencer_test.cpp fencer_calls_test.cpp
           device_parameters_test.cpp fencer_kinds_test.cpp target_list_test.cpp trial_test.cpp
           unfencer_test.cpp
-          decision_test.cpp race_test.cpp fencer_hold_test.cpp
+          decision_test.cpp race_test.cpp fencer_hold_test.cpp fencer_silence_test.cpp fencer_slots_test.cpp
+          off_time_test.cpp
   DEPENDS fencing)

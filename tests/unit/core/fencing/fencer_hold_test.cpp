@@ -50,11 +50,19 @@ TEST_CASE("fencer hold: no later level, timeout or back-off comes between", "[fe
   CHECK(bench.fencer.take_notes().back().attempt == 1);
 }
 
+TEST_CASE("fencer hold: an answer of the other node's host alone lets no later level overtake", "[fencing][TM8]") {
+  HeldFencer bench;
+  bench.hold_for(1);
+  bench.end(bench.call(1s), 1);
+  CHECK(bench.advance().empty());
+  bench.hold_for(1);
+}
+
 TEST_CASE("fencer hold: a host that fails, falls silent or holds without end gives way", "[fencing]") {
   HeldFencer bench;
   bench.hold_for(1);
   SECTION("fails") {
-    bench.end(bench.call(1s), 1);
+    for (int second = 1; second <= 5; ++second) bench.end(bench.call(1s), 1);
   }
   SECTION("falls silent") {
     bench.end(bench.call(5s), 0, OpStatus::timed_out);
