@@ -279,6 +279,8 @@ RunFenceAgent question(const DeviceStep& step, const Node& node) {
   return call;
 }
 
+}  // namespace
+
 std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice& device) {
   const auto metadata = shell.agents().metadata({"stonith", "", device.agent});
   if (!metadata) return std::nullopt;
@@ -292,8 +294,6 @@ std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice&
   if (!agent.can_fence()) return std::nullopt;
   return agent;
 }
-
-}  // namespace
 
 Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const FenceDevice& device) {
   const auto installed = installed_fence_agent(shell, device);
@@ -353,12 +353,17 @@ Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConf
   }
   const auto findings = ask_nodes(shell, call, device);
   if (!findings) return tl::unexpected(findings.error());
-  for (const TrialFinding& finding : *findings) {
+  return judge_trial(shell, *findings, config, device, for_commit);
+}
+
+Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& findings, const ClusterConfig& config,
+                          const FenceDevice& device, bool for_commit) {
+  for (const TrialFinding& finding : findings) {
     if (finding.fault != TrialFault::not_tried) continue;
     shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
                            escape_line(finding.said, line_shown)));
   }
-  if (auto failed = worst_of(*findings, config, device, for_commit)) return failure(std::move(*failed));
+  if (auto failed = worst_of(findings, config, device, for_commit)) return failure(std::move(*failed));
   return {};
 }
 

@@ -7,10 +7,14 @@
 
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
+#include "core/fencing/agent.hpp"
 #include "core/message/admin.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {
+
+/// Empty if this machine lacks it.
+[[nodiscard]] std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice& device);
 
 /// What each node finds about this device when it tries it now (core/fencing/trial.hpp). Changes nothing.
 [[nodiscard]] Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call,
@@ -32,6 +36,10 @@ namespace duet::cli {
 /// first.
 [[nodiscard]] Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
                                        const FenceDevice& device, bool for_commit = true);
+
+/// The last part of try_device(), for findings that are at hand.
+[[nodiscard]] Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& findings,
+                                        const ClusterConfig& config, const FenceDevice& device, bool for_commit);
 
 /// Before somebody's word that `node` is off: 107 if a device that covers it says, asked now, that it is on. A device
 /// that does not answer, or is none of this node's business, says nothing.

@@ -20,5 +20,5 @@ duet_library(cli LAYER 11
           tables/table_placement.cpp tables/table_resource.cpp tables/table_status.cpp tables/table_stonith.cpp
           topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp
           pacemaker/handover.cpp pacemaker/inheritance.cpp
-          constraints/location.cpp resources/tag.cpp resources/restart.cpp
+          constraints/location.cpp resources/tag.cpp resources/restart.cpp diagnosis/hosts.cpp
   DEPENDS cli_change)

@@ -27,6 +27,7 @@ struct Simulation {
   std::vector<std::string> notes;  ///< what else is to be known of that situation
   bool settled = true;             ///< false: it would not come to rest
   bool split = false;              ///< both nodes would run the same
+  bool no_node_left = false;       ///< both have died with their host, so there is nothing to predict
   /// Resource, node, and Started, Promoted or Unpromoted.
   std::map<std::string, std::map<std::string, std::string>> final_roles;
   std::vector<std::string> unsupported;  ///< of a CIB: what the prediction lacks

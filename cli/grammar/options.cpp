@@ -121,6 +121,7 @@ constexpr std::array known_options{
                "lowest severity that causes a non-zero exit code"},
     OptionInfo{"prune", "", 0, Arity::none, if_listed, "", "delete objects that are not in the file"},
     OptionInfo{"down", "", 0, Arity::required, if_listed, "NODE", "simulate the loss of this node"},
+    OptionInfo{"host-down", "", 0, Arity::required, if_listed, "NODE", "simulate that this node's host loses power"},
     OptionInfo{"down-link", "", 0, Arity::required, if_listed, "N|all",
                "simulate the failure of this corosync link, or of all links"},
     OptionInfo{"fence-host-down", "", 0, Arity::optional, if_listed, "DEVICE",

@@ -2,6 +2,7 @@
 // `duet cluster link`, `config update`, `rename`, `sync`, `node add|remove`, `authkey`; `duet stonith key distribute`:
 // files that must be the same on every node.
 #include <algorithm>
+#include <sstream>
 
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/patience.hpp"
@@ -105,9 +106,16 @@ SetupResult distribute_fence_key(const Tools& tools, const DistributeFenceKey& w
     if (tools.nodes.is_self(name) || tools.memory.find(name)) continue;
     return failed({Errc::not_found, name + " is not paired with this node", "", "duet cluster auth " + name});
   }
-  const std::string code =
-      tools.keys.make_code(missing || wanted.renew ? new_key(FileKind::fence_key).content : std::move(key->content));
-  return {.error = {}, .more = {}, .text = code, .nodes = {}, .hosts = {tools.introducer.self()}};
+  // Several hosts are separated by blanks, and so are their codes.
+  std::vector<std::string> hosts;
+  std::istringstream words{wanted.host};
+  for (std::string host; words >> host;) hosts.push_back(host);
+  SecretText offered = missing || wanted.renew ? new_key(FileKind::fence_key).content : std::move(key->content);
+  std::string codes;
+  for (const std::string& code : tools.keys.make_codes(std::move(offered), hosts, wanted.renew && !missing)) {
+    codes += (codes.empty() ? "" : " ") + code;
+  }
+  return {.error = {}, .more = {}, .text = codes, .nodes = {}, .hosts = {tools.introducer.self()}};
 }
 
 }  // namespace duet::admind

@@ -2,21 +2,47 @@
 // See key_desk.hpp.
 #include "daemon/admind/key_desk.hpp"
 
+#include <algorithm>
+
 #include "daemon/admind/pairing_desk.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::admind {
 
-std::string KeyDesk::make_code(SecretText key) {
+setup::PairingOffer KeyDesk::new_offer() const {
+  return setup::PairingOffer{machine_, "duet stonith key distribute HOST"};
+}
+
+std::vector<std::string> KeyDesk::make_codes(SecretText key, const std::vector<std::string>& hosts, bool replaces_key) {
   const std::lock_guard lock{mutex_};
   key_ = std::move(key);
-  return open_with_new_code(offer_);
+  awaited_ = replaces_key ? hosts : std::vector<std::string>{};
+  codes_.clear();
+  std::vector<std::string> texts;
+  for (const std::string& host : hosts) {
+    setup::PairingOffer offer = new_offer();
+    texts.push_back(open_with_new_code(offer));
+    codes_.push_back({host, setup::pairing_key(texts.back()).value(), std::move(offer)});
+  }
+  return texts;
 }
 
 Result<FenceKey> KeyDesk::give(const FetchFenceKey& request, const setup::PairingSession& session) {
   const std::lock_guard lock{mutex_};
-  auto proof = offer_.accept(boot_now(), session, request.proof);
+  const auto code = std::ranges::find_if(codes_, [&](const Code& one) {
+    return setup::same_proof(request.proof, setup::pairing_proof(one.key, setup::PairingSide::caller, session));
+  });
+  if (code == codes_.end()) {  // a wrong try at each of the codes
+    auto refused = new_offer().accept(boot_now(), session, request.proof);
+    for (Code& one : codes_) refused = one.offer.accept(boot_now(), session, request.proof);
+    return tl::unexpected{refused.error()};
+  }
+  auto proof = code->offer.accept(boot_now(), session, request.proof);
   if (!proof) return tl::unexpected{proof.error()};
+  if (request.accepted) std::erase(awaited_, code->host);
+  if (request.accepted && !awaited_.empty()) {
+    return fail(Errc::try_again, "the nodes keep their old key until " + awaited_.front() + " accepts the new one");
+  }
   return FenceKey{std::move(*proof), key_};
 }
 

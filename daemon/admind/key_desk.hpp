@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// KeyDesk: gives the fence key to the machine that powers the nodes, for a one-time code (docs/adr/0033).
+// KeyDesk: gives the fence key to the machines that power the nodes, each for a one-time code (docs/adr/0033).
 #pragma once
 
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "core/base/secret_text.hpp"
 #include "core/message/node_request.hpp"
@@ -15,19 +16,31 @@ namespace duet::admind {
 class KeyDesk {
  public:
   /// `machine`: the name that errors call this one by.
-  explicit KeyDesk(const std::string& machine) : offer_{machine, "duet stonith key distribute HOST"} {}
+  explicit KeyDesk(std::string machine) : machine_{std::move(machine)} {}
   KeyDesk(const KeyDesk&) = delete;
   KeyDesk& operator=(const KeyDesk&) = delete;
 
-  /// A new code, for this key and nothing else; the one before it is void.
-  [[nodiscard]] std::string make_code(SecretText key);
+  /// A new code for each of the `hosts`, in their order, for this key and nothing else; the earlier ones are void. A
+  /// host may be named twice. `replaces_key`: the nodes must keep their key until every host accepts this one.
+  [[nodiscard]] std::vector<std::string> make_codes(SecretText key, const std::vector<std::string>& hosts,
+                                                    bool replaces_key);
 
-  /// The key, for the caller's proof that it knows the code. Error: refused.
+  /// The key, for the caller's proof that it knows a code. Errors: refused; try_again, if the caller reports that it
+  /// accepts the key and the nodes still wait for another host.
   [[nodiscard]] Result<FenceKey> give(const FetchFenceKey& request, const setup::PairingSession& session);
 
  private:
+  struct Code {
+    std::string host;
+    setup::PairingKey key;
+    setup::PairingOffer offer;
+  };
+  [[nodiscard]] setup::PairingOffer new_offer() const;
+
+  std::string machine_;
   std::mutex mutex_;
-  setup::PairingOffer offer_;
+  std::vector<Code> codes_;
+  std::vector<std::string> awaited_;  ///< hosts that do not accept the key yet
   SecretText key_;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See key_fetch.hpp. Each packet of the helper begins with `good_mark`, then the key or nothing, or with `bad_mark`,
-// then the texts of an error.
+// then the texts of an error. `wait_mark` is `bad_mark` for Errc::try_again.
 #include "daemon/virtd/key_fetch.hpp"
 
 #include <unistd.h>
@@ -20,6 +20,7 @@ namespace {
 
 constexpr char good_mark = '+';
 constexpr char bad_mark = '-';
+constexpr char wait_mark = '~';
 
 void tell(const UniqueFd& socket, char kind, std::string_view text) {
   Bytes packet{static_cast<std::uint8_t>(kind)};
@@ -31,7 +32,8 @@ void tell(const UniqueFd& socket, char kind, std::string_view text) {
 
 void tell(const UniqueFd& socket, const Error& error) {
   const auto line = [](const std::string& text) { return escape_line(text, limits::text_length) + "\n"; };
-  tell(socket, bad_mark, line(error.what) + line(error.why) + line(error.fix));
+  const char mark = error.code == Errc::try_again ? wait_mark : bad_mark;
+  tell(socket, mark, line(error.what) + line(error.why) + line(error.fix));
 }
 
 /// The process without rights, from its beginning to its end.
@@ -63,7 +65,7 @@ Result<SecretText> hear(const UniqueFd& socket) {
     wipe(bytes);
     return secret;
   }
-  Error error{Errc::refused, "", "", ""};
+  Error error{bytes.front() == static_cast<std::uint8_t>(wait_mark) ? Errc::try_again : Errc::refused, "", "", ""};
   std::istringstream lines{std::string{text}};
   for (std::string* line : {&error.what, &error.why, &error.fix}) std::getline(lines, *line);
   return tl::unexpected{std::move(error)};

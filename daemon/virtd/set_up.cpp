@@ -196,6 +196,10 @@ Result<void> take_key(const Options& options, const std::string& path, const Pri
     if (auto restarted = restart_daemon(options, print); !restarted) return restarted;
   }
   if (auto used = fetch->accepted(); !used) {
+    if (used.error().code == Errc::try_again) {
+      print(used.error().what + "; this host accepts both keys. Continue with the next command that the node printed");
+      return {};
+    }
     print("the nodes have not confirmed that they use this key; this host accepts both the old and the new key");
     return used;
   }

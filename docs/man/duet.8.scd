@@ -88,7 +88,7 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	keeps up to 1000 of the events that it has seen, also across a reboot. A failing resource cannot push a fencing out
 	of them. Older events are in the journal.
 
-*duet simulate* [--down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_] [--cib=_FILE_]
+*duet simulate* [--down=_NODE_] [--host-down=_NODE_] [--down-link=_N_|all] [--fence-host-down[=_DEVICE_]] [--fail=_ID_@_NODE_] [--standby=_NODE_] [-f _FILE_] [--at=_N_] [--cib=_FILE_]
 	Predict what would happen if a node were lost, a link failed, no fence device responded, a resource failed, a node
 	were put in standby, a file were applied, or the configuration were that of commit _N_. Shows each action and each
 	placement with its reason. The options can be combined. Changes nothing. The exit code is 1 if a resource that is
@@ -101,6 +101,9 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	Deliberately inject a fault on _NODE_, then report the recovery step by step, with a verdict. Run it on the other
 	node, or on a machine that is paired with both nodes (*duet host auth*). It asks for confirmation first; without a
 	terminal it needs *--yes*.
+
+	If the fencing finds _NODE_ running, the verdict gives the time that the device needed to power it off, and the
+	shortest safe *priority-fencing-delay*.
 
 	The test is refused unless *duet status* shows OK, *duet doctor* finds no errors, and the surviving node has
 	verified that it can fence _NODE_ and is able to run all resources.
@@ -124,6 +127,8 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 	fence host, the fence key and host map, agents and units that a node lacks or cannot run, units that systemd starts
 	on its own, wrapper and socket units, stop timeouts below a unit's own, the haproxy configuration, addresses in use
 	by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
+	It also says what happens if a node's host dies, whether both nodes share a host, and whether
+	*priority-fencing-delay* is long enough for the recorded power-offs.
 	With -v, checks that passed are shown too. The exit code is 1 for warnings and 2 for errors.
 
 	*--fix* shows and applies the fixes that can be made on this node without stopping anything. It asks before each one
@@ -385,15 +390,18 @@ An _AGENT_ is one of these:
 	Show the fingerprint of the fence key, as *duet-virtd --check* does on the host. Identical keys have identical
 	fingerprints.
 
-*duet stonith key distribute* [_HOST_]
+*duet stonith key distribute* [_HOST_ [_HOST2_]]
 	Copy this node's fence key to the other node. With _HOST_, the machine that the nodes run on, print the command that
 	fetches the key on that host (*duet-virtd setup* with a one-time code); the other node receives the key in the same
-	step. If no key exists yet, one is generated.
+	step. If no key exists yet, one is generated. If each node has its own host, name both: each gets a command.
 
-*duet stonith key rotate* _HOST_
+*duet stonith key rotate* _HOST_ [_HOST2_]
 	Replace the fence key. Prints a command to run on _HOST_, as above. The host accepts both the old and the new key
 	until both nodes have the new one, so fencing is available throughout. If the rotation is interrupted, *stonith key
 	distribute* _HOST_ completes it with the key that this node has.
+
+	With two hosts, name both. The nodes then change only when both accept the new key, and a third command removes the
+	old key from the first host.
 
 *duet stonith level*
 	Show fencing levels.
@@ -964,6 +972,10 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *--down*=_NODE_, *--standby*=_NODE_, *--fail*=_ID_@_NODE_
 	For *duet simulate*: simulate the loss of this node, this node in standby, or a failure of this resource on this
 	node.
+
+*--host-down*=_NODE_
+	For *duet simulate*: the host that runs _NODE_, or the physical machine itself, loses power. Fence devices on that
+	host and its management controller do not respond. The devices are asked whether the other node runs there too.
 
 *--down-link*=_N|all_, *--fence-host-down*[=_DEVICE_]
 	For *duet simulate*: simulate the failure of this corosync link or of all links; simulate that all fence devices, or

@@ -9,6 +9,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/device_trial.hpp"
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/render/doctor_text.hpp"
@@ -84,8 +85,12 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
 
 /// Both nodes ask each device for the power state of each machine: multicast there and back, key, map, hypervisor.
 void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, doctor::Report& report) {
+  NodeHosts hosts;
   for (const FenceDevice& device : view.effective.devices) {
-    const auto tried = try_device(shell, call, view.effective, device, /*for_commit=*/false);
+    const auto findings = ask_nodes(shell, call, device);
+    if (findings) hosts.learn(view.effective, device, *findings);
+    const Outcome<void> tried = findings ? judge_trial(shell, *findings, view.effective, device, /*for_commit=*/false)
+                                         : Outcome<void>{tl::unexpected(findings.error())};
     if (tried) {
       report.passed(Area::fence, "", fmt::format("{} answers and reports the power state of each node", device.id));
       continue;
@@ -93,6 +98,7 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
     const Failure& failure = tried.error();
     report.error(Area::fence, "", failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
   }
+  check_hosts(shell, view, hosts, report);
 }
 
 /// This node's agents, as far as its duet-admind has not reported on them.

@@ -84,6 +84,12 @@ Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulati
   ClusterState state = state_after_commit(view.effective, *config, view.state);
   auto not_fenced = suppose(shell, call, *config, state, simulation);
   if (!not_fenced) return tl::unexpected(not_fenced.error());
+  if (simulation.no_node_left) {
+    for (const Primitive& item : config->primitives) {
+      simulation.places.push_back({item.id, place_name(view.effective, view.state, item.id), "", "no node is left"});
+    }
+    return {};
+  }
   add_outlook(view, *config, state, *not_fenced, simulation);
   std::vector<OutageStep> steps;
   for (const auto& step : simulation.steps) {

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/policy/favoured.hpp"
@@ -40,11 +41,13 @@ class Supposition {
       : shell_{shell}, view_{view}, call_{call}, config_{config}, state_{state}, simulation_{simulation} {}
 
   Outcome<std::set<NodeId>> run() {
+    if (auto good = lose_hosts(); !good) return tl::unexpected(good.error());
+    if (simulation_.no_node_left) return not_fenced_;
     if (auto good = silence_devices(); !good) return tl::unexpected(good.error());
     for (const auto& [option, value] : call_.options) {
       Outcome<void> good;
       if (option == "fail") good = fail_one(value);
-      if (option == "down" || option == "standby") good = take_node(option, value);
+      if (option == "down" || option == "host-down" || option == "standby") good = take_node(option, value);
       if (!good) return tl::unexpected(good.error());
     }
     if (call_.has("down-link")) {
@@ -56,7 +59,36 @@ class Supposition {
  private:
   /// True: it is known to be off at once, and `state` is that.
   bool lose(ClusterState& state, NodeId node) const {
-    return lose_node(answering(config_, silent_, node), state, node);
+    std::set<ObjectId> silent = silent_;
+    if (const auto own = lost_with_host_.find(node); own != lost_with_host_.end()) {
+      silent.insert(own->second.begin(), own->second.end());
+    }
+    return lose_node(answering(config_, silent, node), state, node);
+  }
+
+  /// --host-down: the devices that the host takes with it. take_node() does the rest.
+  Outcome<void> lose_hosts() {
+    if (!call_.has("host-down")) return {};
+    const FenceAgents agents = installed_fence_agents(shell_, config_);
+    for (const auto& [option, value] : call_.options) {
+      if (option != "host-down") continue;
+      const auto node = find_node(config_, value);
+      if (!node) return tl::unexpected(node.error());
+      const HostDevices lost = devices_of_host(config_, agents, *config_.node(*node));
+      if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
+      for (const ObjectId& id : lost.all) {
+        const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
+        simulation_.notes.push_back(fmt::format("{} cannot fence {} without that host{}", id, value, unless));
+      }
+    }
+    const NodeHosts hosts = call_.has("cib") ? NodeHosts{} : ask_for_hosts(shell_, call_, view_.effective);
+    if (const auto address = hosts.common()) {
+      simulation_.notes.push_back(common_host_text(config_, *address));
+    } else if (!hosts.are_separate()) {
+      simulation_.notes.emplace_back("no fence device tells where the nodes run; the prediction assumes two hosts");
+    }
+    simulation_.no_node_left = hosts.common() || lost_with_host_.size() == config_.nodes.size();
+    return {};
   }
 
   /// --fence-host-down: all devices, or the named ones.
@@ -187,6 +219,7 @@ class Supposition {
   ClusterState& state_;
   Simulation& simulation_;
   std::set<ObjectId> silent_;  ///< devices that do not answer
+  std::map<NodeId, std::set<ObjectId>> lost_with_host_;
   std::set<NodeId> not_fenced_;
 };
 

@@ -6,6 +6,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/drills/drill.hpp"
 #include "cli/commands/drills/drill_checks.hpp"
 #include "cli/commands/drills/drill_watch.hpp"
@@ -16,6 +17,8 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/fencing/off_time.hpp"
+#include "core/fencing/race.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -170,6 +173,20 @@ void look(Shell& shell, DrillWatch& watch, std::uint64_t& last, std::int64_t beg
   }
 }
 
+/// A machine that is off already shows nothing about its device.
+void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
+  const auto view = shell.view();
+  if (!view || !wish.method->fenced || wish.method->fault == DrillFault::power_off) return;
+  const ClusterConfig config = (*view)->effective;
+  const auto slowest = slowest_level(config, installed_fence_agents(shell, config), report.events);
+  if (!slowest) return;
+  const Duration delay = fence_delay(cluster_options(config));
+  report.power_off = slowest->text();
+  report.power_off_ms = slowest->took / 1ms;
+  report.safe_delay_ms = shortest_safe_delay(slowest->took) / 1ms;
+  report.delay_is_too_short = delay > Duration{0} && 2 * slowest->took > delay;
+}
+
 Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
   auto probe = begin_probe(shell, wish.url);
   if (!probe) return tl::unexpected(probe.error());
@@ -196,7 +213,9 @@ Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
     look(shell, watch, last, began_ms);
     if (!watch.whole()) not_whole = shell.machine().now();
   }
-  return watch.end(wish.url, *probe ? (*probe)->seen() : ProbeFinding{});
+  DrillReport report = watch.end(wish.url, *probe ? (*probe)->seen() : ProbeFinding{});
+  add_off_time(shell, wish, report);
+  return report;
 }
 
 /// Each round begins as the first one did.

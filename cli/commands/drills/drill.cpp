@@ -36,6 +36,8 @@ Json report_json(const DrillReport& report, const ClusterConfig& config) {
           {"whole", report.whole_ms.has_value()},
           {"whole_after_ms", report.whole_ms.value_or(0)},
           {"fenced", report.fenced},
+          {"power_off_ms", report.power_off_ms},
+          {"shortest_safe_delay_ms", report.safe_delay_ms},
           {"looks", report.looks},
           {"active_twice", report.twice},
           {"probe",
@@ -97,7 +99,11 @@ std::string verdict_text(const DrillReport& report) {
   if (!report.fenced.empty()) facts.push_back("fenced: " + join(report.fenced, ", "));
   if (report.twice.empty()) facts.push_back(fmt::format("never active on both nodes ({} samples)", report.looks));
   if (report.whole_ms) facts.push_back(fmt::format("both nodes online after {}", seconds(*report.whole_ms)));
-  return text + fmt::format("{}  {}\n", text.empty() ? "PASS" : "    ", join(facts, "; "));
+  text += fmt::format("{}  {}\n", text.empty() ? "PASS" : "    ", join(facts, "; "));
+  if (report.power_off.empty()) return text;
+  return text + fmt::format("      {}; shortest safe priority-fencing-delay: {}s{}\n", report.power_off,
+                            report.safe_delay_ms / 1000,
+                            report.delay_is_too_short ? ", which is more than the present one (see duet doctor)" : "");
 }
 
 std::string drills_json(const std::vector<std::string>& drills) {

@@ -46,6 +46,10 @@ struct DrillReport {
   ProbeFinding probe;
   std::vector<std::string> complaints;  ///< why it failed; empty: it passed
   std::set<ObjectId> promoted = {};     ///< those of `stopped` that were promoted
+  std::string power_off = {};           ///< how long the fence device needed; empty: the test cannot tell
+  std::int64_t power_off_ms = 0;
+  std::int64_t safe_delay_ms = 0;  ///< the shortest priority-fencing-delay for that time
+  bool delay_is_too_short = false;
 
   /// The resource of the event serves again: it has been started, or promoted if it was before.
   [[nodiscard]] bool serves_after(const ClusterEvent& event) const;

@@ -2,7 +2,10 @@
 // stonith key: the file that fence_xvm and its host share. Needs no daemon, and prints no key.
 #include <fmt/core.h>
 
+#include <nlohmann/json.hpp>
+
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/render/result_json.hpp"
@@ -12,6 +15,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/xvm/request.hpp"
+#include "status/json_text.hpp"
 
 namespace duet::cli {
 
@@ -70,42 +74,86 @@ Outcome<Exit> stonith_key_digest(Shell& shell, const Invocation& call) {
 
 namespace {
 
-/// The nodes wait for the host: it accepts the key first, and nothing is without fencing meanwhile.
-Outcome<Exit> offer_key(Shell& shell, const std::string& host, bool renew) {
-  auto offered = order(shell, DistributeFenceKey{host, renew});
+Outcome<void> check_host_names(const std::vector<std::string>& hosts) {
+  if (hosts.size() < 2) return {};
+  if (hosts[0] == hosts[1])
+    return usage_failure(fmt::format("{} is named twice", cited(hosts[0])), "name each host once");
+  for (const std::string& host : hosts) {
+    if (host.empty() || host.find_first_of(" \t\n") != std::string::npos) {
+      return usage_failure(fmt::format("{} is not a host name", cited(host)));
+    }
+  }
+  return {};
+}
+
+void warn_of_second_host(Shell& shell, const Invocation& call) {
+  const auto view = shell.view();
+  if (!view || !ask_for_hosts(shell, call, ClusterConfig{(*view)->effective}).are_separate()) return;
+  shell.warn("the nodes run on two hosts; the one that does not get the new key can no longer fence",
+             "duet stonith key rotate HOST1 HOST2");
+}
+
+std::string after_offer(bool renew, bool several) {
+  if (!several) {
+    return renew ? "The nodes change to the new key when the host accepts it."
+                 : "The host and the other node then receive the key.";
+  }
+  return renew ? "The nodes change to the new key when both hosts accept it; the last command removes the old one."
+               : "Both hosts and the other node then have the key.";
+}
+
+/// The nodes wait for the hosts: those accept the key first, and nothing is without fencing meanwhile. The first of two
+/// hosts comes back to learn that it can forget the old key.
+Outcome<Exit> offer_key(Shell& shell, std::vector<std::string> hosts, bool renew) {
+  const bool several = hosts.size() > 1;
+  if (several && renew) hosts.push_back(hosts.front());
+  auto offered = order(shell, DistributeFenceKey{join(hosts, " "), renew});
   if (!offered) return tl::unexpected(offered.error());
+  const auto codes = split(offered->text, ' ');
+  if (several && codes.size() != hosts.size()) {
+    return failure({.what = "the running duet-admind serves only one host", .fix = "systemctl restart duet-admind"});
+  }
   const std::string from = offered->hosts.empty() || offered->hosts.front().addresses.empty()
                                ? shell.machine().host_name
                                : join(offered->hosts.front().addresses, ",");
-  const std::string command = fmt::format("duet-virtd setup --from={} --token={}", from, offered->text);
+  nlohmann::ordered_json offers = nlohmann::ordered_json::array();
+  std::string text;
+  for (std::size_t i = 0; i < hosts.size(); ++i) {
+    const std::string command = fmt::format("duet-virtd setup --from={} --token={}", from,
+                                            several ? codes[i] : std::string_view{offered->text});
+    offers.push_back({{"host", hosts[i]}, {"command", command}});
+    text += several ? fmt::format("{}  # on {}\n", command, escape_line(hosts[i], 64)) : command + "\n";
+  }
   if (shell.format == Format::json) {
-    shell.out(names_json("duet.fencekey-offer/1", "offer", {{"host", host}, {"command", command}}));
+    shell.out(json_text({{"schema", "duet.fencekey-offer/1"}, {"offer", offers.front()}, {"offers", offers}}));
     return Exit::ok;
   }
-  shell.out(command + "\n");
-  shell.note(fmt::format("Run this command on {} as root within 10 minutes. {}\n", escape_line(host, 64),
-                         renew ? "The nodes change to the new key when the host accepts it."
-                               : "The host and the other node then receive the key."));
+  shell.out(text);
+  const std::string run = several ? "these commands in this order" : "this command on " + escape_line(hosts[0], 64);
+  shell.note(fmt::format("Run {} as root within 10 minutes. {}\n", run, after_offer(renew, several)));
   return Exit::ok;
 }
 
 }  // namespace
 
 Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
+  if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) {
-    const std::string others = call.args.empty() ? "" : fmt::format(" and {}", escape_line(call.args[0], 64));
+    const std::string others = call.args.empty() ? "" : " and " + escape_line(join(call.args, ", "), 130);
     return only_shown(shell, fmt::format("Copy {} to the other node{}\n", xvm::default_key_file, others));
   }
-  if (!call.args.empty()) return offer_key(shell, call.args[0], false);
+  if (!call.args.empty()) return offer_key(shell, call.args, false);
   return carry_out(shell, DistributeFenceKey{});
 }
 
 Outcome<Exit> stonith_key_rotate(Shell& shell, const Invocation& call) {
+  if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) {
-    return only_shown(
-        shell, fmt::format("Replace {} on {} and both nodes\n", xvm::default_key_file, escape_line(call.args[0], 64)));
+    return only_shown(shell, fmt::format("Replace {} on {} and both nodes\n", xvm::default_key_file,
+                                         escape_line(join(call.args, ", "), 130)));
   }
-  return offer_key(shell, call.args[0], true);
+  if (call.args.size() == 1) warn_of_second_host(shell, call);
+  return offer_key(shell, call.args, true);
 }
 
 }  // namespace duet::cli

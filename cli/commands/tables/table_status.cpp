@@ -140,11 +140,12 @@ constexpr std::array status_table{
             .max_args = 0,
             .run = watch_command},
     Command{.words = "simulate",
-            .synopsis = "[--down=NODE] [--down-link=N|all] [--fence-host-down[=DEVICE]] [--fail=ID@NODE] "
-                        "[--standby=NODE] [-f FILE] [--at=N] [--cib=FILE]",
+            .synopsis = "[--down=NODE] [--host-down=NODE] [--down-link=N|all] [--fence-host-down[=DEVICE]] "
+                        "[--fail=ID@NODE] [--standby=NODE] [-f FILE] [--at=N] [--cib=FILE]",
             .summary = "Predict the actions and placement after a failure or change. Changes nothing.",
-            .options = "down down-link fence-host-down fail standby at cib",
+            .options = "down host-down down-link fence-host-down fail standby at cib",
             .examples = "simulate --down server1 | server1 becomes unreachable\n"
+                        "simulate --host-down server1 | the host that runs server1 loses power\n"
                         "simulate --down-link all | all links fail: which node is fenced?\n"
                         "simulate --fence-host-down --down server1 | the fence host is down as well\n"
                         "simulate --fail VIP@server1 | VIP fails on server1\n"

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/render/doctor_text.hpp"
+#include "core/codec/ipc_codec.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -29,13 +30,19 @@ NodeOutcome machine(const std::string& name, const std::string& address, const D
 struct Patients {
   FakeDaemon daemon;
   std::function<void(std::vector<NodeOutcome>&)> ill = [](auto&) {};
+  EventsReply events_of_peer;
   Patients() {
     daemon.view = tutorial_view();
     daemon.view.corosync_connected = true;
     for (auto& [id, node] : daemon.view.state.nodes) node.in_corosync = true;
     daemon.admind.answer = [this](const SetupRequestBody& request, const auto&) {
-      const auto& asked = std::get<DescribeNodes>(request);
       SetupResult result;
+      if (std::holds_alternative<AskDuetdOn>(request)) {
+        const Bytes reply = encode(IpcReply{1, events_of_peer});
+        result.answer = {reply.begin(), reply.end()};
+        return result;
+      }
+      const auto& asked = std::get<DescribeNodes>(request);
       result.nodes = {machine("server1", "192.168.122.11", asked), machine("server4", "192.168.122.14", asked)};
       ill(result.nodes);
       return result;
@@ -84,6 +91,58 @@ TEST_CASE("doctor: a healthy pair passes, and what could be seen is what was ask
   REQUIRE(asked.examine);
   CHECK(std::count(asked.examine->units.begin(), asked.examine->units.end(), "haproxy.service") == 1);
   CHECK_THAT(pair.run("doctor -v").out, Catch::Contains("vmfence answers and reports the power state of each node"));
+}
+
+TEST_CASE("doctor and simulate: both nodes share a host", "[cli][doctor][simulate]") {
+  Patients pair;
+  pair.daemon.trial[0].said = "3 status on Node1\n4 status on Node4\nhost 0 10.0.0.1\nhost 1 10.0.0.1\n";
+  const std::string shared = "server1 and server4 both run on the host 10.0.0.1";
+  const auto examined = pair.run("doctor fence");
+  CHECK(examined.code == 0);
+  CHECK_THAT(examined.out, Catch::Contains(shared) && !Catch::Contains("stonith confirm"));
+  const auto predicted = pair.run("simulate --host-down server4");
+  CHECK(predicted.code == 1);
+  CHECK_THAT(predicted.out, Catch::Contains(shared) && Catch::Contains("VIP: stopped, was on server1"));
+}
+
+TEST_CASE("doctor and simulate: a host takes its fence device with it", "[cli][doctor][simulate]") {
+  Patients pair;
+  CHECK_THAT(pair.run("simulate --host-down server1").out, Catch::Contains("the prediction assumes two hosts"));
+  pair.daemon.trial[0].said = "3 status on Node1\n4 status on Node4\nhost 0 10.0.0.1\nhost 1 10.0.0.2\n";
+  CHECK_THAT(pair.run("doctor fence").out,
+             Catch::Contains("nothing is taken over until 'duet stonith confirm server1'"));
+  const auto waits = pair.run("simulate --host-down server1");
+  CHECK(waits.code == 1);
+  CHECK_THAT(waits.out, Catch::Contains("server1 is unreachable and cannot be fenced") && !Catch::Contains("assumes"));
+  CHECK(pair.run("simulate --host-down nobody").code == 105);
+
+  pair.daemon.view.effective.devices.push_back({"pdu", "fence_apc", {{"pcmk_host_map", "server1:1"}}, {}, {}});
+  pair.daemon.view.state.devices["pdu"].verified = true;
+  CHECK_THAT(pair.run("doctor fence -v").out,
+             Catch::Contains("if the host of server1 dies, the other node fences it through pdu") &&
+                 Catch::Contains("stonith confirm server4"));
+  const auto taken_over = pair.run("simulate --host-down server1");
+  CHECK(taken_over.code == 0);
+  CHECK_THAT(taken_over.out, Catch::Contains("Fence server1") && Catch::Contains("VIP: server1 -> server4"));
+  CHECK(pair.run("simulate --host-down server1 --host-down server4").code == 1);
+}
+
+TEST_CASE("doctor: a power-off by the other node that took too long for the delay", "[cli][doctor]") {
+  Patients pair;
+  pair.events_of_peer.items = {{.number = 1,
+                                .unix_ms = 1,
+                                .took_ms = 3200,
+                                .kind = EventKind::fencing,
+                                .node = server1,
+                                .subject = "vmfence",
+                                .text = "powered off",
+                                .facts = EventFacts{EventAction::power_off, EventResult::ok}}};
+  const auto slow = pair.run("doctor fence");
+  CHECK(slow.code == 1);
+  CHECK_THAT(slow.out, Catch::Contains("vmfence has needed up to 3.2 s to power server1 off") &&
+                           Catch::Contains("duet property set priority-fencing-delay=7s"));
+  pair.daemon.view.effective.properties["priority-fencing-delay"] = "7s";
+  CHECK(pair.run("doctor fence").code == 0);
 }
 
 TEST_CASE("doctor: an agent that the other node lacks or refuses is an error", "[cli][doctor]") {

@@ -2,6 +2,9 @@
 // Administrator's commands on two machines: what happens, what is printed, what is told when it does not work.
 #include "daemon/admind/commands.hpp"
 
+#include <array>
+#include <sstream>
+
 #include "core/agentapi/kept_secrets.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
@@ -166,6 +169,31 @@ Result<FenceKey> fetch(PairOfNodes& pair, const std::string& code, const std::st
 }
 
 }  // namespace
+
+TEST_CASE("commands: the nodes get a new key only when both hosts accept it", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  pair.server1.machine.files[FileKind::fence_key] = "old";
+  const auto accepts = [&](const std::string& code) {
+    const setup::PairingSession session{"exporter", code, pair.server1.fingerprint};
+    const auto proof = setup::pairing_proof(setup::pairing_key(code).value(), setup::PairingSide::caller, session);
+    const auto given = pair.keys.give({"hv", proof}, session);
+    REQUIRE(given);
+    CHECK_FALSE(given->key == "old");
+    return pair.keys.give({"hv", proof, true}, session);
+  };
+  std::istringstream codes{pair.run(DistributeFenceKey{"hv1 hv2 hv1", true}).text};
+  std::array<std::string, 3> code;
+  REQUIRE(codes >> code[0] >> code[1] >> code[2]);
+  for (const std::string& of_first_host : {code[0], code[2]}) {
+    const auto waits = accepts(of_first_host);
+    REQUIRE_FALSE(waits);
+    CHECK(waits.error().code == Errc::try_again);
+    CHECK_THAT(waits.error().what, Catch::Contains("hv2"));
+  }
+  CHECK(accepts(code[1]));
+  CHECK(accepts(code[2]));
+}
 
 TEST_CASE("commands: a fence host gets the key for a code of its own, and no other machine after it", "[admind]") {
   PairOfNodes pair;

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which hosts run the nodes, and which fence devices die with a host: for `doctor` and `simulate`.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/shell.hpp"
+#include "core/doctor/report.hpp"
+#include "core/fencing/agent.hpp"
+
+namespace duet::cli {
+
+/// Of the agents of `config` that this machine has.
+[[nodiscard]] FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config);
+
+/// The hosts that have answered for each node's machine. A host with several networks can have several addresses.
+class NodeHosts {
+ public:
+  /// From a test of the device.
+  void learn(const ClusterConfig& config, const FenceDevice& device, const std::vector<TrialFinding>& findings);
+  /// The address of the host that runs both nodes.
+  [[nodiscard]] std::optional<std::string> common() const;
+  /// Both nodes' hosts are known, and differ.
+  [[nodiscard]] bool are_separate() const { return addresses_.size() > 1 && !common(); }
+
+ private:
+  std::map<NodeId, std::set<std::string>> addresses_;
+};
+
+/// Tests the devices that run on a host. One that cannot be tested adds nothing.
+[[nodiscard]] NodeHosts ask_for_hosts(Shell& shell, const Invocation& call, const ClusterConfig& config);
+
+/// The devices of a node that have no power when its host, or the physical node itself, has none.
+struct HostDevices {
+  std::set<ObjectId> all;
+  std::set<ObjectId> controllers;  ///< of these, the management controllers, which may have a supply of their own
+};
+[[nodiscard]] HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node);
+
+/// "server1 and server4 both run on the host 10.0.0.1, so ..."
+[[nodiscard]] std::string common_host_text(const ClusterConfig& config, const std::string& address);
+
+/// What happens when a host dies, and whether the fencing delay is long enough for the devices.
+void check_hosts(Shell& shell, const ClusterView& view, const NodeHosts& hosts, doctor::Report& report);
+
+}  // namespace duet::cli

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each node has a host of its own, which can fail together with the node and its fence daemon."""
+
+import json
+import shlex
+import time
+
+from harness import bmc, race
+from harness.runner import expect, figure
+from harness.watch import Watch
+from lab import fencehost
+from lab.settings import VIP
+
+
+def _run_offers(c, words):
+    """Runs each command that the node prints on its host. Yields after each."""
+    for offer in json.loads(c.duet("server1", f"{words} --output-format=json").stdout)["offers"]:
+        host = c.lab.hosts()[offer["host"]]
+        done = fencehost.set_up(host.settings, c.journal, shlex.split(offer["command"])[1:])
+        expect(done.returncode == 0, f"{host.name}: exit {done.returncode}\n{done.stdout}{done.stderr}")
+        yield
+
+
+def _fingerprints(c):
+    return {c.duet(name, "stonith key show-digest").stdout for name in c.nodes}
+
+
+def test_init_and_keys(c):
+    """`duet init` and the key commands set up a pair on two hosts. While the key is replaced, both hosts answer both
+    nodes after every step, and in the end neither host has the old key."""
+    for name in c.nodes:
+        c.sh(name, "rm /etc/cluster/fence_xvm.key")
+    c.duet("server1", f"init TestCluster server4 --token={c.duet('server4', 'token').stdout.strip()}")
+    list(_run_offers(c, "stonith key distribute hv1 hv4"))
+    c.duet("server1", f"init TestCluster server4 --fence-map=server1:Node1;server4:Node4 --vip={VIP}/24 "
+                      "--service=haproxy")
+    c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
+    c.wait_settled()
+    expect("the nodes run on two hosts" in c.duet("server1", "stonith key rotate hv1").stderr, "no warning")
+
+    old, changed = _fingerprints(c), []
+    c.sh("server1", "cp -p /etc/cluster/fence_xvm.key /root/old.key")
+    for _ in _run_offers(c, "stonith key rotate hv1 hv4"):
+        c.duet("server1", "stonith test")
+        changed.append(_fingerprints(c) != old)
+    expect(changed == [False, True, True] and len(_fingerprints(c)) == 1, f"the nodes' key after each step: {changed}")
+    answered = c.sh("server1", "fence_xvm -o list -t 2 -k /root/old.key", check=False)
+    expect(answered == "", f"a host still accepts the old key: {answered}")
+
+
+test_init_and_keys.machines = True
+
+
+def test_a_dead_host_blocks_as_predicted(c):
+    """With the hosts as the only fence devices, doctor and simulate say that a host's death needs a person. It does;
+    the pair recovers when the host is back."""
+    c.ready("server1")
+    c.pair()
+    said = c.duet("server4", "doctor fence -v").stdout
+    expect("run on different hosts" in said and "until 'duet stonith confirm server1'" in said, said)
+    predicted = c.duet("server4", "simulate --host-down server1", check=False)
+    expect(predicted.returncode == 1 and "cannot be fenced" in predicted.stdout, predicted.stdout + predicted.stderr)
+    host = c.lab.hosts()["hv1"]
+    host.cut_power()
+    c.wait(lambda: any(one.get("attempts", 0) > 1 for one in c.status("server4")["fencing"]["pending"]), 40,
+           "two failed attempts", 0.5)
+    expect(c.sh("server4", f"ip -o address show to {VIP}") == "", "server4 took the address")
+    host.power_on(c.journal)
+    c.wait(lambda: c.where("haproxy", "server4"), 60, "haproxy started", 0.5)
+    c.ready("server1")
+
+
+def _with_second_level(c):
+    """Within bmc.controllers()."""
+    for name in c.nodes:
+        bmc.create_device(c, name)
+        c.duet("server1", f"stonith level add 1 {name} vmfence")
+        c.duet("server1", f"stonith level add 2 {name} ipmi-{name}")
+    c.wait_settled()
+
+
+def _lose_host(c, what, active, harm, limit):
+    """`harm` gets the host of the active node."""
+    c.ready(active)
+    time.sleep(3)  # two heartbeats, after which both agree on the preferred survivor
+    survivor = c.other(active)
+    boot = c.boots()[survivor]
+    with Watch(c) as watch:
+        began = c.now()
+        harm(c.lab.hosts()[c.nodes[active].spec.host])
+        c.wait(lambda: c.where("haproxy", survivor) == survivor, 60, f"haproxy on {survivor}", 0.5)
+        seen = watch.stop(1)
+    seen.check_exclusive()
+    figure(f"{what}: served after", seen.first_served_after(began + 1) - began, limit)
+    history = c.duet(survivor, "stonith history").stdout
+    expect(f"(ipmi-{active}) successful" in history and c.boots()[survivor] == boot, history)
+
+
+def test_the_second_level_takes_over(c):
+    """A host loses its power or its cable with the active node, which is then fenced through the second level. If no
+    host answers at all, the first level costs seconds and not fence_xvm's timeout of 30 s."""
+    c.ready("server1")
+    c.pair()
+    bmc.install_agents(c)
+    with bmc.controllers(c):
+        _with_second_level(c)
+        _lose_host(c, "power cut of a host", "server1", lambda host: host.cut_power(), 12)
+        _lose_host(c, "cable of a host", "server4", lambda host: host.unplug(), 15)
+
+        def silence(host):
+            fencehost.stop(c.journal, c.server4.host)
+            host.cut_power()
+        _lose_host(c, "power cut of a host, and no host answers", "server1", silence, 12)
+
+
+test_the_second_level_takes_over.fresh = True
+
+
+def test_races_with_slow_controllers(c):
+    """Controllers that need 2 s and fail once: exactly one node is powered off in each split. With one that needs 4 s,
+    crash-test names a longer delay, and doctor warns on both nodes until that is set."""
+    c.ready("server1")
+    bmc.install_agents(c)
+    with bmc.controllers(c):
+        race.use_controllers(c)
+        for number in (1, 2):
+            c.ready("server1")
+            result = race.run_with_controllers(c, "server1", number)
+            print("      " + result.line(number), flush=True)
+            expect(not result.faults, "; ".join(result.faults))
+        c.ready("server1")
+        c.duet("server1", "stonith update ipmi-server4 power_timeout=20")
+        c.wait_settled()
+        bmc.behave(c, "server4", 4)
+        done = c.duet("server1", "crash-test server4 --method=freeze --yes --output-format=json", timeout=180)
+        safe = json.loads(done.stdout)["drills"][0]["shortest_safe_delay_ms"] // 1000
+        expect(8 <= safe <= 20, f"the shortest safe delay is {safe} s")
+        for name in c.nodes:
+            said = c.duet(name, "doctor fence", check=False)
+            expect(said.returncode == 1 and f"priority-fencing-delay={safe}s" in said.stdout, said.stdout)
+        c.duet("server1", f"property set priority-fencing-delay={safe}s")
+        c.duet("server4", "doctor fence")
+
+
+test_races_with_slow_controllers.fresh = True
+
+for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_the_second_level_takes_over,
+             test_races_with_slow_controllers):
+    test.two_hosts = test.slow = True
+
+
+def test_one_host_is_named(c):
+    """On one host, doctor and simulate say that both nodes die with it."""
+    c.ready("server1")
+    c.pair()
+    for words in ("doctor fence", "simulate --host-down server4"):
+        said = c.duet("server1", words, check=False).stdout
+        expect("server1 and server4 both run on the host 10.77.0.1:" in said, f"{words}: {said}")
+
+
+test_one_host_is_named.slow = True
