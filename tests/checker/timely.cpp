@@ -2,8 +2,8 @@
 // L9: a fencing is dispatched 0.2 s after it is due, at the latest, whatever else goes on. Due is: the cause, and the
 // delay of this node; at once when every device that is asked for the power state says off and is trusted; after a
 // failure the back-off of L5. A cause that is dropped and raised again counts from its first time, unless something has
-// happened meanwhile that can take a cause away. After the back-off a node may wait once for its next slot, which is
-// less than a round away.
+// happened meanwhile that can take a cause away. After the back-off a node may wait once for its next slot, at most
+// as long as from the loss to the first slot of its id.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -142,7 +142,7 @@ class Timely final : public Checker {
   static void postponed(Duration now, const TraceEvent& event, Node& self) {
     if (!self.request || !self.request->due || !event.text.contains("slot_ms")) return;
     if (!std::exchange(self.request->may_await_slot, false)) return;
-    const Duration wait = std::chrono::milliseconds{std::min(number(event, "slot_ms"), number(event, "round_ms"))};
+    const Duration wait = std::chrono::milliseconds{std::min(number(event, "slot_ms"), number(event, "longest_ms"))};
     self.request->due = now + wait;
   }
 

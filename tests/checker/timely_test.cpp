@@ -144,9 +144,9 @@ TEST_CASE("due time: the next try comes when the back-off is over", "[checker][L
   CHECK(late(twice + much_later));
 }
 
-TEST_CASE("due time: a retry may wait for a slot once, and for less than a round", "[checker][L9]") {
+TEST_CASE("due time: a retry may wait for a slot once, and no longer than its slots are apart", "[checker][L9]") {
   const auto waits = [](const std::string& at, const std::string& slot_ms) {
-    return at + " n1/a fence_delay cause=F1 target=2 target_boot=b round_ms=10000 slot_ms=" + slot_ms + "\n";
+    return at + " n1/a fence_delay cause=F1 target=2 target_boot=b longest_ms=10000 slot_ms=" + slot_ms + "\n";
   };
   const std::string failed =
       favoured + dispatch_at("6") + "8 n1/a fence_done cause=F1 target=2 target_boot=b result=failed\n";

@@ -25,6 +25,7 @@ n2 wants to fence n1: peer is no longer part of the cluster
 n1 waits: the other node may be the preferred survivor: waiting 10s
 n2 waits: the other node may be the preferred survivor: waiting 15s
 n1 could not fence n2: the agent exited with code 1
+n1 waits: waiting for this node's next fencing slot
 n2 could not fence n1: the agent exited with code 1
 n2 does not fence n1: the cause is gone
 n1 does not fence n2: the cause is gone

@@ -21,14 +21,15 @@ n2 wants to fence n1: peer is no longer part of the cluster
 n1 wants to fence n2: peer is no longer part of the cluster
 n1 waits: the other node is the preferred survivor: waiting 5s
 n1 could not fence n2: the agent exited with code 1
+n1 waits: waiting for this node's next fencing slot
 -- freeze n1
 n1 freezes
 n1 wakes
 n1 does not fence n2: the cause is gone
 n1 wants to fence n2: peer is no longer part of the cluster
 n1 waits: this node missed its fencing slot, so the other node goes first: waiting 10300ms
-n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
+n1 does not fence n2: the cause is gone
 n1 has joined
 
 in the end r1 runs on n2

@@ -179,7 +179,7 @@ TEST_CASE("turns: neither does the delay of an agent, also in a level that is re
   }
   race.advance(3s);
   race.cut(n4);
-  CHECK(race.shoots(n4) == 11);
+  CHECK(race.shoots(n4) == (second_level ? 15 : 11));  // after a failure the slot from 10 s on is the lower id's
 }
 
 TEST_CASE("turns: the delay of a device that is not the first one costs nothing", "[node][L1]") {
