@@ -88,7 +88,7 @@ def _path(c, name, file):
 
 
 def orders(c, name):
-    """The power orders that a node's controller has received: "off", "on", and "failed" for an "off" that it refused."""
+    """The power orders that a node's controller has received: "off", "on", and "failed" for a refused "off"."""
     with open(_path(c, name, "orders"), encoding="ascii") as log:
         return log.read().split()
 
