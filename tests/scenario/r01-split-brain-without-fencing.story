@@ -17,12 +17,18 @@ n2 waits: the other node is the preferred survivor: waiting 5s
 n1 could not fence n2: the agent timed out
 n1 could not fence n2: the agent exited with code 1
 n2 could not fence n1: the agent timed out
-n1 could not fence n2: the agent timed out
-n2 could not fence n1: the agent timed out
-n2 could not fence n1: the agent exited with code 1
+n1 waits: waiting for this node's next fencing slot
 n1 could not fence n2: the agent exited with code 1
-n2 does not fence n1: the cause is gone
+n1 waits: waiting for this node's next fencing slot
+n2 could not fence n1: the agent timed out
+n2 waits: waiting for this node's next fencing slot
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the agent timed out
+n2 waits: waiting for this node's next fencing slot
+n1 waits: waiting for this node's next fencing slot
+n2 could not fence n1: the agent exited with code 1
 n1 does not fence n2: the cause is gone
+n2 does not fence n1: the cause is gone
 n1 has joined
 
 in the end r1 runs on n1
