@@ -30,6 +30,7 @@ add_subdirectory(core/fencing)
 add_subdirectory(core/executor)
 add_subdirectory(core/replica)
 add_subdirectory(core/admin)
+add_subdirectory(core/sbd)
 add_subdirectory(core/state)
 add_subdirectory(core/node)
 

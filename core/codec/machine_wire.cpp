@@ -26,12 +26,15 @@ static_assert(to_wire(duet::DrillFault::panic) == DRILL_FAULT_PANIC &&
               to_wire(duet::DrillFault::corosync) == DRILL_FAULT_COROSYNC &&
               to_wire(duet::DrillFault::duetd) == DRILL_FAULT_DUETD &&
               to_wire(duet::DrillFault::resource) == DRILL_FAULT_RESOURCE);
+static_assert(to_wire(duet::SbdVerb::read) == SBD_VERB_READ && to_wire(duet::SbdVerb::disable) == SBD_VERB_DISABLE);
 
 namespace {
 
 constexpr std::size_t file_kinds = 3;
 constexpr std::size_t change_digits = 32;
 constexpr std::size_t password_max = 512;  // PAM_MAX_RESP_SIZE
+constexpr std::size_t sbd_variables_max = 16;
+constexpr std::size_t sbd_value_max = 1024;  // three paths
 
 struct PutOrder {
   MachineOrder& wire;
@@ -52,6 +55,7 @@ struct PutOrder {
   void operator()(const duet::TestHaproxy&) const { wire.mutable_test_haproxy(); }
   void operator()(const duet::AddSecrets& value) const { put(*wire.mutable_add_secrets(), value); }
   void operator()(const duet::CauseFault& value) const { put(*wire.mutable_cause_fault(), value); }
+  void operator()(const duet::ControlSbd& value) const { put(*wire.mutable_control_sbd(), value); }
 };
 
 void take(Check& check, const StageFiles& wire, duet::StageFiles& value) {
@@ -171,6 +175,27 @@ void take(Check& check, const CauseFault& wire, duet::CauseFault& value) {
   value.boot = BootId{boot};
 }
 
+void put(ControlSbd& wire, const duet::ControlSbd& value) {
+  wire.set_verb(to_wire(value.verb));
+  for (const auto& [name, text] : value.variables) {
+    SbdVariable& out = *wire.add_variables();
+    out.set_name(name);
+    out.set_value(text);
+  }
+  wire.set_check_watchdog(value.check_watchdog);
+}
+
+void take(Check& check, const ControlSbd& wire, duet::ControlSbd& value) {
+  take_enum(check, "verb", wire.verb(), value.verb);
+  if (!check.within("variables", static_cast<std::size_t>(wire.variables_size()), sbd_variables_max)) return;
+  for (const SbdVariable& variable : wire.variables()) {
+    std::string name;
+    check.name("name", variable.name(), name);
+    check.text("value", variable.value(), sbd_value_max, value.variables[name]);
+  }
+  value.check_watchdog = wire.check_watchdog();
+}
+
 void put(FileState& wire, const duet::FileState& value) {
   wire.set_exists(value.exists);
   put_secret(*wire.mutable_content(), value.content);
@@ -214,6 +239,8 @@ void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value) {
       return take_as<duet::AddSecrets>(check, "add_secrets", wire.add_secrets(), value.body);
     case MachineOrder::kCauseFault:
       return take_as<duet::CauseFault>(check, "cause_fault", wire.cause_fault(), value.body);
+    case MachineOrder::kControlSbd:
+      return take_as<duet::ControlSbd>(check, "control_sbd", wire.control_sbd(), value.body);
     case MachineOrder::BODY_NOT_SET:
       return check.refuse("body", {}, "an order that is known here");
   }

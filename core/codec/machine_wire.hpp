@@ -15,6 +15,8 @@ template <>
 struct WireOf<duet::ClusterVerb> : WireEnum<ClusterVerb, duet::ClusterVerb::stop_duetd> {};
 template <>
 struct WireOf<duet::DrillFault> : WireEnum<DrillFault, duet::DrillFault::resource> {};
+template <>
+struct WireOf<duet::SbdVerb> : WireEnum<SbdVerb, duet::SbdVerb::disable> {};
 
 /// Id of a change: 32 lower-case hexadecimal digits.
 void take_change(Check& check, const std::string& wire, std::string& out);
@@ -34,6 +36,8 @@ void put(AddSecrets& wire, const duet::AddSecrets& value);
 void take(Check& check, const AddSecrets& wire, duet::AddSecrets& value);
 void put(CauseFault& wire, const duet::CauseFault& value);
 void take(Check& check, const CauseFault& wire, duet::CauseFault& value);
+void put(ControlSbd& wire, const duet::ControlSbd& value);
+void take(Check& check, const ControlSbd& wire, duet::ControlSbd& value);
 void put(FileState& wire, const duet::FileState& value);
 void take(Check& check, const FileState& wire, duet::FileState& value);
 void put(MachineOrder& wire, const duet::MachineOrder& value);

@@ -56,6 +56,7 @@ struct PutNodeRequest {
   void operator()(const duet::AddSecrets& value) const { put(*wire.mutable_add_secrets(), value); }
   void operator()(const duet::CauseFault& value) const { put(*wire.mutable_cause_fault(), value); }
   void operator()(const duet::AskDuetd& value) const { put(*wire.mutable_ask_duetd(), value); }
+  void operator()(const duet::ControlSbd& value) const { put(*wire.mutable_control_sbd(), value); }
   void operator()(const duet::FetchFenceKey& value) const {
     FetchFenceKey& out = *wire.mutable_fetch_fence_key();
     out.set_host(value.host);
@@ -265,6 +266,8 @@ void take(Check& check, const NodeRequest& wire, duet::NodeRequest& value) {
       return take_node_body<duet::CauseFault>(check, "cause_fault", wire.cause_fault(), value.body);
     case NodeRequest::kAskDuetd:
       return take_node_body<duet::AskDuetd>(check, "ask_duetd", wire.ask_duetd(), value.body);
+    case NodeRequest::kControlSbd:
+      return take_node_body<duet::ControlSbd>(check, "control_sbd", wire.control_sbd(), value.body);
     case NodeRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }

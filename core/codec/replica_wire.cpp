@@ -103,7 +103,7 @@ void put(Tick& wire, const duet::Tick& value) {
   wire.set_digest_form(value.digest_form);
   put_texts(*wire.mutable_alert_problems(), value.alert_problems, limits::alert_problem_length);
   wire.set_awaits_unfencing(value.awaits_unfencing);
-  if (!value.fitness.impairments.empty()) put(*wire.mutable_fitness(), value.fitness);
+  if (value.fitness != duet::Fitness{}) put(*wire.mutable_fitness(), value.fitness);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {

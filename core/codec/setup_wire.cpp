@@ -101,6 +101,10 @@ struct PutSetupRequest {
     wire.mutable_ask_duetd_on()->set_node(value.node);
     put(*wire.mutable_ask_duetd_on()->mutable_ask(), value.ask);
   }
+  void operator()(const duet::ControlSbdOn& value) const {
+    wire.mutable_control_sbd_on()->set_node(value.node);
+    put(*wire.mutable_control_sbd_on()->mutable_control(), value.control);
+  }
 };
 
 void take(Check& check, const DistributeFenceKey& wire, duet::DistributeFenceKey& value) {
@@ -120,6 +124,11 @@ void take(Check& check, const CauseFaultOn& wire, duet::CauseFaultOn& value) {
 void take(Check& check, const AskDuetdOn& wire, duet::AskDuetdOn& value) {
   check.name("node", wire.node(), value.node);
   take_part(check, "ask", wire.ask(), value.ask);
+}
+
+void take(Check& check, const ControlSbdOn& wire, duet::ControlSbdOn& value) {
+  check.name("node", wire.node(), value.node);
+  take_part(check, "control", wire.control(), value.control);
 }
 
 void take(Check& check, const PairHosts& wire, duet::PairHosts& value) {
@@ -287,6 +296,8 @@ void take(Check& check, const SetupRequest& wire, duet::SetupRequest& value) {
       return take_setup_body<duet::CauseFaultOn>(check, "cause_fault_on", wire.cause_fault_on(), value.body);
     case SetupRequest::kAskDuetdOn:
       return take_setup_body<duet::AskDuetdOn>(check, "ask_duetd_on", wire.ask_duetd_on(), value.body);
+    case SetupRequest::kControlSbdOn:
+      return take_setup_body<duet::ControlSbdOn>(check, "control_sbd_on", wire.control_sbd_on(), value.body);
     case SetupRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }

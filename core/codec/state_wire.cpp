@@ -126,7 +126,7 @@ void put(NodeState& wire, const duet::NodeState& value) {
   wire.set_in_ledger(value.in_ledger);
   for (const NodeId node : value.join_acks) wire.add_join_acks(node.get());
   wire.set_awaits_unfencing(value.awaits_unfencing);
-  if (!value.fitness.impairments.empty()) put(*wire.mutable_fitness(), value.fitness);
+  if (value.fitness != duet::Fitness{}) put(*wire.mutable_fitness(), value.fitness);
   if (value.provisional_standby) wire.set_provisional_standby(*value.provisional_standby);
 }
 
@@ -356,7 +356,44 @@ void take(Check& check, const DeviceSeen& wire, duet::DeviceSeen& value) {
   if (wire.asked()) take_nodes(check, "listed", wire.listed(), limits::nodes, value.listed.emplace());
 }
 
+void put(SbdDisk& wire, const duet::SbdDisk& value) {
+  constexpr std::size_t length = duet::SbdReport::text_length;
+  wire.set_path(display_text(value.path, length));
+  wire.set_fault(display_text(value.fault, length));
+  wire.set_uuid(display_text(value.uuid, length));
+  wire.set_slot(display_text(value.slot, length));
+  wire.set_watchdog_s(value.watchdog_s);
+  wire.set_msgwait_s(value.msgwait_s);
+}
+
+void take(Check& check, const SbdDisk& wire, duet::SbdDisk& value) {
+  constexpr std::size_t length = duet::SbdReport::text_length;
+  check.text("path", wire.path(), length, value.path);
+  check.text("fault", wire.fault(), length, value.fault);
+  check.text("uuid", wire.uuid(), length, value.uuid);
+  check.text("slot", wire.slot(), length, value.slot);
+  value.watchdog_s = wire.watchdog_s();
+  value.msgwait_s = wire.msgwait_s();
+}
+
+void put(SbdReport& wire, const duet::SbdReport& value) {
+  wire.set_running(value.running);
+  wire.set_fault(display_text(value.fault, duet::SbdReport::text_length));
+  wire.set_watchdog(display_text(value.watchdog, duet::SbdReport::text_length));
+  wire.set_reset_s(value.reset_s);
+  put_list(*wire.mutable_disks(), value.disks);
+}
+
+void take(Check& check, const SbdReport& wire, duet::SbdReport& value) {
+  value.running = wire.running();
+  check.text("fault", wire.fault(), duet::SbdReport::text_length, value.fault);
+  check.text("watchdog", wire.watchdog(), duet::SbdReport::text_length, value.watchdog);
+  value.reset_s = wire.reset_s();
+  take_list(check, "disks", wire.disks(), duet::SbdReport::disks_max, value.disks);
+}
+
 void put(Fitness& wire, const duet::Fitness& value) {
+  if (value.sbd) put(*wire.mutable_sbd(), *value.sbd);
   for (const duet::Impairment& one : value.impairments) {
     Impairment& out = *wire.add_impairments();
     out.set_ability(to_wire(one.ability));
@@ -366,6 +403,7 @@ void put(Fitness& wire, const duet::Fitness& value) {
 }
 
 void take(Check& check, const Fitness& wire, duet::Fitness& value) {
+  if (wire.has_sbd()) take_part(check, "sbd", wire.sbd(), value.sbd.emplace());
   for (const Impairment& in : wire.impairments()) {
     duet::Impairment one;
     take_enum(check, "ability", in.ability(), one.ability);

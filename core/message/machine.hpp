@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -114,8 +115,20 @@ struct CauseFault {
 inline constexpr Duration fault_pause{200ms};
 inline constexpr Duration fault_limit{60s};
 
+enum class SbdVerb : std::uint8_t {
+  read,     ///< the reply has the file of its settings
+  check,    ///< refuses what `enable` would; the reply has the UUIDs of the disks, sorted, one per line
+  enable,   ///< writes the settings, and has sbd start with corosync from now on
+  disable,  ///< a running sbd goes on until corosync stops
+};
+struct ControlSbd {
+  SbdVerb verb{};
+  std::map<std::string, std::string> variables = {};  ///< only what sbd::check_variables() accepts
+  bool check_watchdog = true;
+};
+
 using MachineOrderBody = std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword,
-                                      ReadKey, TestHaproxy, AddSecrets, CauseFault>;
+                                      ReadKey, TestHaproxy, AddSecrets, CauseFault, ControlSbd>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order
@@ -124,14 +137,14 @@ struct MachineOrder {
 
 struct FileState {
   bool exists = false;
-  SecretText content;  ///< of corosync_conf, and what ReadKey asks for
+  SecretText content;  ///< of corosync_conf, and what ReadKey and ControlSbd ask for
   std::string sha256;  ///< 64 hexadecimal digits; empty if there is no file
 };
 
 struct MachineReply {
   std::uint64_t number = 0;
   std::optional<Error> error;     ///< absent: done
-  std::optional<FileState> file;  ///< of ReadFile and ReadKey
+  std::optional<FileState> file;  ///< of ReadFile, ReadKey and ControlSbd
 };
 
 }  // namespace duet

@@ -91,7 +91,7 @@ struct DuetdAnswer {
 
 using NodeRequestBody =
     std::variant<PairByCode, PairByPassword, DescribeNode, StageChange, SwitchChange, DropChange, AskChange, ForgetNode,
-                 ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd>;
+                 ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd, ControlSbd>;
 
 struct NodeRequest {
   std::uint64_t number = 0;

@@ -108,10 +108,15 @@ struct AskDuetdOn {
   std::string node;
   AskDuetd ask;
 };
+/// `stonith sbd`: what the node replies is `text` of the result.
+struct ControlSbdOn {
+  std::string node;
+  ControlSbd control;
+};
 
 using SetupRequestBody = std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes,
                                       ChangeCorosync, DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum,
-                                      KeepSecret, CauseFaultOn, AskDuetdOn>;
+                                      KeepSecret, CauseFaultOn, AskDuetdOn, ControlSbdOn>;
 struct SetupRequest {
   std::uint64_t number = 0;
   SetupRequestBody body;

@@ -28,6 +28,7 @@ constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
     {"unfence", "unfence itself", "duet stonith status"},
     {"check", "check a service", "duet resource config"},
     {"serve", "provide a service", "journalctl -e"},
+    {"use_sbd", "use sbd", "duet stonith sbd status"},
 }};
 
 const AbilityWords& words_for(Ability ability) {

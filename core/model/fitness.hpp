@@ -4,9 +4,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "core/model/sbd_report.hpp"
 
 namespace duet {
 
@@ -21,6 +24,7 @@ enum class Ability : std::uint8_t {
   unfence,
   check,  ///< the TCP or HTTP check of a resource
   serve,  ///< that check has not passed yet
+  use_sbd,
 };
 
 struct Impairment {
@@ -33,9 +37,10 @@ struct Impairment {
 struct Fitness {
   /// It travels with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
-  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::serve) + 1;
+  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::use_sbd) + 1;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
+  std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);

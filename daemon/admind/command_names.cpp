@@ -56,6 +56,7 @@ std::string name_of(const SetupRequestBody& request) {
                        cause.fault.only_check ? "check crash test preconditions on" : "crash test: inject a fault on",
                        cause.node);
                  },
+                 [](const ControlSbdOn& sbd) { return fmt::format("{} on {}", word_for(sbd.control.verb), sbd.node); },
                  [](const AskDuetdOn& ask) { return "query duetd on " + ask.node; },
                  [](const ReloadCorosync&) { return std::string{"reload the corosync configuration"}; },
                  [](const UnblockQuorum&) { return std::string{"stop waiting for all nodes"}; }},

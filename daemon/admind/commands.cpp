@@ -28,6 +28,15 @@ SetupResult ask_duetd_on(const Tools& tools, const AskDuetdOn& wanted) {
   return result;
 }
 
+SetupResult control_sbd_on(const Tools& tools, const ControlSbdOn& wanted) {
+  const auto file =
+      part_of<FileState>(tools.nodes.ask(wanted.node, wanted.control, file_limit + question_limit), wanted.node);
+  if (!file) return failed(file.error());
+  SetupResult result;
+  result.text = file->content.view();
+  return result;
+}
+
 SetupResult answered_at_once() {
   return failed({Errc::invalid_argument, "this request is not a long-running command"});
 }
@@ -47,6 +56,7 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
                                  return done ? SetupResult{} : failed(done.error());
                                },
                                [&](const AskDuetdOn& wanted) { return ask_duetd_on(tools, wanted); },
+                               [&](const ControlSbdOn& wanted) { return control_sbd_on(tools, wanted); },
                                [&](const DescribeNodes& wanted) { return describe_nodes(tools, wanted); },
                                [](const ReloadCorosync&) { return ask_corosync(corosync::reload_configuration); },
                                [](const UnblockQuorum&) { return ask_corosync(corosync::cancel_wait_for_all); },

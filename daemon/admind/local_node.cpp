@@ -93,6 +93,12 @@ NodeAnswer LocalNode::serve(const AskDuetd& request) {
   return std::move(*answer);
 }
 
+NodeAnswer LocalNode::serve(const ControlSbd& request) {
+  auto file = parts_.machine.order(request, file_limit);
+  if (!file) return tl::unexpected{file.error()};
+  return std::move(*file);
+}
+
 Result<void> check_own_place(const StageChange& change, const std::string& name, const std::string& fingerprint) {
   if (change.nodes.empty()) return {};  // all keys stay
   const auto own = std::find_if(change.nodes.begin(), change.nodes.end(),
@@ -110,6 +116,7 @@ Result<void> check_own_place(const StageChange& change, const std::string& name,
 }
 
 bool changes_something(const NodeRequestBody& request) {
+  if (const auto* control = std::get_if<ControlSbd>(&request)) return control->verb >= SbdVerb::enable;
   return !std::holds_alternative<DescribeNode>(request) && !std::holds_alternative<AskChange>(request) &&
          !std::holds_alternative<ReadFile>(request) && !std::holds_alternative<AskDuetd>(request);
 }
@@ -142,6 +149,12 @@ const char* word_for(ClusterVerb verb) {
   return "";
 }
 
+const char* word_for(SbdVerb verb) {
+  if (verb == SbdVerb::read) return "read the settings of sbd";
+  if (verb == SbdVerb::check) return "check the disks and the watchdog for sbd";
+  return verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
+}
+
 std::string name_of(const NodeRequestBody& request) {
   return std::visit(
       Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " using a code"; },
@@ -161,6 +174,7 @@ std::string name_of(const NodeRequestBody& request) {
                    return std::string{cause.only_check ? "check crash test preconditions"
                                                        : "crash test: inject a fault on this node"};
                  },
+                 [](const ControlSbd& control) { return std::string{word_for(control.verb)}; },
                  [](const AskDuetd&) { return std::string{"query duetd"}; },
                  [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
       request);

@@ -45,6 +45,7 @@ class LocalNode {
   NodeAnswer serve(const ControlCluster& request);
   NodeAnswer serve(const CauseFault& request);
   NodeAnswer serve(const AskDuetd& request);
+  NodeAnswer serve(const ControlSbd& request);
 
   Parts parts_;
   std::atomic<Instant> spared_until_{Instant{}};
@@ -58,6 +59,7 @@ class LocalNode {
 [[nodiscard]] bool changes_something(const NodeRequestBody& request);
 /// "start the cluster", "stop Pacemaker", ...
 [[nodiscard]] const char* word_for(ClusterVerb verb);
+[[nodiscard]] const char* word_for(SbdVerb verb);
 /// What it is, for that line; without contents.
 [[nodiscard]] std::string name_of(const NodeRequestBody& request);
 

@@ -85,6 +85,10 @@ void FitnessWatch::ping_systemd() {
   });
 }
 
+void FitnessWatch::set_sbd(const std::optional<SbdReport>& report) {
+  if (std::exchange(fitness_.sbd, report) != report) changed_(fitness_);
+}
+
 void FitnessWatch::set(Ability ability, const std::string& fault) {
   Fitness next = fitness_;
   std::erase_if(next.impairments, [ability](const Impairment& one) { return one.ability == ability; });

@@ -22,6 +22,7 @@ class FitnessWatch {
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   /// An empty fault restores the ability.
   void set(Ability ability, const std::string& fault);
+  void set_sbd(const std::optional<SbdReport>& report);
   /// An agent could not be launched. A trivial program shows whether that holds for all; it is tried until it runs.
   void test_execution();
   [[nodiscard]] bool doubts_execution() const { return test_ || fitness_.lacks(Ability::execute); }

@@ -9,6 +9,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/wipe.hpp"
 #include "core/codec/machine_codec.hpp"
+#include "core/model/sbd_report.hpp"
+#include "daemon/execd/sbd_setup.hpp"
 #include "daemon/execd/service_test.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
@@ -73,6 +75,9 @@ std::string describe(const MachineOrderBody& body) {
   if (const auto* change = std::get_if<SwitchFiles>(&body)) return "switch to change " + change->change;
   if (const auto* change = std::get_if<DropFiles>(&body)) return "drop change " + change->change;
   if (const auto* control = std::get_if<ControlCluster>(&body)) return name_of(control->verb);
+  if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && control->verb >= SbdVerb::enable) {
+    return control->verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
+  }
   if (std::holds_alternative<ReadKey>(body)) return "hand over a key for the other node";
   if (std::holds_alternative<AddSecrets>(body)) return "store agent secrets";
   if (const auto* cause = std::get_if<CauseFault>(&body); cause != nullptr && !cause->only_check) {
@@ -98,6 +103,7 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
 MachineService::MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches)
     : loop_{loop},
       settings_{settings},
+      units_{units},
       files_{settings.etc_directory, settings.lib_directory},
       disk_{disk_worker()},
       control_{loop,
@@ -222,6 +228,23 @@ void MachineService::take(const Order& order, TestHaproxy&) {
 
 void MachineService::take(const Order& order, CauseFault& body) {
   drills_.carry_out(body, [this, order](const Result<void>& result) { answer(order, result); });
+}
+
+void MachineService::take(const Order& order, ControlSbd& body) {
+  const bool taken = test_worker().run([this, order, body] {
+    loop_.post([this, order, verb = body.verb, result = set_up_sbd(settings_, body)] {
+      if (!result) return answer(order, tl::unexpected{result.error()});
+      if (verb >= SbdVerb::enable) return switch_sbd(order, verb);
+      answer(order, {}, *result);
+    });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "earlier requests are still waiting for a disk", "", "try again"));
+}
+
+void MachineService::switch_sbd(const Order& order, SbdVerb verb) {
+  const auto done = [this, order](const Result<void>& result) { answer(order, result); };
+  if (verb == SbdVerb::enable) return units_.enable({sbd_unit}, done);
+  units_.disable({sbd_unit}, done);
 }
 
 void MachineService::answer(const Order& order, const Result<void>& result, std::optional<FileState> file) {

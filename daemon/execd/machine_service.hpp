@@ -55,6 +55,8 @@ class MachineService {
   void take(const Order& order, CheckPassword& body);
   void take(const Order& order, TestHaproxy& body);
   void take(const Order& order, CauseFault& body);
+  void take(const Order& order, ControlSbd& body);
+  void switch_sbd(const Order& order, SbdVerb verb);
 
   /// Runs `work` where it may block, one after the other, and hands its result over in the loop.
   template <class T>
@@ -65,6 +67,7 @@ class MachineService {
 
   Loop& loop_;
   const Settings& settings_;
+  units::UnitManager& units_;
   NodeFiles files_;
   WorkerPool& disk_;
   ClusterControl control_;

@@ -78,8 +78,13 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                                      const OpOutcome& outcome) { watches_->operation_ended(order, outcome); },
                      .overrule = [this](const RunAgent& order,
                                         OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
-  transient_ = std::make_unique<TransientRuns>(loop_, settings_, *places_, units_.get(), send,
-                                               [this] { fitness_->test_execution(); });
+  sbd_ = std::make_unique<SbdWatch>(loop_, settings_, [this](const auto& report) { fitness_->set_sbd(report); });
+  if (settings.is_service) sbd_->look();
+  sbd_calls_ = std::make_unique<SbdCalls>(
+      loop_, *sbd_, [this](const RunFenceAgent& order) { transient_->run(order); }, send);
+  transient_ = std::make_unique<TransientRuns>(
+      loop_, settings_, *places_, units_.get(), [this](const ExecReply& message) { sbd_calls_->pass(message); },
+      [this] { fitness_->test_execution(); });
   reloads_ = std::make_unique<Reloads>(loop_, settings_, *places_, last_starts_, *operations_, send);
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;
 }
@@ -158,6 +163,7 @@ void Service::disconnected(const std::string& why) {
   client_.reset();
   greeted_ = false;
   watches_->clear();
+  sbd_calls_->end_all();
   transient_->end_all();
   reloads_->end_all();
 }
@@ -189,10 +195,12 @@ void Service::take(const ExecHello& hello) {
   welcome.duetd_start = *start;
   welcome.machine_uuid = machine_uuid_;
   welcome.runs = operations_->kept();
+  if (settings_.is_service) sbd_->look_afresh();
+  fitness_->set_sbd(sbd_->report());
   greeted_ = true;
   knows_fitness_ = hello.knows_fitness;
   reply(welcome);
-  if (!fitness_->fitness().impairments.empty()) reply(fitness_->fitness());
+  if (fitness_->fitness() != Fitness{}) reply(fitness_->fitness());
 }
 
 void Service::take(const RunAgent& order) {
@@ -201,7 +209,7 @@ void Service::take(const RunAgent& order) {
 }
 
 void Service::take(const CancelRun& order) {
-  if (!operations_->cancel(order.run)) transient_->cancel(order.run);
+  if (!operations_->cancel(order.run) && !sbd_calls_->cancel(order.run)) transient_->cancel(order.run);
 }
 
 void Service::take(const AckResult& order) {
@@ -209,7 +217,7 @@ void Service::take(const AckResult& order) {
 }
 
 void Service::take(const RunFenceAgent& order) {
-  transient_->run(order);
+  sbd_calls_->run(order);
 }
 
 void Service::take(const WatchResource& order) {

@@ -13,6 +13,7 @@
 #include "daemon/execd/places.hpp"
 #include "daemon/execd/reloads.hpp"
 #include "daemon/execd/run_trace.hpp"
+#include "daemon/execd/sbd_calls.hpp"
 #include "daemon/execd/settings.hpp"
 #include "daemon/execd/transient.hpp"
 #include "daemon/execd/watches.hpp"
@@ -67,6 +68,8 @@ class Service {
   std::unique_ptr<FitnessWatch> fitness_;
   std::unique_ptr<Watches> watches_;
   std::unique_ptr<Operations> operations_;
+  std::unique_ptr<SbdWatch> sbd_;
+  std::unique_ptr<SbdCalls> sbd_calls_;
   std::unique_ptr<TransientRuns> transient_;
   std::unique_ptr<Reloads> reloads_;
   std::unique_ptr<ipc::Server> server_;

@@ -28,8 +28,11 @@ struct Settings {
   std::string etc_directory = "/etc";      ///< corosync's and the fence key's directories are below it
   std::string lib_directory = "/var/lib";  ///< duetd's state and ours are below it
   std::string cgroup = "duet-ops";         ///< name of the directory of cgroups
-  std::string trace;                       ///< file for the checkers; empty: none
-  bool foreground = false;                 ///< log to stderr
+  std::string sbd_pid_file = "/run/sbd.pid";
+  std::string proc_directory = "/proc";
+  std::string watchdog_directory = "/sys/class/watchdog";
+  std::string trace;        ///< file for the checkers; empty: none
+  bool foreground = false;  ///< log to stderr
   /// What a kernel panic is written to. main() names it, and only for a service of systemd: without it no drill harms
   /// this machine in any way, so that no test can.
   std::string sysrq_trigger = {};

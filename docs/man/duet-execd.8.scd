@@ -78,7 +78,7 @@ a failed unit it is the unit's last journal line, followed by what systemd saw.
 # NODE ADMINISTRATION
 
 On a second socket, *duet-execd* serves *duet-admind*(8), which communicates with other machines and has no privileges
-itself. Only the following requests exist, and none can specify a path, a unit or a command:
+itself. Only the following requests exist, and none can specify a file to write, a unit or a command:
 
 - Install _corosync.conf_, the corosync key and the fence key. The contents are validated, and a change is atomic
   across all its files, even after a power cut. The previous version of each file is kept as _NAME.duet-previous_.
@@ -87,6 +87,8 @@ itself. Only the following requests exist, and none can specify a path, a unit o
   running unmonitored, and the other node will fence this one.
 - Enable or disable starting the cluster at boot.
 - Stop, start, enable or disable _pacemaker.service_, for *duet cluster take-over* and *hand-back*.
+- Read and write the settings of *sbd*(8), and enable or disable its unit. Only a fixed set of variables is accepted,
+  and only disks that are initialised for sbd.
 - Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a
   backup. One backup is kept, readable only by root, until a cluster is destroyed again.
 - Check a password for pairing with another machine. Only if the user is in the group _haclient_ does *duet-checkpw*
@@ -170,6 +172,9 @@ _/run/duet/execd-admin.sock_
 _/etc/corosync/corosync.conf_, _/etc/corosync/authkey_, _/etc/cluster/fence\_xvm.key_
 	The files that duet-admind can have installed. _\*.duet-staged_ (not yet in effect) and _\*.duet-previous_ are
 	stored next to them.
+
+_/run/sbd.pid_, _/etc/default/sbd_ or _/etc/sysconfig/sbd_, _/run/duet/sbd-settings_
+	By these duet-execd finds *sbd*(8) and its settings. The last is a copy of the settings that the running daemon has.
 
 _/var/lib/duet-execd_
 	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.

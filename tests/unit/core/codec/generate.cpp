@@ -240,6 +240,8 @@ Evidence Generator::evidence() {
 Fitness Generator::fitness() {
   Fitness out;
   while (flip()) out.add({static_cast<Ability>(below(Fitness::abilities)), id(), flip()});
+  const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
+  out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
   return out;
 }
 

@@ -41,6 +41,7 @@ class Generator {
   IpcRequest ipc_request(std::size_t index);
   IpcReply ipc_reply(std::size_t index);
   CauseFault cause_fault();
+  ControlSbd control_sbd();
   MachineOrder machine_order(std::size_t index);
   MachineReply machine_reply();
   NodeRequest node_request(std::size_t index);

@@ -26,6 +26,10 @@ CauseFault Generator::cause_fault() {
   return {fault, fault == DrillFault::resource ? id() : std::string{}, flip(), flip(), BootId{digest()}};
 }
 
+ControlSbd Generator::control_sbd() {
+  return {static_cast<SbdVerb>(below(4)), {{id(), id()}, {id(), ""}}, flip()};
+}
+
 MachineOrder Generator::machine_order(std::size_t index) {
   switch (index % std::variant_size_v<MachineOrderBody>) {
     case 0:
@@ -46,6 +50,8 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), AddSecrets{text()}};
     case 9:
       return {u64(), cause_fault()};
+    case 10:
+      return {u64(), control_sbd()};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

@@ -71,6 +71,8 @@ NodeRequest Generator::node_request(std::size_t index) {
         return AddSecrets{text()};
       case 12:
         return CauseFault{cause_fault()};
+      case 14:
+        return control_sbd();
       default:
         return AskDuetd{text()};
     }
@@ -183,6 +185,8 @@ SetupRequest Generator::setup_request(std::size_t index) {
       return {u64(), KeepSecret{"p" + text()}};
     case 12:
       return {u64(), CauseFaultOn{name(), cause_fault()}};
+    case 14:
+      return {u64(), ControlSbdOn{name(), control_sbd()}};
     default:
       return {u64(), AskDuetdOn{name(), AskDuetd{text()}}};
   }

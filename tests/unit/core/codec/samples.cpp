@@ -293,7 +293,8 @@ Named<MachineOrder> sample_machine_orders() {
       {"read-key", {7, ReadKey{FileKind::fence_key}}},
       {"test-haproxy", {8, TestHaproxy{}}},
       {"add-secrets", {9, AddSecrets{"secret:... not a real one\n"}}},
-      {"cause-fault", {10, CauseFault{DrillFault::resource, "VIP", true, true, BootId{std::string(64, 'b')}}}}};
+      {"cause-fault", {10, CauseFault{DrillFault::resource, "VIP", true, true, BootId{std::string(64, 'b')}}}},
+      {"control-sbd", {11, ControlSbd{SbdVerb::enable, {{"SBD_DEVICE", "/dev/sdb"}}}}}};
 }
 
 Named<MachineReply> sample_machine_replies() {

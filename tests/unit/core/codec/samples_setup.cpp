@@ -49,7 +49,8 @@ Named<NodeRequest> sample_node_requests() {
           {"fetch-fence-key", request(11, FetchFenceKey{"hv1", std::string(32, 'p'), true})},
           {"add-secrets", request(12, AddSecrets{"secret:... not a real one\n"})},
           {"cause-fault", request(13, CauseFault{DrillFault::freeze, "", true, true, BootId{std::string(64, 'b')}})},
-          {"ask-duetd", request(14, AskDuetd{"bytes"})}};
+          {"ask-duetd", request(14, AskDuetd{"bytes"})},
+          {"control-sbd", request(15, ControlSbd{SbdVerb::read})}};
 }
 
 Named<NodeReply> sample_node_replies() {
@@ -98,7 +99,8 @@ Named<SetupRequest> sample_setup_requests() {
           {"keep-secret", {12, KeepSecret{"not a real one"}}},
           {"cause-fault-on",
            {13, CauseFaultOn{"server1", {DrillFault::panic, "", true, true, BootId{std::string(64, 'b')}}}}},
-          {"ask-duetd-on", {14, AskDuetdOn{"server1", {"bytes"}}}}};
+          {"ask-duetd-on", {14, AskDuetdOn{"server1", {"bytes"}}}},
+          {"control-sbd-on", {15, ControlSbdOn{"server1", {SbdVerb::disable}}}}};
 }
 
 Named<SetupReply> sample_setup_replies() {

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a message through fence_sbd resets a node. The agent cannot tell: it succeeds whether or not anybody reads
+// the disks. Each text fits behind "NODE cannot use sbd: ", and is empty if there is nothing to say.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/model/config.hpp"
+#include "core/model/fitness.hpp"
+
+namespace duet::sbd {
+
+[[nodiscard]] bool is_sbd_device(const FenceDevice& device);
+/// Some enabled device has that agent.
+[[nodiscard]] bool is_configured(const ClusterConfig& config);
+
+[[nodiscard]] std::vector<std::string> disk_paths(const SbdReport& report);
+/// The agent's parameter `devices` is empty, or names exactly the daemon's disks.
+[[nodiscard]] bool names_disks(std::string_view devices, const SbdReport& report);
+
+/// Why a message through the configured devices might leave the node running. Lost disks are no such reason: a node
+/// that cannot read enough of them is reset by its watchdog.
+[[nodiscard]] std::string flaw(const ClusterConfig& config, const Node& node, const SbdReport& report);
+
+/// The nodes are known to watch different disks, whatever their paths are.
+[[nodiscard]] bool watch_different_disks(const SbdReport& one, const SbdReport& other);
+/// They are known to share enough disks for a message.
+[[nodiscard]] bool share_enough_disks(const SbdReport& one, const SbdReport& other);
+
+/// The disks that the daemon does not read now; only a warning while it reads enough of the others.
+[[nodiscard]] std::optional<Impairment> lost_disks(const SbdReport& report);
+
+}  // namespace duet::sbd

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// See preparation.hpp.
+#include "core/sbd/preparation.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/ascii.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/sbd_report.hpp"
+#include "core/sbd/settings.hpp"
+
+namespace duet::sbd {
+
+namespace {
+
+bool has_only_digits(std::string_view text) {
+  return text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+bool is_plain_word(std::string_view text, std::string_view also) {
+  return !text.empty() && std::ranges::all_of(text, [&](char c) {
+    return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || (c >= '0' && c <= '9') ||
+           also.find(c) != std::string_view::npos;
+  });
+}
+
+bool is_seconds(std::string_view value) {
+  return !value.empty() && value.size() <= 5 && has_only_digits(value);
+}
+
+bool is_timeout_action(std::string_view value) {
+  const auto is_flush = [](std::string_view word) { return word == "flush" || word == "noflush"; };
+  const auto is_end = [](std::string_view word) { return word == "reboot" || word == "off" || word == "crashdump"; };
+  const std::size_t comma = value.find(',');
+  if (comma == std::string_view::npos) return is_flush(value) || is_end(value);
+  const std::string_view first = value.substr(0, comma);
+  const std::string_view second = value.substr(comma + 1);
+  return (is_flush(first) && is_end(second)) || (is_end(first) && is_flush(second));
+}
+
+struct VariableRule {
+  std::string_view name;
+  std::string_view allowed;
+  bool (*accepts)(std::string_view);
+};
+
+constexpr auto variable_rules = std::to_array<VariableRule>({
+    {"SBD_DELAY_START", "yes, no or seconds",
+     [](std::string_view value) { return value == "yes" || value == "no" || is_seconds(value); }},
+    {"SBD_DEVICE", "paths", [](std::string_view value) { return is_plain_word(value, "/._:@+=-;"); }},
+    {"SBD_OPTS", "-n NODE",
+     [](std::string_view value) { return value.starts_with("-n ") && is_plain_word(value.substr(3), "._-"); }},
+    {"SBD_STARTMODE", "always or clean", [](std::string_view value) { return value == "always" || value == "clean"; }},
+    {"SBD_TIMEOUT_ACTION", "flush or noflush, and reboot, off or crashdump: flush,reboot", is_timeout_action},
+    {"SBD_WATCHDOG_DEV", "/dev/watchdog or /dev/watchdogN; without a watchdog a hung node would not reset",
+     [](std::string_view value) { return value.starts_with("/dev/watchdog") && has_only_digits(value.substr(13)); }},
+    {"SBD_WATCHDOG_TIMEOUT", "seconds", is_seconds},
+});
+
+}  // namespace
+
+Result<void> check_disk_paths(const std::vector<std::string>& paths) {
+  if (paths.empty()) {
+    return fail(Errc::invalid_argument, "no disk is given, and duet does not support diskless sbd",
+                "it relies on Pacemaker and on quorum, and each of two nodes keeps its quorum when they lose contact",
+                "add device=PATH for each of one to three shared disks");
+  }
+  if (paths.size() > SbdReport::disks_max) return fail(Errc::invalid_argument, "sbd takes at most three disks");
+  for (const std::string& path : paths) {
+    if (!path.starts_with("/dev/") || path.size() > SbdReport::text_length || !is_plain_word(path, "/._:@+=-")) {
+      return fail(Errc::invalid_argument, fmt::format("'{}' is not a path that sbd can use", escape_line(path, 200)),
+                  "it must be below /dev, and have only letters, digits and /._:@+=-", "use a name in /dev/disk/by-id");
+    }
+    if (std::ranges::count(paths, path) > 1) return fail(Errc::invalid_argument, path + " is given twice");
+  }
+  return {};
+}
+
+Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std::uint32_t msgwait_s) {
+  if (loop_s == 0 || watchdog_s <= loop_s) {
+    return fail(Errc::invalid_argument,
+                fmt::format("a watchdog timeout of {} s does not fit a loop of {} s", watchdog_s, loop_s),
+                "sbd feeds the watchdog once in each loop", "make watchdog-timeout longer than loop-timeout");
+  }
+  if (msgwait_s > longest_reset(watchdog_s, loop_s)) return {};
+  return fail(
+      Errc::invalid_argument, fmt::format("a msgwait of {} s is too short", msgwait_s),
+      fmt::format("a node can take {} s to reset, so its resources could run twice", longest_reset(watchdog_s, loop_s)),
+      fmt::format("initialise the disks with msgwait-timeout={}", default_msgwait(watchdog_s, loop_s)));
+}
+
+std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s) {
+  return std::max(2 * watchdog_s, longest_reset(watchdog_s, loop_s) + 1);
+}
+
+Result<void> check_variables(const Attributes& variables) {
+  for (const auto& [name, value] : variables) {
+    const auto* const rule = std::ranges::find(variable_rules, name, &VariableRule::name);
+    if (rule == variable_rules.end()) {
+      return fail(Errc::invalid_argument,
+                  fmt::format("'{}' is not an option of sbd that can be set", escape_line(name, 64)), "",
+                  "SBD_DELAY_START, SBD_STARTMODE, SBD_TIMEOUT_ACTION or SBD_WATCHDOG_TIMEOUT");
+    }
+    if (rule->accepts(value)) continue;
+    return fail(Errc::invalid_argument, fmt::format("'{}' is not a valid value for {}", escape_line(value, 200), name),
+                "", std::string{rule->allowed});
+  }
+  const auto disks = variables.find("SBD_DEVICE");
+  return check_disk_paths(split_disks(disks == variables.end() ? "" : disks->second, ';'));
+}
+
+/// Of two assignments the later one counts, so one that is continued over several lines can stay.
+std::string with_variables(std::string_view file, const Attributes& variables) {
+  std::string text;
+  while (!file.empty()) {
+    const std::string_view line = file.substr(0, file.find('\n'));
+    file.remove_prefix(std::min(file.size(), line.size() + 1));
+    const bool replaced = variables.contains(std::string{line.substr(0, line.find('='))}) && !line.ends_with('\\');
+    if (!replaced) text += fmt::format("{}\n", line);
+  }
+  for (const auto& [name, value] : variables) text += fmt::format("{}=\"{}\"\n", name, value);
+  return text;
+}
+
+}  // namespace duet::sbd

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `stonith sbd device setup` and `enable` accept, and what they write.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/config.hpp"
+#include "core/sbd/disk.hpp"
+
+namespace duet::sbd {
+
+/// One to three paths below /dev that need no quoting for systemd or fence_sbd. Error: invalid_argument.
+[[nodiscard]] Result<void> check_disk_paths(const std::vector<std::string>& paths);
+
+/// Error: invalid_argument if a message could be taken for a reset too early.
+[[nodiscard]] Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std::uint32_t msgwait_s);
+/// Twice the watchdog's timeout, as sbd recommends, or more where that is not enough.
+[[nodiscard]] std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s);
+
+/// The only variables that may be written, and their values. Root reads the file, so this is also what keeps
+/// duet-admind from passing anything else to sbd. Error: invalid_argument.
+[[nodiscard]] Result<void> check_variables(const Attributes& variables);
+/// `file` with these variables set; its other lines stay.
+[[nodiscard]] std::string with_variables(std::string_view file, const Attributes& variables);
+
+}  // namespace duet::sbd

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// See settings.hpp.
+#include "core/sbd/settings.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/model/sbd_report.hpp"
+
+namespace duet::sbd {
+
+namespace {
+
+constexpr std::string_view options_with_value = "Cwdnp12345tIFSsr";
+
+std::string_view without_blanks(std::string_view text) {
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r")));
+  return text.substr(0, text.find_last_not_of(" \t\r") + 1);
+}
+
+std::vector<std::string_view> parts_of(std::string_view text, std::string_view separators) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.size(), text.find_first_of(separators));
+    if (const auto part = without_blanks(text.substr(0, end)); !part.empty()) parts.push_back(part);
+    text.remove_prefix(std::min(text.size(), end + 1));
+  }
+  return parts;
+}
+
+std::optional<std::uint16_t> leading_number(std::string_view text) {
+  std::uint16_t number = 0;
+  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
+  return parsed.ec == std::errc{} ? std::optional{number} : std::nullopt;
+}
+
+void take_option(char letter, std::string_view value, DaemonSettings& settings) {
+  if (letter == 'd' && std::ranges::count(settings.disks, value) == 0) settings.disks.emplace_back(value);
+  if (letter == 'I') settings.io_s = leading_number(value).value_or(UINT16_MAX);
+  if (letter == 'Z') settings.fault = "it runs in debug mode (-Z), in which it does not reset the node";
+  if (letter == 'T') settings.fault = "it does not set the watchdog's timeout (-T)";
+}
+
+/// As getopt(3) reads them.
+void take_options(std::string_view options, DaemonSettings& settings) {
+  const std::vector<std::string_view> words = parts_of(options, " \t");
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string_view word = words[i];
+    for (std::size_t at = 1; word.starts_with('-') && at < word.size(); ++at) {
+      const bool has_value = options_with_value.find(word[at]) != std::string_view::npos;
+      std::string_view value = word.substr(at + 1);
+      if (has_value && value.empty() && i + 1 < words.size()) value = words[++i];
+      take_option(word[at], value, settings);
+      if (has_value) break;
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> split_disks(std::string_view list, char separator) {
+  std::vector<std::string> disks;
+  for (const std::string_view disk : parts_of(list, {&separator, 1})) {
+    if (std::ranges::count(disks, disk) == 0) disks.emplace_back(disk);
+  }
+  return disks;
+}
+
+Attributes parse_variables(std::string_view file) {
+  std::string joined{file};
+  for (std::size_t at = joined.find("\\\n"); at != std::string::npos; at = joined.find("\\\n", at)) joined.erase(at, 2);
+  Attributes variables;
+  for (const std::string_view line : parts_of(joined, "\n")) {
+    const std::size_t equals = line.find('=');
+    if (line.starts_with('#') || line.starts_with(';') || equals == std::string_view::npos) continue;
+    std::string value{without_blanks(line.substr(equals + 1))};
+    std::erase_if(value, [](char c) { return c == '"' || c == '\''; });
+    variables[std::string{without_blanks(line.substr(0, equals))}] = value;
+  }
+  return variables;
+}
+
+DaemonSettings daemon_settings(std::string_view file) {
+  Attributes variables = parse_variables(file);
+  DaemonSettings settings;
+  take_options(variables["SBD_OPTS"], settings);
+  if (settings.disks.empty()) settings.disks = split_disks(variables["SBD_DEVICE"], ';');
+  if (settings.disks.empty() || settings.disks.size() > SbdReport::disks_max) {
+    settings.fault = settings.disks.empty() ? "it has no disk, and duet does not support diskless sbd"
+                                            : "it has more than three disks";
+    settings.disks.clear();
+  }
+  return settings;
+}
+
+std::optional<Watcher> parse_watcher(std::string_view title) {
+  constexpr std::string_view before_disk = "sbd: watcher: ";
+  constexpr std::string_view before_slot = " - slot: ";
+  if (!title.starts_with(before_disk)) return std::nullopt;
+  title.remove_prefix(before_disk.size());
+  const std::size_t end = title.find(before_slot);
+  if (end == std::string_view::npos) return std::nullopt;
+  const auto slot = leading_number(title.substr(end + before_slot.size()));
+  if (!slot) return std::nullopt;
+  return Watcher{std::string{title.substr(0, end)}, *slot};
+}
+
+}  // namespace duet::sbd

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of a ControlSbd that concerns files and disks.
+#pragma once
+
+#include "core/base/result.hpp"
+#include "core/message/machine.hpp"
+#include "daemon/execd/settings.hpp"
+
+namespace duet::execd {
+
+/// Blocks as long as a disk does. Opens no watchdog.
+[[nodiscard]] Result<FileState> set_up_sbd(const Settings& settings, const ControlSbd& order);
+
+}  // namespace duet::execd

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// SbdWatch: follows the sbd daemon of this machine and its disks, and makes the report on them.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/model/sbd_report.hpp"
+#include "daemon/execd/sbd_disk_reader.hpp"
+#include "daemon/execd/sbd_process.hpp"
+
+namespace duet::execd {
+
+class SbdWatch {
+ public:
+  /// `settings` must outlive the object. Nothing is looked at before the first look().
+  SbdWatch(Loop& loop, const Settings& settings, std::function<void(const std::optional<SbdReport>&)> changed);
+
+  /// Now, and from then on regularly.
+  void look();
+  /// The same for a duetd that has just started, perhaps right after sbd: it must not get a report from before that.
+  void look_afresh();
+  /// Empty until it is known.
+  [[nodiscard]] const std::optional<SbdReport>& report() const { return report_; }
+  /// It lives as long as this object.
+  [[nodiscard]] SbdDiskReader& reader(const std::string& path);
+
+ private:
+  struct Disk {
+    SbdDisk known;
+    std::optional<sbd::Watcher> watcher = {};
+    Instant watched_since = {};  ///< an earlier read may lack the slot
+    std::uint32_t loop_s = 0;
+  };
+  struct Daemon {
+    SbdProcess process;
+    sbd::DaemonSettings settings;
+    std::vector<Disk> disks = {};
+  };
+  void follow(SbdProcess process);
+  /// False while the first read for its watcher is under way.
+  bool update(Disk& disk);
+  [[nodiscard]] std::string daemon_fault() const;
+  void make_report();
+
+  Loop& loop_;
+  const Settings& settings_;
+  std::function<void(const std::optional<SbdReport>&)> changed_;
+  std::map<std::string, SbdDiskReader> readers_;  ///< never erased: a child may hang for longer than a daemon runs
+  std::optional<Daemon> daemon_;
+  std::optional<SbdReport> report_;
+  bool has_looked_ = false;
+  Timer next_look_;
+};
+
+}  // namespace duet::execd
