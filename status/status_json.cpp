@@ -20,6 +20,19 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+Json sbd_json(const SbdReport& report) {
+  Json disks = Json::array();
+  for (const SbdDisk& disk : report.disks) {
+    disks.push_back({{"path", escape_line(disk.path, 400)},
+                     {"healthy", disk.fault.empty()},
+                     {"reason", escape_line(disk.fault, 400)},
+                     {"uuid", escape_line(disk.uuid, 400)},
+                     {"watchdog_seconds", disk.watchdog_s},
+                     {"msgwait_seconds", disk.msgwait_s}});
+  }
+  return {{"running", report.running}, {"watchdog", escape_line(report.watchdog, 400)}, {"disks", disks}};
+}
+
 Json node_json(const NodeStatus& node) {
   std::string word = ascii_lower(node.state);
   word = word.substr(0, word.find(' '));
@@ -28,20 +41,22 @@ Json node_json(const NodeStatus& node) {
     impairments.push_back(
         {{"ability", to_string(one.ability)}, {"imminent", one.imminent}, {"reason", escape_line(one.why, 400)}});
   }
-  return {{"name", node.name},
-          {"id", node.id.get()},
-          {"state", node.unclean ? "unclean" : word},
-          {"online", node.online},
-          {"dc", node.dc},
-          {"standby", node.standby},
-          {"maintenance", node.maintenance},
-          {"pending", node.pending},
-          {"unclean", node.unclean},
-          {"leaving", node.leaving},
-          {"boot", node.boot},
-          {"reason", node.why},
-          {"attributes", node.attributes},
-          {"impairments", impairments}};
+  Json json = {{"name", node.name},
+               {"id", node.id.get()},
+               {"state", node.unclean ? "unclean" : word},
+               {"online", node.online},
+               {"dc", node.dc},
+               {"standby", node.standby},
+               {"maintenance", node.maintenance},
+               {"pending", node.pending},
+               {"unclean", node.unclean},
+               {"leaving", node.leaving},
+               {"boot", node.boot},
+               {"reason", node.why},
+               {"attributes", node.attributes},
+               {"impairments", impairments}};
+  if (node.fitness.sbd) json["sbd"] = sbd_json(*node.fitness.sbd);
+  return json;
 }
 
 Json item_json(const ItemStatus& item) {

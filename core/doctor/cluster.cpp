@@ -71,7 +71,9 @@ void check_fitness(const ClusterView& view, Report& report) {
     if (id != view.self && node.membership == Membership::absent) continue;
     const std::string name = view.effective.node_name(id);
     for (const Impairment& one : node.fitness.impairments) {
-      const Area area = one.ability == Ability::fence || one.ability == Ability::unfence ? Area::fence : Area::system;
+      const bool fencing =
+          one.ability == Ability::fence || one.ability == Ability::unfence || one.ability == Ability::use_sbd;
+      const Area area = fencing ? Area::fence : Area::system;
       const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one));
       if (one.imminent) report.warning(area, name, impairment_text(name, one), fix);
       if (!one.imminent) report.error(area, name, impairment_text(name, one), fix);

@@ -38,7 +38,6 @@ inline constexpr std::array foreign_managers{
     ForeignManager{"pacemaker.service", "it starts and stops the same resources", true},
     ForeignManager{"heartbeat.service", "it starts and stops the same resources", true},
     ForeignManager{"pcsd.service", "it uses port 2224, which duet-admind needs"},
-    ForeignManager{"sbd.service", "it can reset this node independently of duet"},
     ForeignManager{"keepalived.service", "it may bring up the same addresses"},
 };
 
@@ -71,6 +70,7 @@ void check_machines(const Facts& facts, Report& report);
 void check_network(const Facts& facts, Report& report);
 void check_cluster(const Facts& facts, Report& report);
 void check_services(const Facts& facts, Report& report);
+void check_sbd(const Facts& facts, Report& report);
 void check_agent_files(const Facts& facts, Report& report);  ///< in services.cpp
 
 }  // namespace duet::doctor

@@ -98,7 +98,7 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
     report.passed(Area::system, machine.name, "enough space for configuration and state");
   }
   if (machine.facts->examined) {
-    // Not needed: a node that hangs is switched off by the other one. Told with -v for those who look for it.
+    // Only sbd needs one, and has its own checks. Told with -v for those who look for it.
     report.passed(Area::system, machine.name, machine.facts->examined->watchdog ? "has a watchdog" : "has no watchdog");
   }
 }

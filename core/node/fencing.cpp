@@ -25,10 +25,27 @@ void FenceController::poll(NodeId target) {
   const Instant clock = mutant::active("M07") ? Instant{step_.wall().unix_ms * 1ms} : now();
   fencer_.want(cause, levels, clock);
   common_host_.poll(target);
-  for (ExecRequest& request : fencer_.advance(clock, runs_.counter())) step_.execute(std::move(request));
+  for (ExecRequest& request : fencer_.advance(clock, runs_.counter())) execute(target, std::move(request));
   for (const FencerNote& note : fencer_.take_notes()) report(note);
   if (const auto next = fencer_.next_wakeup(); next) step_.wake_at(*next);
   facts_.wake_for_causes(target);
+}
+
+void FenceController::execute(NodeId target, ExecRequest request) {
+  const auto* call = std::get_if<RunFenceAgent>(&request);
+  if (call != nullptr && call->agent == sbd_agent && (call->action == "reboot" || call->action == "off")) {
+    if (std::string why = sbd_.obstacle(target); !why.empty()) return fail_call(call->run, std::move(why));
+    sbd_run_ = call->run;
+  }
+  step_.execute(std::move(request));
+}
+
+void FenceController::fail_call(std::uint64_t run, std::string why) {
+  OpOutcome outcome;
+  outcome.status = OpStatus::error;
+  outcome.reason = std::move(why);
+  fencer_.ended(run, outcome, now());
+  step_.wake_at(now() + 1ms);  // for the next level
 }
 
 void FenceController::record_evidence(NodeId target) {
@@ -123,6 +140,9 @@ void FenceController::report(const FencerNote& note) {
 }
 
 void FenceController::on_fence_agent_ended(const RunEnded& ended) {
+  if (const auto target = config_.peer(); target && ended.run == sbd_run_) {
+    if (std::string why = sbd_.reported_flaw(*target); !why.empty()) return fail_call(ended.run, std::move(why));
+  }
   fencer_.ended(ended.run, ended.outcome, now(), xvm::names_duet_virtd(ended.output));
 }
 

@@ -5,13 +5,14 @@
 #include "core/node/common_host.hpp"
 #include "core/node/devices.hpp"
 #include "core/node/fence_facts.hpp"
+#include "core/node/sbd_guard.hpp"
 
 namespace duet::node {
 
 class FenceController : public Component {
  public:
   FenceController(Services& services, FenceHistory& history, EvidenceLog& evidence, DeviceMonitor& devices,
-                  CommonHostCheck& common_host, FenceFacts& facts)
+                  CommonHostCheck& common_host, const SbdGuard& sbd, FenceFacts& facts)
       : Component{services},
         fencer_{services.fencer},
         runs_{services.fence_runs},
@@ -19,6 +20,7 @@ class FenceController : public Component {
         evidence_{evidence},
         devices_{devices},
         common_host_{common_host},
+        sbd_{sbd},
         facts_{facts} {}
 
   void poll(NodeId target);
@@ -30,6 +32,8 @@ class FenceController : public Component {
   void on_fence_agent_ended(const RunEnded& ended) override;
 
  private:
+  void execute(NodeId target, ExecRequest request);
+  void fail_call(std::uint64_t run, std::string why);
   void record_evidence(NodeId target);
   void report(const FencerNote& note);
   [[nodiscard]] FenceEvent history_event(const FencerNote& note, FenceOutcome outcome) const;
@@ -40,7 +44,9 @@ class FenceController : public Component {
   EvidenceLog& evidence_;
   DeviceMonitor& devices_;
   CommonHostCheck& common_host_;
+  const SbdGuard& sbd_;
   FenceFacts& facts_;
+  std::uint64_t sbd_run_ = 0;        ///< the last call that sent a message through sbd
   bool agent_unsupervised_ = false;  ///< duet-execd ended during a fencing, and only the next one kills the agent
 };
 

@@ -239,6 +239,7 @@ void NodeCore::Impl::poll() {
   services.step.forget_wakeup();
   // 1. The disk and the stream, because everything below asks whether they are up to date.
   services.writes.poll();
+  fencing.sbd.poll();
   members.fitness.poll();  // before the heartbeat, so that the peer learns of a fault before its effects
   base.heartbeat.poll();
   base.solo.poll();

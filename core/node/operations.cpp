@@ -40,7 +40,8 @@ void OperationRunner::run(const Order& order) {
   const bool start = activates(order.action);
   if (start) job.not_after = now() + limits::order_fresh;
   executor_.accept(order, std::move(job), now());
-  if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending())) {
+  if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending()) ||
+      (acquires(order.action) && sbd_.bars_starts())) {
     executor_.refuse(order.resource, now() + limits::order_fresh);
   }
   if (start && !heartbeat_.allows_starts()) {

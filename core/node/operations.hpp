@@ -4,6 +4,7 @@
 
 #include "core/node/failed_stops.hpp"
 #include "core/node/retries.hpp"
+#include "core/node/sbd_guard.hpp"
 #include "core/node/unfencing.hpp"
 
 namespace duet::node {
@@ -15,12 +16,13 @@ namespace duet::node {
 class OperationRunner : public Component {
  public:
   OperationRunner(Services& services, Heartbeat& heartbeat, FailedStopLedger& stops, const UnfenceController& unfencing,
-                  RetryTimers& retries)
+                  const SbdGuard& sbd, RetryTimers& retries)
       : Component{services},
         executor_{services.executor},
         heartbeat_{heartbeat},
         failed_stops_{stops},
         unfencing_{unfencing},
+        sbd_{sbd},
         retries_{retries} {}
 
   /// For an order that has become pending, on whichever node.
@@ -48,6 +50,7 @@ class OperationRunner : public Component {
   Heartbeat& heartbeat_;
   FailedStopLedger& failed_stops_;
   const UnfenceController& unfencing_;
+  const SbdGuard& sbd_;
   RetryTimers& retries_;
 };
 

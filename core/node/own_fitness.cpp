@@ -24,6 +24,7 @@ constexpr Duration report_deadline = 30s;
 
 void OwnFitness::executor_reported(const Fitness& fitness) {
   of_executor_ = fitness;
+  sbd_.reported(fitness.sbd);
   executor_heard_ = now();
 }
 
@@ -65,6 +66,7 @@ Fitness OwnFitness::judge() const {
       fitness.add({Ability::join, fitness.lack_of(Ability::store)->why});
     }
   }
+  sbd_.judge(fitness);
   if (config_.options().stonith_enabled) judge_devices(fitness);
   return fitness;
 }
@@ -73,7 +75,7 @@ void OwnFitness::judge_devices(Fitness& fitness) const {
   const ClusterConfig& config = config_.effective();
   bool any_fails = false;
   for (const FenceDevice& device : config.devices) {
-    any_fails = any_fails || devices_.fails_here(device.id);
+    any_fails = any_fails || fails(device);
     if (const std::string error = unfencer_.error_of(device.id); !error.empty()) {
       fitness.add({Ability::unfence, fmt::format("{}: {}", device.id, error)});
     }
@@ -83,11 +85,15 @@ void OwnFitness::judge_devices(Fitness& fitness) const {
   ObjectId failing;
   for (const DeviceLevel& level : device_levels(config, *config.node(*other), {}, state_, fencer_.agents())) {
     const auto step =
-        std::ranges::find_if(level.steps, [this](const DeviceStep& one) { return devices_.fails_here(one.device); });
+        std::ranges::find_if(level.steps, [&](const DeviceStep& one) { return fails(*config.device(one.device)); });
     if (step == level.steps.end()) return;
     failing = step->device;
   }
   if (!failing.empty()) fitness.add({Ability::fence, fmt::format("{} fails, and no other device works", failing)});
+}
+
+bool OwnFitness::fails(const FenceDevice& device) const {
+  return devices_.fails_here(device.id) || sbd_.is_useless(device);
 }
 
 void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
@@ -95,7 +101,9 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
     if (std::ranges::count(before.impairments, one) == 0)
       step_.log(Level::warning, impairment_text(name_of(self()), one));
   }
-  if (after.impairments.empty()) step_.log(Level::notice, fmt::format("{} is fit again", name_of(self())));
+  if (after.impairments.empty() && !before.impairments.empty()) {
+    step_.log(Level::notice, fmt::format("{} is fit again", name_of(self())));
+  }
 }
 
 /// Resources may run here unobserved, or the peer waits for an operation here, and the peer could do better.

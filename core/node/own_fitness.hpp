@@ -6,17 +6,19 @@
 
 #include "core/node/devices.hpp"
 #include "core/node/heartbeat.hpp"
+#include "core/node/sbd_guard.hpp"
 
 namespace duet::node {
 
 class OwnFitness : public Component {
  public:
-  OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices)
+  OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices, SbdGuard& sbd)
       : Component{services},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         heartbeat_{heartbeat},
-        devices_{devices} {}
+        devices_{devices},
+        sbd_{sbd} {}
 
   void executor_reported(const Fitness& fitness);
   void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
@@ -30,6 +32,7 @@ class OwnFitness : public Component {
  private:
   [[nodiscard]] Fitness judge() const;
   void judge_devices(Fitness& fitness) const;
+  [[nodiscard]] bool fails(const FenceDevice& device) const;
   void log_changes(const Fitness& before, const Fitness& after);
   [[nodiscard]] bool holds_up_peer() const;
 
@@ -37,6 +40,7 @@ class OwnFitness : public Component {
   const Unfencer& unfencer_;
   Heartbeat& heartbeat_;
   const DeviceMonitor& devices_;
+  SbdGuard& sbd_;
   Fitness of_executor_;
   Fitness of_disks_;
   std::optional<Instant> executor_lost_;

@@ -63,6 +63,7 @@ struct FencingParts {
   FenceHistory history{services, writer, config.requests, manual};
   EvidenceLog evidence{services, writer, base.fork, base.turns, config.commits, causes, history};
   AgentCatalog agents{services};
+  SbdGuard sbd{services};
   RefutedDevices refuted{services, base.heartbeat};
   DeviceMonitor devices{services, agents, refuted};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
@@ -82,7 +83,7 @@ struct ResourceParts {
   FailureExpiry expiry{services};
   RoleFlaps flaps{services};
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries};
-  OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, retries};
+  OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd, retries};
   MonitorScheduler monitors{services, config.resources, base.planner};
 };
 
@@ -92,7 +93,7 @@ struct MemberParts {
   BaseParts& base;
   ConfigParts& config;
   FencingParts& fencing;
-  OwnFitness fitness{services, base.heartbeat, fencing.devices};
+  OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd};
   ShutdownProtocol shutdown{services, config.resources, config.attributes, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};
@@ -102,8 +103,8 @@ struct MemberParts {
                             config.requests, fencing.evidence, shutdown,       join};
   FenceFacts fence_facts{services,   base.filter,    base.transport,   base.planner,  base.heartbeat,
                          base.turns, fencing.manual, fencing.evidence, fencing.power, join};
-  FenceController fence_controller{services,        fencing.history,     fencing.evidence,
-                                   fencing.devices, fencing.common_host, fence_facts};
+  FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, fencing.common_host,
+                                   fencing.sbd, fence_facts};
   LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};
 };

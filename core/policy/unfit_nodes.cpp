@@ -14,7 +14,7 @@ namespace {
 const Impairment* inability_to_start(const Resource& resource, const NodeInfo& node) {
   const Fitness& fitness = node.state->fitness;
   if (fitness.impairments.empty() || mutant::active("PM29")) return nullptr;
-  for (const Ability ability : {Ability::execute, Ability::start, Ability::unfence}) {
+  for (const Ability ability : {Ability::use_sbd, Ability::execute, Ability::start, Ability::unfence}) {
     if (fitness.lacks(ability)) return fitness.lack_of(ability);
   }
   return resource.primitive->agent.may_be_unit() ? fitness.lack_of(Ability::reach_systemd) : nullptr;
@@ -57,10 +57,12 @@ bool has_taker(const Picture& picture, std::size_t resource, std::size_t from) {
   return false;
 }
 
-/// What runs stays where it is. For what is down and has no other node, a start that may fail is better than none.
+/// What runs stays where it is. For what is down and has no other node, a start that may fail is better than none,
+/// unless that node could not be fenced afterwards.
 const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::size_t node) {
   const Impairment* lack = inability_to_start(facts.picture.resources[resource], facts.picture.nodes[node]);
   if (lack == nullptr || facts.at(resource, node).is_active()) return nullptr;
+  if (lack->ability == Ability::use_sbd) return lack;
   const bool in_vain = lack->ability == Ability::execute && facts.picture.input.state.joined().size() > 1;
   return in_vain || facts.resources[resource].is_active || has_taker(facts.picture, resource, node) ? lack : nullptr;
 }

@@ -238,6 +238,28 @@ void fencing_metrics(const Snapshot& snapshot, const Counts& counts, Exposition&
   }
 }
 
+void sbd_metrics(const Snapshot& snapshot, Exposition& out) {
+  const auto& nodes = snapshot.model.nodes;
+  if (std::ranges::none_of(nodes, [](const cli::NodeStatus& node) { return node.fitness.sbd.has_value(); })) return;
+  out.family("duet_sbd_disk_healthy", "1 if sbd on the node reads the disk.");
+  for (const cli::NodeStatus& node : nodes) {
+    if (!node.fitness.sbd) continue;
+    for (const SbdDisk& disk : node.fitness.sbd->disks)
+      out.sample({{"device", disk.path}, {"node", node.name}}, disk.fault.empty());
+  }
+  const SbdReport own = snapshot.view.state.node(snapshot.view.self).fitness.sbd.value_or(SbdReport{});
+  out.family("ha_cluster_sbd_devices", "The disks of sbd on this node; always 1.");
+  for (const SbdDisk& disk : own.disks) {
+    out.sample({{"device", disk.path}, {"status", disk.fault.empty() ? "healthy" : "unhealthy"}}, 1);
+  }
+  out.family("ha_cluster_sbd_timeouts", "The timeouts in the header of each disk, in seconds.");
+  for (const SbdDisk& disk : own.disks) {
+    if (disk.uuid.empty()) continue;
+    out.sample({{"device", disk.path}, {"type", "msgwait"}}, disk.msgwait_s);
+    out.sample({{"device", disk.path}, {"type", "watchdog"}}, disk.watchdog_s);
+  }
+}
+
 void state_metrics(const Snapshot& snapshot, Exposition& out) {
   out.family("duet_cluster_info", "The names of the cluster and of this node; always 1.");
   out.sample({{"cluster_name", snapshot.model.cluster}, {"node", snapshot.model.from}}, 1);
@@ -295,6 +317,7 @@ std::string metrics_text(const Snapshot* snapshot, const Counts& counts) {
   if (snapshot != nullptr) {
     state_metrics(*snapshot, out);
     fencing_metrics(*snapshot, counts, out);
+    sbd_metrics(*snapshot, out);
   }
   failover_metrics(counts, out);
   return out.take();

@@ -176,6 +176,19 @@ Html devices_card(const Snapshot& snapshot) {
               snapshot.model.stonith_enabled ? Html{} : pill("warning", "fencing is disabled"), rows};
 }
 
+Html sbd_section(const Snapshot& snapshot) {
+  Html rows;
+  for (const cli::NodeStatus& node : snapshot.model.nodes) {
+    if (!node.fitness.sbd) continue;
+    for (const SbdDisk& disk : node.fitness.sbd->disks) {
+      rows += Html{R"(<li class="row"><span class="grow"><b>{}</b> <small>on {}</small></span>{}</li>)", disk.path,
+                   node.name, disk.fault.empty() ? pill("ok", "healthy") : pill("down", disk.fault)};
+    }
+  }
+  if (rows.empty()) return {};
+  return Html{R"(<section class="card" id="sbd"><h2>sbd disks</h2><ul class="rows">{}</ul></section>)", rows};
+}
+
 Html failures_section(const Snapshot& snapshot) {
   const cli::StatusModel& model = snapshot.model;
   Html rows;
@@ -205,12 +218,13 @@ Html last_change(const cli::StatusModel& model) {
 }
 
 Html content(const Snapshot& snapshot) {
-  return Html{R"({}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{})",
+  return Html{R"({}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{}{})",
               health_section(snapshot),
               nodes_section(snapshot),
               failures_section(snapshot),
               links_card(snapshot),
               devices_card(snapshot),
+              sbd_section(snapshot),
               failovers_section(snapshot),
               events_section(snapshot)};
 }

@@ -133,6 +133,7 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   check_network(facts, report);
   check_cluster(facts, report);
   check_services(facts, report);
+  check_sbd(facts, report);
   check_agent_files(facts, report);
   if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
   if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);

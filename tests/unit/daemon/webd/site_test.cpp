@@ -9,6 +9,7 @@
 #include "status/status_json.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/core/sbd/samples.hpp"
 
 namespace duet::web {
 namespace {
@@ -60,6 +61,19 @@ struct Visited {
 
 auto has_line(const std::string& line) {
   return Contains("\n" + line + "\n");
+}
+
+TEST_CASE("webd: each disk of sbd is in the metrics, the JSON and the page", "[webd]") {
+  Visited visited{"healthy"};
+  Fitness& fitness = visited.view.state.nodes[server1].fitness;
+  fitness.sbd = test::healthy_sbd("server1");
+  fitness.sbd->disks[1].fault = "does not answer";
+  visited.update();
+  CHECK_THAT(visited.get("/metrics"), has_line(R"(duet_sbd_disk_healthy{device="/dev/a",node="server1"} 1)") &&
+                                          has_line(R"(ha_cluster_sbd_devices{device="/dev/b",status="unhealthy"} 1)") &&
+                                          has_line(R"(ha_cluster_sbd_timeouts{device="/dev/c",type="msgwait"} 10)"));
+  CHECK_THAT(visited.get("/api/status"), Contains("msgwait_seconds"));
+  CHECK_THAT(visited.get("/"), Contains("<b>/dev/b</b>") && Contains("does not answer"));
 }
 
 TEST_CASE("webd: in each state a reader's view gives the administrator's status, and no series twice", "[webd]") {

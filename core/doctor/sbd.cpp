@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// The sbd daemon beside the fence devices that need it. What is wrong with a running one is part of a node's fitness.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/doctor/doctor.hpp"
+#include "core/model/fence_cover.hpp"
+
+namespace duet::doctor {
+
+namespace {
+
+void check_sbd_unit(const Machine& machine, const UnitFact& unit, const FenceDevice* device, Report& report) {
+  if (device == nullptr) {
+    if (!unit.active && !unit.enabled) return;
+    report.warning(Area::fence, machine.name, "sbd can reset this node, but no fence device uses it",
+                   "duet stonith create sbd fence_sbd; or: duet stonith sbd disable");
+  } else if (!unit.installed) {
+    report.error(Area::fence, machine.name,
+                 fmt::format("{} fences nothing without sbd, which is not installed", device->id),
+                 "install the package sbd, then: duet stonith sbd enable device=DISK");
+  } else if (!unit.enabled) {
+    report.error(Area::fence, machine.name,
+                 fmt::format("{} fences nothing without sbd, which does not start with corosync", device->id),
+                 "duet stonith sbd enable device=DISK");
+  } else {
+    report.passed(Area::fence, machine.name, "sbd starts with corosync");
+  }
+}
+
+void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report& report) {
+  for (const auto& [id, node] : view.state.nodes) {
+    if (!node.fitness.sbd || (id != view.self && node.membership == Membership::absent)) continue;
+    for (const SbdDisk& disk : node.fitness.sbd->disks) {
+      if (!disk.fault.empty()) continue;  // told as an impairment
+      report.passed(Area::fence, view.effective.node_name(id), fmt::format("sbd reads {}", disk.path));
+    }
+  }
+  const auto& own = view.state.node(view.self).fitness.sbd;
+  if (!own || own->disks.empty() || own->disks.size() == SbdReport::disks_max) return;
+  report.hint(Area::fence,
+              own->disks.size() == 1 ? "sbd has one disk: if it fails, both nodes reset"
+                                     : fmt::format("sbd has two disks: if either fails, {} cannot fence", device.id),
+              "use three disks that fail independently");
+}
+
+}  // namespace
+
+void check_sbd(const Facts& facts, Report& report) {
+  if (!facts.view) return;
+  const auto& devices = facts.view->effective.devices;
+  const auto found = std::ranges::find_if(
+      devices, [](const FenceDevice& device) { return device.agent == sbd_agent && device_enabled(device); });
+  const FenceDevice* device = found == devices.end() ? nullptr : &*found;
+  for (const Machine& machine : facts.machines) {
+    if (!machine.facts || !machine.facts->examined) continue;
+    for (const UnitFact& unit : machine.facts->examined->units) {
+      if (unit.name == sbd_unit) check_sbd_unit(machine, unit, device, report);
+    }
+  }
+  if (device != nullptr) check_sbd_disks(*facts.view, *device, report);
+}
+
+}  // namespace duet::doctor
