@@ -44,7 +44,7 @@ cmake_path(GET CMAKE_CURRENT_LIST_DIR PARENT_PATH source)
 file(GLOB pages RELATIVE "${source}" "${source}/examples/*/README.md")
 foreach(name agent-calls
              alerts backup clones events fence-devices from-pacemaker limitations messages monitoring operating
-             resources security upgrading)
+             resources sbd security upgrading)
   list(APPEND pages "docs/${name}.md")
 endforeach()
 foreach(page IN LISTS pages)

@@ -45,7 +45,8 @@ const std::vector<std::string>& manager_parameters() {
 }
 
 /// Given by the manager for each target, so never required of the administrator.
-bool given_by_manager(std::string_view name) {
+bool given_by_manager(std::string_view agent, std::string_view name) {
+  if (agent == sbd_agent && name == "devices") return true;  // those of the daemon
   return name == "port" || name == "plug" || name == "action" || name == "nodename";
 }
 
@@ -142,7 +143,8 @@ bool is_given(const AgentMetadata& metadata, const AgentParameter& wanted, const
 Outcome<void> check_required(const ParameterCheck& check, const Attributes& parameters,
                              std::vector<std::string>& warnings) {
   for (const auto& wanted : check.metadata.parameters) {
-    const bool needed = wanted.required && !wanted.deprecated && !(check.fence && given_by_manager(wanted.name));
+    const bool needed =
+        wanted.required && !wanted.deprecated && !(check.fence && given_by_manager(check.agent, wanted.name));
     if (!needed || is_given(check.metadata, wanted, parameters)) continue;
     if (!wanted.default_value.empty()) {
       warnings.push_back(fmt::format("required parameter '{}' is not set: the agent's default {} applies",

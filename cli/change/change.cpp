@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "cli/change/change_review.hpp"
+#include "cli/change/sbd_check.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/render/outage.hpp"
 #include "cli/render/result_json.hpp"
@@ -272,7 +273,9 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const auto after = apply_edits((*view)->effective, *edits, true);
-  return after ? review_change(shell, call, (*view)->effective, *after) : Outcome<void>{};
+  if (!after) return {};
+  if (auto good = check_sbd_change(shell, call, **view, *after); !good) return good;
+  return review_change(shell, call, (*view)->effective, *after);
 }
 
 void warn_of_idle_options(Shell& shell, const Invocation& call) {

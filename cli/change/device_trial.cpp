@@ -369,7 +369,8 @@ Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& finding
 
 Outcome<void> refuse_if_on(Shell& shell, const ClusterConfig& config, const Node& node) {
   for (const FenceDevice& device : config.devices) {
-    if (!device_covers(device, node) || !device_names(device, node)) continue;
+    // fence_sbd says "on" of any node whose slot holds no message.
+    if (!device_covers(device, node) || !device_names(device, node) || device.agent == sbd_agent) continue;
     const AgentRef agent{"stonith", "", device.agent};
     auto metadata = shell.agents().metadata(agent);
     if (!metadata || metadata->action("status") == nullptr) continue;

@@ -12,6 +12,7 @@
 #include "cli/change/change_review.hpp"
 #include "cli/change/device_trial.hpp"
 #include "cli/change/machine_check.hpp"
+#include "cli/change/sbd_check.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"
@@ -133,6 +134,7 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
       return good;
     }
   }
+  if (auto good = check_sbd_change(shell, live, view, asked); !good) return good;
   for (const FenceDevice& wanted : asked.devices) {
     if (auto good = naming_object(wanted.id, check_changed_device(shell, live, view, wanted)); !good) return good;
   }

@@ -148,7 +148,7 @@ constexpr std::string_view differences = R"(Differences from pcs
   migration    what must start after a resource that migrates is restarted, and does not migrate itself
   reload       needs the operation reload or reload-agent on the resource; 'resource create' adds it as pcs does
   parameters   an operation has no parameters of its own, so their change restarts nothing
-  no device    while fencing is enabled and a node has no fence device, nothing is started or restarted; sbd is none
+  no device    while fencing is enabled and a node has no fence device, nothing is started or restarted
   two copies   in the group 'VIP db web', VIP has multiple-active=stop_unexpected and runs twice. The later members
                stop only until the extra copy is gone, so web is restarted, but db may keep running
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped
@@ -167,7 +167,7 @@ constexpr std::string_view differences = R"(Differences from pcs
   attributes   what agents write is kept beside the configuration, and is not part of its history or its export.
                A node that stops and leaves a resource running, as in maintenance, keeps its transient attributes
   prediction   'simulate --cib' fences no node that has never been a member, or that no other node is online to fence
-  Not supported: SBD, stonith plug-ins, placement by utilization, require-all=false,
+  Not supported: diskless sbd, stonith plug-ins, placement by utilization, require-all=false,
   unique clones, bundles, remote nodes, booth, tickets, rules with dates, rules outside locations.
   A cluster has exactly two nodes.
 )";

@@ -70,6 +70,7 @@ constexpr std::array known_options{
     OptionInfo{"no-default-ops", "", 0, Arity::none, if_listed, "",
                "add only the monitor operations from the agent's metadata"},
     OptionInfo{"no-proof", "", 0, Arity::none, if_listed, "", "do not test the device first"},
+    OptionInfo{"no-watchdog-validation", "", 0, Arity::none, if_listed, "", "accept a watchdog that is not there yet"},
     OptionInfo{"no-stop", "", 0, Arity::none, if_listed, "", "delete the resource without stopping it first"},
     OptionInfo{"monitor", "", 0, Arity::none, if_listed, "",
                "also enable (manage) or disable (unmanage) the monitor operations"},

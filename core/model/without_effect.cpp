@@ -19,7 +19,9 @@ constexpr std::string_view no_inputs = "no scheduler inputs are saved; see duet 
 constexpr std::string_view retried = "fencing is retried until it succeeds";
 constexpr std::string_view reboots = "a node that learns that it was fenced reboots itself";
 constexpr std::string_view deleted = "a resource is stopped before it is deleted";
-constexpr std::string_view no_watchdog = "there is no watchdog fencing";
+constexpr std::string_view no_watchdog = "sbd fences only through disks, with a fence_sbd device";
+constexpr std::string_view diskless_sbd =
+    "diskless sbd, which relies on a quorum that each of two nodes keeps; use fence_sbd with shared disks";
 
 constexpr auto tuning_properties = std::to_array<TuningProperty>({
     {"batch-limit", no_throttle},
@@ -38,8 +40,8 @@ constexpr auto tuning_properties = std::to_array<TuningProperty>({
     {"fence-reaction", reboots},
     {"fencing-max-attempts", retried},
     {"fencing-reaction", reboots},
-    {"fencing-watchdog-timeout", no_watchdog, "0", "watchdog fencing (SBD)"},
-    {"have-watchdog", no_watchdog, "false", "watchdog fencing (SBD)"},
+    {"fencing-watchdog-timeout", no_watchdog, "0", diskless_sbd},
+    {"have-watchdog", no_watchdog, "false", diskless_sbd},
     {"join-finalization-timeout", no_election},
     {"join-integration-timeout", no_election},
     {"load-threshold", no_throttle},
@@ -56,7 +58,7 @@ constexpr auto tuning_properties = std::to_array<TuningProperty>({
     {"shutdown-lock-limit", "resources move when their node shuts down"},
     {"startup-fencing", "a node that may run resources is always fenced; see startup-fence-wait"},
     {"stonith-max-attempts", retried},
-    {"stonith-watchdog-timeout", no_watchdog, "0", "watchdog fencing (SBD)"},
+    {"stonith-watchdog-timeout", no_watchdog, "0", diskless_sbd},
     {"stop-orphan-actions", deleted},
     {"stop-orphan-resources", deleted, "true", "leaving a deleted resource running; use resource delete --no-stop"},
     {"stop-removed-actions", deleted},

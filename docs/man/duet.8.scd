@@ -403,6 +403,29 @@ An _AGENT_ is one of these:
 	With two hosts, name both. The nodes then change only when both accept the new key, and a third command removes the
 	old key from the first host.
 
+*duet stonith sbd device setup* device=_PATH_... [watchdog-timeout=_N_] [allocate-timeout=_N_] [loop-timeout=_N_] [msgwait-timeout=_N_]
+	Initialise disks for *sbd*(8); times are in seconds. A disk that holds data or is in use is refused even with *--force*,
+	as is a msgwait that is too short. See _/usr/share/doc/duet/sbd.md_.
+
+*duet stonith sbd enable* device=_PATH_[@_NODE_]... [watchdog=_PATH_[@_NODE_]]... [_OPTION_=value]... [--no-watchdog-validation]
+	Set sbd up on both nodes with one to three shared disks. It starts with the next start of the cluster. The options are
+	SBD\_DELAY\_START, SBD\_STARTMODE, SBD\_TIMEOUT\_ACTION and SBD\_WATCHDOG\_TIMEOUT, which must be that of the disks.
+
+*duet stonith sbd disable*
+	Do not start sbd with the cluster any more. Refused without *--force* while a fence device needs it.
+
+*duet stonith sbd status* [--full]
+	Show whether sbd runs on each node, with its watchdog and disks. *--full* adds their slots and headers.
+
+*duet stonith sbd config*
+	Show the settings of sbd on the nodes.
+
+*duet stonith sbd device message* _PATH_ _NODE_ test|reset|off|crashdump|exit|clear
+	Write a message into the node's slot on one disk. This is no fencing: use *stonith fence* for that.
+
+*duet stonith sbd watchdog list*
+	List the watchdogs of this node, without opening them.
+
 *duet stonith level*
 	Show fencing levels.
 
@@ -882,6 +905,9 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--no-proof*
 	Do not test the fence device first.
+
+*--no-watchdog-validation*
+	For *stonith sbd enable*: accept a watchdog that is not there yet.
 
 *--no-stop*
 	Delete the resource without stopping it first.

@@ -43,7 +43,8 @@ void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
   // Pacemaker sets it when sbd runs. Fencing by the watchdog alone has a property of its own, which stays unsupported.
   if (const auto watchdog = config.properties.extract("have-watchdog");
       watchdog && parse_bool(watchdog.mapped()) == true) {
-    simulation.notes.emplace_back("duet does not work with sbd; the prediction assumes fence devices that need none");
+    simulation.notes.emplace_back(
+        "duet uses sbd only through a fence_sbd device; the prediction assumes other devices");
   }
 }
 

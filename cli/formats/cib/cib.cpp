@@ -99,6 +99,7 @@ void read_cib_sections(CibReading& reading, const XmlElement& configuration, con
   if (const auto* found = section("op_defaults")) read_cib_defaults(reading, *found, config.operation_defaults);
   if (const auto* found = section("crm_config")) read_cib_properties(reading, *found);
   if (scope.empty()) drop_idle_strategy(reading, configuration.child("crm_config"));
+  drop_have_watchdog(reading, configuration.child("crm_config"));
   if (const auto* found = section("constraints")) {
     read_cib_tags(reading, configuration.child("tags"));
     read_cib_constraints(reading, *found);

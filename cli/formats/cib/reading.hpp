@@ -64,6 +64,9 @@ void read_cib_location(CibReading& reading, const XmlElement& location);
 void add_exclusive_bans(CibReading& reading, const XmlElement& constraints);
 void read_cib_levels(CibReading& reading, const XmlElement& section);
 void read_cib_alerts(CibReading& reading, const XmlElement& section);
+void replace_sbd_plugin(CibReading& reading, const XmlElement& element, FenceDevice& device);
+/// Only beside a device with disks.
+void drop_have_watchdog(CibReading& reading, const XmlElement& section);
 
 /// The resources and fence devices that `id` in the constraint stands for; empty, with a note, if there are none.
 [[nodiscard]] std::vector<ObjectId> constrained_by(CibReading& reading, const XmlElement& constraint,

@@ -154,6 +154,7 @@ bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attribut
   }
   config.devices.push_back({primitive.id, primitive.agent.type, std::move(primitive.parameters),
                             std::move(primitive.operations), std::move(primitive.meta)});
+  replace_sbd_plugin(reading, element, config.devices.back());
   return false;
 }
 

@@ -188,6 +188,10 @@ stonith test server4
 stonith key distribute
 stonith key distribute hv1
 stonith key rotate hv1
+stonith sbd enable device=/dev/a device=/dev/b SBD_STARTMODE=clean --no-watchdog-validation
+stonith sbd disable
+stonith sbd device setup device=/dev/no-such-disk watchdog-timeout=10
+stonith sbd device message /dev/no-such-disk server4 clear
 stonith history
 stonith history show
 stonith history show server4
@@ -345,6 +349,7 @@ std::vector<std::string> all_lines(const PlanFile& file, const PlanFile& output)
 /// Asks duet-admind for something without changing it.
 bool only_asks(const SetupRequestBody& request) {
   if (const auto* setup = std::get_if<SetUpCluster>(&request)) return setup->dry_run;
+  if (const auto* sbd = std::get_if<ControlSbdOn>(&request)) return sbd->control.verb == SbdVerb::check;
   return std::holds_alternative<DescribeNodes>(request);
 }
 

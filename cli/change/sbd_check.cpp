@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// See sbd_check.hpp.
+#include "cli/change/sbd_check.hpp"
+
+#include "core/base/escape.hpp"
+#include "core/model/options.hpp"
+#include "core/sbd/judgement.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::string sbd_flaw_under(const ClusterConfig& config, const Node& node, const SbdReport& report) {
+  return sbd::is_configured(config) && cluster_options(config).stonith_enabled ? sbd::flaw(config, node, report) : "";
+}
+
+}  // namespace
+
+Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view,
+                               const ClusterConfig& after) {
+  if (call.has("no-proof") || shell.is_file()) return {};
+  for (const Node& node : after.nodes) {
+    const NodeState& state = view.state.node(node.id);
+    const bool has_told = state.membership == Membership::joined && !state.awaits_unfencing &&
+                          (node.id == view.self || view.state.allows(Feature::fitness));
+    if (!state.fitness.sbd && !has_told) continue;
+    const SbdReport report = state.fitness.sbd.value_or(SbdReport{});
+    const std::string why = sbd_flaw_under(after, node, report);
+    if (why.empty() || why == sbd_flaw_under(view.effective, node, report)) continue;
+    const std::string text = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400);
+    if (!shell.force) {
+      return failure({.what = text,
+                      .why = "fence_sbd could not fence that node, which would therefore start no resource",
+                      .fix = "see 'duet stonith sbd status' and /usr/share/doc/duet/sbd.md; to go on anyway: --force",
+                      .subject = node.name});
+    }
+    shell.warn(text);
+  }
+  return {};
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith sbd enable and disable: on both nodes, through duet-admind.
+#include "cli/commands/fencing/sbd.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/sbd/judgement.hpp"
+#include "core/sbd/preparation.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The words of `sbd enable`. Paths are by node; those under "" are for a node that has none of its own.
+struct SbdWish {
+  std::map<std::string, std::vector<std::string>> disks;
+  std::map<std::string, std::vector<std::string>> watchdogs;
+  Attributes options;
+};
+
+Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode>& nodes) {
+  SbdWish wish;
+  for (const std::string& word : call.args) {
+    const auto pair = name_value(word);
+    if (!pair) return usage_failure(fmt::format("{} is not NAME=VALUE", cited(word)), "device=/dev/disk/by-id/NAME");
+    const auto& [name, value] = *pair;
+    if (name == "SBD_DEVICE" || name == "SBD_WATCHDOG_DEV" || name == "SBD_OPTS") {
+      return usage_failure(name + " is set by this command", "use device=PATH and watchdog=PATH");
+    }
+    if (name != "device" && name != "watchdog") {
+      if (!wish.options.emplace(name, value).second) return usage_failure(cited(name) + " is given twice");
+      continue;
+    }
+    const std::size_t at = value.rfind('@');
+    const std::string node = at == std::string::npos ? "" : value.substr(at + 1);
+    if (at != std::string::npos && std::ranges::count(nodes, node, &SbdNode::name) == 0) {
+      return failure({.code = Exit::not_found, .what = fmt::format("{} is not a node of this cluster", cited(node))});
+    }
+    (name == "device" ? wish.disks : wish.watchdogs)[node].push_back(value.substr(0, at));
+  }
+  return wish;
+}
+
+Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node) {
+  const auto& disks = wish.disks[wish.disks.contains(node) ? node : ""];
+  const auto& watchdogs = wish.watchdogs[wish.watchdogs.contains(node) ? node : ""];
+  if (watchdogs.size() > 1) return usage_failure(fmt::format("{} is given more than one watchdog", node));
+  if (auto good = sbd::check_disk_paths(disks); !good) return failure(to_failure(good.error()));
+  Attributes variables = wish.options;
+  variables["SBD_DEVICE"] = join(disks, ";");
+  variables["SBD_WATCHDOG_DEV"] = watchdogs.empty() ? "/dev/watchdog" : watchdogs.front();
+  variables["SBD_OPTS"] = "-n " + node;  // the fence device knows it by this name, whatever its host name is
+  if (auto good = sbd::check_variables(variables); !good) return failure(to_failure(good.error()));
+  return variables;
+}
+
+Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<std::string, ControlSbd>& orders,
+                         std::string_view verb) {
+  if (call.has("dry-run")) {
+    std::string preview;
+    for (const auto& [node, control] : orders) {
+      preview += fmt::format("{}: {} sbd\n", node, verb);
+      for (const auto& [name, value] : control.variables) preview += fmt::format("  {}={}\n", name, value);
+    }
+    return only_shown(shell, preview);
+  }
+  for (const auto& [node, control] : orders) {
+    if (auto done = ask_sbd(shell, node, control); !done) {
+      done.error().detail.emplace_back(
+          "The nodes may differ now: repeat this command before the cluster is restarted.");
+      return tl::unexpected(done.error());
+    }
+    shell.note(fmt::format("{}: sbd {}d\n", node, verb));
+  }
+  shell.warn("this takes effect when the cluster is restarted",
+             "on one node after the other: duet cluster stop && duet cluster start");
+  return ordered(shell, {});
+}
+
+}  // namespace
+
+Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all) {
+  const DescribeNodes question{{}, ExamineMachine{{sbd_unit}, {}}};
+  const auto result = all ? order(shell, question) : order_anyway(shell, question);
+  if (!result) return tl::unexpected(result.error());
+  if (result->error && result->nodes.empty()) return failure(to_failure(*result->error));
+  std::vector<SbdNode> nodes;
+  for (const NodeOutcome& node : result->nodes) {
+    const bool told = node.facts && node.facts->examined && !node.facts->examined->units.empty();
+    nodes.push_back({node.node, told ? std::optional{node.facts->examined->units.front()} : std::nullopt});
+  }
+  return nodes;
+}
+
+Outcome<std::string> ask_sbd(Shell& shell, const std::string& node, ControlSbd control) {
+  auto result = order(shell, ControlSbdOn{node, std::move(control)});
+  if (result) return result->text;
+  result.error().what = fmt::format("{}: {}", node, result.error().what);
+  result.error().subject = node;
+  return tl::unexpected(result.error());
+}
+
+Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, Duration limit) {
+  arguments.insert(arguments.begin(), "/usr/sbin/sbd");
+  auto said = shell.machine().run({.command = arguments, .timeout = limit, .with_errors = true});
+  if (!said) {
+    said.error().fix = "run this as root, with the package sbd installed";
+    return tl::unexpected(said.error());
+  }
+  if (said->exit_code == 0) return said->text;
+  Failure failed{.what = fmt::format("'{}' has failed", escape_line(join(arguments, " "), 400)),
+                 .fix = "journalctl -t sbd"};
+  for (const auto line : split(said->text, '\n')) failed.detail.push_back(escape_line(line, 300));
+  return failure(std::move(failed));
+}
+
+Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
+  const auto nodes = sbd_nodes(shell, true);
+  if (!nodes) return tl::unexpected(nodes.error());
+  const auto wish = read_sbd_wish(call, *nodes);
+  if (!wish) return tl::unexpected(wish.error());
+  std::map<std::string, ControlSbd> orders;
+  std::optional<std::string> disks_of_first;
+  for (const SbdNode& node : *nodes) {
+    const auto variables = sbd_variables_for(*wish, node.name);
+    if (!variables) return tl::unexpected(variables.error());
+    const bool check_watchdog = !call.has("no-watchdog-validation");
+    const auto disks = ask_sbd(shell, node.name, {SbdVerb::check, *variables, check_watchdog});
+    if (!disks) return tl::unexpected(disks.error());
+    if (disks_of_first.value_or(*disks) != *disks) {
+      return failure({.what = "the nodes do not see the same disks",
+                      .why = "a message that one writes would not reach the other",
+                      .fix = "name shared disks by /dev/disk/by-id, and initialise them on one node only"});
+    }
+    disks_of_first = *disks;
+    orders[node.name] = {SbdVerb::enable, *variables, check_watchdog};
+  }
+  return change_sbd(shell, call, orders, "enable");
+}
+
+Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
+  if (const auto view = shell.view(); view && sbd::is_configured((*view)->effective) && !shell.force) {
+    const ObjectId& id = std::ranges::find_if((*view)->effective.devices, sbd::is_sbd_device)->id;
+    return failure({.what = fmt::format("fence device {} needs sbd", id),
+                    .why = "without it, neither node would start a resource",
+                    .fix = fmt::format("first: duet stonith delete {}; to go on anyway: --force", id),
+                    .subject = id});
+  }
+  const auto nodes = sbd_nodes(shell, true);
+  if (!nodes) return tl::unexpected(nodes.error());
+  std::map<std::string, ControlSbd> orders;
+  for (const SbdNode& node : *nodes) {
+    if (node.unit && node.unit->installed) orders[node.name] = {SbdVerb::disable};
+  }
+  return change_sbd(shell, call, orders, "disable");
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the commands of `stonith sbd` share.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/shell/shell.hpp"
+
+namespace duet::cli {
+
+struct SbdNode {
+  std::string name;
+  std::optional<UnitFact> unit;  ///< absent: the node does not answer
+};
+/// The nodes of the cluster with the state of sbd's unit. `all`: it is an error if one does not answer.
+[[nodiscard]] Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all);
+
+/// What the node replies. Its name is put in front of an error.
+[[nodiscard]] Outcome<std::string> ask_sbd(Shell& shell, const std::string& node, ControlSbd control);
+
+/// The output of sbd with these arguments on this machine. Error: it has failed.
+[[nodiscard]] Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, Duration limit = 30s);
+
+}  // namespace duet::cli

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith sbd device: writes to disks from this machine, as root.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/fencing/sbd.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/sbd/preparation.hpp"
+#include "platform/process/block_device.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// File systems, volumes, arrays, partition tables and DRBD have their signatures within this of either end.
+constexpr std::size_t searched_for_data = 4UL * 1024 * 1024;
+constexpr std::uint64_t smallest_sbd_disk = 2UL * 1024 * 1024;  // 255 slots of two sectors of 4 KiB
+constexpr std::uint64_t longest_sbd_timeout = 3600;
+
+struct SbdLayout {
+  std::vector<std::string> disks;
+  std::map<std::string, std::uint32_t> seconds{
+      {"watchdog-timeout", 5}, {"allocate-timeout", 2}, {"loop-timeout", 1}, {"msgwait-timeout", 0}};
+};
+
+Outcome<SbdLayout> read_sbd_layout(const Invocation& call) {
+  SbdLayout layout;
+  for (const std::string& word : call.args) {
+    const auto pair = name_value(word);
+    if (pair && pair->first == "device") {
+      layout.disks.push_back(pair->second);
+      continue;
+    }
+    if (!pair || !layout.seconds.contains(pair->first)) {
+      return usage_failure(
+          fmt::format("{} is not valid here", cited(word)),
+          "device=PATH, watchdog-timeout=, allocate-timeout=, loop-timeout= or msgwait-timeout=SECONDS");
+    }
+    const std::uint64_t number = whole_number(pair->second).value_or(0);
+    if (number == 0 || number > longest_sbd_timeout) {
+      return usage_failure(fmt::format("{} is not a number of seconds from 1 to {}", cited(word), longest_sbd_timeout));
+    }
+    layout.seconds[pair->first] = static_cast<std::uint32_t>(number);
+  }
+  const std::uint32_t watchdog = layout.seconds["watchdog-timeout"];
+  const std::uint32_t loop = layout.seconds["loop-timeout"];
+  std::uint32_t& msgwait = layout.seconds["msgwait-timeout"];
+  if (msgwait == 0) msgwait = sbd::default_msgwait(watchdog, loop);
+  auto good = sbd::check_disk_paths(layout.disks);
+  if (good) good = sbd::check_timeouts(watchdog, loop, msgwait);
+  if (!good) return failure(to_failure(good.error()));
+  return layout;
+}
+
+/// Without a report of its duetd, a node that runs sbd may use any disk.
+Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, const std::string& uuid) {
+  const auto nodes = sbd_nodes(shell, false);
+  if (!nodes) return tl::unexpected(nodes.error());
+  const auto view = shell.view();
+  for (const SbdNode& node : *nodes) {
+    const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
+    const auto report = known == nullptr ? std::nullopt : (*view)->state.node(known->id).fitness.sbd;
+    const bool uses =
+        report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit && node.unit->active;
+    if (!uses) continue;
+    return failure({.what = fmt::format("sbd runs on {} and may be using {}", node.name, path),
+                    .why = "a node resets when the headers of its disks change",
+                    .fix = "first: duet cluster stop --all"});
+  }
+  return {};
+}
+
+/// True if sbd has it already. pcs takes --force as the confirmation of this command, so that overrides nothing here.
+Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
+  const auto ends = read_disk_ends(path, searched_for_data, true);
+  if (!ends) return failure(to_failure(ends.error()));
+  if (ends->size < smallest_sbd_disk) return failure({.what = path + " is too small: sbd needs 2 MiB"});
+  if (sbd::has_header(ends->front)) {
+    const auto content = sbd::parse_disk(ends->front);
+    return check_sbd_disk_is_idle(shell, path, content ? content->uuid : "").map([] { return true; });
+  }
+  if ((ends->front + ends->back).find_first_not_of('\0') == std::string::npos) return false;
+  return failure(
+      {.what = path + " holds data; nothing was initialised",
+       .why = "sbd would overwrite it",
+       .fix = fmt::format("see what it is: wipefs {0}; if it is not needed: blkdiscard --force --zeroout {0}", path)});
+}
+
+}  // namespace
+
+Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
+  auto layout = read_sbd_layout(call);
+  if (!layout) return tl::unexpected(layout.error());
+  std::vector<std::string> arguments;
+  std::vector<std::string> initialised;
+  for (const std::string& path : layout->disks) {
+    const auto has_sbd = check_disk_for_sbd(shell, path);
+    if (!has_sbd) return tl::unexpected(has_sbd.error());
+    if (*has_sbd) initialised.push_back(path);
+    arguments.insert(arguments.end(), {"-d", path});
+  }
+  const auto seconds = [&](const char* name) { return std::to_string(layout->seconds[name]); };
+  const std::string what =
+      fmt::format("{} with a watchdog timeout of {} s and a msgwait of {} s", join(layout->disks, ", "),
+                  seconds("watchdog-timeout"), seconds("msgwait-timeout"));
+  if (call.has("dry-run")) return only_shown(shell, "Initialise " + what);
+  if (!initialised.empty()) {
+    const std::string risk =
+        join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
+    if (auto sure = confirm(shell, risk, "sbd"); !sure) return tl::unexpected(sure.error());
+  }
+  arguments.insert(arguments.end(), {"-1", seconds("watchdog-timeout"), "-2", seconds("allocate-timeout"), "-3",
+                                     seconds("loop-timeout"), "-4", seconds("msgwait-timeout"), "create"});
+  if (auto done = run_sbd(shell, arguments, 2min); !done) return tl::unexpected(done.error());
+  shell.note("Initialised " + what + "\n");
+  return ordered(shell, {});
+}
+
+Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
+  constexpr std::array<std::string_view, 6> types{"test", "reset", "off", "crashdump", "exit", "clear"};
+  const std::string& path = call.args[0];
+  const std::string& node = call.args[1];
+  const std::string& type = call.args[2];
+  if (std::ranges::count(types, type) == 0) {
+    return usage_failure(fmt::format("{} is not a message of sbd", cited(type)),
+                         "test, reset, off, crashdump, exit or clear");
+  }
+  if (auto good = sbd::check_disk_paths({path}); !good) return failure(to_failure(good.error()));
+  const auto ends = read_disk_ends(path, sbd::disk_front);
+  if (!ends) return failure(to_failure(ends.error()));
+  const auto content = sbd::parse_disk(ends->front);
+  if (!content) return failure({.what = path + " " + content.error().what});
+  if (content->slot_of(node) == nullptr) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("{} has no slot for {}", path, cited(node)),
+                    .fix = "duet stonith sbd status --full"});
+  }
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Write '{}' for {} to {}", type, cited(node), path));
+  if (auto sent = run_sbd(shell, {"-d", path, "--", "message", node, type}, content->msgwait_s * 1s + 30s); !sent) {
+    return tl::unexpected(sent.error());
+  }
+  return ordered(shell, {});
+}
+
+}  // namespace duet::cli

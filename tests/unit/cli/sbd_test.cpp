@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/test_94_sbd.py.
+#include "cli/formats/cib/cib.hpp"
+#include "cli/words/words.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/cib_samples.hpp"
+#include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/core/sbd/samples.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+struct SbdCluster {
+  SbdCluster() {
+    daemon.view = tutorial_view();
+    daemon.admind.answer = [this](const SetupRequestBody& request, const auto& /*say*/) { return answer(request); };
+  }
+  SetupResult answer(const SetupRequestBody& request) {
+    SetupResult result;
+    if (const auto* order = std::get_if<ControlSbdOn>(&request)) {
+      result.text = texts[order->node];
+      if (order->control.verb >= SbdVerb::enable) changed[order->node] = order->control.variables;
+      return result;
+    }
+    NodeFacts facts;
+    facts.examined.emplace().units = {{sbd_unit, true, false, true, ""}};
+    result.nodes = {{"server1", {}, facts, {}}, {"server4", {}, facts, {}}};
+    return result;
+  }
+  void use_sbd() {
+    daemon.view.effective.devices.push_back({"disk", "fence_sbd", {}, {}, {}});
+    daemon.view.committed.config = daemon.view.effective;
+    daemon.view.state.nodes[server1].fitness.sbd = duet::test::healthy_sbd("server1");
+    daemon.view.state.nodes[server4].fitness.sbd = duet::test::healthy_sbd("server4");
+  }
+
+  FakeDaemon daemon;
+  std::map<std::string, std::string> texts;
+  std::map<std::string, Attributes> changed;
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(SbdCluster, "sbd enable: each node gets its own paths and its name", "[cli][sbd]") {
+  const Printed said =
+      duet(daemon,
+           "stonith sbd enable device=/dev/a device=/dev/b@server4 watchdog=/dev/watchdog1@server1 SBD_STARTMODE=clean",
+           {.as_pcs = true});
+  REQUIRE(said.code == 0);
+  CHECK(changed["server1"] == Attributes{{"SBD_DEVICE", "/dev/a"},
+                                         {"SBD_OPTS", "-n server1"},
+                                         {"SBD_STARTMODE", "clean"},
+                                         {"SBD_WATCHDOG_DEV", "/dev/watchdog1"}});
+  CHECK(changed["server4"]["SBD_DEVICE"] == "/dev/b");
+  CHECK(changed["server4"]["SBD_WATCHDOG_DEV"] == "/dev/watchdog");
+}
+
+TEST_CASE_METHOD(SbdCluster, "sbd: what is refused changes nothing", "[cli][sbd]") {
+  use_sbd();
+  texts["server4"] = "another UUID";
+  const auto [words, reason] = GENERATE(table<const char*, const char*>({
+      {"stonith sbd enable --force", "diskless"},
+      {"stonith sbd enable device=/dev/a watchdog=/dev/null", "without a watchdog"},
+      {"stonith sbd enable device=/dev/a SBD_OPTS=-c", "set by this command"},
+      {"stonith sbd enable device=/dev/a@server9", "not a node"},
+      {"stonith sbd enable device=/dev/a", "not see the same disks"},
+      {"stonith sbd disable", "needs sbd"},
+      {"stonith sbd device setup device=/dev/a watchdog-timeout=10 msgwait-timeout=14", "too short"},
+      {"stonith sbd device setup device=/dev/null", "not a block device"},
+      {"stonith sbd device message /dev/a server1 halt", "not a message"},
+      {"property set stonith-timeout=10s", "does not exceed msgwait"},
+  }));
+  const Printed said = duet(daemon, std::string{words});
+  CHECK(said.code != 0);
+  CHECK_THAT(said.err, Catch::Contains(reason));
+  CHECK((changed.empty() && daemon.programs.empty()));
+}
+
+TEST_CASE_METHOD(SbdCluster, "sbd: status and config", "[cli][sbd]") {
+  use_sbd();
+  daemon.view.state.nodes[server4].fitness.sbd->disks[1].fault = "cannot be read";
+  CHECK_THAT(duet(daemon, "stonith sbd status").out,
+             Catch::Contains("server1: YES | YES |  NO\n") && Catch::Contains("Disk /dev/b: FAILED, cannot be read"));
+  texts = {{"server1", "SBD_DEVICE=/dev/a\nSBD_STARTMODE=clean\nSBD_PACEMAKER=yes"}, {"server4", "SBD_PACEMAKER=yes"}};
+  CHECK_THAT(duet(daemon, "stonith sbd config").out,
+             Catch::StartsWith("SBD_PACEMAKER=yes\nSBD_STARTMODE=clean (on server1)\n") &&
+                 Catch::Contains("server1: \"/dev/a\""));
+}
+
+TEST_CASE("sbd: a CIB with disks is carried over, and a diskless one is not", "[cli][cib][sbd]") {
+  const auto import_with = [](const std::string& resources) {
+    const auto root = parse_xml(cib_of("<crm_config>" + pair_xml("cluster_property_set", "have-watchdog", "true") +
+                                       "</crm_config><resources>" + resources + "</resources>"));
+    Cib cib = read_cib(root.value(), {}).value();
+    review_cib(cib);
+    return cib;
+  };
+  const Cib cib = import_with("<primitive id='s' class='stonith' type='external/sbd'>" +
+                              pair_xml("instance_attributes", "sbd_device", "/dev/a;/dev/b;") + "</primitive>");
+  CHECK(cib.texts(Fate::unsupported).empty());
+  CHECK(cib.config.devices.at(0).agent == "fence_sbd");
+  CHECK(cib.config.devices.at(0).parameters == Attributes{{"devices", "/dev/a,/dev/b"}});
+  CHECK_THAT(join(import_with("").texts(Fate::unsupported), " "), Catch::Contains("diskless"));
+}
+
+}  // namespace duet::cli::test
