@@ -12,7 +12,6 @@ configure_file(completion/scripts.hpp.in "${PROJECT_BINARY_DIR}/generated/cli/co
 target_include_directories(duet_cli PRIVATE "${PROJECT_BINARY_DIR}/generated")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS completion/duet.bash completion/_duet)
 install(FILES completion/duet.bash DESTINATION share/bash-completion/completions RENAME duet)
-install(FILES completion/_duet DESTINATION share/zsh/vendor-completions)
 
 # The digest of the fence key from the archive, as in agents/fence_xvm: loading libcrypto for each command takes longer
 # than most commands.

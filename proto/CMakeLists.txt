@@ -5,11 +5,15 @@
 set(schemas config state admin replica ledger exec ipc machine node setup alert)
 list(TRANSFORM schemas APPEND .proto OUTPUT_VARIABLE sources)
 set(generated)
+set(options)
+if(Protobuf_VERSION VERSION_LESS 3.15)
+  set(options --experimental_allow_proto3_optional)
+endif()
 foreach(schema IN LISTS schemas)
   set(output "${PROJECT_BINARY_DIR}/proto/${schema}.pb")
   add_custom_command(
     OUTPUT "${output}.cc" "${output}.h"
-    COMMAND protobuf::protoc "--proto_path=${PROJECT_SOURCE_DIR}" "--cpp_out=${PROJECT_BINARY_DIR}"
+    COMMAND protobuf::protoc ${options} "--proto_path=${PROJECT_SOURCE_DIR}" "--cpp_out=${PROJECT_BINARY_DIR}"
             "${PROJECT_SOURCE_DIR}/proto/${schema}.proto"
     DEPENDS ${sources}  # all of them: they import each other
     COMMENT "Compiling proto/${schema}.proto"

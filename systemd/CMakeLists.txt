@@ -10,10 +10,8 @@ install(FILES duet-alertd.service duet-alertd.socket duet-alert-runner.service d
 install(FILES duet.preset DESTINATION lib/systemd/system-preset RENAME 60-duet.preset)
 # Before the other: the first line that fits counts.
 install(FILES duet-virtd.preset DESTINATION lib/systemd/system-preset RENAME 59-duet-virtd.preset)
-install(FILES sysusers.conf DESTINATION lib/sysusers.d RENAME duet.conf)
 install(FILES sysusers-virtd.conf DESTINATION lib/sysusers.d RENAME duet-virtd.conf)
 install(FILES tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME duet.conf)
 install(FILES tmpfiles-virtd.conf DESTINATION lib/tmpfiles.d RENAME duet-virtd.conf)
-install(FILES pam DESTINATION /usr/lib/pam.d RENAME duet)
 install(FILES corosync-uidgid DESTINATION /etc/corosync/uidgid.d RENAME duet)
-install(PROGRAMS needrestart.sh DESTINATION /etc/needrestart/restart.d RENAME duetd.service)
+install(SCRIPT "${PROJECT_SOURCE_DIR}/cmake/InstallForFamily.cmake")

@@ -134,12 +134,12 @@ void warn_of_short_token(const OptionPairs& totem, std::vector<std::string>& war
   }
 }
 
-/// The parts that every cluster of ours has. Logging as in the file that Debian's package brings.
-ConfEntry basic_conf(const SetUpCluster& wanted, const std::string& uuid) {
+/// The parts that every cluster of ours has. Logging as in the file that corosync's package brings.
+ConfEntry basic_conf(const SetUpCluster& wanted, const SetUpPlace& place) {
   ConfEntry conf;
   set_option(conf, "totem.version", "2");
   set_option(conf, "totem.cluster_name", wanted.name);
-  set_option(conf, "totem.cluster_uuid", uuid);
+  set_option(conf, "totem.cluster_uuid", place.uuid);
   set_option(conf, "totem.transport", "knet");
   set_option(conf, "totem.crypto_cipher", "aes256");
   set_option(conf, "totem.crypto_hash", "sha256");
@@ -154,15 +154,15 @@ ConfEntry basic_conf(const SetUpCluster& wanted, const std::string& uuid) {
   set_option(conf, "quorum.two_node", "1");
   set_option(conf, "quorum.wait_for_all", "1");
   set_option(conf, "logging.to_logfile", "yes");
-  set_option(conf, "logging.logfile", "/var/log/corosync/corosync.log");
+  set_option(conf, "logging.logfile", fmt::format("/var/log/{}/corosync.log", place.log_directory));
   set_option(conf, "logging.to_syslog", "yes");
   set_option(conf, "logging.timestamp", "on");
   return conf;
 }
 
 /// With links and options, not yet tuned. What is not valid goes to the errors; an option that changes nothing is none.
-ConfEntry make_conf(const SetUpCluster& wanted, const std::string& uuid, const LinkPlan& links, SetUpPlan& plan) {
-  ConfEntry conf = basic_conf(wanted, uuid);
+ConfEntry make_conf(const SetUpCluster& wanted, const SetUpPlace& place, const LinkPlan& links, SetUpPlan& plan) {
+  ConfEntry conf = basic_conf(wanted, place);
   const auto note = [&](const auto& done) {
     if (!done && done.error().code != Errc::unchanged) plan.errors.push_back(done.error());
   };
@@ -188,11 +188,12 @@ ConfEntry make_conf(const SetUpCluster& wanted, const std::string& uuid, const L
   return conf;
 }
 
-/// Path and value of everything in the file but the cluster's own number.
+/// Path and value of everything in the file but what the command does not choose.
 std::multimap<std::string, std::string> flattened(const ConfEntry& conf) {
   std::multimap<std::string, std::string> flat;
   visit(conf, [&](std::string_view path, const ConfEntry& entry) {
-    if (entry.kind == ConfEntry::Kind::option && path != "totem.cluster_uuid") flat.emplace(path, entry.value);
+    const bool chosen = path != "totem.cluster_uuid" && path != "logging.logfile";
+    if (entry.kind == ConfEntry::Kind::option && chosen) flat.emplace(path, entry.value);
   });
   return flat;
 }
@@ -261,10 +262,10 @@ SetUpPlan plan_set_up(const SetUpCluster& wanted, const std::vector<AskedNode>& 
   plan.notes = links.notes;
   plan.errors.insert(plan.errors.end(), links.errors.begin(), links.errors.end());
   if (!links.errors.empty()) return plan;
-  ConfEntry conf = make_conf(wanted, place.uuid, links, plan);
+  ConfEntry conf = make_conf(wanted, place, links, plan);
   if (!wanted.overwrite) {
     if (auto same = compare(wanted, nodes, conf, place.corosync_conf)) {
-      const ConfEntry respelled = make_conf(wanted, place.uuid, wanted.keep_names ? numeric : named, plan);
+      const ConfEntry respelled = make_conf(wanted, place, wanted.keep_names ? numeric : named, plan);
       const auto other = compare(wanted, nodes, respelled, place.corosync_conf);
       plan.errors = {other && other->code == Errc::unchanged ? *other : *same};
       return plan;

@@ -3,6 +3,7 @@
 // corosync.conf that goes onto both, or to every reason why not, all at once. Pure: nothing has been changed yet.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -16,6 +17,10 @@ namespace duet::setup {
 
 inline constexpr Duration clock_difference_max = 60s;              ///< logs of both nodes are read side by side
 inline constexpr std::uint64_t free_bytes_min = 64 * 1024 * 1024;  ///< store with its journal, four times over
+
+/// Below /var/log: where corosync's package has its log on Debian, and on RPM systems. corosync does not start if
+/// the directory of its log file is missing.
+inline constexpr std::array<std::string_view, 2> log_directories{"corosync", "cluster"};
 
 /// Names that both machines must be asked to look up (DescribeNode).
 [[nodiscard]] std::vector<std::string> names_to_look_up(const SetUpCluster& wanted);
@@ -40,6 +45,7 @@ struct SetUpPlan {
 struct SetUpPlace {
   std::string corosync_conf;  ///< as it is there; may be empty
   std::string uuid;           ///< new, for the cluster
+  std::string_view log_directory = log_directories[0];
 };
 
 /// `nodes` in the order of `wanted.nodes`; may be empty if there are not two of them.

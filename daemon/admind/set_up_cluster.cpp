@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <filesystem>
 
 #include "core/base/digest.hpp"
 #include "core/setup/setup_check.hpp"
@@ -56,6 +57,15 @@ std::string new_uuid() {
                      digits.substr(16, 4), digits.substr(20));
 }
 
+/// The one that this machine's logrotate looks after. duet-execd creates it on a node that lacks it.
+std::string_view own_log_directory() {
+  for (const std::string_view name : setup::log_directories) {
+    std::error_code error;
+    if (std::filesystem::is_directory(std::filesystem::path{"/var/log"} / name, error)) return name;
+  }
+  return setup::log_directories[0];
+}
+
 /// 'server1', 'server4'
 std::string quoted_names(const std::vector<std::string>& names) {
   std::string text;
@@ -96,7 +106,8 @@ SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
   const auto asked = ask_for_facts(tools, wanted);
   const auto present = tools.machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
   if (!present) return failed(present.error());
-  const setup::SetUpPlan plan = setup::plan_set_up(wanted, asked, {std::string{present->content.view()}, new_uuid()});
+  const setup::SetUpPlan plan =
+      setup::plan_set_up(wanted, asked, {std::string{present->content.view()}, new_uuid(), own_log_directory()});
   if (!plan.errors.empty()) return refuse(plan, asked);
   for (const std::string& note : plan.notes) tools.progress.say({"", note});
   for (const std::string& warning : plan.warnings) tools.progress.say({"", warning, true});

@@ -114,7 +114,11 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
   };
   set(CURLOPT_ERRORBUFFER, error.data());
   set(CURLOPT_URL, setting(webhook_url).c_str());
+#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates the other form
   set(CURLOPT_PROTOCOLS_STR, "http,https");
+#else
+  set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});
+#endif
   set(CURLOPT_SSL_VERIFYPEER, 1L);
   set(CURLOPT_SSL_VERIFYHOST, 2L);
   set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});

@@ -56,7 +56,7 @@ Result<AgentFile> find_nft(const std::string& directory) {
   auto program = open_agent(directory, "nft");
   if (program) return program;
   return fail(Errc::not_found, "the network of this machine cannot be cut", program.error().what,
-              "apt install nftables");
+              "install the package nftables");
 }
 
 void run_nft(const std::string& directory, const std::string& rules) {

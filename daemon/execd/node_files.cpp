@@ -9,6 +9,8 @@
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/wipe.hpp"
+#include "core/setup/corosync_conf.hpp"
+#include "core/setup/setup_check.hpp"
 #include "daemon/execd/file_check.hpp"
 
 namespace duet::execd {
@@ -62,6 +64,20 @@ bool holds_files(const std::string& directory) {
   return false;
 }
 
+/// The file may come from a node of another distribution. Only the usual directories are made, whatever it names.
+Result<void> make_log_directory(const std::filesystem::path& logs, const NodeFile& file) {
+  if (file.kind != FileKind::corosync_conf) return {};
+  const auto conf = setup::read_conf(file.content.view());
+  const std::string* log = conf ? setup::find_option(*conf, "logging.logfile") : nullptr;
+  for (const std::string_view name : setup::log_directories) {
+    if (log == nullptr || !log->starts_with("/var/log/" + std::string{name} + '/')) continue;
+    std::error_code error;
+    std::filesystem::create_directories(logs / name, error);
+    if (error) return fail(Errc::storage, "cannot create " + (logs / name).string(), error.message());
+  }
+  return {};
+}
+
 /// Calls `act` with the directory of each place; one that does not exist holds no file of ours.
 template <class Act>
 Result<void> for_each_place(const std::string& etc, Act act) {
@@ -100,6 +116,9 @@ Result<void> NodeFiles::remove_staged() const {
 Result<void> NodeFiles::stage(const StageFiles& order) const {
   for (const NodeFile& file : order.files) {
     if (auto good = check_content(file); !good) return good;
+  }
+  for (const NodeFile& file : order.files) {
+    if (auto made = make_log_directory(std::filesystem::path{lib_}.parent_path() / "log", file); !made) return made;
   }
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();

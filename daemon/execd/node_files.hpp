@@ -23,7 +23,7 @@ namespace duet::execd {
 /// it).
 class NodeFiles {
  public:
-  /// `etc` is where the directories of the files are, `lib` those of state: /etc and /var/lib.
+  /// `etc` is where the directories of the files are, `lib` those of state: /etc and /var/lib. Logs are beside `lib`.
   NodeFiles(std::string etc, std::string lib) : etc_{std::move(etc)}, lib_{std::move(lib)} {}
 
   /// Ends what an earlier process had begun to switch or to destroy.

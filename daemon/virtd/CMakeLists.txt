@@ -9,4 +9,10 @@ duet_library(virtd_parts LAYER 7
   DEPENDS base clock codec fencehost ipc keyfile log loop message net process service setup tls virt xvm
   LINKS PkgConfig::SYSTEMD Threads::Threads)
 target_include_directories(duet_virtd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
+if(CMAKE_LIBRARY_ARCHITECTURE)  # only Debian's family has one
+  set(libraries "/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE}")
+else()
+  set(libraries /usr/lib64)
+endif()
+target_compile_definitions(duet_virtd_parts PRIVATE DUET_LIBRARY_DIRECTORY="${libraries}")
 duet_program(duet-virtd DESTINATION sbin SOURCES main.cpp DEPENDS virtd_parts)

@@ -15,8 +15,8 @@ using fencehost::Listener;
 
 namespace {
 
-/// The original's directory of plug-ins on Debian; kept so that the file serves both programs.
-constexpr const char* module_path_default = "/usr/lib/x86_64-linux-gnu/fence-virt/";
+/// The original's directory of plug-ins; kept so that the file serves both programs.
+constexpr const char* module_path_default = DUET_LIBRARY_DIRECTORY "/fence-virt/";
 
 template <class T>
 using Answer = std::optional<T>;  ///< nullopt: the input has ended

@@ -46,7 +46,8 @@ can reach. In a cluster, it listens only on the node's addresses in _/etc/corosy
 
 # OPTIONS
 
-Set options for the service in *DUET_ADMIND_OPTIONS* in _/etc/default/duet-admind_.
+Set options for the service in *DUET_ADMIND_OPTIONS* in _/etc/default/duet-admind_ or
+_/etc/sysconfig/duet-admind_.
 
 *--port* _PORT_
 	Listen on this port instead of 2224. Other nodes learn the port during pairing.

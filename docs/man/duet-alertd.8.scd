@@ -68,7 +68,7 @@ _/var/lib/duet-alertd/state.json_
 _/var/lib/duet-alert_
 	The home and working directory of alert agents.
 
-_/etc/default/duet-alertd_
+_/etc/default/duet-alertd_, _/etc/sysconfig/duet-alertd_
 	Optional; sets *https_proxy*, *http_proxy* and *no_proxy* for webhooks.
 
 # SEE ALSO

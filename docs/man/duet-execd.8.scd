@@ -112,7 +112,8 @@ Core dumps are disabled for agents.
 
 # OPTIONS
 
-The options are intended for tests. Set options for the service in *DUET_EXECD_OPTIONS* in _/etc/default/duet-execd_.
+The options are intended for tests. Set options for the service in *DUET_EXECD_OPTIONS* in _/etc/default/duet-execd_ or
+_/etc/sysconfig/duet-execd_.
 
 *--foreground*
 	Log to standard error.
@@ -181,6 +182,7 @@ _/var/lib/duet-execd_
 
 _/usr/libexec/duet/duet-checkpw_, _/usr/lib/pam.d/duet_
 	The password checker and its PAM configuration. _/etc/pam.d/duet_, if it exists, overrides that configuration.
+	On RHEL it is the only one.
 
 _/run/duet/ops_, _/run/duet/services_
 	Requests and results that must survive a restart; cgroups of the processes that agents started.

@@ -47,7 +47,8 @@ accepted unless *--allow-host* is given.
 
 # OPTIONS
 
-Set options for the service in *DUET_WEBD_OPTIONS* in _/etc/default/duet-webd_. The files are read once, so restart the
+Set options for the service in *DUET_WEBD_OPTIONS* in _/etc/default/duet-webd_ or
+_/etc/sysconfig/duet-webd_. The files are read once, so restart the
 service after you renew the certificate or change the token. The key and the token are refused if all users have access
 to them.
 

@@ -32,7 +32,8 @@ stop* or *systemctl stop corosync*, which both stop duetd first. *corosync-cfgto
 
 # OPTIONS
 
-Set options for the service in *DUETD_OPTIONS* in _/etc/default/duetd_.
+Set options for the service in *DUETD_OPTIONS* in _/etc/default/duetd_ or
+_/etc/sysconfig/duetd_.
 
 *-f*, *--foreground*
 	Log to standard error instead of the system log.

@@ -11,6 +11,7 @@
 #include <cstdarg>
 #include <cstdint>
 #include <cstdio>
+#include <new>
 
 #include "core/base/ascii.hpp"
 #include "platform/clock/clock.hpp"
@@ -24,6 +25,7 @@ namespace {
 constexpr std::size_t connection_memory = std::size_t{12} * 1024;
 /// Displaced connections that the library has not closed yet; it accepts about ten in one run.
 constexpr std::size_t closing_connections = 64;
+constexpr unsigned content_too_large = 413;  ///< the library's name for it differs between its versions
 constexpr const char* tls_versions = "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2";
 
 std::optional<std::string> header(MHD_Connection* connection, const char* name) {
@@ -49,7 +51,7 @@ std::optional<Response> refusal(MHD_Connection* connection, std::string_view met
   }
   if (header(connection, MHD_HTTP_HEADER_CONTENT_LENGTH).value_or("0") != "0" ||
       header(connection, MHD_HTTP_HEADER_TRANSFER_ENCODING)) {
-    return plain_response(MHD_HTTP_CONTENT_TOO_LARGE, "Requests to this server have no body.\n");
+    return plain_response(content_too_large, "Requests to this server have no body.\n");
   }
   return std::nullopt;
 }
@@ -71,20 +73,34 @@ MHD_OptionItem text_option(MHD_OPTION option, const char* value) {
 }  // namespace
 
 struct Server::Callbacks {
+  /// The state of a request. The library sends the body without a copy, so it is held until the request ends.
+  using Body = std::shared_ptr<const std::string>;
+
   /// Called once for the header and again for the end of the request. An answer to the first call closes the
   /// connection, so a body is never read.
   static MHD_Result request(void* server, MHD_Connection* connection, const char* path, const char* method,
                             const char* /*version*/, const char* /*body*/, std::size_t* /*body_size*/,
                             void** state) noexcept {
     Server& self = *static_cast<Server*>(server);
-    if (std::exchange(*state, server) == nullptr) {
+    const auto answer = [&](const Response& response) {
+      *static_cast<Body*>(*state) = response.body;
+      return self.send(connection, response) ? MHD_YES : MHD_NO;
+    };
+    if (*state == nullptr) {
+      *state = new (std::nothrow) Body;
+      if (*state == nullptr) return MHD_NO;
       const auto refused = refusal(connection, method);
-      return !refused || self.send(connection, *refused) ? MHD_YES : MHD_NO;
+      return refused ? answer(*refused) : MHD_YES;
     }
     self.renew(connection);
     const Request request{path, MHD_get_connection_values(connection, MHD_GET_ARGUMENT_KIND, nullptr, nullptr) > 0,
                           header(connection, MHD_HTTP_HEADER_HOST), secret_of(connection)};
-    return self.send(connection, self.handler_(request)) ? MHD_YES : MHD_NO;
+    return answer(self.handler_(request));
+  }
+
+  static void completed(void* /*server*/, MHD_Connection* /*connection*/, void** state,
+                        MHD_RequestTerminationCode /*why*/) noexcept {
+    delete static_cast<Body*>(std::exchange(*state, nullptr));
   }
 
   static void connection(void* server, MHD_Connection* connection, void** /*state*/,
@@ -133,10 +149,10 @@ Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, Se
   }
   items.push_back(number_option(MHD_OPTION_END, 0));
   const auto flags = static_cast<unsigned>(MHD_USE_EPOLL | MHD_USE_ERROR_LOG | (tls ? MHD_USE_TLS : MHD_NO_FLAG));
-  server->daemon_ =
-      MHD_start_daemon(flags, 0, nullptr, nullptr, &Callbacks::request, server.get(), MHD_OPTION_EXTERNAL_LOGGER,
-                       &Callbacks::message, server.get(), MHD_OPTION_NOTIFY_CONNECTION, &Callbacks::connection,
-                       server.get(), MHD_OPTION_ARRAY, items.data(), MHD_OPTION_END);
+  server->daemon_ = MHD_start_daemon(
+      flags, 0, nullptr, nullptr, &Callbacks::request, server.get(), MHD_OPTION_EXTERNAL_LOGGER, &Callbacks::message,
+      server.get(), MHD_OPTION_NOTIFY_CONNECTION, &Callbacks::connection, server.get(), MHD_OPTION_NOTIFY_COMPLETED,
+      &Callbacks::completed, server.get(), MHD_OPTION_ARRAY, items.data(), MHD_OPTION_END);
   if (server->daemon_ == nullptr) {
     return fail(
         Errc::backend, "the HTTP server cannot be started", server->complaint_,
@@ -182,15 +198,9 @@ void Server::close_overdue() {
 }
 
 bool Server::send(MHD_Connection* connection, const Response& response) const {
-  using Body = std::shared_ptr<const std::string>;
-  auto* const body = new Body{response.body};
-  const auto release = [](void* held) { delete static_cast<Body*>(held); };
-  MHD_Response* const made = MHD_create_response_from_buffer_with_free_callback_cls(
-      response.body->size(), const_cast<char*>(response.body->data()), release, body);
-  if (made == nullptr) {
-    release(body);
-    return false;
-  }
+  MHD_Response* const made = MHD_create_response_from_buffer(
+      response.body->size(), const_cast<char*>(response.body->data()), MHD_RESPMEM_PERSISTENT);
+  if (made == nullptr) return false;
   bool complete = MHD_add_response_header(made, MHD_HTTP_HEADER_CONTENT_TYPE, response.type) == MHD_YES;
   for (const Headers* headers : {&options_.headers, &response.headers}) {
     for (const auto& [name, value] : *headers) {

@@ -95,9 +95,13 @@ std::string journal(Shell& shell, const Span& span) {
 }
 
 std::string system_text(Shell& shell) {
-  return output_of(shell, {"/usr/bin/uname", "-a"}) + output_of(shell, {"/usr/sbin/corosync", "-v"}) +
-         output_of(shell, {"/usr/bin/dpkg-query", "--show", "duet*", "corosync*", "libqb*", "libknet*", "systemd",
-                           "libvirt*", "haproxy"});
+  std::string text = output_of(shell, {"/usr/bin/uname", "-a"}) + output_of(shell, {"/usr/sbin/corosync", "-v"});
+  for (const auto& [manager, option] : {std::pair{"/usr/bin/dpkg-query", "--show"}, std::pair{"/usr/bin/rpm", "-qa"}}) {
+    if (!shell.machine().ask(manager, {"--version"})) continue;
+    text += output_of(shell,
+                      {manager, option, "duet*", "corosync*", "libqb*", "libknet*", "systemd", "libvirt*", "haproxy"});
+  }
+  return text;
 }
 
 /// Old secrets, too: the journal is older than the last change.

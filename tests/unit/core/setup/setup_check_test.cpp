@@ -82,6 +82,14 @@ logging {
   CHECK(plan.destroyed.empty());
 }
 
+TEST_CASE("setup_check: the log is in this machine's directory, which is no setting of the cluster", "[setup]") {
+  auto nodes = fresh_machines();
+  const std::string conf = plan_set_up(wanted_cluster(), nodes, {"", "0123", "cluster"}).corosync_conf;
+  CHECK(*find_option(read_conf(conf).value(), "logging.logfile") == "/var/log/cluster/corosync.log");
+  for (AskedNode& node : nodes) join(*node.facts, "TestCluster", conf);
+  CHECK(plan_set_up(wanted_cluster(), nodes, {conf, "4567", "corosync"}).errors.at(0).code == Errc::unchanged);
+}
+
 TEST_CASE("setup_check: options go where corosync reads them", "[setup]") {
   auto wanted = wanted_cluster();
   wanted.transport_options = {{"link_mode", "active"}};

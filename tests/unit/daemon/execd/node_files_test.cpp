@@ -68,6 +68,15 @@ struct Machine {
 
 }  // namespace
 
+TEST_CASE("node files: the log directory of another distribution is made, and no other", "[execd]") {
+  const Machine machine;
+  for (const std::string name : {"cluster", "corosync", "elsewhere"}) {
+    const std::string conf = conf_named("one") + "logging {\n  logfile: /var/log/" + name + "/corosync.log\n}\n";
+    REQUIRE(machine.files.stage({change1, {{FileKind::corosync_conf, conf}}}));
+    CHECK(fs::is_directory(machine.root + "/log/" + name) == (name != "elsewhere"));
+  }
+}
+
 TEST_CASE("node files: nothing is in force before the switch, everything after it", "[execd]") {
   const Machine machine;
   machine.install(change1, "one", key1);
