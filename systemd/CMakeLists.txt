@@ -13,5 +13,6 @@ install(FILES duet-virtd.preset DESTINATION lib/systemd/system-preset RENAME 59-
 install(FILES sysusers-virtd.conf DESTINATION lib/sysusers.d RENAME duet-virtd.conf)
 install(FILES tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME duet.conf)
 install(FILES tmpfiles-virtd.conf DESTINATION lib/tmpfiles.d RENAME duet-virtd.conf)
+install(FILES firewalld/duet.xml firewalld/duet-virtd.xml firewalld/duet-webd.xml DESTINATION lib/firewalld/services)
 install(FILES corosync-uidgid DESTINATION /etc/corosync/uidgid.d RENAME duet)
 install(SCRIPT "${PROJECT_SOURCE_DIR}/cmake/InstallForFamily.cmake")

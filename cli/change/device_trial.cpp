@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdint>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/fence_error.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/firewall_ports.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
@@ -112,6 +114,13 @@ struct Trouble {
   }
 };
 
+std::string opening(std::string_view service, std::string_view protocol, std::string_view port,
+                    std::string_view zone = {}) {
+  unsigned number = xvm::default_port;
+  std::from_chars(port.data(), port.data() + port.size(), number);
+  return firewall::open_command(service, protocol, number, zone);
+}
+
 /// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.
 Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
   return {.id = "E12",
@@ -122,8 +131,9 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
           .detail = lines_of(trouble.finding.said),
           .why = fmt::format("{} received no answer{}", trouble.where,
                              trouble.everywhere ? "" : "; the other node did, so check the network to the host"),
-          .fix = trouble.fix(
-              "on the host: duet-virtd --check; if a firewall is in between, set callback_port to an open TCP port")};
+          .fix = trouble.fix("on the host: duet-virtd --check; with firewalld there: " +
+                             opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
+                             "; if another firewall is in between, set callback_port to an open TCP port")};
 }
 
 /// An agent before 0.3.0 takes any free port unless callback_port is set.
@@ -137,7 +147,8 @@ Failure callback_dropped(const Trouble& trouble, const std::string& port) {
       .what = fmt::format("{}: the host's callback does not reach {}", trouble.device.id, trouble.where),
       .detail = lines_of(trouble.finding.said),
       .why = fmt::format("a firewall on {} drops connections to TCP port {}", trouble.reporter, shown(port)),
-      .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update))};
+      .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update) +
+                         "; with firewalld: " + opening(firewall::node_service, "tcp", wanted))};
 }
 
 Failure no_connection(const Trouble& trouble) {

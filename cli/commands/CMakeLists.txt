@@ -18,7 +18,7 @@ duet_library(cli LAYER 11
           resources/utilization.cpp run.cpp tables/table.cpp tables/table_agents.cpp tables/table_alert.cpp
           tables/table_cluster.cpp tables/table_constraint.cpp tables/table_general.cpp tables/table_node.cpp
           tables/table_placement.cpp tables/table_resource.cpp tables/table_status.cpp tables/table_stonith.cpp
-          topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp
+          topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp diagnosis/firewalld.cpp
           pacemaker/handover.cpp pacemaker/inheritance.cpp
           constraints/location.cpp resources/tag.cpp resources/restart.cpp diagnosis/hosts.cpp
           fencing/sbd.cpp fencing/sbd_device.cpp fencing/sbd_show.cpp

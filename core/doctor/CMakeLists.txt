@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # core/doctor: the checks of `duet doctor`.
 duet_library(doctor LAYER 4
-  SOURCES cluster.cpp machines.cpp network.cpp report.cpp sbd.cpp services.cpp
+  SOURCES cluster.cpp firewall.cpp machines.cpp network.cpp report.cpp sbd.cpp services.cpp
   DEPENDS agentapi setup message model xvm base)

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/doctor/doctor.hpp"
+#include "core/doctor/firewall.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/power_state.hpp"
 #include "core/model/virt_agent.hpp"
@@ -54,11 +55,11 @@ void check_membership(const Facts& facts, Report& report) {
                                       [&](const Machine& other) { return other.name == node.name; });
     const bool runs = machine != facts.machines.end() && machine->facts && machine->facts->cluster_runs;
     if (runs) {
-      report.error(
-          Area::corosync, "",
-          fmt::format("{} runs corosync but is unreachable: udp 5405 to 5412 is blocked, or the corosync keys differ",
-                      node.name),
-          "on both: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload");
+      const unsigned port = corosync_ports(setup::read_conf(facts.corosync_conf).value_or(setup::ConfEntry{})).front();
+      report.error(Area::corosync, "",
+                   fmt::format("{} runs corosync but is unreachable: udp {} is blocked, or the corosync keys differ",
+                               node.name, port),
+                   "on both: " + firewall::open_command(firewall::node_service, "udp", port));
     } else {
       report.warning(Area::corosync, "", fmt::format("the cluster is not running on {}", node.name),
                      fmt::format("duet cluster start {}", node.name));

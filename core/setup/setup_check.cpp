@@ -10,6 +10,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/firewall_ports.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/setup/corosync_links.hpp"
@@ -285,11 +286,10 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
       return {Errc::disconnected, place + " (connection refused)", "duet-admind is not running there",
               fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
     case NoAnswer::timed_out:  // the first release's command line recognizes E09 by "(time-out)"
-      return {
-          Errc::timeout, place + " (time-out)",
-          fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
-          fmt::format("on {}: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload", node),
-          MessageId::connection_timed_out};
+      return {Errc::timeout, place + " (time-out)",
+              fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
+              fmt::format("on {}: {}", node, firewall::open_command(firewall::node_service, "tcp", port)),
+              MessageId::connection_timed_out};
     case NoAnswer::unreachable:
       return {Errc::disconnected, place + " (no route)", "it is off, or on a network that this machine cannot reach",
               fmt::format("ping {}", address)};

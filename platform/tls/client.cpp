@@ -12,6 +12,7 @@
 #include <optional>
 #include <thread>
 
+#include "core/base/firewall_ports.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/wait.hpp"
 #include "platform/tls/dialer.hpp"
@@ -29,8 +30,7 @@ struct Place {
     return fmt::format("{} does not answer on {} ({})", name, endpoint.to_string(), how);
   }
   [[nodiscard]] std::string open_firewall() const {
-    return fmt::format("on {}: firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload",
-                       name);
+    return fmt::format("on {}: {}", name, firewall::open_command(firewall::node_service, "tcp", endpoint.port));
   }
 };
 

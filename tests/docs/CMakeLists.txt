@@ -4,4 +4,5 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME docs.names COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs_check.py")
 add_test(NAME docs.installed
          COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/installed_check.py" "${CMAKE_COMMAND}")
-set_tests_properties(docs.names docs.installed PROPERTIES LABELS arch TIMEOUT 900)
+add_test(NAME docs.ports COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/ports_check.py")
+set_tests_properties(docs.names docs.installed docs.ports PROPERTIES LABELS arch TIMEOUT 900)

@@ -9,6 +9,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/device_trial.hpp"
+#include "cli/commands/diagnosis/firewalld.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/grammar/parse.hpp"
@@ -123,6 +124,14 @@ void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& repo
   }
 }
 
+void check_own_firewall(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
+  for (const doctor::Machine& machine : facts.machines) {
+    if (!machine.facts || machine.facts->name != shell.machine().host_name) continue;
+    if (const auto firewall = read_firewalld(shell)) check_firewall(facts, machine, *firewall, report);
+    return;
+  }
+}
+
 std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
   doctor::Report report;
   doctor::Facts facts;
@@ -135,6 +144,7 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   check_services(facts, report);
   check_sbd(facts, report);
   check_agent_files(facts, report);
+  if (wish.looks_at(Area::firewall)) check_own_firewall(shell, facts, report);
   if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
   if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);
   std::vector<std::string> names;

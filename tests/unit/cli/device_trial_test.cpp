@@ -100,7 +100,9 @@ TEST_CASE("stonith test: a callback that the node drops is not blamed on the hos
   daemon.trial[1] = {server4, TrialFault::no_answer, "", "",
                      "Timed out waiting for response\nThe host 10.0.0.1 received the request and called back to TCP "
                      "port 40123, but something on this machine drops that connection."};
-  const std::string fix = "on server4: allow TCP port 1229 from the host, and set callback_port=1229 on vmfence";
+  const std::string fix =
+      "on server4: allow TCP port 1229 from the host, and set callback_port=1229 on vmfence; with firewalld: "
+      "firewall-cmd --permanent --add-service=duet && firewall-cmd --reload";
   CHECK_THAT(duet(daemon, "stonith test").err, Catch::Contains(fix));
   CHECK_THAT(duet(daemon, "doctor fence").out, Catch::Contains(fix));
 }

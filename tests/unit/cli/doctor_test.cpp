@@ -177,6 +177,7 @@ TEST_CASE("doctor: exit codes, areas and nodes", "[cli][doctor]") {
   CHECK(bad.code == 2);
   CHECK_THAT(bad.out, Catch::Contains("no host answered on 225.0.0.12:1229"));
   CHECK_THAT(bad.out, Catch::Contains("fix: on the host: duet-virtd --check; ") && Catch::Contains("callback_port"));
+  CHECK_THAT(bad.out, Catch::Contains("firewall-cmd --permanent --zone=libvirt --add-service=duet-virtd && "));
   CHECK(pair.run("doctor fense").err == "Error: doctor has no area 'fense'\n  Fix:  did you mean 'fence'?\n");
   CHECK(pair.run("doctor --fail-on=never").code == 64);
 }

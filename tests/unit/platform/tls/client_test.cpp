@@ -87,7 +87,7 @@ TEST_CASE("client: packets are dropped (E09)", "[tls][E09]") {
   CHECK(error.what == "server4 does not answer on " + listener.endpoint.to_string() + " (time-out)");
   CHECK(error.id == MessageId::connection_timed_out);
   CHECK(error.why.find("packets are dropped; server4's firewall does not allow tcp ") == 0);
-  CHECK(error.fix.find("on server4: firewall-cmd --permanent --add-service=high-availability") == 0);
+  CHECK(error.fix.find("on server4: firewall-cmd --permanent --add-port=") == 0);
 }
 
 TEST_CASE("client: a server that accepts and says nothing is told apart from a firewall", "[tls]") {

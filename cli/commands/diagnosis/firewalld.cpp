@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// See firewalld.hpp. It asks over D-Bus with busctl: firewall-cmd would start Python for each zone and each service.
+#include "cli/commands/diagnosis/firewalld.hpp"
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "cli/words/words.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr unsigned highest_port = 65535;
+
+unsigned port_number(std::string_view text) {
+  unsigned port = 0;
+  std::from_chars(text.data(), text.data() + text.size(), port);
+  return port;
+}
+
+/// `ports` is "80", "5405-5412", or empty for all.
+firewall::PortRange port_range(std::string_view ports, std::string protocol) {
+  if (ports.empty()) return {std::move(protocol), 0, highest_port};
+  return {std::move(protocol), port_number(ports), port_number(ports.substr(ports.find('-') + 1))};
+}
+
+/// The value of `key="value"` in a rich rule; empty if it has none.
+std::string rule_value(const std::string& rule, const std::string& key) {
+  const std::size_t found = rule.find(' ' + key + "=\"");
+  if (found == std::string::npos) return {};
+  const std::size_t begin = found + key.size() + 3;
+  return rule.substr(begin, rule.find('"', begin) - begin);
+}
+
+/// A missing or unexpected answer throws nlohmann::json::exception.
+class FirewalldReader {
+ public:
+  explicit FirewalldReader(Shell& shell) : shell_{shell} {}
+
+  doctor::Firewall read() {
+    doctor::Firewall found;
+    found.default_zone = call("", {"getDefaultZone"}).get<std::string>();
+    std::set<std::string> names{found.default_zone};
+    const nlohmann::json active = call(".zone", {"getActiveZones"});
+    for (const auto& entry : active.items()) names.insert(entry.key());
+    for (const std::string& name : names) found.zones.push_back(zone(name));
+    return found;
+  }
+
+ private:
+  using Words = std::vector<std::string>;
+
+  nlohmann::json call(const std::string& interface, const Words& method) {
+    const std::string name = "org.fedoraproject.FirewallD1";
+    // A question must neither start a firewall that is stopped nor ask for a password.
+    Words words{"--auto-start=no",
+                "--allow-interactive-authorization=no",
+                "--json=short",
+                "call",
+                name,
+                "/org/fedoraproject/FirewallD1",
+                name + interface};
+    words.insert(words.end(), method.begin(), method.end());
+    return nlohmann::json::parse(shell_.machine().ask("/usr/bin/busctl", words).value_or("")).at("data").at(0);
+  }
+
+  /// firewalld leaves out what is empty.
+  template <class Value>
+  static Value setting(const nlohmann::json& settings, const char* key) {
+    return settings.contains(key) ? settings.at(key).at("data").get<Value>() : Value{};
+  }
+
+  static void add_ports(const nlohmann::json& settings, doctor::FirewallZone& zone) {
+    for (const auto& [ports, protocol] : setting<std::vector<std::pair<std::string, std::string>>>(settings, "ports")) {
+      zone.open.push_back(port_range(ports, protocol));
+    }
+    for (const std::string& protocol : setting<Words>(settings, "protocols"))
+      zone.open.push_back(port_range("", protocol));
+  }
+
+  static void open_all(doctor::FirewallZone& zone) {
+    for (const char* protocol : {"tcp", "udp"}) zone.open.push_back(port_range("", protocol));
+  }
+
+  static void add_rule(const std::string& rule, doctor::FirewallZone& zone, Words& services) {
+    if (rule.find(" accept") == std::string::npos || rule.find(" icmp-") != std::string::npos) return;
+    if (std::string service = rule_value(rule, "service name"); !service.empty()) {
+      services.push_back(std::move(service));
+    } else if (const std::string ports = rule_value(rule, "port port"); !ports.empty()) {
+      zone.open.push_back(port_range(ports, rule_value(rule, "protocol")));
+    } else if (std::string protocol = rule_value(rule, "protocol value"); !protocol.empty()) {
+      zone.open.push_back(port_range("", std::move(protocol)));
+    } else {
+      open_all(zone);
+    }
+  }
+
+  doctor::FirewallZone zone(const std::string& name) {
+    const nlohmann::json settings = call(".zone", {"getZoneSettings2", "s", name});
+    doctor::FirewallZone found{name, setting<Words>(settings, "interfaces"),
+                               !setting<Words>(settings, "sources").empty()};
+    if (setting<std::string>(settings, "target") == "ACCEPT") open_all(found);
+    add_ports(settings, found);
+    auto services = setting<Words>(settings, "services");
+    for (const std::string& rule : setting<Words>(settings, "rules_str")) add_rule(rule, found, services);
+    for (std::set<std::string> seen; !services.empty();) {
+      const std::string service = services.back();
+      services.pop_back();
+      if (!seen.insert(service).second) continue;
+      const nlohmann::json own = call("", {"getServiceSettings2", "s", service});
+      add_ports(own, found);
+      for (const std::string& included : setting<Words>(own, "includes")) services.push_back(included);
+    }
+    return found;
+  }
+
+  Shell& shell_;
+};
+
+/// Only root sees which program has a socket.
+std::vector<unsigned> public_web_ports(Shell& shell) {
+  auto sockets = shell.machine().ask("/usr/sbin/ss", {"-Hltnp"});
+  if (!sockets) sockets = shell.machine().ask("/usr/bin/ss", {"-Hltnp"});
+  std::vector<unsigned> ports;
+  if (!sockets) return ports;
+  for (const std::string_view line : split(*sockets, '\n')) {
+    // LISTEN 0 128 0.0.0.0:9664 0.0.0.0:* users:(("duet-webd",pid=7,fd=5))
+    auto columns = split(line, ' ');
+    std::erase(columns, "");
+    if (columns.size() < 6 || columns[5].find("\"duet-webd\"") == std::string_view::npos) continue;
+    const std::string_view place = columns[3];
+    if (place.starts_with("127.") || place.starts_with("[::1]")) continue;
+    ports.push_back(port_number(place.substr(place.rfind(':') + 1)));
+  }
+  return ports;
+}
+
+}  // namespace
+
+std::optional<doctor::Firewall> read_firewalld(Shell& shell) {
+  try {
+    doctor::Firewall found = FirewalldReader{shell}.read();
+    found.web_ports = public_web_ports(shell);
+    return found;
+  } catch (const nlohmann::json::exception&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// See firewall.hpp. A port counts as closed only if no zone that could apply opens it, and that is only a warning:
+// a policy or a direct rule may still admit it.
+#include "core/doctor/firewall.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <utility>
+
+#include "core/model/fence_cover.hpp"
+#include "core/setup/corosync_links.hpp"
+#include "core/setup/network.hpp"
+#include "core/xvm/request.hpp"
+
+namespace duet::doctor {
+
+namespace {
+
+constexpr unsigned first_link_port = 5405;
+
+struct NeededPort {
+  std::string_view protocol;
+  unsigned port = 0;
+  std::string_view purpose;
+  std::string_view service = firewall::node_service;
+  bool operator<(const NeededPort& other) const {
+    return std::pair{protocol, port} < std::pair{other.protocol, other.port};
+  }
+};
+
+unsigned port_or(std::string_view text, unsigned fallback) {
+  unsigned port = 0;
+  std::from_chars(text.data(), text.data() + text.size(), port);
+  return port == 0 ? fallback : port;
+}
+
+std::set<NeededPort> needed_ports(const Facts& facts, const Firewall& firewall) {
+  std::set<NeededPort> needed{{"tcp", KnownNode{}.port, "duet-admind"}};
+  for (const unsigned port : corosync_ports(setup::read_conf(facts.corosync_conf).value_or(setup::ConfEntry{}))) {
+    needed.insert({"udp", port, "corosync"});
+  }
+  for (const unsigned port : firewall.web_ports) needed.insert({"tcp", port, "the status page", firewall::web_service});
+  if (!facts.view) return needed;
+  for (const FenceDevice& device : facts.view->effective.devices) {
+    const unsigned port = port_or(device_parameter(device, "ipport"), xvm::default_port);
+    if (sends_notices(device)) needed.insert({"udp", port, "the fence host's notices"});
+    if (device.agent == "fence_xvm" && device_enabled(device)) {
+      needed.insert({"tcp", port_or(device_parameter(device, "callback_port"), port), "the fence host's callback"});
+    }
+  }
+  return needed;
+}
+
+/// Those in a network with the other node, or else all. A bridge for containers has the same address on both nodes.
+std::set<std::string> cluster_interfaces(const Facts& facts, const Machine& here) {
+  std::set<std::string> all;
+  std::set<std::string> shared;
+  for (const AddressFact& own : here.facts->addresses) {
+    all.insert(own.interface);
+    const auto network = setup::parse_interface_address(own.address);
+    for (const Machine& machine : facts.machines) {
+      if (!network || !machine.facts || machine.name == here.name) continue;
+      for (const AddressFact& theirs : machine.facts->addresses) {
+        const auto other = setup::parse_interface_address(theirs.address);
+        if (other && theirs.address != own.address && setup::in_network(other->address, *network)) {
+          shared.insert(own.interface);
+        }
+      }
+    }
+  }
+  return shared.empty() ? all : shared;
+}
+
+std::set<std::string> zones_of(const std::set<std::string>& interfaces, const Firewall& firewall) {
+  std::set<std::string> names;
+  for (const std::string& interface : interfaces) {
+    const auto zone = std::find_if(firewall.zones.begin(), firewall.zones.end(), [&](const FirewallZone& one) {
+      return std::find(one.interfaces.begin(), one.interfaces.end(), interface) != one.interfaces.end();
+    });
+    names.insert(zone == firewall.zones.end() ? firewall.default_zone : zone->name);
+  }
+  return names;
+}
+
+bool admits(const FirewallZone& zone, const NeededPort& needed) {
+  return std::any_of(zone.open.begin(), zone.open.end(),
+                     [&](const firewall::PortRange& range) { return range.has(needed.protocol, needed.port); });
+}
+
+}  // namespace
+
+std::vector<unsigned> corosync_ports(const setup::ConfEntry& conf) {
+  std::vector<unsigned> ports;
+  for (const unsigned link : setup::links_of(conf)) {
+    const std::string* own = setup::find_link_option(conf, link, "mcastport");
+    ports.push_back(port_or(own == nullptr ? std::string_view{} : *own, first_link_port + link));
+  }
+  if (ports.empty()) ports.push_back(first_link_port);
+  return ports;
+}
+
+void check_firewall(const Facts& facts, const Machine& here, const Firewall& firewall, Report& report) {
+  const std::set<std::string> zones = zones_of(cluster_interfaces(facts, here), firewall);
+  if (zones.empty()) return;
+  const std::string& zone = *zones.begin();
+  for (const NeededPort& needed : needed_ports(facts, firewall)) {
+    const std::string port = fmt::format("{} {} for {}", needed.protocol, needed.port, needed.purpose);
+    if (std::any_of(firewall.zones.begin(), firewall.zones.end(), [&](const FirewallZone& one) {
+          return (one.has_sources || zones.contains(one.name)) && admits(one, needed);
+        })) {
+      report.passed(Area::firewall, here.name, "firewalld opens " + port);
+    } else {
+      report.warning(Area::firewall, here.name, fmt::format("firewalld's zone {} does not open {}", zone, port),
+                     firewall::open_command(needed.service, needed.protocol, needed.port, zone));
+    }
+  }
+}
+
+}  // namespace duet::doctor
