@@ -43,7 +43,7 @@ add_subdirectory(cli)
 add_subdirectory(systemd)
 add_subdirectory(docs/man)
 
-install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair
+install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair examples/from-keepalived
                   examples/redis-pair examples/mariadb-pair examples/rabbitmq-pair examples/ansible
         DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
 install(SCRIPT cmake/InstallManual.cmake)  # after the examples, whose pages it rewrites
