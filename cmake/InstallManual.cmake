@@ -42,7 +42,7 @@ endfunction()
 
 cmake_path(GET CMAKE_CURRENT_LIST_DIR PARENT_PATH source)
 file(GLOB pages RELATIVE "${source}" "${source}/examples/*/README.md")
-foreach(name agent-calls
+foreach(name agent-calls from-keepalived rhel
              alerts backup clones events fence-devices from-pacemaker limitations messages monitoring operating
              resources sbd security upgrading)
   list(APPEND pages "docs/${name}.md")

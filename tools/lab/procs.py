@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Child processes with a limit in time, background processes that can be identified later, and waiting."""
 
+from __future__ import annotations  # tools/package runs on Python 3.9, too
+
 import collections
 import glob
 import os

@@ -27,6 +27,7 @@ RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
 RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server", "sudo",
                                 "prometheus-hacluster-exporter"]
+RECIPES["firewalld"] = BASE + ["firewalld", "netbase", "openssl", "rpm"]
 RECIPES["debian13"] = BASE
 # Not a node: where the programs for those nodes are built, without the tools that only the presets need.
 RECIPES["debian13-build"] = ["python3", "catch2", "libcli11-dev", "libbenchmark-dev", "procps", "iproute2", "systemd",

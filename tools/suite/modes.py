@@ -182,7 +182,7 @@ _COMPILE = ("build", "presets", "test")
 _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),
-    "full": Mode(_full, (*_EVERYTHING, "monitoring"), True),
+    "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), True),
     "debian13": Mode(_debian13, _EVERYTHING, True),
     "quick": Mode(_quick, _EVERYTHING, True),
     "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
