@@ -88,7 +88,7 @@ class Lab:
         settings = self.settings
         if two_hosts and settings.vm:
             raise LabError("a lab with two hosts has containers as nodes, not virtual machines")
-        recipe = "vm" if settings.vm else recipe
+        recipe = "vm" if settings.vm and not recipe.startswith("vm") else recipe
         if journal.records():
             with self.progress.step("undo the previous lab"):
                 cleanup.undo(settings)
@@ -112,7 +112,7 @@ class Lab:
             hypervisor.favour_process(settings, os.getpid())  # what is run in a node begins as a child of this process
             prepare = [*(layer.preparation(enable) if build_dir or packages else ()), *prepare]
             if settings.vm:
-                machine.start(settings, journal, layers, prepare)
+                machine.start(settings, journal, layers, prepare, shared_disks=recipe == "vm-sbd")
             else:
                 for host_settings in settings.hosts():
                     hypervisor.start(host_settings, journal, layers, prepare)

@@ -27,6 +27,12 @@ remember_owner = 0
 LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 
 SPARE_SIZE = "32M"  # of the empty disk vdc, for DRBD
+SHARED_DISKS = ("vdd", "vde", "vdf")  # empty, and the same in both machines; for sbd
+SHARED_DISK = """    <disk type='file' device='disk'>
+      <driver name='qemu' type='raw' cache='writeback'/><source file='{path}'/><target dev='{name}' bus='virtio'/>
+      <shareable/>
+    </disk>
+"""
 
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 # pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
@@ -56,6 +62,7 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
     <disk type='file' device='disk'>
       <driver name='qemu' type='raw' cache='writeback'/><source file='{spare}'/><target dev='vdc' bus='virtio'/>
     </disk>
+{shared}\
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/><model type='virtio'/></interface>
     <serial type='file'><source path='{console}' append='on'/></serial>
     <channel type='file'><source path='{trace}' append='on'/><target type='virtio' name='duetd'/></channel>
@@ -108,7 +115,7 @@ def _mask_generators(root, upper):
         os.symlink(os.devnull, os.path.join(masks, name))
 
 
-def start(settings, journal, layers, prepare=()):
+def start(settings, journal, layers, prepare=(), shared_disks=False):
     """Starts libvirtd and defines both machines on disks over the image of `layers` (uppermost first)."""
     disk = bootable.image(layers, prepare)
     kernel, initrd = bootable.kernel(layers[-1])
@@ -118,6 +125,11 @@ def start(settings, journal, layers, prepare=()):
         out.write(QEMU_CONF)
     hypervisor.launch_covered(settings, journal, _users(settings))
     kind = accelerator()
+    shared = ""
+    for name in SHARED_DISKS if shared_disks else ():
+        path = os.path.join(settings.data, f"{name}.img")
+        procs.run(["qemu-img", "create", "-q", "-f", "raw", path, SPARE_SIZE])
+        shared += SHARED_DISK.format(path=path, name=name)
     for spec in NODES:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
@@ -128,7 +140,7 @@ def start(settings, journal, layers, prepare=()):
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
-            spare=f"{folder}/spare.img",
+            spare=f"{folder}/spare.img", shared=shared,
             lean=LEAN, trace=trace_path(settings), console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 
@@ -209,6 +221,15 @@ class Machine(Node):
                 os.set_blocking(pipe.fileno(), True)
                 while pipe.read(1 << 20):
                     pass
+
+    def stall_disk(self, name: str, stalled: bool = True) -> None:
+        """The disk answers no more, as behind a lost path to a SAN; or it does again."""
+        hypervisor.virsh(self.settings, "blkdeviotune", self.spec.domain, name, "--live",
+                         "--total-bytes-sec", "1" if stalled else "0")
+
+    def remove_disk(self, name: str) -> None:
+        """The disk is gone until the machine is next powered on."""
+        hypervisor.virsh(self.settings, "detach-disk", self.spec.domain, name, "--live")
 
     def port(self):
         """Host-side end of the node's cable."""

@@ -23,6 +23,7 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
            "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
+RECIPES["vm-sbd"] = RECIPES["vm"] + ["sbd", "fence-agents"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
 RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server", "sudo",
@@ -70,7 +71,7 @@ def ensure(recipe):
         partial = final + ".partial"
         _bootstrap(recipe, partial)
         _customise(partial)
-        if recipe == "vm":
+        if recipe.startswith("vm"):
             bootable.prepare(partial)
         os.rename(partial, final)
     return final, True
@@ -111,6 +112,8 @@ def _customise(root):
         procs.run([*systemctl, "mask", "pacemaker_remote.service"])
     if os.path.exists(os.path.join(root, "usr/sbin/rabbitmq-server")):  # a test starts the one that it needs
         procs.run([*systemctl, "disable", "redis-server", "mariadb", "rabbitmq-server"])
+    if os.path.exists(os.path.join(root, "usr/sbin/sbd")):  # as installed, without disks, it is required by corosync
+        procs.run([*systemctl, "disable", "sbd.service", "sbd_remote.service"])
     for path in ("etc/corosync/corosync.conf", "etc/machine-id", "etc/hostname", "etc/resolv.conf"):
         try:
             os.unlink(os.path.join(root, path))

@@ -28,7 +28,8 @@ ROOT = os.path.dirname(os.path.dirname(HERE))
 FIGURES = {}
 # Files that look for what any lab has left on the machine, races, and emulated machines: tools/test runs nothing
 # beside these.
-ALONE = ("test_00_lab", "test_45_races", "test_93_replicated_disk", "test_94_kernels", "test_95_readme")
+ALONE = ("test_00_lab", "test_45_races", "test_93_replicated_disk", "test_94_kernels", "test_94_sbd",
+         "test_95_readme")
 # Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
 SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
 PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service

@@ -8,6 +8,7 @@ lines are in the order in which things happened. They get the host's time at whi
 
 import json
 import os
+import subprocess
 import sys
 import time
 
@@ -62,14 +63,25 @@ class Power:
         return [{"t": self.seen, "kind": "power_off", "node": self.spec.nodeid, "boot": boot}] if boot else []
 
 
+def follow_resets(settings):
+    """The file in which libvirt tells of each reset of a machine, which its QEMU outlasts."""
+    path = os.path.join(settings.logs, "resets")
+    with open(path, "w", encoding="ascii") as out:
+        subprocess.Popen(["setpriv", "--pdeathsig=KILL", "stdbuf", "-oL", "virsh", "-q", "-c", settings.uri, "event",
+                          "--event", "reboot", "--loop"], stdout=out)
+    return sampler.Tail(path, whole=True)
+
+
 def main():
     """scribe.py LAB PREFIX"""
     settings, prefix = Settings(sys.argv[1], True), sys.argv[2]
     os.nice(-10)
     traced = sampler.Tail(machine.trace_path(settings), whole=True)
     machines = [Power(settings, spec) for spec in NODES]
+    resets = follow_resets(settings)
     while True:
-        ended = [power for power in machines if power.is_over()]
+        reset = "".join(resets.lines())
+        ended = [power for power in machines if power.is_over() or f"'{power.spec.domain}'" in reset]
         for event in map(json.loads, traced.lines()):
             write(prefix, {**event, "t": now()})
             for power in machines:
