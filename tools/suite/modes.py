@@ -160,6 +160,14 @@ def _debian13() -> list[Stage]:
                    _end_to_end("end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13", 1)])]
 
 
+def _portability() -> list[Stage]:
+    old = "build with the tools of RHEL 9"
+    return [Stage([Part(old, (), partial(parts.old_tools_build, old)),
+                   Part("RPMs of that build", (old,), parts.old_tools_rpms),
+                   _build(PRODUCT, "gate", ["duet_product", "duet-check"]),
+                   Part("RPMs on real nodes", (PRODUCT,), parts.rpms_on_nodes)])]
+
+
 def _quick() -> list[Stage]:
     return [Stage([_ALL], [_NODE_ROOT]),
             Stage([_INTEGRATION, _UNIT], [*_LINT, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)])]
@@ -184,6 +192,7 @@ MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),
     "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), True),
     "debian13": Mode(_debian13, _EVERYTHING, True),
+    "portability": Mode(_portability, (*_COMPILE, "package", "lab", "rpm", "portability"), True),
     "quick": Mode(_quick, _EVERYTHING, True),
     "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
     "changed": Mode(_changed, _COMPILE, False),

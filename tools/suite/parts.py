@@ -9,7 +9,7 @@ import xml.etree.ElementTree
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lab import debian13, released, rootfs
+from lab import debian13, old_tools, released, rootfs
 from lab.settings import LabError
 
 from . import command, lint
@@ -58,6 +58,11 @@ def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
     steps = [(f"{name} configure", ["cmake", "--preset", preset, "-B", folder, *options], 300),
              (name, ["cmake", "--build", folder, "-j", _cores(), *(["--target", *targets] if targets else [])],
               timeout)]
+    return _run_steps(steps)
+
+
+def _run_steps(steps: list[tuple[str, list[str], int]]) -> Count:
+    """One test: each command succeeds within its seconds."""
     for step, argv, limit in steps:
         ended = command.run(step, argv, limit)
         if not ended.ok:
@@ -147,6 +152,30 @@ def in_debian13(name: str, script: str) -> Count:
     if not ended.ok:
         return Count(0, 1, [_show_failure(name, ended, r"^.*(?: error: |CMake Error|FAILED:)")])
     return Count(passed=max(1, len(re.findall(r"^ *\d+/\d+ Test .* Passed ", ended.output, re.MULTILINE))))
+
+
+def old_tools_build(name: str) -> Count:
+    """One test: the programs build, and the command line starts."""
+    try:
+        old_tools.ensure()
+    except LabError as failed:
+        say(f"  {failed}")
+        return Count(0, 1, [str(failed)])
+    return _run_steps([(f"{name} configure", old_tools.configure_command(), 300),
+                       (name, ["cmake", "--build", str(old_tools.BUILD), "-j", _cores()], 3600),
+                       (f"{name} start", [str(old_tools.BUILD / "cli/duet"), "--version"], 60)])
+
+
+def old_tools_rpms() -> Count:
+    """One test: tools/package packs that build under the old Python."""
+    return _run_steps([("old RPMs", [str(old_tools.PYTHON), "tools/package", "--format=rpm", "--build",
+                                     str(old_tools.BUILD)], 900)])
+
+
+def rpms_on_nodes() -> Count:
+    """The end-to-end tests of the RPMs. They pack the gate's build, whose libraries the nodes have."""
+    return _end_to_end_file("RPMs on real nodes", [os.path.join(ROOT, "tests/e2e/run"), "--build",
+                                                   os.path.join(ROOT, "build/gate"), "-k", "test_92_rpms."])
 
 
 def linters(check):
