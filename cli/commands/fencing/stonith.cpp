@@ -10,6 +10,7 @@
 #include "cli/change/deleting.hpp"
 #include "cli/change/device_trial.hpp"
 #include "cli/change/object_checks.hpp"
+#include "cli/change/sbd_check.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/agent_show.hpp"
@@ -163,6 +164,12 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
   const std::string id = device->id;
   if (config.device(id) != nullptr || config.primitive(id) != nullptr || config.group(id) != nullptr) {
     return exists_already(shell, config, *device);
+  }
+  ClusterConfig after = config;
+  after.devices.push_back(*device);
+  // Before the trial, in which fence_sbd would only complain that it has no disks.
+  if (auto sound = shell.force ? Outcome<void>{} : check_sbd_change(shell, call, **view, after); !sound) {
+    return tl::unexpected(sound.error());
   }
   const bool proof = device_enabled(*device) && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
   auto good = wants_device_trial(shell, call, *device) ? try_device(shell, call, config, *device)
