@@ -299,6 +299,8 @@ class RealSuccess final : public Checker {
       if (event.get("rc") == "0") last.verified = false;
     } else if (event.get("run") == last.run) {
       last.done = event.get("rc") == "0";
+      // After a reset the machine is on again, so no query can confirm it. The boot must be over all the same.
+      if (event.get("action") == "reboot") last.verified = last.done;
     }
   }
 

@@ -171,6 +171,17 @@ TEST_CASE("fencing: a success is caught when the boot is running, or no device s
                     fence_done) == caught);
 }
 
+TEST_CASE("fencing: a reset needs no query, but must succeed and end the boot", "[checker][S7]") {
+  const std::string ordered = both_up + peer_lost + loss_cause + dispatched;
+  const std::string dies = "7 n2/b power_off why=power\n";
+  const auto reset = [](const std::string& code) {
+    return "7 n1/a dev_result device=d1 action=reboot target=2 run=7 rc=" + code + "\n";
+  };
+  CHECK(violated_by(ordered + dies + reset("0") + fence_done).empty());
+  CHECK(violated_by(ordered + dies + reset("1") + fence_done).contains("S7"));
+  CHECK(violated_by(ordered + reset("0") + fence_done).contains("S7"));
+}
+
 TEST_CASE("fencing: evidence is caught when it is about another boot, or not true", "[checker][S8]") {
   CHECK(violated_by(both_up + fence_evidence).contains("S8"));
   CHECK(violated_by(both_up + "9 n1/a evidence id=E5-1-1 evidence_kind=E5 target=2 target_boot=b\n") ==
