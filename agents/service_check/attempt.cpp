@@ -43,7 +43,11 @@ CURLcode Attempt::configure() {
   const std::string url = check_.is_tcp() ? "http" + check_.url.substr(check_.url.find(':')) : check_.url;
   set(CURLOPT_ERRORBUFFER, error_.data());
   set(CURLOPT_URL, url.c_str());
+#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates the other form
   set(CURLOPT_PROTOCOLS_STR, "http,https");
+#else
+  set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});
+#endif
   set(CURLOPT_PROXY, "");
   set(CURLOPT_USERAGENT, "duet");
   set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
