@@ -224,10 +224,12 @@ class EqualStates final : public Checker {
   };
 
   /// A corosync that leaves a stalled ring first delivers its node's own messages from behind the one that it missed
-  /// (A8). That is no common place of the stream, provided that the loss of the peer follows at once.
+  /// (A8). That is no common place of the stream, provided that the node gets nothing more until the loss of the
+  /// peer. corosync reports that only when it has a new ring, and lost packets hold that up as well.
   void judge_gap(Duration now, const TraceEvent& event) {
     if (!gap_) return;
-    const bool late = now - gap_->at > view_follows;
+    const bool delivers = event.kind == TraceKind::digest && event.node == gap_->node;
+    const bool late = now - gap_->at > (delivers ? last_delivery : view_follows);
     if (late) violated(now, gap_->text);
     const bool split = event.kind == TraceKind::view && event.node == gap_->node && event.get("reason") == "node_down";
     if (late || split) gap_.reset();
@@ -243,7 +245,8 @@ class EqualStates final : public Checker {
 
   static constexpr Duration ticks_overdue = 1500ms;
   static constexpr Duration stall = 1s;
-  static constexpr Duration view_follows = 500ms;
+  static constexpr Duration last_delivery = 500ms;
+  static constexpr Duration view_follows = 30s;
   static constexpr Duration noticed_within = 10s;
   std::optional<Seen> gap_;
   std::optional<Duration> agreed_at_;

@@ -146,14 +146,17 @@ TEST_CASE("states: they may differ from the end of a stalled ring until the next
 }
 
 TEST_CASE("states: only own messages at the end of a stalled ring may find another state", "[checker][S16]") {
-  const auto differ = [](const std::string& sender, const std::string& first_at, const std::string& split_at) {
+  const auto differ = [](const std::string& sender, const std::string& first_at, const std::string& split_at,
+                         const std::string& between = "") {
     const std::string place = " digest place=" + sender + ".1/7 epoch=3 digest=";
-    return violated_by(first_at + " n1/a" + place + "aa\n9 n2/b" + place + "bb\n" + split_at +
+    return violated_by(first_at + " n1/a" + place + "aa\n9 n2/b" + place + "bb\n" + between + split_at +
                        " n2/b view members=2 left=1 reason=node_down ring=4\n")
         .contains("S16");
   };
   CHECK_FALSE(differ("b", "5", "9.1"));
   CHECK(differ("a", "5", "9.1"));
   CHECK(differ("b", "8.5", "9.1"));
-  CHECK(differ("b", "5", "9.6"));
+  CHECK_FALSE(differ("b", "5", "38.9", "9.4 n2/b digest place=b.1/8 epoch=3 digest=bb\n"));
+  CHECK(differ("b", "5", "9.7", "9.6 n2/b digest place=b.1/8 epoch=3 digest=bb\n"));
+  CHECK(differ("b", "5", "39.1"));
 }
