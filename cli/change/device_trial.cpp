@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <vector>
 
@@ -16,6 +15,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/firewall_ports.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/number_text.hpp"
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
 #include "core/fencing/trial.hpp"
@@ -116,9 +116,7 @@ struct Trouble {
 
 std::string opening(std::string_view service, std::string_view protocol, std::string_view port,
                     std::string_view zone = {}) {
-  unsigned number = xvm::default_port;
-  std::from_chars(port.data(), port.data() + port.size(), number);
-  return firewall::open_command(service, protocol, number, zone);
+  return firewall::open_command(service, protocol, parse_number<std::uint16_t>(port).value_or(xvm::default_port), zone);
 }
 
 /// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.

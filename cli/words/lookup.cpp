@@ -5,9 +5,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "cli/words/words.hpp"
+#include "core/base/number_text.hpp"
 
 namespace duet::cli {
 
@@ -107,11 +107,7 @@ std::vector<NodeId> active_nodes(const ClusterView& view, const std::vector<Obje
 }
 
 std::optional<std::uint64_t> whole_number(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [at, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || at != end) return std::nullopt;
-  return number;
+  return parse_number<std::uint64_t>(text);
 }
 
 Outcome<const HistoryItem*> find_commit(const HistoryReply& history, const std::string& text) {

@@ -6,10 +6,10 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
+#include "core/base/number_text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/network.hpp"
@@ -32,8 +32,7 @@ struct NeededPort {
 };
 
 unsigned port_or(std::string_view text, unsigned fallback) {
-  unsigned port = 0;
-  std::from_chars(text.data(), text.data() + text.size(), port);
+  const unsigned port = parse_number<unsigned>(text).value_or(0);
   return port == 0 ? fallback : port;
 }
 

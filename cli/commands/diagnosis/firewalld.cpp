@@ -2,11 +2,11 @@
 // See firewalld.hpp. It asks over D-Bus with busctl: firewall-cmd would start Python for each zone and each service.
 #include "cli/commands/diagnosis/firewalld.hpp"
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "cli/words/words.hpp"
+#include "core/base/number_text.hpp"
 
 namespace duet::cli {
 
@@ -15,15 +15,14 @@ namespace {
 constexpr unsigned highest_port = 65535;
 
 unsigned port_number(std::string_view text) {
-  unsigned port = 0;
-  std::from_chars(text.data(), text.data() + text.size(), port);
-  return port;
+  return parse_number<unsigned>(text).value_or(0);
 }
 
 /// `ports` is "80", "5405-5412", or empty for all.
 firewall::PortRange port_range(std::string_view ports, std::string protocol) {
-  if (ports.empty()) return {std::move(protocol), 0, highest_port};
-  return {std::move(protocol), port_number(ports), port_number(ports.substr(ports.find('-') + 1))};
+  const auto ends = split(ports, '-');
+  if (ends.empty()) return {std::move(protocol), 0, highest_port};
+  return {std::move(protocol), port_number(ends.front()), port_number(ends.back())};
 }
 
 /// The value of `key="value"` in a rich rule; empty if it has none.

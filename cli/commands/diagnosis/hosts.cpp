@@ -16,6 +16,7 @@
 #include "core/fencing/race.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 
 namespace duet::cli {
 
@@ -27,7 +28,7 @@ bool logs_in_to_host(const FenceDevice& device) {
 
 /// Its agent talks to the hypervisor that runs the machine, and not to a manager elsewhere.
 bool runs_on_host(const FenceDevice& device) {
-  return device.agent == "fence_xvm" || device.agent == "fence_virt" || logs_in_to_host(device);
+  return is_virt_agent(device.agent) || logs_in_to_host(device);
 }
 
 std::string device_names_of(const DeviceLevel& level) {

@@ -7,10 +7,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/number_text.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
@@ -29,17 +29,9 @@ std::string handover_field(std::string_view text) {
 std::string handover_text(std::string_view field) {
   std::string text;
   for (std::size_t at = 1; at + 2 <= field.size(); at += 2) {
-    unsigned char byte = 0;
-    std::from_chars(field.data() + at, field.data() + at + 2, byte, 16);
-    text.push_back(static_cast<char>(byte));
+    text.push_back(static_cast<char>(parse_number<unsigned char>(field.substr(at, 2), 16).value_or(0)));
   }
   return text;
-}
-
-std::uint64_t handover_number(std::string_view text) {
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
 }
 
 }  // namespace
@@ -64,7 +56,7 @@ std::optional<Handover> recorded_handover(const XmlElement& cib) {
   Handover handover;
   for (const std::string_view entry : split(*line, ' ')) {
     const auto fields = split(entry, ',');
-    if (fields.size() == 2 && fields[0] == "epoch") handover.admin_epoch = handover_number(fields[1]);
+    if (fields.size() == 2 && fields[0] == "epoch") handover.admin_epoch = parse_number<std::uint64_t>(fields[1]);
     if (fields.size() == 2 && fields[0] == "boot") handover.nodes_at_boot.push_back(handover_text(fields[1]));
     for (const auto& [word, kind] : handover_kinds) {
       if (fields.size() != 4 || fields[0] != word) continue;
@@ -76,7 +68,7 @@ std::optional<Handover> recorded_handover(const XmlElement& cib) {
 
 /// The epochs of the two CIBs only count the edits on each disk, and say nothing about which edit was the last.
 Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handover handover, std::uint64_t commit) {
-  const std::uint64_t present = handover_number(cib["admin_epoch"]);
+  const std::uint64_t present = parse_number<std::uint64_t>(cib["admin_epoch"]).value_or(0);
   const std::uint64_t at_takeover = recorded_handover(cib).value_or(Handover{}).admin_epoch.value_or(present);
   handover.admin_epoch = at_takeover;
   if (auto kept = pacemaker.store(handover_record(handover)); !kept) return kept;
