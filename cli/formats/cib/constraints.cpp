@@ -35,7 +35,7 @@ std::vector<ObjectId> cib_members(CibReading& reading, const XmlElement& constra
 }
 
 /// The sets of the constraint; empty if one cannot be carried over.
-std::vector<ResourceSet> read_cib_sets(CibReading& reading, const XmlElement& constraint) {
+std::optional<std::vector<ResourceSet>> read_cib_sets(CibReading& reading, const XmlElement& constraint) {
   std::vector<ResourceSet> sets;
   const std::vector<const XmlElement*> all = constraint.all("resource_set");
   for (const XmlElement* written : all) {
@@ -43,7 +43,7 @@ std::vector<ResourceSet> read_cib_sets(CibReading& reading, const XmlElement& co
     reading.only(element, {"sequential", "require-all", "ordering", "action", "role"}, {"resource_ref"});
     const auto action = cib_action(reading, element, "action", OrderAction::start);
     const auto role = cib_role(reading, element, "role");
-    if (!action || !role) return {};
+    if (!action || !role) return std::nullopt;
     ResourceSet set{{}, parse_bool(element["sequential"]).value_or(true), *action, *role};
     for (const XmlElement* member : element.all("resource_ref")) {
       std::ranges::copy(cib_members(reading, constraint, (*member)["id"]), std::back_inserter(set.members));
@@ -52,8 +52,8 @@ std::vector<ResourceSet> read_cib_sets(CibReading& reading, const XmlElement& co
     if (parse_bool(element["require-all"]) == false && constraint.name == "rsc_order" && !is_last &&
         set.members.size() > 1) {
       reading.note(Fate::unsupported, element,
-                   "require-all=false: order after a clone, of which one instance is enough");
-      return {};
+                   "require-all=false: duet waits for all resources of a set, not for any one of them");
+      return std::nullopt;
     }
     if (element["ordering"] == "listed" && constraint.name == "rsc_colocation") std::ranges::reverse(set.members);
     if (!set.members.empty()) sets.push_back(std::move(set));
@@ -110,16 +110,17 @@ void read_cib_order(CibReading& reading, const XmlElement& element) {
   if (!kind) return reading.note(Fate::unsupported, element, cited(element["kind"]) + " is not a kind of order");
   common.kind = *kind;
   common.symmetrical = parse_bool(element["symmetrical"]).value_or(true);
-  std::vector<ResourceSet> sets = read_cib_sets(reading, element);
+  auto sets = read_cib_sets(reading, element);
+  if (!sets) return;
   if (element.children.empty()) {
     const auto first = cib_action(reading, element, "first-action", OrderAction::start);
     const auto then = first ? cib_action(reading, element, "then-action", *first) : std::nullopt;
     if (!first || !then) return;
-    sets = {{cib_members(reading, element, element["first"]), false, *first},
-            {cib_members(reading, element, element["then"]), false, *then}};
+    *sets = {{cib_members(reading, element, element["first"]), false, *first},
+             {cib_members(reading, element, element["then"]), false, *then}};
   }
-  if (!may_pair(reading, sets)) return;
-  const std::vector<OrderConstraint> pairs = order_pairs(sets, common);
+  if (!may_pair(reading, *sets)) return;
+  const std::vector<OrderConstraint> pairs = order_pairs(*sets, common);
   note_pairs(reading, element, pairs.size());
   if (!reading.may_add(pairs.size())) return;
   for (const OrderConstraint& order : pairs) add_cib_order(reading, element, order);
@@ -153,16 +154,17 @@ void read_cib_colocation(CibReading& reading, const XmlElement& element) {
   if (parse_bool(element["influence"]) == false && could_draw) {
     reading.note(Fate::unsupported, element, "influence=false: set the meta attribute critical=false on the resource");
   }
-  std::vector<ResourceSet> sets = read_cib_sets(reading, element);
+  auto sets = read_cib_sets(reading, element);
+  if (!sets) return;
   if (element.children.empty()) {
     const auto role = cib_role(reading, element, "rsc-role");
     const auto with_role = cib_role(reading, element, "with-rsc-role");
     if (!role || !with_role) return;
-    sets = {{cib_members(reading, element, element["rsc"]), false, {}, *role},
-            {cib_members(reading, element, element["with-rsc"]), false, {}, *with_role}};
+    *sets = {{cib_members(reading, element, element["rsc"]), false, {}, *role},
+             {cib_members(reading, element, element["with-rsc"]), false, {}, *with_role}};
   }
-  if (!may_pair(reading, sets)) return;
-  const std::vector<ColocationConstraint> pairs = colocation_pairs(sets, {element["id"], {}, {}, *score});
+  if (!may_pair(reading, *sets)) return;
+  const std::vector<ColocationConstraint> pairs = colocation_pairs(*sets, {element["id"], {}, {}, *score});
   note_pairs(reading, element, pairs.size());
   if (!reading.may_add(pairs.size())) return;
   for (const ColocationConstraint& colocation : pairs) add_cib_colocation(reading, element, colocation);

@@ -121,6 +121,14 @@ TEST_CASE("cib: sets, tags and patterns become constraints of single resources",
         std::vector<LocationConstraint>{{"l", "a", NodeId{1}, Score{7}}, {"l-2", "b", NodeId{1}, Score{5}}});
 }
 
+TEST_CASE("cib: a set of which any one resource is enough is refused, and not called ineffective", "[cli][cib]") {
+  const Cib cib = imported(with_constraints(
+      "<rsc_order id='o'><resource_set require-all='false' sequential='false'><resource_ref id='a'/>"
+      "<resource_ref id='b'/></resource_set><resource_set><resource_ref id='c'/></resource_set></rsc_order>"));
+  CHECK_THAT(join(cib.texts(Fate::unsupported), "\n"), Catch::Contains("waits for all resources of a set"));
+  CHECK_THAT(join(cib.texts(Fate::no_effect), "\n"), !Catch::Contains("constrains nothing"));
+}
+
 TEST_CASE("cib: rules, and bans that expire", "[cli][cib]") {
   const auto ban = [](const std::string& id, const std::string& end) {
     return "<rsc_location id='cli-ban-" + id + "' rsc='" + id +
