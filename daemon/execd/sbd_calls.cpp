@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/sbd/judgement.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "platform/clock/clock.hpp"
@@ -99,12 +101,13 @@ void SbdCalls::poll() {
 /// The disks are read first: one of them may have died with the target.
 std::optional<RunEnded> SbdCalls::prepare(Call& call) {
   std::vector<std::string> readable;
-  bool all_answered = true;
+  std::optional<Instant> last_asked;  // of the disks that have not answered
   for (const SbdDisk& disk : call.report.disks) {
     SbdDiskReader& reader = watch_.reader(disk.path);
     reader.refresh(call.began);
     const SbdDiskReader::Reading* last = reader.reading(call.began);
-    all_answered = all_answered && last != nullptr;
+    // A disk that died with the target has usually been waited for during this node's fencing delay.
+    if (last == nullptr) last_asked = std::max(last_asked, std::optional{reader.busy_since().value_or(call.began)});
     if (last == nullptr || !last->content || last->content->uuid != disk.uuid) continue;
     if (const sbd::Slot* own = last->content->slot_of(disk.slot);
         own != nullptr && own->ends_node() && disk.fault.empty()) {
@@ -113,7 +116,7 @@ std::optional<RunEnded> SbdCalls::prepare(Call& call) {
     readable.push_back(disk.path);
   }
   const bool enough = readable.size() >= sbd::write_quorum(call.report.disks.size());
-  if (!all_answered && boot_now() - call.began < (enough ? wait_for_all_disks : wait_for_enough_disks))
+  if (last_asked && boot_now() < (enough ? *last_asked + wait_for_all_disks : call.began + wait_for_enough_disks))
     return std::nullopt;
   if (!enough) {
     return sbd_refusal(call.order.run,
