@@ -9,6 +9,7 @@
 import contextlib
 import os
 import signal
+from collections.abc import Iterator
 
 from . import fencehost, hypervisor, network, procs
 from .journal import Journal
@@ -48,6 +49,15 @@ class Host:
         """A host without power has no link, whatever its cable does."""
         if self.is_on():
             network.set_port(self.lab, self.name, True)
+
+    @contextlib.contextmanager
+    def unplugged(self) -> Iterator[None]:
+        """Without its cable until the block ends."""
+        self.unplug()
+        try:
+            yield
+        finally:
+            self.plug()
 
     def cut_power(self) -> None:
         """The link goes first, so that no notice or closed connection reports what follows."""

@@ -86,8 +86,6 @@ class Lab:
         prepare: more command lines for hypervisor.start(). two_hosts: each node has a host of its own (host.py).
         """
         settings = self.settings
-        if two_hosts and settings.vm:
-            raise LabError("a lab with two hosts has containers as nodes, not virtual machines")
         recipe = "vm" if settings.vm and not recipe.startswith("vm") else recipe
         if journal.records():
             with self.progress.step("undo the previous lab"):
@@ -111,10 +109,10 @@ class Lab:
             hypervisor.make_partition(settings, journal)
             hypervisor.favour_process(settings, os.getpid())  # what is run in a node begins as a child of this process
             prepare = [*(layer.preparation(enable) if build_dir or packages else ()), *prepare]
-            if settings.vm:
-                machine.start(settings, journal, layers, prepare, shared_disks=recipe == "vm-sbd")
-            else:
-                for host_settings in settings.hosts():
+            for host_settings in settings.hosts():
+                if settings.vm:
+                    machine.start(host_settings, journal, layers, prepare)
+                else:
                     hypervisor.start(host_settings, journal, layers, prepare)
                     hypervisor.define(host_settings)
             for host in self.hosts().values():

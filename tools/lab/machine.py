@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from . import bootable, hypervisor, network, procs
 from .node import PATH, Node
-from .settings import BRIDGE, NODES, LabError
+from .settings import BRIDGE, LabError
 
 # libvirtd has no users, log daemon and cgroups of its own in a lab.
 QEMU_CONF = """user = "root"
@@ -27,12 +27,6 @@ remember_owner = 0
 LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 
 SPARE_SIZE = "32M"  # of the empty disk vdc, for DRBD
-SHARED_DISKS = ("vdd", "vde", "vdf")  # empty, and the same in both machines; for sbd
-SHARED_DISK = """    <disk type='file' device='disk'>
-      <driver name='qemu' type='raw' cache='writeback'/><source file='{path}'/><target dev='{name}' bus='virtio'/>
-      <shareable/>
-    </disk>
-"""
 
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 # pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
@@ -62,7 +56,6 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
     <disk type='file' device='disk'>
       <driver name='qemu' type='raw' cache='writeback'/><source file='{spare}'/><target dev='vdc' bus='virtio'/>
     </disk>
-{shared}\
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/><model type='virtio'/></interface>
     <serial type='file'><source path='{console}' append='on'/></serial>
     <channel type='file'><source path='{trace}' append='on'/><target type='virtio' name='duetd'/></channel>
@@ -99,7 +92,7 @@ def _users(settings):
     mounts = []
     for name, line in (("passwd", "libvirt-qemu:x:64055:64055::/nonexistent:/usr/sbin/nologin"),
                        ("group", "libvirt-qemu:x:64055:")):
-        path = os.path.join(settings.data, "libvirt", name)
+        path = os.path.join(settings.host_data, "libvirt", name)
         with open(f"/etc/{name}", encoding="utf-8") as own, open(path, "w", encoding="utf-8") as out:
             text = own.read()
             out.write(text + ("" if "\nlibvirt-qemu:" in text else line + "\n"))
@@ -115,22 +108,17 @@ def _mask_generators(root, upper):
         os.symlink(os.devnull, os.path.join(masks, name))
 
 
-def start(settings, journal, layers, prepare=(), shared_disks=False):
-    """Starts libvirtd and defines both machines on disks over the image of `layers` (uppermost first)."""
+def start(settings, journal, layers, prepare=()):
+    """Starts libvirtd and defines the host's machines on disks over the image of `layers` (uppermost first)."""
     disk = bootable.image(layers, prepare)
     kernel, initrd = bootable.kernel(layers[-1])
-    conf = os.path.join(settings.data, "libvirt/etc/qemu.conf")  # over the machine's /etc/libvirt
+    conf = os.path.join(settings.host_data, "libvirt/etc/qemu.conf")  # over the machine's /etc/libvirt
     os.makedirs(os.path.dirname(conf), exist_ok=True)
     with open(conf, "w", encoding="ascii") as out:
         out.write(QEMU_CONF)
     hypervisor.launch_covered(settings, journal, _users(settings))
     kind = accelerator()
-    shared = ""
-    for name in SHARED_DISKS if shared_disks else ():
-        path = os.path.join(settings.data, f"{name}.img")
-        procs.run(["qemu-img", "create", "-q", "-f", "raw", path, SPARE_SIZE])
-        shared += SHARED_DISK.format(path=path, name=name)
-    for spec in NODES:
+    for spec in settings.specs:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
         procs.run(["qemu-img", "create", "-q", "-f", "raw", f"{folder}/spare.img", SPARE_SIZE])
@@ -140,7 +128,7 @@ def start(settings, journal, layers, prepare=(), shared_disks=False):
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
-            spare=f"{folder}/spare.img", shared=shared,
+            spare=f"{folder}/spare.img",
             lean=LEAN, trace=trace_path(settings), console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 
@@ -211,7 +199,7 @@ class Machine(Node):
         path = os.path.join(self.settings.node_dir(self.spec), "dump")
         os.mkfifo(path)
         with ThreadPoolExecutor() as pool, open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb") as pipe:
-            pool.submit(hypervisor.virsh, self.settings, "dump", "--memory-only", self.spec.domain, path, timeout=300)
+            pool.submit(hypervisor.virsh, self.host, "dump", "--memory-only", self.spec.domain, path, timeout=300)
             try:
                 procs.wait_until(lambda: self.power() == "paused", 30, f"{self.name} paused", 0.2)
                 yield
@@ -222,16 +210,7 @@ class Machine(Node):
                 while pipe.read(1 << 20):
                     pass
 
-    def stall_disk(self, name: str, stalled: bool = True) -> None:
-        """The disk answers no more, as behind a lost path to a SAN; or it does again."""
-        hypervisor.virsh(self.settings, "blkdeviotune", self.spec.domain, name, "--live",
-                         "--total-bytes-sec", "1" if stalled else "0")
-
-    def remove_disk(self, name: str) -> None:
-        """The disk is gone until the machine is next powered on."""
-        hypervisor.virsh(self.settings, "detach-disk", self.spec.domain, name, "--live")
-
     def port(self):
         """Host-side end of the node's cable."""
-        words = hypervisor.virsh(self.settings, "domiflist", self.spec.domain).stdout.split()
+        words = hypervisor.virsh(self.host, "domiflist", self.spec.domain).stdout.split()
         return words[0]

@@ -8,8 +8,10 @@ lines are in the order in which things happened. They get the host's time at whi
 
 import json
 import os
+import pathlib
 import subprocess
 import sys
+import threading
 import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
@@ -63,13 +65,13 @@ class Power:
         return [{"t": self.seen, "kind": "power_off", "node": self.spec.nodeid, "boot": boot}] if boot else []
 
 
-def follow_resets(settings):
-    """The file in which libvirt tells of each reset of a machine, which its QEMU outlasts."""
-    path = os.path.join(settings.logs, "resets")
-    with open(path, "w", encoding="ascii") as out:
-        subprocess.Popen(["setpriv", "--pdeathsig=KILL", "stdbuf", "-oL", "virsh", "-q", "-c", settings.uri, "event",
-                          "--event", "reboot", "--loop"], stdout=out)
-    return sampler.Tail(path, whole=True)
+def follow_resets(host, path):
+    """libvirt tells of each reset of a machine, which its QEMU outlasts. A host may be without power for a while."""
+    while True:
+        with open(path, "a", encoding="ascii") as out:
+            subprocess.run(["setpriv", "--pdeathsig=KILL", "stdbuf", "-oL", "virsh", "-q", "-c", host.uri, "event",
+                            "--event", "reboot", "--loop"], stdout=out, stderr=subprocess.DEVNULL, check=False)
+        time.sleep(1)
 
 
 def main():
@@ -78,7 +80,11 @@ def main():
     os.nice(-10)
     traced = sampler.Tail(machine.trace_path(settings), whole=True)
     machines = [Power(settings, spec) for spec in NODES]
-    resets = follow_resets(settings)
+    path = pathlib.Path(settings.logs, "resets")
+    path.touch()
+    resets = sampler.Tail(path, whole=True)
+    for host in settings.hosts():
+        threading.Thread(target=follow_resets, args=(host, path), daemon=True).start()
     while True:
         reset = "".join(resets.lines())
         ended = [power for power in machines if power.is_over() or f"'{power.spec.domain}'" in reset]
