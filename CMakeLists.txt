@@ -45,6 +45,7 @@ add_subdirectory(docs/man)
 
 install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair examples/from-keepalived
                   examples/redis-pair examples/mariadb-pair examples/rabbitmq-pair examples/ansible
+                  examples/production-pair
         DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
 install(SCRIPT cmake/InstallManual.cmake)  # after the examples, whose pages it rewrites
 

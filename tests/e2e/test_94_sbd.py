@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
-"""docs/sbd.md on virtual machines: Debian's sbd and fence_sbd, softdog, and three shared disks. sbd resets the kernel
-that it runs on, so none of this may ever run in a container."""
+"""examples/production-pair on virtual machines with a host each: Debian's sbd and fence_sbd, softdog, and three iSCSI
+disks. sbd resets the kernel that it runs on, so none of this may ever run in a container."""
 
+import json
+import pathlib
 import time
 
-from harness.cluster import DEVICE
+from harness import checkers, iscsi, links
 from harness.lives import Lives
-from harness.runner import expect, figure
-from lab import debs, fencehost
-from lab.machine import SHARED_DISKS
+from harness.runner import ROOT, expect, figure
+from lab import debs
 
-DISKS = " ".join(f"device=/dev/{name}" for name in SHARED_DISKS)
-WATCHDOG, MSGWAIT = 10, 20  # seconds; twice sbd's defaults, because an emulated machine can stand still for seconds
+EXAMPLE = pathlib.Path(ROOT, "examples/production-pair")
+MSGWAIT = 20  # seconds, as in the example
 LIFE = "resource create life ocf:labtest:Life"
 
 
@@ -20,44 +21,65 @@ def _refused(c, words, reason):
     expect(done.returncode != 0 and reason in done.stderr, f"{words}: exit {done.returncode}\n{done.stderr}")
 
 
-def _health(c, node):
-    return c.duet(node, "status", check=False).stdout
-
-
 def _boot_ids(c):
     return {name: node.boot_id() for name, node in c.nodes.items()}
 
 
-def _set_up(c):
-    """The steps of the page, with what each of them refuses."""
-    c.pair()
-    c.duet("server1", "resource op defaults timeout=80s")
+def _disks(c):
+    """In the order of iscsi.targets()."""
+    return [f"/dev/disk/by-path/ip-{one.address}:3260-iscsi-iqn.2026-01.invalid.duet:sbd-{one.address}-lun-1"
+            for one in iscsi.targets(c)]
+
+
+def _run_example(c, node, script, **variables):
+    portals = " ".join(target.address for target in iscsi.targets(c))
+    c.nodes[node].run(["sh", "-c", (EXAMPLE / script).read_text()], timeout=600, env={"portals": portals, **variables})
+
+
+def _without_sbd(c):
+    """What is refused, or not started, until sbd runs."""
+    first, second, _ = (f"device={disk}" for disk in _disks(c))
     _refused(c, "stonith sbd device setup device=/dev/vda --force", "is in use")
     c.sh("server1", "mke2fs -q /dev/vdc")
-    _refused(c, f"stonith sbd device setup {DISKS.rsplit(' ', 1)[0]} device=/dev/vdc --force", "holds data")
-    _refused(c, f"stonith sbd enable {DISKS} --no-watchdog-validation", "not initialised")
-    c.duet("server1", f"stonith sbd device setup {DISKS} watchdog-timeout={WATCHDOG}")
-    _refused(c, f"stonith sbd enable {DISKS}", "no watchdog")
-    for name in c.nodes:
-        c.sh(name, "echo softdog >/etc/modules-load.d/watchdog.conf; modprobe softdog")
+    _refused(c, f"stonith sbd device setup {first} {second} device=/dev/vdc --force", "holds data")
+    _refused(c, f"stonith sbd enable {first} watchdog=/dev/watchdog7", "no watchdog")
+    _refused(c, f"stonith sbd enable {first}", "not initialised")
     expect("/dev/watchdog0" in c.duet("server1", "stonith sbd watchdog list").stdout, "softdog is not listed")
-    c.duet("server1", f"stonith sbd enable {DISKS}")
     _refused(c, "stonith create disk fence_sbd", "the daemon is not running")
     c.duet("server1", "stonith create disk fence_sbd --no-proof")
     c.duet("server1", LIFE)
     c.wait(lambda: "cannot use sbd" in c.duet("server1", "why life", check=False).stdout, 20, "nothing may start")
     expect(c.where("life") is None, "it was started without sbd")
-    for name in c.nodes:
-        c.duet(name, "cluster stop", timeout=180)
-        c.duet(name, "cluster start", timeout=180)
-        c.wait_online(60)
-    c.wait_settled(60)
+    c.duet("server1", "resource delete life")
+    c.duet("server1", "stonith delete disk")
+
+
+def _set_up(c):
+    """The steps of docs/production.md."""
+    c.pair()
+    c.duet("server1", "resource op defaults timeout=80s")
+    for target in iscsi.targets(c):
+        target.run((EXAMPLE / "disk.sh").read_text(), address=target.address,
+                   nodes=" ".join(node.spec.address for node in c.nodes.values()))
+    links.add_addresses(c)
+    for name, node in c.nodes.items():
+        node.write("/etc/iscsi/initiatorname.iscsi", f"InitiatorName=iqn.2026-01.invalid.duet:{name}\n")
+        _run_example(c, name, "prepare.sh", watchdog="softdog")
+    _without_sbd(c)
+    _run_example(c, "server1", "cluster.sh", map="server1:Node1;server4:Node4",
+                 link=" ".join(f"{name}={address}" for name, address in links.SECOND.items()))
+    c.duet("server1", LIFE)
     for name in c.nodes:
         c.sh(name, "sync")
 
 
 def _ready(c):
     """Both nodes are healthy; returns the one that has the resource, and the other."""
+    for host in c.lab.hosts().values():
+        host.repair(c.journal)
+    for target in iscsi.targets(c):
+        if not target.is_running():
+            target.start()
     for node in c.nodes.values():
         node.wait_booted()
     c.wait_online(120)
@@ -66,6 +88,10 @@ def _ready(c):
     active = c.wait(lambda: c.where("life"), 60, "the resource runs")
     c.wait_settled(60)
     return active, c.other(active)
+
+
+def _host_of(c, node):
+    return c.lab.hosts()[c.nodes[node].spec.host]
 
 
 def _taken_over(c, lives, victim):
@@ -79,100 +105,101 @@ def _taken_over(c, lives, victim):
     return told
 
 
+def _last_reset(c, node):
+    """When the node's host last saw it reset (wall clock); 0 if never."""
+    events = [json.loads(line) for path in checkers.files(c) for line in pathlib.Path(path).read_text().splitlines()]
+    offset = time.time() - time.clock_gettime(time.CLOCK_BOOTTIME)
+    return max((event["t"] + offset for event in events
+                if event["kind"] == "power_off" and event["node"] == c.nodes[node].spec.nodeid), default=0)
+
+
+def _reset_before_takeover(c, victim, what, cut):
+    """`cut` is a context manager that cuts the victim off and leaves it running."""
+    heir = c.other(victim)
+    boot = c.nodes[heir].boot_id()
+    with Lives(c) as lives:
+        time.sleep(1)
+        with cut:
+            began = c.now()
+            _, after = _taken_over(c, lives, victim)
+    reset = _last_reset(c, victim)
+    expect(began + 5 < reset < after.first, f"cut at {began}, reset at {reset}, takeover at {after.first}")
+    expect(c.nodes[heir].boot_id() == boot, f"{heir} was reset, too")
+    figure(f"{what}: outage", after.first - began)
+    figure(f"{what}: from the reset to the takeover", after.first - reset)
+
+
 def test_set_up(c):
     """Nothing starts before sbd runs. Then doctor is content, each disk is shown, and none can be initialised again."""
     _ready(c)
+    disks = _disks(c)
     fence = c.duet("server1", "doctor fence -v", timeout=300).stdout
-    expect(all(f"sbd reads /dev/{name}" in fence for name in SHARED_DISKS), fence)
+    expect(all(f"sbd reads {disk}" in fence for disk in disks) and "run on different hosts" in fence, fence)
+    c.duet("server4", "simulate --host-down server1")
     status = c.duet("server4", "stonith sbd status --full").stdout
     expect(status.count(f"msgwait {MSGWAIT} s") == 6 and status.count("YES | YES | YES") == 2, status)
-    expect("/dev/vdd;/dev/vde;/dev/vdf" in c.duet("server4", "stonith sbd config").stdout, "the disks are not shown")
-    _refused(c, "stonith sbd device setup device=/dev/vdd --force", "may be using")
-    _refused(c, "stonith update disk devices=/dev/vdd", "other disks")
+    expect(";".join(disks) in c.duet("server4", "stonith sbd config").stdout, "the disks are not shown")
+    _refused(c, f"stonith sbd device setup device={disks[0]} --force", "may be using")
+    _refused(c, f"stonith update disk devices={disks[0]}", "other disks")
     _refused(c, f"property set stonith-timeout={MSGWAIT}", "does not exceed msgwait")
-    c.duet("server1", "stonith sbd device message /dev/vdd server4 test")
+    c.duet("server1", f"stonith sbd device message {disks[0]} server4 test")
 
 
-def test_machine_dies_without_a_power_device(c):
-    """The resource is back within msgwait + 10 s at the usual token, although a disk dies with the machine."""
+def test_host_dies(c):
+    """The active node, its fence device and one disk lose power. At the usual token, the resource is back within
+    msgwait + 10 s."""
     victim, heir = _ready(c)
     boot = c.nodes[heir].boot_id()
     c.duet(heir, "cluster config update totem token=3000 consensus=300")
     with Lives(c) as lives:
-        time.sleep(1)
-        c.nodes[heir].stall_disk(SHARED_DISKS[0])
-        c.nodes[victim].cut_power()
+        time.sleep(5)
+        _host_of(c, victim).cut_power()
         before, after = _taken_over(c, lives, victim)
-    c.nodes[heir].stall_disk(SHARED_DISKS[0], False)
-    c.nodes[victim].start()
     _ready(c)
     c.duet(heir, "cluster config update totem token=10000 consensus=1000")
     expect(c.nodes[heir].boot_id() == boot, f"{heir} was reset")
-    figure(f"power cut with sbd alone (msgwait {MSGWAIT} s): outage", after.first - before.last, MSGWAIT + 10)
+    figure(f"power cut of the active node's host (msgwait {MSGWAIT} s): outage", after.first - before.last,
+           MSGWAIT + 10)
 
 
-def _cut_off(c, victim, disks):
-    """The victim loses its peer and these disks, and stays audible."""
-    boots = _boot_ids(c)
-    with Lives(c) as lives:
-        c.lab.cut_nodes(True)
-        cut = c.now()
-        for name in disks:
-            c.nodes[victim].stall_disk(name)
-        try:
-            before, after = _taken_over(c, lives, victim)
-        finally:
-            c.lab.cut_nodes(False)
-            for name in disks:
-                c.nodes[victim].stall_disk(name, False)
-    expect(before.last > cut + 5, f"{victim} did not live on after the cut at {cut}: {before}")
-    c.nodes[victim].wait_booted()
-    c.wait_online(120)
-    expect([name for name, boot in _boot_ids(c).items() if boot != boots[name]] == [victim], "not only it has reset")
-    return after.first - before.last
-
-
-def test_cut_off_behind_a_dead_power_device(c):
-    """The second level resets a node that is alive, before its resource starts elsewhere."""
-    victim, heir = _ready(c)
-    c.duet(heir, DEVICE.replace(" op ", f" timeout=2 pcmk_delay_base={heir}:90s op "))
-    for name in c.nodes:
-        c.duet(heir, f"stonith level add 1 {name} vmfence")
-        c.duet(heir, f"stonith level add 2 {name} disk")
-    fencehost.stop(c.journal)
-    try:
-        margin = _cut_off(c, victim, ())
-    finally:
-        fencehost.start(c.lab.settings, c.journal)
-    c.duet(heir, "stonith level clear")
-    c.duet(heir, "stonith delete vmfence")
-    figure("cut off, reset by its message: from the reset to the takeover", margin)
-
-
-def test_cut_off_from_peer_and_disks(c):
-    """A node that cannot read its message has been reset by its watchdog before the takeover."""
+def test_host_is_cut_off(c):
+    """The active node is left with one disk, so it cannot read its message. Its watchdog resets it in time."""
     victim, _ = _ready(c)
-    figure("cut off, reset by its watchdog: from the reset to the takeover", _cut_off(c, victim, SHARED_DISKS))
+    _reset_before_takeover(c, victim, "host cut off", _host_of(c, victim).unplugged())
+
+
+def test_split_with_sbd_alone(c):
+    """The loss of one link fences nobody. With both lost, the node that has the lower priority reads its message, and
+    resets before its resource starts elsewhere."""
+    victim, heir = _ready(c)
+    boots = _boot_ids(c)
+    with links.dropping(c, links.LINKS[0]):
+        time.sleep(MSGWAIT)
+        expect(c.is_online(victim, heir) and _boot_ids(c) == boots, "one link was not enough")
+    c.duet(heir, "stonith level clear")
+    c.duet(heir, "stonith disable vmfence")
+    c.duet(heir, "resource create anchor ocf:labtest:Puppet meta priority=10 --disabled")
+    c.duet(heir, f"constraint location anchor avoids {victim}")
+    c.duet(heir, "resource enable anchor --wait=120", timeout=150)
+    time.sleep(5)  # until both agree on the preferred survivor
+    _reset_before_takeover(c, victim, "both links cut, sbd alone", links.dropping(c, "udp dport 5405-5412"))
+    c.duet(heir, "resource delete anchor")
 
 
 def test_lost_disk_upgrade_and_reboot(c):
     """With one of three disks lost, an upgrade of both nodes and a reboot of the active one reset nobody."""
     active, other = _ready(c)
     boots, fencings = _boot_ids(c), c.duet(other, "stonith history").stdout
-    lost = SHARED_DISKS[-1]
     with Lives(c) as lives:
-        for node in c.nodes.values():
-            node.stall_disk(lost)
+        iscsi.targets(c)[-1].stop()
         for name in c.nodes:
-            c.wait(lambda: f"{name} may soon be unable to use sbd: /dev/{lost}" in _health(c, other), 20, "the warning")
+            warning = f"{name} may soon be unable to use sbd: {_disks(c)[-1]}"
+            c.wait(lambda: warning in c.duet(other, "status", check=False).stdout, 20, "the warning")
         time.sleep(MSGWAIT)
         for name in c.nodes:
             c.install(name, debs.make(c.build_dir).files["duet"])
             c.wait_online(60)
         expect(_boot_ids(c) == boots and len(lives.heard()) == 1, f"a reset or a restart: {lives.heard()}")
-        for node in c.nodes.values():
-            node.stall_disk(lost, False)
-            node.remove_disk(lost)
         c.sh(active, "systemctl reboot --no-block")
         _taken_over(c, lives, active)
         c.wait(lambda: not c.is_online(active, other), 30, f"{active} has left")
@@ -183,8 +210,11 @@ def test_lost_disk_upgrade_and_reboot(c):
     expect("Journal stopped" in ended, f"the reboot was cut short:\n{ended}")
     expect(c.nodes[other].boot_id() == boots[other], f"{other} was reset")
     expect(c.duet(other, "stonith history").stdout == fencings, "somebody was fenced")
+    iscsi.targets(c)[-1].start()
+    _run_example(c, active, "prepare.sh", watchdog="softdog")
+    c.wait_settled(60)
 
 
-for _test in (test_set_up, test_machine_dies_without_a_power_device, test_cut_off_behind_a_dead_power_device,
-              test_cut_off_from_peer_and_disks, test_lost_disk_upgrade_and_reboot):
-    _test.vm, _test.recipe = True, "vm-sbd"
+for _test in (test_set_up, test_host_dies, test_host_is_cut_off, test_split_with_sbd_alone,
+              test_lost_disk_upgrade_and_reboot):
+    _test.vm, _test.two_hosts, _test.recipe = True, True, "vm-sbd"

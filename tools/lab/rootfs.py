@@ -23,7 +23,8 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
            "database": BASE + ["postgresql", "resource-agents-paf", "pacemaker-remote", "pacemaker-resource-agents"]}
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
-RECIPES["vm-sbd"] = RECIPES["vm"] + ["sbd", "fence-agents"]
+RECIPES["vm-sbd"] = RECIPES["vm"] + ["sbd", "fence-agents", "open-iscsi"]
+RECIPES["iscsi-target"] = ["tgt"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
 RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server", "sudo",
@@ -114,6 +115,8 @@ def _customise(root):
         procs.run([*systemctl, "disable", "redis-server", "mariadb", "rabbitmq-server"])
     if os.path.exists(os.path.join(root, "usr/sbin/sbd")):  # as installed, without disks, it is required by corosync
         procs.run([*systemctl, "disable", "sbd.service", "sbd_remote.service"])
+    if os.path.exists(os.path.join(root, "usr/sbin/iscsid")):  # udev names its disks, which appear after the boot
+        procs.run([*systemctl, "unmask", *(unit for unit in MASKED if unit.startswith("systemd-udevd"))])
     for path in ("etc/corosync/corosync.conf", "etc/machine-id", "etc/hostname", "etc/resolv.conf"):
         try:
             os.unlink(os.path.join(root, path))

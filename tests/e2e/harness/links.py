@@ -29,13 +29,18 @@ def wait_connected(c):
            "two links up", 0.3)
 
 
-def add_second(c):
-    """Adds a second link, whose addresses come back after a reboot."""
+def add_addresses(c):
+    """Gives the nodes their addresses in the second network, also after a reboot."""
     for name, address in SECOND.items():
         command = f"/sbin/ip address replace {address}/24 dev eth0"
         c.nodes[name].write("/etc/systemd/system/lab-network.service.d/second.conf",
                             f"[Service]\nExecStart={command}\n")
         c.sh(name, command)
+
+
+def add_second(c):
+    """Adds a second link."""
+    add_addresses(c)
     c.pair()
     c.duet("server1", ["cluster", "link", "add", *(f"{name}={address}" for name, address in SECOND.items())])
     wait_connected(c)

@@ -1,0 +1,31 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# Adds a second link, sbd and both fencing levels to a running cluster. Run it once, as root on either node.
+set -eu
+
+: "${portals:?the addresses of the three machines with a disk}"
+: "${link:?NODE=ADDRESS of both nodes in the second network}"
+: "${map:?which virtual machine is which node, as in server1:Node1;server4:Node4}"
+nodes=$(echo "$link" | sed 's/=[^ ]*//g')
+set --
+for portal in $portals; do
+    set -- "$@" "device=/dev/disk/by-path/ip-$portal:3260-iscsi-iqn.2026-01.invalid.duet:sbd-$portal-lun-1"
+done
+
+# shellcheck disable=SC2086  # one word for each node
+duet cluster link add $link
+
+# Twice sbd's default, so that a short stall of the network or of a host resets nobody. msgwait becomes 20 s.
+duet stonith sbd device setup "$@" watchdog-timeout=10
+duet stonith sbd enable "$@"
+for node in $nodes; do
+    duet cluster stop "$node"
+    duet cluster start "$node" --wait=120
+done
+
+duet stonith create vmfence fence_xvm pcmk_host_map="$map" notice=yes op monitor interval=30s
+duet stonith create disk fence_sbd
+for node in $nodes; do
+    duet stonith level add 1 "$node" vmfence
+    duet stonith level add 2 "$node" disk
+done
