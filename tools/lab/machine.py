@@ -2,10 +2,14 @@
 """Nodes that are virtual machines: libvirt's QEMU driver, and how to work in them."""
 
 import contextlib
+import ctypes
+import mmap
 import os
 import re
 import shlex
+import statistics
 import tarfile
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -39,7 +43,7 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
   <os>
     <type arch='x86_64' machine='q35'>hvm</type>
     <kernel>{kernel}</kernel><initrd>{initrd}</initrd>
-    <cmdline>root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 systemd.machine_id={machine_id} {lean}</cmdline>
+    <cmdline>root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 systemd.machine_id={machine_id} {options}</cmdline>
   </os>
   <features><acpi/></features>
   <clock offset='utc'/>
@@ -86,6 +90,22 @@ def accelerator():
     return "kvm" if able and os.path.exists("/dev/kvm") else "qemu"
 
 
+def _clock_option() -> str:
+    """An emulated machine reads this processor's time stamp counter. A kernel that has to wait for a busy host while it
+    measures that counter gets a clock that is a quarter too fast, so it is told the frequency."""
+    if os.uname().machine != "x86_64":
+        return ""
+    code = mmap.mmap(-1, mmap.PAGESIZE, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
+    code.write(bytes.fromhex("0f31 48c1e220 4809d0 c3"))  # rdtsc; shl rdx, 32; or rax, rdx; ret
+    counter = ctypes.CFUNCTYPE(ctypes.c_uint64)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+    rates = []
+    for _ in range(5):
+        began, first = time.monotonic(), counter()
+        time.sleep(0.1)
+        rates.append((counter() - first) / (time.monotonic() - began))
+    return f" tsc_early_khz={statistics.median(rates) / 1000:.0f}"
+
+
 def _users(settings):
     """Mounts that show libvirtd the user that Debian's libvirt-daemon-system would have made: it must exist, although
     the configuration names another."""
@@ -118,6 +138,7 @@ def start(settings, journal, layers, prepare=()):
         out.write(QEMU_CONF)
     hypervisor.launch_covered(settings, journal, _users(settings))
     kind = accelerator()
+    options = LEAN + (_clock_option() if kind == "qemu" else "")
     for spec in settings.specs:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
@@ -129,7 +150,8 @@ def start(settings, journal, layers, prepare=()):
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
             spare=f"{folder}/spare.img",
-            lean=LEAN, trace=trace_path(settings), console=os.path.join(settings.logs, f"{spec.name}.console")))
+            options=options, trace=trace_path(settings),
+            console=os.path.join(settings.logs, f"{spec.name}.console")))
 
 
 def make_key(settings):
