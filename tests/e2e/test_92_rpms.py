@@ -10,11 +10,12 @@ import shlex
 from pathlib import Path
 
 from harness import checkers
+from harness.host_daemon import HostDaemon
 from harness.runner import PAUSE, expect
 from harness.terminal import Terminal
 from harness.watch import Watch
 from lab import debs, example, fencehost, procs, rpms
-from lab.settings import HOST_IP, VIP
+from lab.settings import BRIDGE, HOST_IP, VIP
 
 PASSWORD = "s3cret of both"
 # Debian's path: (the RPM's path or None, why).
@@ -36,6 +37,13 @@ printf 'auth required pam_deny.so\naccount required pam_deny.so\n' >other
 rm common-auth common-account
 firewall-cmd --permanent --remove-service=ssh --remove-service=dhcpv6-client
 firewall-cmd --permanent --add-service=http
+firewall-cmd --reload
+"""
+# The back ends of haproxy are on the lab's host, too.
+LIBVIRT_ZONE = f"""set -e
+firewall-cmd --permanent --new-zone=libvirt
+firewall-cmd --permanent --zone=libvirt --add-interface={BRIDGE}
+firewall-cmd --permanent --zone=libvirt --add-service=http
 firewall-cmd --reload
 """
 CLASSIC = f"""set -e
@@ -178,6 +186,30 @@ def test_doctor_names_closed_ports(c):
     expect(len(found) == 1 and "tcp 9664" in found[0] and not _answers(c, address, 9664), f"{found}")
     c.sh(node, _printed_command(found[0]))
     expect(not _findings(c, node, "firewall") and _answers(c, address, 9664), "the page is not reachable")
+
+
+def test_firewalld_on_the_host(c):
+    """A host that drops the requests is named with the command that admits them, by multicast and by TCP."""
+    node, _ = _serving(c)
+    settings = c.lab.settings
+    host = HostDaemon(c, settings, "firewalld", "firewalld",
+                      "mkdir -p /run/dbus; dbus-daemon --system --fork; exec firewalld --nofork --nopid")
+    host.launch("firewall-cmd --state")
+    try:
+        host.run('echo "$service" >/usr/lib/firewalld/services/duet-virtd.xml\n' + LIBVIRT_ZONE, service=Path(
+            fencehost.unpacked(settings), "usr/lib/firewalld/services/duet-virtd.xml").read_text())
+        silent = _findings(c, node, "fence")
+        expect(len(silent) == 1 and "--add-service=duet-virtd" in silent[0], f"{silent}")
+        host.run(_printed_command(silent[0]))
+        expect(not _findings(c, node, "fence"), "the printed command has not helped")
+        fencehost.stop(c.journal)
+        fencehost.start(settings, c.journal, "tcp")
+        expect("Node4" in c.sh(node, f"fence_virt -T {HOST_IP} -o list"), "the TCP listener is not reached")
+    finally:
+        host.stop()
+        c.lab.host(["nft", "delete", "table", "inet", "firewalld"])
+        fencehost.stop(c.journal)
+        fencehost.start(settings, c.journal)
 
 
 def test_upgrade_keeps_resources(c):

@@ -51,7 +51,7 @@ def _without_sbd(c):
     c.wait(lambda: "cannot use sbd" in c.duet("server1", "why life", check=False).stdout, 20, "nothing may start")
     expect(c.where("life") is None, "it was started without sbd")
     c.duet("server1", "resource delete life")
-    c.duet("server1", "stonith delete disk")
+    c.duet("server1", "stonith delete disk --yes")
 
 
 def _set_up(c):
