@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The program duet: connects terminal, socket and agents to the commands.
 #include <fcntl.h>
+#include <sys/auxv.h>
 #include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
@@ -25,6 +26,7 @@
 #include "cli/shell/setup_connection.hpp"
 #include "cli/shell/stream.hpp"
 #include "cli/shell/subprocess.hpp"
+#include "core/agentapi/ocf_call.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/process/read_file.hpp"
@@ -168,6 +170,16 @@ Outcome<AgentOutput> run_agent(const AgentCall& call) {
   return AgentOutput{output->exit_code, std::move(output->text)};
 }
 
+/// An agent may call the links of duet-pcs by their paths. The agents' own program reports a refusal in the health; it
+/// runs this one by its real path.
+void hand_over_call_of_agent(std::string_view program, char** values) {
+  // NOLINTNEXTLINE: the kernel passes the address as a number
+  const std::string_view executed = reinterpret_cast<const char*>(::getauxval(AT_EXECFN));
+  const bool is_link = (program == "cibadmin" || program == "crm_mon") && executed.ends_with(program);
+  if (!is_link || variable("OCF_RESOURCE_INSTANCE").empty()) return;
+  ::execv((std::string{default_tool_directory} + '/').append(program).c_str(), values);
+}
+
 }  // namespace
 
 int main(int count, char** values) {
@@ -177,6 +189,7 @@ int main(int count, char** values) {
   const std::vector<std::string> arguments(values + (count > 0 ? 1 : 0), values + count);
   const std::string_view path = count > 0 ? values[0] : "";
   const std::string_view program = path.substr(path.rfind('/') + 1);
+  hand_over_call_of_agent(program, values);
   const std::string mode = color_mode(arguments);
   const bool out_terminal = ::isatty(STDOUT_FILENO) == 1;
   const bool err_terminal = ::isatty(STDERR_FILENO) == 1;

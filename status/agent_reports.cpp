@@ -39,6 +39,11 @@ bool follows_marker(const ClusterConfig& config, const Why& ban) {
 
 std::vector<HealthReason> agent_reports(const ClusterView& view) {
   std::vector<HealthReason> reasons;
+  const auto strategy = view.effective.properties.find("node-health-strategy");
+  const std::string after_red =
+      strategy == view.effective.properties.end() || strategy->second == "none"
+          ? ""
+          : "repair it; its agent reports that only with: duet resource meta ID allow-unhealthy-nodes=true";
   for (const Node& node : view.effective.nodes) {
     if (!is_in_partition(view.state, view.self, node.id)) continue;
     for (const Primitive& primitive : view.effective.primitives) {
@@ -51,7 +56,7 @@ std::vector<HealthReason> agent_reports(const ClusterView& view) {
     }
     for (const auto& [name, value] : node_attributes(view.state, node)) {
       if (name.starts_with(health_prefix) && ascii_lower(value) == "red")
-        reasons.push_back({Health::warning, fmt::format("{} is red on {}", name, node.name), ""});
+        reasons.push_back({Health::warning, fmt::format("{} is red on {}", name, node.name), after_red});
     }
   }
   if (view.state.attributes.size() >= limits::attributes) {

@@ -138,7 +138,11 @@ def test_refusals_are_visible(c):
         expect("cannot work" in c.duet("server1", line, check=False).stderr, f"accepted: {line}")
     c.install("server1", debs.make(c.build_dir).files["duet-pcs"])
     c.duet("server1", storage + " --dry-run")
+    c.sh("server1", "export OCF_RESOURCE_INSTANCE=editor; /usr/sbin/cibadmin -Q | grep -q hagroup && "
+                    "! /usr/sbin/cibadmin --erase")
+    c.wait(lambda: "refused: cibadmin --erase" in c.text_status("server4"), 10, "a warning of the call by its path")
     c.duet("server1", "property set node-health-strategy=migrate-on-red")
     c.sh("server1", "/usr/sbin/attrd_updater -n '#health-disks' -U red -d 5s")
     c.wait_served("server4")
-    expect("#health-disks is red on server1" in c.text_status("server4"), c.text_status("server4"))
+    shown = c.text_status("server4")
+    expect("#health-disks is red on server1" in shown and "allow-unhealthy-nodes=true" in shown, shown)
