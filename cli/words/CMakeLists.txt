@@ -2,6 +2,6 @@
 # cli/words: failures, and the words of a command line as numbers, operations and objects.
 duet_library(cli_words LAYER 7
   SOURCES arguments.cpp failure.cpp lookup.cpp resource_sets.cpp words.cpp
-          patterns.cpp tags.cpp
+          patterns.cpp tags.cpp exclusive.cpp
   DEPENDS base model message agentapi status
   LINKS fmt::fmt)

@@ -9,6 +9,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/constraint_text.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/exclusive.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
@@ -23,7 +24,14 @@ namespace {
 Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vector<std::string> ids) {
   std::sort(ids.begin(), ids.end());
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-  std::vector<ConfigEdit> edits{DeleteConstraints{std::move(ids)}};
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  ClusterConfig after = (*view)->effective;
+  std::erase_if(after.rules, [&](const LocationRule& rule) { return std::ranges::binary_search(ids, rule.id); });
+  std::vector<LocationRule> rules = after.rules;
+  settle_exclusive(rules);
+  std::vector<ConfigEdit> edits = rule_edits(after, std::move(rules));
+  edits.insert(edits.begin(), DeleteConstraints{std::move(ids)});
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -224,7 +232,11 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
   const auto known = constraint_ids((*view)->effective);
   for (const auto& id : call.args) {
     if (std::find(known.begin(), known.end(), id) != known.end()) continue;
-    const std::string guess = did_you_mean(id, known);
+    std::vector<std::string> parts;
+    std::ranges::copy_if(known, std::back_inserter(parts), [&](const auto& one) { return one.starts_with(id + "-"); });
+    const std::string guess =
+        parts.empty() ? did_you_mean(id, known)
+                      : "if you mean the parts of a set or pattern: duet constraint delete " + join(parts, " ");
     return failure({.code = Exit::not_found,
                     .what = fmt::format("no constraint {}", cited(id)),
                     .fix = guess.empty() ? "all: duet constraint --full" : guess,
@@ -232,7 +244,7 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
   }
   std::vector<std::string> ids = call.args;
   for (const auto& id : call.args) {
-    if (std::ranges::count(known, id + "-exclusive") > 0) ids.push_back(id + "-exclusive");
+    if (std::ranges::count(known, exclusive_id(id)) > 0) ids.push_back(exclusive_id(id));
   }
   return delete_constraints(shell, call, std::move(ids));
 }

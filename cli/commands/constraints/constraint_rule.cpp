@@ -72,6 +72,19 @@ std::string free_constraint_id(const ClusterConfig& config, const std::string& b
   return id;
 }
 
+std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<LocationRule> wanted) {
+  std::vector<ObjectId> outdated;
+  for (const LocationRule& rule : config.rules) {
+    if (std::ranges::count(wanted, rule) == 0) outdated.push_back(rule.id);
+  }
+  std::vector<ConfigEdit> edits;
+  if (!outdated.empty()) edits.emplace_back(DeleteConstraints{std::move(outdated)});
+  for (LocationRule& rule : wanted) {
+    if (std::ranges::count(config.rules, rule) == 0) edits.emplace_back(AddLocationRule{std::move(rule)});
+  }
+  return edits;
+}
+
 Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options) {
   for (const auto& [name, value] : options) {
     if (name == "kind") {

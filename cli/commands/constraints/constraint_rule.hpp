@@ -23,6 +23,8 @@ namespace duet::cli {
 /// The resources of a location constraint; a pattern gets a warning that it is applied once.
 [[nodiscard]] Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config,
                                                                const std::string& word);
+/// The edits that make `wanted` of the configuration's rules.
+[[nodiscard]] std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<LocationRule> wanted);
 /// Whether resource-discovery is exclusive. Warns that both nodes are probed all the same.
 [[nodiscard]] Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value);
 

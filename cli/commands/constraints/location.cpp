@@ -8,18 +8,41 @@
 #include "cli/commands/constraints/constraint_rule.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/exclusive.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/base/crc32c.hpp"
+#include "core/model/rule.hpp"
 
 namespace duet::cli {
 
 namespace {
 
+bool is_pattern_word(const std::string& word) {
+  return word.starts_with("regexp%");
+}
+
+/// A resource has one plain constraint for each node and role, so a pattern is stored as rules, which add to it.
+LocationRule as_rule(const ClusterConfig& config, const LocationConstraint& one) {
+  return {one.id, one.resource, "#uname eq " + rule_word(config.node_name(one.node)), one.score, {}, one.role};
+}
+
+void note_replaced(Shell& shell, const ClusterConfig& config, const std::vector<ConfigEdit>& edits) {
+  const auto after = apply_edits(config, edits, true);
+  if (!after) return;
+  for (const LocationConstraint& known : config.locations) {
+    if (std::ranges::count(after->locations, known) > 0) continue;
+    shell.note(fmt::format("Note: this replaces the constraint {} (score {})\n", known.id, known.score.text()));
+  }
+}
+
 Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<LocationConstraint> constraints,
-                           std::vector<ConfigEdit> edits = {}) {
+                           std::vector<LocationRule> rules) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const auto& known = (*view)->effective.locations;
+  std::vector<ConfigEdit> edits = rule_edits((*view)->effective, std::move(rules));
   for (auto& constraint : constraints) {
     const auto same =
         std::find_if(known.begin(), known.end(), [&](const auto& item) { return item.id == constraint.id; });
@@ -34,6 +57,7 @@ Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<Loc
     edits.emplace_back(AddLocation{std::move(constraint)});
   }
   if (edits.empty()) return unchanged(shell);
+  note_replaced(shell, (*view)->effective, edits);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -75,19 +99,23 @@ Outcome<bool> set_location_options(Shell& shell, LocationConstraint& constraint,
   return exclusive;
 }
 
-/// A resource runs only on its exclusive nodes: the first one bans it from the other, and the second lifts that ban.
-void make_exclusive(Shell& shell, const ClusterConfig& config, const LocationConstraint& wanted,
-                    std::vector<LocationConstraint>& added, std::vector<ConfigEdit>& deletions) {
-  for (const LocationConstraint& known : config.locations) {
-    if (known.resource != wanted.resource || known.node != wanted.node || !known.id.ends_with("-exclusive")) continue;
-    deletions.emplace_back(DeleteConstraints{{known.id}});
-    return;
-  }
-  for (const Node& node : config.nodes) {
-    if (node.id == wanted.node) continue;
-    added.push_back({wanted.id + "-exclusive", wanted.resource, node.id, Score::minus_infinity()});
-    shell.note(fmt::format("Note: the constraint {} keeps {} off {}\n", added.back().id, wanted.resource, node.name));
-  }
+/// As in pcs, it replaces what the same pattern said about the same node.
+void add_for_pattern(const ClusterConfig& config, const std::string& pattern, LocationConstraint one,
+                     std::vector<LocationRule>& rules) {
+  one.id = fmt::format("location-{}-{}-{:08x}", one.resource, config.node_name(one.node), crc32c(as_bytes(pattern)));
+  std::erase_if(rules, [&](const LocationRule& rule) { return rule.id == one.id; });
+  rules.push_back(as_rule(config, one));
+}
+
+void add_exclusive(Shell& shell, const ClusterConfig& config, const LocationConstraint& one,
+                   std::vector<LocationRule>& rules) {
+  const std::string node = config.node_name(one.node);
+  LocationRule rule = exclusive_rule(one.id, one.resource, node);
+  if (std::ranges::count(rules, rule.id, &LocationRule::id) > 0) return;
+  shell.note(fmt::format("Note: the rule {} keeps {} on {}, unless the other node is exclusive too\n", rule.id,
+                         one.resource, node));
+  rules.push_back(std::move(rule));
+  settle_exclusive(rules);
 }
 
 }  // namespace
@@ -106,6 +134,7 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
   if (!ids) return tl::unexpected(ids.error());
   const bool avoid = call.args[1] == "avoids";
   std::vector<LocationConstraint> constraints;
+  std::vector<LocationRule> rules = config.rules;
   for (const ObjectId& resource : *ids) {
     for (std::size_t i = 2; i < call.args.size(); ++i) {
       auto one = location_of(config, resource, call.args[i], avoid);
@@ -115,10 +144,14 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
         shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
                                (avoid ? "off " : "to ") + name, name));
       }
-      constraints.push_back(std::move(*one));
+      if (is_pattern_word(call.args[0])) {
+        add_for_pattern(config, call.args[0], std::move(*one), rules);
+      } else {
+        constraints.push_back(std::move(*one));
+      }
     }
   }
-  return add_location(shell, call, std::move(constraints));
+  return add_location(shell, call, std::move(constraints), std::move(rules));
 }
 
 Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
@@ -134,15 +167,18 @@ Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
   const auto exclusive = set_location_options(shell, constraint, call.args_from(3));
   if (!exclusive) return tl::unexpected(exclusive.error());
   std::vector<LocationConstraint> constraints;
-  std::vector<ConfigEdit> deletions;
+  std::vector<LocationRule> rules = config.rules;
   for (const ObjectId& id : *ids) {
     constraint.resource = id;
-    if (call.args[1].starts_with("regexp%")) constraint.id = call.args[0] + "-" + id;
-    if (std::ranges::count(config.locations, constraint) > 0) continue;
-    constraints.push_back(constraint);
-    if (*exclusive) make_exclusive(shell, config, constraint, constraints, deletions);
+    if (is_pattern_word(call.args[1])) {
+      constraint.id = call.args[0] + "-" + id;
+      rules.push_back(as_rule(config, constraint));
+    } else {
+      constraints.push_back(constraint);
+    }
+    if (*exclusive) add_exclusive(shell, config, constraint, rules);
   }
-  return add_location(shell, call, std::move(constraints), std::move(deletions));
+  return add_location(shell, call, std::move(constraints), std::move(rules));
 }
 
 }  // namespace duet::cli

@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "cli/formats/cib/reading.hpp"
+#include "cli/words/exclusive.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/members.hpp"
@@ -212,21 +213,25 @@ void read_cib_location(CibReading& reading, const XmlElement& location) {
 }
 
 void add_exclusive_bans(CibReading& reading, const XmlElement& constraints) {
-  std::map<ObjectId, std::vector<const XmlElement*>> exclusive;
+  ClusterConfig& config = reading.cib.config;
   for (const XmlElement* location : constraints.all("rsc_location")) {
     if ((*location)["resource-discovery"] != "exclusive" || !location->attributes.contains("node")) continue;
-    for (const LocationConstraint& one : located(reading, *location)) exclusive[one.resource].push_back(location);
-  }
-  for (const auto& [id, locations] : exclusive) {
-    for (const Node& node : reading.cib.config.nodes) {
-      if (std::ranges::any_of(locations, [&](const XmlElement* one) { return is_node_name(node, (*one)["node"]); }))
-        continue;
-      const XmlElement& first = *locations.front();
-      reading.note(Fate::carried_over, first,
-                   fmt::format("resource-discovery=exclusive bans {} from {}", id, node.name));
-      add_cib_location(reading, first, node.name, {first["id"] + "-exclusive", id, {}, Score::minus_infinity()});
+    const auto is_named = [&](const Node& each) { return is_node_name(each, (*location)["node"]); };
+    const auto node = std::ranges::find_if(config.nodes, is_named);
+    for (const LocationConstraint& one : located(reading, *location)) {
+      LocationRule rule =
+          exclusive_rule("", one.resource, node == config.nodes.end() ? (*location)["node"] : node->name);
+      const auto is_known = [&](const LocationRule& known) {
+        return known.resource == rule.resource && known.expression == rule.expression && known.score == rule.score;
+      };
+      if (std::ranges::any_of(config.rules, is_known)) continue;
+      rule.id = cib_constraint_id(reading, exclusive_id(one.id));
+      if (!rule.id.ends_with(exclusive_id(""))) rule.id = exclusive_id(rule.id);  // it has been numbered
+      reading.note(Fate::carried_over, *location, "resource-discovery=exclusive becomes the rule " + rule.id);
+      config.rules.push_back(std::move(rule));
     }
   }
+  settle_exclusive(config.rules);
 }
 
 }  // namespace duet::cli

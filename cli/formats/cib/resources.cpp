@@ -261,6 +261,10 @@ void read_cib_resources(CibReading& reading, const XmlElement& section) {
 
 void read_cib_tags(CibReading& reading, const XmlElement& section) {
   reading.only(section, {}, {"tag"});
+  // In a CIB that duet has written, they are meta attributes.
+  for (auto& [tag, members] : tags_of(reading.cib.config)) {
+    if (reading.with_id(tag) == nullptr) reading.stands_for.emplace(tag, std::move(members));
+  }
   for (const XmlElement* tag : section.all("tag")) {
     reading.only(*tag, {}, {"obj_ref"});
     std::vector<ObjectId> members;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What scripts that were written for pcs type, and what they look for in the answers.
+#include <algorithm>
+
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"
@@ -64,17 +66,48 @@ TEST_CASE_METHOD(PcsCaller, "patterns: the targets of fencing levels", "[cli]") 
 TEST_CASE_METHOD(PcsCaller, "resource-discovery: a resource runs only on its exclusive nodes", "[cli]") {
   pcs("constraint location add one hagroup server1 5 resource-discovery=sometimes", 64);
   pcs("constraint location add one hagroup server1 5 resource-discovery=exclusive");
-  CHECK(config().locations.at(1).score == Score::minus_infinity());
-  SECTION("a second one") {
-    pcs("constraint location add two hagroup server4 3 resource-discovery=exclusive");
-    pcs("constraint location add one hagroup server1 5 resource-discovery=exclusive");
-    REQUIRE(config().locations.size() == 2);
-    CHECK(config().locations[1].score == Score{3});
+  const std::vector<LocationRule> ban{{"one-exclusive", "hagroup", "#uname ne server1", Score::minus_infinity()}};
+  pcs("constraint location hagroup prefers server4=50");
+  CHECK(config().rules == ban);
+  SECTION("a second one, in a script that runs twice") {
+    for (int run = 0; run < 2; ++run) {
+      pcs("constraint location hagroup prefers server4=50");
+      pcs("constraint location add one hagroup server1 5 resource-discovery=exclusive");
+      pcs("constraint location add two hagroup server4 3 resource-discovery=exclusive");
+      CHECK(std::ranges::count(config().rules, Score{0}, &LocationRule::score) == 2);
+    }
+    pcs("constraint delete two");
+    CHECK(config().rules == ban);
   }
   SECTION("its deletion") {
     pcs("constraint delete one");
-    CHECK(config().locations.empty());
+    CHECK(config().rules.empty());
   }
+}
+
+TEST_CASE_METHOD(PcsCaller, "patterns: a location neither replaces a plain one nor is replaced by it", "[cli]") {
+  pcs("constraint location hagroup avoids server4");
+  pcs("constraint location regexp%^ha prefers server4=20");
+  pcs("constraint location regexp%^ha prefers server4=50");
+  pcs("constraint location add away regexp%p$ server1 -INFINITY");
+  pcs("constraint location hagroup prefers server1=50");
+  CHECK(config().locations.at(0).score == Score::minus_infinity());
+  REQUIRE(config().rules.size() == 2);
+  CHECK(config().rules[0].score == Score{50});
+  CHECK(config().rules[1] == LocationRule{"away-hagroup", "hagroup", "#uname eq server1", Score::minus_infinity()});
+  CHECK_THAT(pcs("constraint delete away", 105).err, Catch::Contains("duet constraint delete away-hagroup"));
+  const Printed replaced = pcs("constraint location hagroup prefers server4=1");
+  CHECK_THAT(replaced.out + replaced.err,
+             Catch::Contains("replaces the constraint location-hagroup-server4--INFINITY"));
+}
+
+TEST_CASE_METHOD(PcsCaller, "tags: a constraint that is added to a copy of the CIB can name one", "[cli]") {
+  pcs("tag create front hagroup");
+  std::string text = pcs("cluster cib").out;
+  text.insert(text.find("</constraints>"), "<rsc_location id='l' rsc='front' node='server4' score='-5'/>");
+  const PlanFile copy{text};
+  pcs("cluster cib-push " + copy.path());
+  CHECK(config().locations == std::vector<LocationConstraint>{{"l", "hagroup", NodeId{2}, Score{-5}}});
 }
 
 TEST_CASE_METHOD(PcsCaller, "tags: one name stands for several resources, and ends with the last", "[cli]") {
