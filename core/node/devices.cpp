@@ -12,6 +12,7 @@
 #include "core/fencing/device_use.hpp"
 #include "core/fencing/target_list.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/virt_agent.hpp"
 
 namespace duet::node {
 
@@ -26,6 +27,20 @@ constexpr Duration check_repeated_after = 1s;
 
 std::int64_t age_ms(Instant now, Instant then) {
   return std::max<std::int64_t>((now - then) / 1ms, 0);
+}
+
+/// Any host answers a plain monitor, also one that does not have the peer's machine. With a plug, the agent fails
+/// unless a host lists that machine. A peer that is away may rightly be in no list.
+RunFenceAgent check_call(const ClusterConfig& config, const ClusterState& state, NodeId self, const FenceDevice& device,
+                         std::uint64_t run) {
+  RunFenceAgent call = monitor_call(config, device, run);
+  if (call.action != "monitor" || !may_reach_duet_virtd(device)) return call;
+  for (const NodeId id : state.joined()) {
+    const Node* peer = config.node(id);
+    if (id == self || peer == nullptr || !device_names(device, *peer) || asks_for_targets(device)) continue;
+    if (const auto steps = device_steps(config, device, *peer); !steps.empty()) call.parameters = steps[0].parameters;
+  }
+  return call;
 }
 
 }  // namespace
@@ -75,7 +90,7 @@ void DeviceMonitor::begin_checks() {
     if (needed || device.run != 0) continue;
     if (now() >= device.due) {
       device.run = runs_.take();
-      step_.execute(monitor_call(config_.effective(), *config, device.run));
+      step_.execute(check_call(config_.effective(), state_, self(), *config, device.run));
     } else {
       step_.wake_at(device.due);
     }

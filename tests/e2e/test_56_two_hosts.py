@@ -70,6 +70,16 @@ def test_a_dead_host_blocks_as_predicted(c):
     c.ready("server1")
 
 
+def test_a_silent_host_shows_in_the_health(c):
+    """One host's fence daemon ends while the other still answers: the node that depends on it says so."""
+    c.ready("server1")
+    fencehost.stop(c.journal, c.server1.host)
+    c.wait(lambda: 'knows no domain "Node1"' in c.text_status("server1"), 45, "a warning", 1)
+    expect(c.duet("server1", "status --check", check=False).returncode != 0, c.text_status("server1"))
+    fencehost.start(c.lab.settings, c.journal)
+    c.wait_settled(45)
+
+
 def _with_second_level(c):
     """Within bmc.controllers()."""
     for name in c.nodes:
@@ -144,8 +154,8 @@ def test_races_with_slow_controllers(c):
 
 test_races_with_slow_controllers.fresh = True
 
-for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_the_second_level_takes_over,
-             test_races_with_slow_controllers):
+for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_a_silent_host_shows_in_the_health,
+             test_the_second_level_takes_over, test_races_with_slow_controllers):
     test.two_hosts = test.slow = True
 
 

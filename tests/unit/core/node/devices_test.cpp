@@ -102,6 +102,22 @@ TEST_CASE("devices: after a change nothing is proven until the next good answer"
   CHECK(health(pair.node(n4).core->view(pair.now, {}), n1)->healthy);
 }
 
+TEST_CASE("devices: a host's check asks for the machine of the peer, while that is a member", "[node]") {
+  Pair pair;
+  pair.meet();
+  pair.tutorial();
+  pair.device_answers = [](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.action != "monitor") return std::nullopt;
+    return std::pair{call.parameters.contains("plug") && call.parameters.at("plug") == "vm4" ? 1 : 0, ""};
+  };
+  pair.advance(61s);
+  CHECK_FALSE(health(pair.node(n1).core->view(pair.now, {}), n1)->healthy);
+  CHECK(health(pair.node(n1).core->view(pair.now, {}), n4)->healthy);
+  pair.lose(n4);
+  pair.advance(90s);
+  CHECK(health(pair.node(n1).core->view(pair.now, {}), n1)->healthy);
+}
+
 TEST_CASE("devices: one without a map is asked for its machines, and not used for a node that it does not know",
           "[node][S18]") {
   Pair pair;

@@ -259,7 +259,7 @@ void Pair::let_go(NodeId id) {
 
 void Pair::fence(NodeId id, const RunFenceAgent& call) {
   if (call.action == "monitor") ++nodes_[id].device_checks;
-  const auto plug = call.parameters.find("plug");
+  const auto plug = call.action == "monitor" ? call.parameters.end() : call.parameters.find("plug");
   const auto target = plug == call.parameters.end() ? plugs.end() : plugs.find(plug->second);
   if (target != plugs.end()) nodes_[id].fence_calls.push_back(call.action + " " + plug->second);
   if (fence_is_slow && target != plugs.end()) {
