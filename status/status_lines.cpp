@@ -143,6 +143,7 @@ std::string fence_event_text(const FenceLine& line, bool last) {
   if (event.attempts > 1) text += fmt::format(" after {} tries", event.attempts);
   if (!event.detail.empty()) text += fmt::format(": {}", escape_line(event.detail, 200));
   if (event.outcome == FenceOutcome::failed && line.later_success) text += " (a later attempt succeeded)";
+  if (text.ends_with('.')) text.pop_back();
   return fmt::format("{}. Reason: {}", text, fence_cause_text(event.cause));
 }
 

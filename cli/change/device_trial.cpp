@@ -179,12 +179,15 @@ Failure other_key(const Trouble& trouble) {
 Failure no_such_machine(const Trouble& trouble, const std::string& host, const std::string& has) {
   const std::string plug =
       trouble.finding.plug.empty() ? "of the cluster's nodes" : fmt::format("'{}'", shown(trouble.finding.plug));
+  std::string cure = "correct pcmk_host_map=\"NODE:VM;NODE2:VM2\" (names are case-sensitive)";
+  if (trouble.device.agent == "fence_virt") cure += ", or ipaddr if the VM is on another host";
+  if (trouble.device.agent == "fence_xvm") cure += "; if the VM is on another host, that one does not answer";
   return {.id = "E14",
           .what = fmt::format("{}: {} has no VM {}", trouble.device.id,
                               host.empty() ? "the device" : "host " + shown(host), plug),
           .why = has.empty() ? fmt::format("no VM is visible to {}", trouble.where)
                              : fmt::format("it has: {}", escape_line(has, line_shown)),
-          .fix = trouble.fix("correct pcmk_host_map=\"NODE:VM;NODE2:VM2\" (names are case-sensitive)")};
+          .fix = trouble.fix(std::move(cure))};
 }
 
 /// E16: what the map says is proven wrong.

@@ -52,6 +52,13 @@ Result<AgentFile> open_fence_agent(const std::string& name, const Settings& sett
   return missing ? open_agent(settings.fence_directory, name) : std::move(file);
 }
 
+/// After this line, fence_xvm and fence_virt print the cause, and then details that say little by themselves.
+std::string_view up_to_cause(const RunFenceAgent& order, std::string_view errors) {
+  constexpr std::string_view headline = "Operation failed\n";
+  const std::size_t found = is_virt_agent(order.agent) ? errors.find(headline) : std::string_view::npos;
+  return found == std::string_view::npos ? errors : errors.substr(0, errors.find('\n', found + headline.size()));
+}
+
 OcfCall ocf_call(const RunAgent& order, const std::string& action, Attributes parameters, const Settings& settings) {
   return {.resource = order.resource,
           .provider = order.agent.provider,
@@ -285,7 +292,7 @@ OpOutcome fence_outcome(const RunFenceAgent& order, const RunResult& result) {
   const bool answered = result.code == 0 || (order.action == "status" && result.code == 2);
   if (answered) return outcome;
   // fence_xvm tells its errors on stdout, and after some of them the indented list of its options.
-  outcome.reason = last_line(fence_agent_error(result.err));
+  outcome.reason = last_line(fence_agent_error(up_to_cause(order, result.err)));
   if (outcome.reason.empty()) outcome.reason = last_line(result.err);
   if (outcome.reason.empty()) outcome.reason = last_line(without_lists(result.out));
   return outcome;

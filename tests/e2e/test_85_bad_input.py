@@ -75,7 +75,8 @@ CASES = [
     ("fence device for a machine that the host does not have",
      ["stonith", "create", "f", "fence_xvm", "pcmk_host_map=server1:Node 1;server4:Node4"], 1,
      ["Error: f: host ", "  Why:  it has: Node1, Node4",
-      '  Fix:  correct pcmk_host_map="NODE:VM;NODE2:VM2" (names are case-sensitive); to skip this test: --no-proof']),
+      '  Fix:  correct pcmk_host_map="NODE:VM;NODE2:VM2" (names are case-sensitive); if the VM is on another host, '
+      'that one does not answer; to skip this test: --no-proof']),
     ("fence device whose map is swapped",
      ["stonith", "create", "f", "fence_xvm", "pcmk_host_map=server1:Node4;server4:Node1"], 1,
      ["Error: map says server", "  Fix:  swap the entries"]),

@@ -124,6 +124,8 @@ TEST_CASE("outcome: the code of a fence agent is its own, the reason its last wo
   failed.err = "first\nlast word\n\n";
   CHECK(fence_outcome(order, failed).exit_code == 1);
   CHECK(fence_outcome(order, failed).reason == "last word");
+  failed.err = "Operation failed\nThe host knows no domain.\nIt shows this node: Node1.\n";
+  CHECK(fence_outcome(order, failed).reason == "The host knows no domain.");
   RunResult off = ended(How::exited, 2);
   off.out = "Status: OFF\n";
   CHECK(fence_outcome(order, off).exit_code == 2);
