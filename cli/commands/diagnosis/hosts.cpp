@@ -43,9 +43,20 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   const auto levels = device_levels(view.effective, node, {}, view.state, agents);
   if (levels.empty()) return;  // reported as a node that no device covers
   const HostDevices lost = devices_of_host(view.effective, agents, node);
-  const auto survives = std::ranges::find_if(levels, [&](const DeviceLevel& level) {
-    return std::ranges::none_of(level.steps, [&](const DeviceStep& step) { return lost.all.contains(step.device); });
-  });
+  const auto first_without = [&](const std::set<ObjectId>& ids) {
+    return std::ranges::find_if(levels, [&](const DeviceLevel& level) {
+      return std::ranges::none_of(level.steps, [&](const DeviceStep& step) { return ids.contains(step.device); });
+    });
+  };
+  std::set<ObjectId> unusable = failing_devices(view.effective, view.state, node);
+  unusable.insert(lost.all.begin(), lost.all.end());
+  const auto survives = first_without(unusable);
+  if (const auto left = first_without(lost.all); left != levels.end() && survives == levels.end()) {
+    return report.warning(doctor::Area::fence, "",
+                          fmt::format("if the host of {} dies, nothing is taken over, because {} fails", node.name,
+                                      device_names_of(*left)),
+                          "duet stonith status");
+  }
   if (survives != levels.end()) {
     return report.passed(doctor::Area::fence, "",
                          fmt::format("if the host of {} dies, the other node fences it through {} and takes over",
@@ -153,6 +164,18 @@ HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agen
     if (is_controller || runs_on_host(device)) lost.all.insert(device.id);
   }
   return lost;
+}
+
+std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterState& state, const Node& node) {
+  std::set<ObjectId> failing;
+  for (const FenceDevice& device : config.devices) {
+    const auto known = state.devices.find(device.id);
+    if (known == state.devices.end() || !device_enabled(device) || !device_covers(device, node)) continue;
+    for (const auto& [by, seen] : known->second.seen) {
+      if (by != node.id && !seen.healthy) failing.insert(device.id);
+    }
+  }
+  return failing;
 }
 
 std::string common_host_text(const ClusterConfig& config, const std::string& address) {

@@ -42,6 +42,10 @@ struct HostDevices {
 };
 [[nodiscard]] HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node);
 
+/// The devices of a node whose last check on the other node has failed.
+[[nodiscard]] std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterState& state,
+                                                 const Node& node);
+
 /// "server1 and server4 both run on the host 10.0.0.1, so ..."
 [[nodiscard]] std::string common_host_text(const ClusterConfig& config, const std::string& address);
 

@@ -76,6 +76,10 @@ class Supposition {
       if (!node) return tl::unexpected(node.error());
       const HostDevices lost = devices_of_host(config_, agents, *config_.node(*node));
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
+      for (const ObjectId& id : failing_devices(config_, view_.state, *config_.node(*node))) {
+        if (lost_with_host_[*node].insert(id).second)
+          simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, value));
+      }
       for (const ObjectId& id : lost.all) {
         const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
         simulation_.notes.push_back(fmt::format("{} cannot fence {} without that host{}", id, value, unless));

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
@@ -159,7 +160,7 @@ Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
   for (const SbdNode& node : *nodes) {
     if (node.unit && node.unit->installed) orders[node.name] = {SbdVerb::disable};
   }
-  return change_sbd(shell, call, orders, "disable");
+  return orders.empty() ? unchanged(shell) : change_sbd(shell, call, orders, "disable");
 }
 
 }  // namespace duet::cli

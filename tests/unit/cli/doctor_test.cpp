@@ -125,6 +125,10 @@ TEST_CASE("doctor and simulate: a host takes its fence device with it", "[cli][d
   CHECK(taken_over.code == 0);
   CHECK_THAT(taken_over.out, Catch::Contains("Fence server1") && Catch::Contains("VIP: server1 -> server4"));
   CHECK(pair.run("simulate --host-down server1 --host-down server4").code == 1);
+
+  pair.daemon.view.state.devices["pdu"].seen[server4].healthy = false;
+  CHECK_THAT(pair.run("doctor fence").out, Catch::Contains("nothing is taken over, because pdu fails"));
+  CHECK(pair.run("simulate --host-down server1").code == 1);
 }
 
 TEST_CASE("doctor: a power-off by the other node that took too long for the delay", "[cli][doctor]") {
