@@ -44,9 +44,9 @@ class DuetPair:
     def __init__(self, lab):
         self.lab = lab
 
-    def up(self, journal, build_dir, database=False):
+    def up(self, journal, build_dir, database=False, two_hosts=False):
         """A new lab with the tutorial's group running; or with PostgreSQL installed and only the fence device."""
-        self.lab.up(journal, "database" if database else self.recipe, build_dir, files=files())
+        self.lab.up(journal, "database" if database else self.recipe, build_dir, files=files(), two_hosts=two_hosts)
         self.lab.wait_corosync(40)
         node = self.lab.node("server1")
         wait_online(node, "duet")
@@ -72,9 +72,9 @@ class FastDuetPair(DuetPair):
     name = "duet-fast"
     only = ("power_cut", "cable_pulled", "frozen")
 
-    def up(self, journal: Journal, build_dir: str, database: bool = False) -> None:
+    def up(self, journal: Journal, build_dir: str, database: bool = False, two_hosts: bool = False) -> None:
         """The token is changed on the running cluster, as an administrator would do it."""
-        super().up(journal, build_dir, database)
+        super().up(journal, build_dir, database, two_hosts)
         self.lab.node("server1").run([self.tool, "cluster", "config", "update", "totem", "token=fast"])
 
 
@@ -90,9 +90,10 @@ class PacemakerPair:
     def __init__(self, lab):
         self.lab = lab
 
-    def up(self, journal, _, database=False):
+    def up(self, journal, _, database=False, two_hosts=False):
         """A new lab; pcs authenticates, sets up, starts and creates the same group."""
-        self.lab.up(journal, "pacemaker-database" if database else self.recipe, None, cluster=False, files=files())
+        self.lab.up(journal, "pacemaker-database" if database else self.recipe, None, cluster=False, files=files(),
+                    two_hosts=two_hosts)
         for node in self.lab.nodes.values():
             node.sh("echo hacluster:lab | chpasswd; systemctl start pcsd")
         for node in self.lab.nodes.values():

@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The loss of the active node where each node has a host of its own, which stays up."""
+
+import os
+
+from . import fencehost
+from .bench import Bench
+from .journal import Journal
+from .node import Node
+
+FAULTS = {"power cut": Node.crash, "cable pulled": Node.unplug, "frozen": Node.freeze}
+DELAY = "5s"  # Duet's default
+
+
+def _give_each_host_a_key(bench: Bench, journal: Journal) -> None:
+    """The original agent believes the first host that calls back, so each host needs a key and a device of its own."""
+    for node in bench.lab.nodes.values():
+        key, path = os.urandom(4096), f"/etc/cluster/{node.spec.host}.key"
+        with open(fencehost.key_path(node.host), "wb") as out:
+            out.write(key)
+        fencehost.stop(journal, node.host)
+        fencehost.start(node.host, journal)
+        for each in bench.lab.nodes.values():
+            each.write(path, key, 0o600)
+        bench.tool("server1", "stonith", "create", node.spec.host, "fence_xvm", f"key_file={path}",
+                   f"pcmk_host_map={node.name}:{node.spec.domain}", *(["notice=yes"] * (bench.pair.tool == "duet")))
+    bench.tool("server1", "stonith", "delete", "vmfence")
+
+
+def _measure(bench: Bench, setting: str, rounds: int) -> None:
+    for name, harm in list(FAULTS.items()) * rounds:
+        bench.node_lost(f"two hosts, {setting}: {name}", harm)
+
+
+def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
+    """Pacemaker first with its defaults, which let a split power both nodes off, and then with Duet's delay."""
+    bench.pair.up(journal, build_dir, two_hosts=True)
+    _give_each_host_a_key(bench, journal)
+    if bench.pair.tool == "pcs":
+        _measure(bench, "no fencing delay", rounds)
+        # Not as a default: the two fence devices would count too, and nodes of equal priority are fenced at once.
+        bench.tool("server1", "resource", "meta", "hagroup", "priority=1")
+        bench.tool("server1", "property", "set", f"priority-fencing-delay={DELAY}")
+    _measure(bench, f"fencing delay {DELAY}", rounds)
