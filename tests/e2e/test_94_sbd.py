@@ -145,11 +145,20 @@ def test_set_up(c):
     c.duet("server1", f"stonith sbd device message {disks[0]} server4 test")
 
 
+def _agent_overhead(c, node):
+    """Seconds of a call of fence_sbd that waits for nothing. Python and six runs of sbd take an emulated processor
+    several seconds, and a fencing has as much to do before it writes its message."""
+    began = c.now()
+    c.nodes[node].run(["fence_sbd", "--action=status", f"--plug={node}", "--devices=" + ",".join(_disks(c)[1:])])
+    return c.now() - began
+
+
 def test_host_dies(c):
     """The active node, its fence device and one disk lose power. At the usual token, the resource is back within
-    msgwait + 10 s."""
+    msgwait + 10 s and the time that the agent needs to start."""
     victim, heir = _ready(c)
     boot = c.nodes[heir].boot_id()
+    overhead = _agent_overhead(c, heir)
     c.duet(heir, "cluster config update totem token=3000 consensus=300")
     with Lives(c) as lives:
         time.sleep(5)
@@ -158,8 +167,9 @@ def test_host_dies(c):
     _ready(c)
     c.duet(heir, "cluster config update totem token=10000 consensus=1000")
     expect(c.nodes[heir].boot_id() == boot, f"{heir} was reset")
+    figure("fence_sbd on an emulated processor: a status query", overhead)
     figure(f"power cut of the active node's host (msgwait {MSGWAIT} s): outage", after.first - before.last,
-           MSGWAIT + 10)
+           MSGWAIT + 10 + overhead)
 
 
 def test_host_is_cut_off(c):

@@ -97,7 +97,7 @@ class Cluster:
         target = f"/root/{os.path.basename(path)}"
         with open(path, "rb") as package:
             self.nodes[node].write(target, package.read())
-        return self.sh(node, f"DEBIAN_FRONTEND=noninteractive dpkg -i {target} 2>&1", timeout=120)
+        return self.sh(node, f"DEBIAN_FRONTEND=noninteractive dpkg -i {target} 2>&1", timeout=120 * self.patience)
 
     def status(self, node="server1"):
         """`duet status` as JSON; raises Failure when it cannot be had."""
