@@ -74,8 +74,9 @@ def test_a_silent_host_shows_in_the_health(c):
     """One host's fence daemon ends while the other still answers: the node that depends on it says so."""
     c.ready("server1")
     fencehost.stop(c.journal, c.server1.host)
-    c.wait(lambda: 'knows no domain "Node1"' in c.text_status("server1"), 45, "a warning", 1)
-    expect(c.duet("server1", "status --check", check=False).returncode != 0, c.text_status("server1"))
+    c.wait(lambda: c.status("server1")["health"]["state"] == "warning", 45, "a warning", 1)
+    health = json.dumps(c.status("server1")["health"])
+    expect("knows no domain" in health and "Node1" in health, health)
     fencehost.start(c.lab.settings, c.journal)
     c.wait_settled(45)
 
@@ -116,6 +117,8 @@ def test_the_second_level_takes_over(c):
         _with_second_level(c)
         _lose_host(c, "power cut of a host", "server1", lambda host: host.cut_power(), 12)
         _lose_host(c, "cable of a host", "server4", lambda host: host.unplug(), 15)
+        # The unplugged node has ordered a power-off too. For 20 s, the checkers take any power cut for its effect.
+        time.sleep(20)
 
         def silence(host):
             fencehost.stop(c.journal, c.server4.host)

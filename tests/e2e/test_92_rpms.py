@@ -192,6 +192,8 @@ def test_firewalld_on_the_host(c):
     """A host that drops the requests is named with the command that admits them, by multicast and by TCP."""
     node, _ = _serving(c)
     settings = c.lab.settings
+    # Where br_netfilter is loaded, the host's firewall would also stand between the nodes.
+    c.lab.host(["sysctl", "--ignore", "net.bridge.bridge-nf-call-iptables=0"])
     host = HostDaemon(c, settings, "firewalld", "firewalld",
                       "mkdir -p /run/dbus; dbus-daemon --system --fork; exec firewalld --nofork --nopid")
     host.launch("firewall-cmd --state")
@@ -204,7 +206,8 @@ def test_firewalld_on_the_host(c):
         expect(not _findings(c, node, "fence"), "the printed command has not helped")
         fencehost.stop(c.journal)
         fencehost.start(settings, c.journal, "tcp")
-        expect("Node4" in c.sh(node, f"fence_virt -T {HOST_IP} -o list"), "the TCP listener is not reached")
+        listed = c.sh(node, f"/usr/libexec/duet/fence_virt -T {HOST_IP} -o list")
+        expect("Node4" in listed, f"the TCP listener lists: {listed}")
     finally:
         host.stop()
         c.lab.host(["nft", "delete", "table", "inet", "firewalld"])
