@@ -21,5 +21,5 @@ duet_library(cli LAYER 11
           topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp diagnosis/firewalld.cpp
           pacemaker/handover.cpp pacemaker/inheritance.cpp
           constraints/location.cpp resources/tag.cpp resources/restart.cpp diagnosis/hosts.cpp
-          fencing/sbd.cpp fencing/sbd_device.cpp fencing/sbd_show.cpp
+          fencing/sbd.cpp fencing/sbd_device.cpp fencing/sbd_show.cpp fencing/sbd_watchdog.cpp
   DEPENDS cli_change)

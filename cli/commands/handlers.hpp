@@ -53,8 +53,9 @@ HandlerType property_show, property_set, property_unset, property_describe, prop
 // status.cpp
 HandlerType status, status_resources, status_nodes, status_cluster, status_groups, status_wait, status_query,
     status_corosync, cluster_status;
-// sbd.cpp, sbd_device.cpp, sbd_show.cpp
-HandlerType sbd_enable, sbd_disable, sbd_device_setup, sbd_device_message, sbd_status, sbd_config, sbd_watchdog_list;
+// sbd.cpp, sbd_device.cpp, sbd_show.cpp, sbd_watchdog.cpp
+HandlerType sbd_enable, sbd_disable, sbd_device_setup, sbd_device_message, sbd_status, sbd_config, sbd_watchdog_list,
+    sbd_watchdog_test;
 // events.cpp
 HandlerType events;
 // watch.cpp

@@ -427,6 +427,10 @@ An _AGENT_ is one of these:
 *duet stonith sbd watchdog list*
 	List the watchdogs of this node, without opening them.
 
+*duet stonith sbd watchdog test* [_PATH_]
+	Reset this node through its watchdog, after a confirmation. The command returns only if that fails. It is refused while
+	the cluster runs on this node.
+
 *duet stonith level*
 	Show fencing levels.
 

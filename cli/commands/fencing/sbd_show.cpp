@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// stonith sbd status, config and watchdog list. Their first lines have the layout of pcs.
+// stonith sbd status and config. Their first lines have the layout of pcs.
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <set>
 
@@ -13,7 +12,6 @@
 #include "cli/render/simple_json.hpp"
 #include "core/base/escape.hpp"
 #include "core/sbd/settings.hpp"
-#include "platform/process/read_file.hpp"
 
 namespace duet::cli {
 
@@ -127,27 +125,6 @@ Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
     shell.out(where.size() == answers.size() ? line + "\n" : fmt::format("{} (on {})\n", line, *where.begin()));
   }
   shell.out(fmt::format("\nWatchdogs:\n{}\nDevices:\n{}", watchdogs, disks));
-  return Exit::ok;
-}
-
-/// From sysfs: to open a watchdog arms it, and some cannot be disarmed.
-Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
-  std::set<std::filesystem::path> found;
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator{"/sys/class/watchdog", error})
-    found.insert(entry.path());
-  std::vector<std::string> devices;
-  for (const std::filesystem::path& path : found) {
-    const std::string name = path.filename().string();
-    if (name == "watchdog0") devices.emplace_back("/dev/watchdog");
-    devices.push_back("/dev/" + name);
-    if (read_file((path / "identity").string()).value_or("").starts_with("Software Watchdog")) {
-      shell.note(fmt::format("/dev/{} is softdog, which does not fire in a kernel that hangs.\n", name));
-    }
-  }
-  std::string text = devices.empty() ? "No available watchdog\n" : "Available watchdog(s):\n";
-  for (const std::string& device : devices) text += fmt::format("  {}\n", device);
-  shell.out(shell.format == Format::json ? list_json("duet.watchdogs/1", "watchdogs", devices) : text);
   return Exit::ok;
 }
 

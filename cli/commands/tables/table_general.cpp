@@ -58,7 +58,6 @@ constexpr Command later(std::string_view words, std::string_view summary, std::s
 
 constexpr std::array later_ones{
     later("cluster edit", "Edit the CIB.", "duet resource update, duet resource meta, duet property set"),
-    later("stonith sbd watchdog test", "Reset this node by its watchdog.", "sbd test-watchdog"),
     later("acl", "Roles.", "root and members of the group haclient can administer the cluster"),
     later("resource bundle", "Bundles."),
     later("cluster node add-remote", "Remote nodes."),

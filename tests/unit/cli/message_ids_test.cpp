@@ -118,7 +118,7 @@ std::vector<IdRow> all_rows() {
       {"E23", "resource create web systemd:haproxy",
        "Error: haproxy would not start on server1: haproxy.cfg:31: unknown keyword 'blance'", examined},
       {"E24", "resource bundle create B", "Error: duet does not support bundles"},
-      {"E25", "stonith sbd watchdog test", "Error: 'stonith sbd watchdog test' is not available in this version yet"},
+      {"E25", "cluster edit", "Error: 'cluster edit' is not available in this version yet"},
       {"E26", "cluster setup X a b c", "Error: a cluster has exactly two nodes; 3 given"},
       {"E28", "stonith create v fence_xvm passwd=x", "Error: secrets are not taken from the command line"},
       {"E29", "resource create V IPaddr2 ip=192.168.122.100 nic=eth0", "Error: V and VIP would both have the address"},

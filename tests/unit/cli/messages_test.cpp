@@ -71,7 +71,7 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "Error: 'getty@' is a template unit\n  Fix:  name an instance, such as systemd:getty@main\n"},
       {"booth setup", 1, "Error: duet does not support tickets between sites\n"},
       {"constraint order set VIP haproxy require-all=false", 1, "Error: duet does not support require-all=false\n"},
-      {"stonith sbd watchdog test", 64, "Error: 'stonith sbd watchdog test' is not available in this version yet\n"},
+      {"cluster edit", 64, "Error: 'cluster edit' is not available in this version yet\n"},
       {"cluster setup X a b c", 64,
        "Error: a cluster has exactly two nodes; 3 given\n  Fix:  duet cluster setup TestCluster server1 server4\n"},
       {"resource create 1x Dummy", 64, "Error: '1x' is not a valid resource id\n"},

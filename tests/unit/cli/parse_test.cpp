@@ -364,7 +364,7 @@ TEST_CASE("table: every command has a summary, and each example of it parses", "
 }
 
 TEST_CASE("grammar: only what is meant for later, or never, answers that it is not there", "[cli][grammar]") {
-  const std::set<std::string_view> later{"acl", "stonith sbd watchdog test", "cluster edit"};
+  const std::set<std::string_view> later{"acl", "cluster edit"};
   const std::set<std::string_view> never{"resource bundle", "cluster node add-remote", "cluster node add-guest",
                                          "booth", "dr"};
   for (const auto* command : all_commands()) {

@@ -24,7 +24,7 @@ struct SbdCluster {
       return result;
     }
     NodeFacts facts;
-    facts.examined.emplace().units = {{sbd_unit, true, false, true, ""}};
+    facts.examined.emplace().units = {{sbd_unit, installed, false, true, ""}};
     result.nodes = {{"server1", {}, facts, {}}, {"server4", {}, facts, {}}};
     return result;
   }
@@ -36,6 +36,7 @@ struct SbdCluster {
   }
 
   FakeDaemon daemon;
+  bool installed = true;
   std::map<std::string, std::string> texts;
   std::map<std::string, Attributes> changed;
 };
@@ -102,6 +103,29 @@ TEST_CASE("sbd: a CIB with disks is carried over, and a diskless one is not", "[
   CHECK(cib.config.devices.at(0).agent == "fence_sbd");
   CHECK(cib.config.devices.at(0).parameters == Attributes{{"devices", "/dev/a,/dev/b"}});
   CHECK_THAT(join(import_with("").texts(Fate::unsupported), " "), Catch::Contains("diskless"));
+}
+
+TEST_CASE("sbd watchdog test: only root resets a node, outside the cluster and with a kernel of its own",
+          "[cli][sbd]") {
+  FakeDaemon daemon;
+  Call call;
+  // A path that is no watchdog, so that a broken guard cannot reset the machine of this test.
+  const auto refusal = [&] { return duet(daemon, "stonith sbd watchdog test /dev/null --force", call).err; };
+  CHECK_THAT(refusal(), Catch::Contains("only root"));
+  call.root = true;
+  for (const std::string unit : {"duetd.service", "corosync.service", "sbd.service"}) {
+    CHECK_THAT(refusal(), Catch::Contains(unit + " is running"));
+    call.stopped_units.push_back(unit);
+  }
+  CHECK_THAT(refusal(), Catch::Contains("no watchdog '/dev/null'"));
+  daemon.programs_work = true;
+  CHECK_THAT(refusal(), Catch::Contains("container"));
+}
+
+TEST_CASE_METHOD(SbdCluster, "sbd disable: nothing is ordered where sbd is not installed", "[cli][sbd]") {
+  installed = GENERATE(true, false);
+  CHECK(duet(daemon, "stonith sbd disable").code == 0);
+  CHECK(changed.size() == (installed ? 2U : 0U));
 }
 
 }  // namespace duet::cli::test

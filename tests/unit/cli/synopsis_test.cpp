@@ -190,6 +190,7 @@ stonith key distribute hv1
 stonith key rotate hv1
 stonith sbd enable device=/dev/a device=/dev/b SBD_STARTMODE=clean --no-watchdog-validation
 stonith sbd disable
+stonith sbd watchdog test /dev/no-such-watchdog
 stonith sbd device setup device=/dev/no-such-disk watchdog-timeout=10
 stonith sbd device message /dev/no-such-disk server4 clear
 stonith history

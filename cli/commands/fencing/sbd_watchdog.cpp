@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith sbd watchdog list and test: the watchdogs of this machine.
+#include <fmt/core.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <map>
+#include <utility>
+
+#include "cli/change/change.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/fencing/sbd.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/render/simple_json.hpp"
+#include "cli/words/words.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr const char* first_watchdog = "/dev/watchdog0";
+constexpr const char* first_watchdog_alias = "/dev/watchdog";
+
+/// Each device with its identity. From sysfs: to open a watchdog arms it, and some cannot be disarmed.
+std::map<std::string, std::string> find_watchdogs() {
+  std::map<std::string, std::string> found;
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator{"/sys/class/watchdog", error}) {
+    found["/dev/" + entry.path().filename().string()] = read_file((entry.path() / "identity").string()).value_or("");
+  }
+  return found;
+}
+
+Outcome<std::string> watchdog_to_test(const Invocation& call) {
+  const auto found = find_watchdogs();
+  if (call.args.empty() && found.size() > 1) {
+    return failure(
+        {.what = "this node has several watchdogs", .fix = "name one of those in: duet stonith sbd watchdog list"});
+  }
+  if (call.args.empty() && !found.empty()) return found.begin()->first;
+  const std::string path = call.args.empty() ? first_watchdog_alias : call.args[0];
+  if (found.contains(path == first_watchdog_alias ? first_watchdog : path)) return path;
+  return failure({.code = Exit::not_found,
+                  .what = fmt::format("there is no watchdog {}", cited(path)),
+                  .fix = "load its driver; then: duet stonith sbd watchdog list"});
+}
+
+Outcome<void> check_node_may_reset(Machine& machine) {
+  if (!machine.root) return failure({.code = Exit::not_permitted, .what = "only root can test a watchdog"});
+  for (const char* unit : {"duetd.service", "corosync.service", sbd_unit}) {
+    if (!machine.unit_active(unit)) continue;
+    return failure({.what = fmt::format("{} is running on this node", unit),
+                    .why = "the test resets the node without stopping its resources, and needs the watchdog for itself",
+                    .fix = "first: duet cluster stop"});
+  }
+  if (!machine.ask("/usr/bin/systemd-detect-virt", {"--container"})) return {};
+  return failure({.what = "this node is a container", .why = "a watchdog would reset its host"});
+}
+
+}  // namespace
+
+Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
+  std::vector<std::string> devices;
+  for (const auto& [path, identity] : find_watchdogs()) {
+    if (path == first_watchdog) devices.emplace_back(first_watchdog_alias);
+    devices.push_back(path);
+    if (identity.starts_with("Software Watchdog")) {
+      shell.note(fmt::format("{} is softdog, which does not fire in a kernel that hangs.\n", path));
+    }
+  }
+  std::string text = devices.empty() ? "No available watchdog\n" : "Available watchdog(s):\n";
+  for (const std::string& device : devices) text += fmt::format("  {}\n", device);
+  shell.out(shell.format == Format::json ? list_json("duet.watchdogs/1", "watchdogs", devices) : text);
+  return Exit::ok;
+}
+
+Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
+  if (auto idle = check_node_may_reset(shell.machine()); !idle) return tl::unexpected(idle.error());
+  const auto path = watchdog_to_test(call);
+  if (!path) return tl::unexpected(path.error());
+  const std::string& node = shell.machine().host_name;
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
+  if (auto sure = confirm(shell, fmt::format("this resets {} without a shutdown", node), node); !sure) {
+    return tl::unexpected(sure.error());
+  }
+  sync();
+  shell.note(fmt::format("If {} works, it resets {} in 5 s...\n", *path, node));
+  const auto said = run_sbd(shell, {"-w", *path, "-1", "5", "test-watchdog"}, 1min);
+  Failure failed = said ? Failure{} : said.error();
+  failed.why = std::exchange(failed.what, fmt::format("{} has not reset {}", *path, node));
+  if (!failed.detail.empty()) failed.fix = "do not use it for sbd; under libvirt, give it action='reset'";
+  return failure(std::move(failed));
+}
+
+}  // namespace duet::cli
