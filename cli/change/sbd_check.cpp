@@ -3,7 +3,6 @@
 #include "cli/change/sbd_check.hpp"
 
 #include "core/base/escape.hpp"
-#include "core/model/options.hpp"
 #include "core/sbd/judgement.hpp"
 
 namespace duet::cli {
@@ -11,7 +10,7 @@ namespace duet::cli {
 namespace {
 
 std::string sbd_flaw_under(const ClusterConfig& config, const Node& node, const SbdReport& report) {
-  return sbd::is_configured(config) && cluster_options(config).stonith_enabled ? sbd::flaw(config, node, report) : "";
+  return sbd::is_relied_on(config) ? sbd::flaw(config, node, report) : "";
 }
 
 }  // namespace

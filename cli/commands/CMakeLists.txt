@@ -19,7 +19,7 @@ duet_library(cli LAYER 11
           tables/table_cluster.cpp tables/table_constraint.cpp tables/table_general.cpp tables/table_node.cpp
           tables/table_placement.cpp tables/table_resource.cpp tables/table_status.cpp tables/table_stonith.cpp
           topics.cpp diagnosis/status_sections.cpp pacemaker/cib_query.cpp diagnosis/firewalld.cpp
-          pacemaker/handover.cpp pacemaker/inheritance.cpp
+          pacemaker/handover.cpp pacemaker/inheritance.cpp pacemaker/inherited_sbd.cpp
           constraints/location.cpp resources/tag.cpp resources/restart.cpp diagnosis/hosts.cpp
           fencing/sbd.cpp fencing/sbd_device.cpp fencing/sbd_show.cpp fencing/sbd_watchdog.cpp
   DEPENDS cli_change)

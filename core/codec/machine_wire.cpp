@@ -26,7 +26,7 @@ static_assert(to_wire(duet::DrillFault::panic) == DRILL_FAULT_PANIC &&
               to_wire(duet::DrillFault::corosync) == DRILL_FAULT_COROSYNC &&
               to_wire(duet::DrillFault::duetd) == DRILL_FAULT_DUETD &&
               to_wire(duet::DrillFault::resource) == DRILL_FAULT_RESOURCE);
-static_assert(to_wire(duet::SbdVerb::read) == SBD_VERB_READ && to_wire(duet::SbdVerb::disable) == SBD_VERB_DISABLE);
+static_assert(to_wire(duet::SbdVerb::read) == SBD_VERB_READ && to_wire(duet::SbdVerb::report) == SBD_VERB_REPORT);
 
 namespace {
 

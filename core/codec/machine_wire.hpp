@@ -16,7 +16,7 @@ struct WireOf<duet::ClusterVerb> : WireEnum<ClusterVerb, duet::ClusterVerb::stop
 template <>
 struct WireOf<duet::DrillFault> : WireEnum<DrillFault, duet::DrillFault::resource> {};
 template <>
-struct WireOf<duet::SbdVerb> : WireEnum<SbdVerb, duet::SbdVerb::disable> {};
+struct WireOf<duet::SbdVerb> : WireEnum<SbdVerb, duet::SbdVerb::report> {};
 
 /// Id of a change: 32 lower-case hexadecimal digits.
 void take_change(Check& check, const std::string& wire, std::string& out);

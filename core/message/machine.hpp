@@ -120,7 +120,11 @@ enum class SbdVerb : std::uint8_t {
   check,    ///< refuses what `enable` would; the reply has the UUIDs of the disks, sorted, one per line
   enable,   ///< writes the settings, and has sbd start with corosync from now on
   disable,  ///< a running sbd goes on until corosync stops
+  report,   ///< the reply has an encoded ExecReply: a Fitness, whose `sbd` is absent until the disks have been read
 };
+[[nodiscard]] constexpr bool changes_sbd(SbdVerb verb) {
+  return verb == SbdVerb::enable || verb == SbdVerb::disable;
+}
 struct ControlSbd {
   SbdVerb verb{};
   std::map<std::string, std::string> variables = {};  ///< only what sbd::check_variables() accepts

@@ -108,7 +108,7 @@ struct AskDuetdOn {
   std::string node;
   AskDuetd ask;
 };
-/// `stonith sbd`: what the node replies is `text` of the result.
+/// `stonith sbd`: what the node replies is `text` of the result, or `answer` if it is a report.
 struct ControlSbdOn {
   std::string node;
   ControlSbd control;
@@ -142,7 +142,7 @@ struct SetupResult {
   std::string text;            ///< the pairing code, a preview
   std::vector<NodeOutcome> nodes;
   std::vector<KnownNode> hosts;
-  std::string answer = {};  ///< bytes, of AskDuetdOn
+  std::string answer = {};  ///< bytes, of AskDuetdOn and ControlSbdOn
 };
 
 struct SetupReply {

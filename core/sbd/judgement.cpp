@@ -9,6 +9,7 @@
 
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/options.hpp"
 #include "core/sbd/settings.hpp"
 
 namespace duet::sbd {
@@ -66,6 +67,10 @@ bool is_sbd_device(const FenceDevice& device) {
 
 bool is_configured(const ClusterConfig& config) {
   return std::ranges::any_of(config.devices, is_sbd_device);
+}
+
+bool is_relied_on(const ClusterConfig& config) {
+  return is_configured(config) && cluster_options(config).stonith_enabled;
 }
 
 std::vector<std::string> disk_paths(const SbdReport& report) {

@@ -15,6 +15,8 @@ namespace duet::sbd {
 [[nodiscard]] bool is_sbd_device(const FenceDevice& device);
 /// Some enabled device has that agent.
 [[nodiscard]] bool is_configured(const ClusterConfig& config);
+/// And fencing is enabled.
+[[nodiscard]] bool is_relied_on(const ClusterConfig& config);
 
 [[nodiscard]] std::vector<std::string> disk_paths(const SbdReport& report);
 /// The agent's parameter `devices` is empty, or names exactly the daemon's disks.

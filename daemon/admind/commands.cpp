@@ -33,7 +33,7 @@ SetupResult control_sbd_on(const Tools& tools, const ControlSbdOn& wanted) {
       part_of<FileState>(tools.nodes.ask(wanted.node, wanted.control, file_limit + question_limit), wanted.node);
   if (!file) return failed(file.error());
   SetupResult result;
-  result.text = file->content.view();
+  (wanted.control.verb == SbdVerb::report ? result.answer : result.text) = file->content.view();
   return result;
 }
 

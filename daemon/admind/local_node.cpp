@@ -116,7 +116,7 @@ Result<void> check_own_place(const StageChange& change, const std::string& name,
 }
 
 bool changes_something(const NodeRequestBody& request) {
-  if (const auto* control = std::get_if<ControlSbd>(&request)) return control->verb >= SbdVerb::enable;
+  if (const auto* control = std::get_if<ControlSbd>(&request)) return changes_sbd(control->verb);
   return !std::holds_alternative<DescribeNode>(request) && !std::holds_alternative<AskChange>(request) &&
          !std::holds_alternative<ReadFile>(request) && !std::holds_alternative<AskDuetd>(request);
 }
@@ -151,6 +151,7 @@ const char* word_for(ClusterVerb verb) {
 
 const char* word_for(SbdVerb verb) {
   if (verb == SbdVerb::read) return "read the settings of sbd";
+  if (verb == SbdVerb::report) return "report on the running sbd";
   if (verb == SbdVerb::check) return "check the disks and the watchdog for sbd";
   return verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
 }

@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/wipe.hpp"
+#include "core/codec/exec_codec.hpp"
 #include "core/codec/machine_codec.hpp"
 #include "core/model/sbd_report.hpp"
 #include "daemon/execd/sbd_setup.hpp"
@@ -75,7 +76,7 @@ std::string describe(const MachineOrderBody& body) {
   if (const auto* change = std::get_if<SwitchFiles>(&body)) return "switch to change " + change->change;
   if (const auto* change = std::get_if<DropFiles>(&body)) return "drop change " + change->change;
   if (const auto* control = std::get_if<ControlCluster>(&body)) return name_of(control->verb);
-  if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && control->verb >= SbdVerb::enable) {
+  if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && changes_sbd(control->verb)) {
     return control->verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
   }
   if (std::holds_alternative<ReadKey>(body)) return "hand over a key for the other node";
@@ -89,8 +90,9 @@ std::string describe(const MachineOrderBody& body) {
 }  // namespace
 
 Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const Settings& settings,
-                                                               units::UnitManager& units, const Watches& watches) {
-  std::unique_ptr<MachineService> service{new MachineService{loop, settings, units, watches}};
+                                                               units::UnitManager& units, const Watches& watches,
+                                                               const SbdWatch& sbd) {
+  std::unique_ptr<MachineService> service{new MachineService{loop, settings, units, watches, sbd}};
   service->drills_.undo_left_over();
   // Here, not in the worker: corosync is started after us and must find the files complete.
   if (auto finished = service->files_.finish(); !finished) {
@@ -100,10 +102,12 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
   return service;
 }
 
-MachineService::MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches)
+MachineService::MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches,
+                               const SbdWatch& sbd)
     : loop_{loop},
       settings_{settings},
       units_{units},
+      sbd_{sbd},
       files_{settings.etc_directory, settings.lib_directory},
       disk_{disk_worker()},
       control_{loop,
@@ -231,10 +235,14 @@ void MachineService::take(const Order& order, CauseFault& body) {
 }
 
 void MachineService::take(const Order& order, ControlSbd& body) {
+  if (body.verb == SbdVerb::report) {
+    const Bytes report = encode(ExecReply{Fitness{.sbd = sbd_.report()}});
+    return answer(order, {}, FileState{true, std::string(report.begin(), report.end()), {}});
+  }
   const bool taken = test_worker().run([this, order, body] {
     loop_.post([this, order, verb = body.verb, result = set_up_sbd(settings_, body)] {
       if (!result) return answer(order, tl::unexpected{result.error()});
-      if (verb >= SbdVerb::enable) return switch_sbd(order, verb);
+      if (changes_sbd(verb)) return switch_sbd(order, verb);
       answer(order, {}, *result);
     });
   });

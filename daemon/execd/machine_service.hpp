@@ -14,6 +14,7 @@
 #include "daemon/execd/drill_faults.hpp"
 #include "daemon/execd/node_files.hpp"
 #include "daemon/execd/password_check.hpp"
+#include "daemon/execd/sbd_watch.hpp"
 #include "daemon/execd/settings.hpp"
 #include "platform/ipc/server.hpp"
 #include "platform/loop/loop.hpp"
@@ -29,7 +30,7 @@ class MachineService {
   /// Ends first what an earlier process had begun to switch, and undoes its drill. What is given must outlive the
   /// object. Errors: not_found (no listening socket was passed), backend.
   static Result<std::unique_ptr<MachineService>> create(Loop& loop, const Settings& settings, units::UnitManager& units,
-                                                        const Watches& watches);
+                                                        const Watches& watches, const SbdWatch& sbd);
   MachineService(const MachineService&) = delete;
   MachineService& operator=(const MachineService&) = delete;
 
@@ -40,7 +41,8 @@ class MachineService {
     std::uint64_t number = 0;
     std::string what;  ///< for the log; empty: changes nothing
   };
-  MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches);
+  MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches,
+                 const SbdWatch& sbd);
   Result<void> listen();
   std::size_t admit(const ipc::PeerCredentials& peer) const;
   void take_frame(ipc::ConnectionId client, Bytes frame);
@@ -68,6 +70,7 @@ class MachineService {
   Loop& loop_;
   const Settings& settings_;
   units::UnitManager& units_;
+  const SbdWatch& sbd_;
   NodeFiles files_;
   WorkerPool& disk_;
   ClusterControl control_;

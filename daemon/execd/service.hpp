@@ -33,6 +33,7 @@ class Service {
 
   [[nodiscard]] units::UnitManager& units() { return *units_; }
   [[nodiscard]] const Watches& watches() const { return *watches_; }
+  [[nodiscard]] const SbdWatch& sbd() const { return *sbd_; }
 
  private:
   Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> places, BootId boot);

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "cli/commands/diagnosis/outlook.hpp"
+#include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/status.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/node_attributes.hpp"
@@ -110,6 +111,7 @@ Outcome<Inheritance> read_inheritance(Shell& shell) {
                     .fix = "change or remove it in Pacemaker first"});
   }
   auto usable = check_encrypted(shell, cib->config);
+  if (usable) usable = check_inherited_sbd(shell, cib->config);
   if (usable && !shell.force) usable = check_alert_files(cib->config);
   if (!usable) return tl::unexpected(usable.error());
   found.without_effect = cib->texts(Fate::no_effect);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/test_94_sbd.py.
+#include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/words/words.hpp"
 #include "tests/catch.hpp"
@@ -20,7 +21,7 @@ struct SbdCluster {
     SetupResult result;
     if (const auto* order = std::get_if<ControlSbdOn>(&request)) {
       result.text = texts[order->node];
-      if (order->control.verb >= SbdVerb::enable) changed[order->node] = order->control.variables;
+      if (changes_sbd(order->control.verb)) changed[order->node] = order->control.variables;
       return result;
     }
     NodeFacts facts;
@@ -126,6 +127,28 @@ TEST_CASE_METHOD(SbdCluster, "sbd disable: nothing is ordered where sbd is not i
   installed = GENERATE(true, false);
   CHECK(duet(daemon, "stonith sbd disable").code == 0);
   CHECK(changed.size() == (installed ? 2U : 0U));
+}
+
+TEST_CASE_METHOD(SbdCluster, "sbd: a takeover needs a daemon that can do without Pacemaker", "[cli][sbd]") {
+  use_sbd();
+  ClusterConfig& config = daemon.view.effective;
+  std::map<NodeId, SbdReport> reports{{server1, duet::test::healthy_sbd("server1")},
+                                      {server4, duet::test::healthy_sbd("server4")}};
+  const auto refusal = [&] {
+    const auto judged = judge_inherited_sbd(config, reports);
+    return judged ? std::string{} : judged.error().what;
+  };
+  std::vector<SbdDisk>& disks = reports[server4].disks;
+  disks[0].fault = "cannot be read";
+  CHECK(refusal().empty());
+  disks[2].uuid = "another";
+  CHECK_THAT(refusal(), Catch::Contains("different disks"));
+  disks[2].msgwait_s = 6;
+  CHECK_THAT(refusal(), Catch::StartsWith("server4 cannot use sbd: msgwait is 6 s"));
+  config.properties["stonith-enabled"] = "false";
+  CHECK(refusal().empty());
+  disks[1].fault = "cannot be read";
+  CHECK(refusal() == "server4 would reset when Pacemaker stops");
 }
 
 }  // namespace duet::cli::test

@@ -27,7 +27,7 @@ CauseFault Generator::cause_fault() {
 }
 
 ControlSbd Generator::control_sbd() {
-  return {static_cast<SbdVerb>(below(4)), {{id(), id()}, {id(), ""}}, flip()};
+  return {static_cast<SbdVerb>(below(5)), {{id(), id()}, {id(), ""}}, flip()};
 }
 
 MachineOrder Generator::machine_order(std::size_t index) {

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether the sbd that runs under Pacemaker can go on without it.
+#pragma once
+
+#include <map>
+
+#include "cli/shell/shell.hpp"
+
+namespace duet::cli {
+
+/// Error: a node would reset when Pacemaker stops, or Duet could not rely on its sbd. `reports` has each node.
+[[nodiscard]] Outcome<void> judge_inherited_sbd(const ClusterConfig& config,
+                                                const std::map<NodeId, SbdReport>& reports);
+
+/// The same with the reports of each node's duet-execd, because no duetd runs yet.
+[[nodiscard]] Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config);
+
+}  // namespace duet::cli
