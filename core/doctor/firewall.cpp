@@ -84,9 +84,9 @@ std::set<std::string> zones_of(const std::set<std::string>& interfaces, const Fi
   return names;
 }
 
-bool admits(const FirewallZone& zone, const NeededPort& needed) {
-  return std::any_of(zone.open.begin(), zone.open.end(),
-                     [&](const firewall::PortRange& range) { return range.has(needed.protocol, needed.port); });
+bool admits(const std::vector<firewall::PortRange>& open, const NeededPort& needed) {
+  return std::ranges::any_of(open,
+                             [&](const firewall::PortRange& range) { return range.has(needed.protocol, needed.port); });
 }
 
 }  // namespace
@@ -107,14 +107,21 @@ void check_firewall(const Facts& facts, const Machine& here, const Firewall& fir
   const std::string& zone = *zones.begin();
   for (const NeededPort& needed : needed_ports(facts, firewall)) {
     const std::string port = fmt::format("{} {} for {}", needed.protocol, needed.port, needed.purpose);
-    if (std::any_of(firewall.zones.begin(), firewall.zones.end(), [&](const FirewallZone& one) {
-          return (one.has_sources || zones.contains(one.name)) && admits(one, needed);
-        })) {
-      report.passed(Area::firewall, here.name, "firewalld opens " + port);
-    } else {
-      report.warning(Area::firewall, here.name, fmt::format("firewalld's zone {} does not open {}", zone, port),
-                     firewall::open_command(needed.service, needed.protocol, needed.port, zone));
+    bool is_open = false;
+    bool stays_open = false;
+    for (const FirewallZone& one : firewall.zones) {
+      if (!one.has_sources && !zones.contains(one.name)) continue;
+      is_open = is_open || admits(one.open, needed);
+      stays_open = stays_open || admits(one.permanently_open.value_or(one.open), needed);
     }
+    if (is_open && stays_open) {
+      report.passed(Area::firewall, here.name, "firewalld opens " + port);
+      continue;
+    }
+    report.warning(Area::firewall, here.name,
+                   is_open ? fmt::format("firewalld opens {} only until its next reload or a reboot", port)
+                           : fmt::format("firewalld's zone {} does not open {}", zone, port),
+                   firewall::open_command(needed.service, needed.protocol, needed.port, zone));
   }
 }
 

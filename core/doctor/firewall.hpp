@@ -3,6 +3,7 @@
 // long time: lost host notices only slow a failover down.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,8 @@ struct FirewallZone {
   std::vector<std::string> interfaces = {};
   bool has_sources = false;                    ///< it also takes packets by their sender, on any interface
   std::vector<firewall::PortRange> open = {};  ///< for any sender or for some
+  /// What is open after a reload or a reboot; absent if that could not be read.
+  std::optional<std::vector<firewall::PortRange>> permanently_open = {};
 };
 
 struct Firewall {

@@ -174,7 +174,10 @@ def test_doctor_names_closed_ports(c):
     expect(_findings(c, node, "firewall") == found[:1], "the rich rule is not understood")
     silent = _findings(c, node, "fence")
     expect(len(silent) == 1 and "TCP port 1229" in silent[0], f"{silent}")
-    c.sh(node, "firewall-cmd --permanent --remove-service=duet && " + _printed_command(silent[0]))
+    c.sh(node, "firewall-cmd --permanent --remove-service=duet && firewall-cmd --add-service=duet")
+    found = _findings(c, node, "firewall")
+    expect(len(found) == 4 and all("only until its next reload" in text for text in found), f"{found}")
+    c.sh(node, _printed_command(silent[0]))
     expect(not _findings(c, node, "firewall fence"), "the printed command has not helped")
 
     c.nodes[node].write("/etc/sysconfig/duet-webd", "DUET_WEBD_OPTIONS='--listen 0.0.0.0 --token-file /etc/web/token "

@@ -50,16 +50,13 @@ class FirewalldReader {
 
  private:
   using Words = std::vector<std::string>;
+  using Ports = std::vector<firewall::PortRange>;
+  static constexpr const char* root_object = "/org/fedoraproject/FirewallD1";
 
-  nlohmann::json call(const std::string& interface, const Words& method) {
+  nlohmann::json call(const std::string& interface, const Words& method, const std::string& object = root_object) {
     const std::string name = "org.fedoraproject.FirewallD1";
     // A question must neither start a firewall that is stopped nor ask for a password.
-    Words words{"--auto-start=no",
-                "--allow-interactive-authorization=no",
-                "--json=short",
-                "call",
-                name,
-                "/org/fedoraproject/FirewallD1",
+    Words words{"--auto-start=no", "--allow-interactive-authorization=no", "--json=short", "call", name, object,
                 name + interface};
     words.insert(words.end(), method.begin(), method.end());
     return nlohmann::json::parse(shell_.machine().ask("/usr/bin/busctl", words).value_or("")).at("data").at(0);
@@ -71,35 +68,32 @@ class FirewalldReader {
     return settings.contains(key) ? settings.at(key).at("data").get<Value>() : Value{};
   }
 
-  static void add_ports(const nlohmann::json& settings, doctor::FirewallZone& zone) {
+  static void add_ports(const nlohmann::json& settings, Ports& open) {
     for (const auto& [ports, protocol] : setting<std::vector<std::pair<std::string, std::string>>>(settings, "ports")) {
-      zone.open.push_back(port_range(ports, protocol));
+      open.push_back(port_range(ports, protocol));
     }
-    for (const std::string& protocol : setting<Words>(settings, "protocols"))
-      zone.open.push_back(port_range("", protocol));
+    for (const std::string& protocol : setting<Words>(settings, "protocols")) open.push_back(port_range("", protocol));
   }
 
-  static void open_all(doctor::FirewallZone& zone) {
-    for (const char* protocol : {"tcp", "udp"}) zone.open.push_back(port_range("", protocol));
+  static void open_all(Ports& open) {
+    for (const char* protocol : {"tcp", "udp"}) open.push_back(port_range("", protocol));
   }
 
-  static void add_rule(const std::string& rule, doctor::FirewallZone& zone, Words& services) {
+  static void add_rule(const std::string& rule, Ports& open, Words& services) {
     if (rule.find(" accept") == std::string::npos || rule.find(" icmp-") != std::string::npos) return;
     if (std::string service = rule_value(rule, "service name"); !service.empty()) {
       services.push_back(std::move(service));
     } else if (const std::string ports = rule_value(rule, "port port"); !ports.empty()) {
-      zone.open.push_back(port_range(ports, rule_value(rule, "protocol")));
+      open.push_back(port_range(ports, rule_value(rule, "protocol")));
     } else if (std::string protocol = rule_value(rule, "protocol value"); !protocol.empty()) {
-      zone.open.push_back(port_range("", std::move(protocol)));
+      open.push_back(port_range("", std::move(protocol)));
     } else {
-      open_all(zone);
+      open_all(open);
     }
   }
 
-  doctor::FirewallZone zone(const std::string& name) {
-    const nlohmann::json settings = call(".zone", {"getZoneSettings2", "s", name});
-    doctor::FirewallZone found{name, setting<Words>(settings, "interfaces"),
-                               !setting<Words>(settings, "sources").empty()};
+  Ports open_ports(const nlohmann::json& settings) {
+    Ports found;
     if (setting<std::string>(settings, "target") == "ACCEPT") open_all(found);
     add_ports(settings, found);
     auto services = setting<Words>(settings, "services");
@@ -113,6 +107,21 @@ class FirewalldReader {
       for (const std::string& included : setting<Words>(own, "includes")) services.push_back(included);
     }
     return found;
+  }
+
+  std::optional<Ports> permanently_open(const std::string& name) {
+    try {
+      const auto object = call(".config", {"getZoneByName", "s", name}, std::string{root_object} + "/config");
+      return open_ports(call(".config.zone", {"getSettings2"}, object.get<std::string>()));
+    } catch (const nlohmann::json::exception&) {
+      return std::nullopt;
+    }
+  }
+
+  doctor::FirewallZone zone(const std::string& name) {
+    const nlohmann::json settings = call(".zone", {"getZoneSettings2", "s", name});
+    return {name, setting<Words>(settings, "interfaces"), !setting<Words>(settings, "sources").empty(),
+            open_ports(settings), permanently_open(name)};
   }
 
   Shell& shell_;

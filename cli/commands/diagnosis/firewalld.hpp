@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads what this machine's firewalld opens at present.
+// Reads what this machine's firewalld opens at present, and after a reload.
 #pragma once
 
 #include <optional>

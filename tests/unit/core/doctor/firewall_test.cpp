@@ -51,4 +51,14 @@ TEST_CASE("firewall: a zone counts if the other node's packets can reach it", "[
   CHECK(closed_ports(facts, firewall).empty());
 }
 
+TEST_CASE("firewall: a port that was opened without --permanent is named", "[doctor]") {
+  Firewall firewall{{{"public", {}, false, cluster_ports, cluster_ports}}, "public", {}};
+  CHECK(closed_ports(healthy_pair(), firewall).empty());
+  firewall.zones[0].permanently_open->pop_back();
+  const Lines found = closed_ports(healthy_pair(), firewall);
+  REQUIRE(found.size() == 1);
+  CHECK_THAT(found[0], Catch::Contains("tcp 1229 for the fence host's callback only until") &&
+                           Catch::Contains("--permanent --zone=public --add-service=duet"));
+}
+
 }  // namespace duet::doctor
