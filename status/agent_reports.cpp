@@ -39,11 +39,10 @@ bool follows_marker(const ClusterConfig& config, const Why& ban) {
 
 std::vector<HealthReason> agent_reports(const ClusterView& view) {
   std::vector<HealthReason> reasons;
-  const auto strategy = view.effective.properties.find("node-health-strategy");
   const std::string after_red =
-      strategy == view.effective.properties.end() || strategy->second == "none"
-          ? ""
-          : "repair it; its agent reports that only with: duet resource meta ID allow-unhealthy-nodes=true";
+      has_health_strategy(view.effective)
+          ? "repair it; its agent reports that only with: duet resource meta ID allow-unhealthy-nodes=true"
+          : "";
   for (const Node& node : view.effective.nodes) {
     if (!is_in_partition(view.state, view.self, node.id)) continue;
     for (const Primitive& primitive : view.effective.primitives) {

@@ -113,7 +113,7 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
 
 Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config, const std::string& word) {
   auto ids = resources_named(config, word);
-  if (ids && word.starts_with("regexp%")) {
+  if (ids && is_pattern_word(word)) {
     shell.warn("the pattern becomes a constraint for each resource that matches now: " + join(*ids, ", "),
                "repeat the command after you have created another one");
   }
@@ -150,7 +150,7 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
                            "add the opposite rule with score=-INFINITY");
     }
   }
-  const bool is_pattern = call.args[0].starts_with("regexp%");
+  const bool is_pattern = is_pattern_word(call.args[0]);
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : *ids) {
     LocationRule rule{"", id, *expression, Score::infinity()};

@@ -20,6 +20,9 @@ namespace duet::cli {
 /// `base`, or the first of base-1, base-2, ... that no constraint has.
 [[nodiscard]] std::string free_constraint_id(const ClusterConfig& config, const std::string& base);
 
+[[nodiscard]] inline bool is_pattern_word(std::string_view word) {
+  return word.starts_with("regexp%");
+}
 /// The resources of a location constraint; a pattern gets a warning that it is applied once.
 [[nodiscard]] Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config,
                                                                const std::string& word);

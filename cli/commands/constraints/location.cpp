@@ -19,10 +19,6 @@ namespace duet::cli {
 
 namespace {
 
-bool is_pattern_word(const std::string& word) {
-  return word.starts_with("regexp%");
-}
-
 /// A resource has one plain constraint for each node and role, so a pattern is stored as rules, which add to it.
 LocationRule as_rule(const ClusterConfig& config, const LocationConstraint& one) {
   return {one.id, one.resource, "#uname eq " + rule_word(config.node_name(one.node)), one.score, {}, one.role};
