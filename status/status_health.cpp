@@ -67,7 +67,7 @@ class Judge {
     switches();
     corosync();
     fencing();
-    fitness(Ability::fence, Ability::use_sbd);  // after the devices, whose own errors say more
+    fitness(Ability::fence, Ability::keep_stopped);  // after the devices, whose own errors say more
     crash_loops();
     for (const HealthReason& reason : agent_reports(view_)) add(reason.level, reason.text, reason.next);
     barred();

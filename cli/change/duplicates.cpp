@@ -30,9 +30,9 @@ std::string parameter_or_empty(const Primitive& primitive, const std::string& na
 
 /// The same whichever agent adds it, and however it is spelt.
 std::optional<Claim> address_claim(const Primitive& primitive) {
-  const std::string& type = primitive.agent.type;
-  if (primitive.agent.standard != "ocf" || (type != "IPaddr" && type != "IPaddr2" && type != "IPv6addr")) return {};
-  const auto address = xvm::parse_address(parameter_or_empty(primitive, type == "IPv6addr" ? "ipv6addr" : "ip"));
+  const char* const name = primitive.agent.address_parameter();
+  if (name == nullptr) return {};
+  const auto address = xvm::parse_address(parameter_or_empty(primitive, name));
   if (!address) return {};
   const std::string text = "the address " + xvm::to_text(*address);
   return Claim{text, text};

@@ -33,7 +33,7 @@ struct WireOf<duet::OpStatus> : WireEnum<OpStatus, duet::OpStatus::voided> {};
 template <>
 struct WireOf<duet::Activity> : WireEnum<Activity, duet::Activity::failed> {};
 template <>
-struct WireOf<duet::Ability> : WireEnum<Ability, duet::Ability::use_sbd> {};
+struct WireOf<duet::Ability> : WireEnum<Ability, duet::Ability::keep_stopped> {};
 template <>
 struct WireOf<duet::Membership> : WireEnum<Membership, duet::Membership::joined> {};
 template <>
@@ -109,7 +109,8 @@ static_assert(to_wire(duet::Ability::execute) == ABILITY_EXECUTE && to_wire(duet
               to_wire(duet::Ability::reach_systemd) == ABILITY_REACH_SYSTEMD &&
               to_wire(duet::Ability::store) == ABILITY_STORE && to_wire(duet::Ability::join) == ABILITY_JOIN &&
               to_wire(duet::Ability::fence) == ABILITY_FENCE && to_wire(duet::Ability::unfence) == ABILITY_UNFENCE &&
-              to_wire(duet::Ability::serve) == ABILITY_SERVE && to_wire(duet::Ability::use_sbd) == ABILITY_USE_SBD);
+              to_wire(duet::Ability::serve) == ABILITY_SERVE && to_wire(duet::Ability::use_sbd) == ABILITY_USE_SBD &&
+              to_wire(duet::Ability::keep_stopped) == ABILITY_KEEP_STOPPED);
 static_assert(to_wire(duet::Membership::absent) == MEMBERSHIP_ABSENT &&
               to_wire(duet::Membership::present) == MEMBERSHIP_PRESENT &&
               to_wire(duet::Membership::joined) == MEMBERSHIP_JOINED);

@@ -29,6 +29,7 @@ constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
     {"check", "check a service", "duet resource config"},
     {"serve", "provide a service", "journalctl -e"},
     {"use_sbd", "use sbd", "duet stonith sbd status"},
+    {"keep_stopped", "keep a resource stopped", "stop the program that adds it, then: duet resource refresh"},
 }};
 
 const AbilityWords& words_for(Ability ability) {

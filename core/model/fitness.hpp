@@ -25,6 +25,7 @@ enum class Ability : std::uint8_t {
   check,  ///< the TCP or HTTP check of a resource
   serve,  ///< that check has not passed yet
   use_sbd,
+  keep_stopped,  ///< another program has added the address of a resource
 };
 
 struct Impairment {
@@ -37,7 +38,7 @@ struct Impairment {
 struct Fitness {
   /// It travels with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
-  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::use_sbd) + 1;
+  static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd

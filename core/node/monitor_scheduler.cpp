@@ -104,14 +104,18 @@ bool MonitorScheduler::would_be_second_copy(const Primitive& primitive) const {
          !node_options(*config_.effective().node(*other)).maintenance;
 }
 
-/// Units that somebody might start a second time, and failed addresses whose network might return.
+/// Units and addresses that somebody might start a second time, and failed addresses whose network might return.
 void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& monitors) const {
   for (const Primitive& primitive : config_.effective().primitives) {
     const bool unit = primitive.agent.may_be_unit();
-    if (!unit && !primitive.parameters.contains("ip")) continue;
+    const bool may_stray = unit || primitive.agent.address_parameter() != nullptr;
+    const bool needs_network = !unit && primitive.parameters.contains("ip");
+    if (!may_stray && !needs_network) continue;
     const ResourceOnNode* on = state_.find(primitive.id, self());
     if (on == nullptr || !is_idle(*on) || !on->probed || on->pending) continue;
-    if (unit ? on->unavailable || !would_be_second_copy(primitive) : on->failures.empty()) continue;
+    const bool must_stay_away = may_stray && !on->unavailable && would_be_second_copy(primitive);
+    const bool awaits_network = needs_network && !on->failures.empty();
+    if (!must_stay_away && !awaits_network) continue;
     watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, {}, true});
     if (unit && std::ranges::count(monitors, primitive.id, &MonitorDue::resource) == 0) {
       monitors.push_back({primitive.id, stray_interval, {}, stray_interval, 0, {}});

@@ -64,12 +64,14 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
   const auto send = [this](const ExecReply& message) { reply(message); };
   units_ = std::make_unique<units::UnitManager>(loop_);
   fitness_ = std::make_unique<FitnessWatch>(loop_, settings_, *places_, *units_, send);
-  watches_ =
-      std::make_unique<Watches>(loop_, units_.get(), settings_, last_starts_, send, [this](const Fitness& checks) {
+  watches_ = std::make_unique<Watches>(
+      loop_, units_.get(), settings_, last_starts_, send,
+      [this](const Fitness& checks) {
         for (const Ability ability : {Ability::check, Ability::serve}) {
           fitness_->set(ability, checks.lacks(ability) ? checks.lack_of(ability)->why : "");
         }
-      });
+      },
+      [this](const std::string& stray) { fitness_->set(Ability::keep_stopped, stray); });
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
       OperationHooks{.reply = send,

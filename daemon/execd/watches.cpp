@@ -41,7 +41,7 @@ std::optional<net::IpAddress> address_of(const Attributes& parameters) {
 }  // namespace
 
 Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint,
-                 std::function<void(const Fitness&)> fitness)
+                 std::function<void(const Fitness&)> fitness, StrayAddresses::Report stray)
     : loop_{loop},
       units_{units},
       settings_{settings},
@@ -54,6 +54,7 @@ Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings
           check_program,
           {hint_, std::move(fitness), [this](const RunAgent& order, int signal) { signal_service(order, signal); }}},
       strays_{units, hint_},
+      stray_addresses_{loop, std::move(stray), [] { return net::read_network(); }},
       open_again_{loop, [this] { open_address_watch_again(); }} {
   if (units_ == nullptr) return;
   observer_ = units_->observe({.job_removed = [](const std::string&, const std::string&) {},
@@ -71,6 +72,7 @@ Watches::Watches(Loop& loop, units::UnitManager* units, const Settings& settings
 void Watches::watch(const WatchResource& request) {
   if (request.stopped) return watch_stopped(request);
   strays_.unwatch(request.resource);
+  stray_addresses_.unwatch(request.resource);
   checks_.set(request.resource, check_settings(request.check));
   const auto carried = request.check.contains(check_carrier_name) ? address_of(request.parameters) : std::nullopt;
   if (carried) ensure_address_watch();
@@ -97,6 +99,7 @@ void Watches::watch_stopped(const WatchResource& request) {
   if (const auto unit = unit_of(request.agent)) return strays_.watch(request.resource, *unit);
   ensure_address_watch();
   returns_.await_if_missing(request);
+  stray_addresses_.watch(request);
 }
 
 std::optional<std::string> Watches::unit_of(const AgentRef& agent) const {
@@ -152,6 +155,7 @@ void Watches::unwatch(const ObjectId& resource) {
   carriers_.set(resource, std::nullopt);
   checks_.set(resource, {});
   strays_.unwatch(resource);
+  stray_addresses_.unwatch(resource);
 }
 
 void Watches::clear() {
@@ -159,6 +163,7 @@ void Watches::clear() {
   carriers_.clear();
   checks_.clear();
   strays_.clear();
+  stray_addresses_.clear();
 }
 
 std::optional<Watches::Lifeline> Watches::lifeline(const ObjectId& resource) const {
@@ -328,6 +333,7 @@ void Watches::open_address_watch_again() {
 void Watches::refresh_addresses() {
   returns_.look();
   carriers_.look();
+  stray_addresses_.look();
   for (const auto& [resource, entry] : entries_) {
     if (std::holds_alternative<AddressOfResource>(entry.target)) refresh_address(resource);
   }
@@ -360,6 +366,7 @@ void Watches::read_address_events() {
   for (const net::NetEvent& event : *events) take_address_event(event);
   returns_.look();
   carriers_.look();
+  stray_addresses_.look();
 }
 
 void Watches::take_address_event(const net::NetEvent& event) {

@@ -2,7 +2,7 @@
 // Watches: sees at once when a resource that should run goes away by itself: its unit or main process ends, the unit is
 // restarted, its address or the link under it goes, the last process that its agent started ends. Only a hint is given;
 // a monitor then finds out. What our own operations do gives none. It also drives the watches for what an agent
-// does not see: service checks, lost carriers and stray units.
+// does not see: service checks, lost carriers, and stray units and addresses.
 #pragma once
 
 #include <functional>
@@ -20,6 +20,7 @@
 #include "daemon/execd/process_watch.hpp"
 #include "daemon/execd/service_checks.hpp"
 #include "daemon/execd/settings.hpp"
+#include "daemon/execd/stray_addresses.hpp"
 #include "daemon/execd/stray_units.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/address_watch.hpp"
@@ -31,8 +32,9 @@ class Watches {
  public:
   using Hint = std::function<void(const ResourceHint&)>;
   /// `units` may be null. All must outlive the object.
-  Watches(Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint,
-          std::function<void(const Fitness&)> fitness = {});
+  Watches(
+      Loop& loop, units::UnitManager* units, const Settings& settings, const LastStarts& starts, Hint hint,
+      std::function<void(const Fitness&)> fitness = {}, StrayAddresses::Report stray = [](const std::string&) {});
   Watches(const Watches&) = delete;
   Watches& operator=(const Watches&) = delete;
 
@@ -107,6 +109,7 @@ class Watches {
   LostCarriers carriers_;
   ServiceChecks checks_;
   StrayUnits strays_;
+  StrayAddresses stray_addresses_;
   std::map<ObjectId, Entry> entries_;
   std::set<ObjectId> changing_;  ///< a start or stop of ours runs: nothing that changes is worth a hint
   std::uint64_t next_generation_ = 1;

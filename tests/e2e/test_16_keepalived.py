@@ -31,6 +31,18 @@ def _steps():
              "\n".join(["set -e", "cd /root", *re.findall(r"^ {8}(\S.*)", step, re.MULTILINE)])) for step in steps]
 
 
+def _keepalived_returns(c):
+    """Both nodes name the address that it adds on the passive one, and the advice removes what it leaves."""
+    def warned():
+        return [f"{VIP} of VIP was added" in c.text_status(name) for name in c.nodes]
+    c.sh("server4", "systemctl start keepalived")
+    c.wait(lambda: all(warned()), 30, "the warning", 0.3)
+    c.sh("server4", "systemctl kill -s STOP keepalived; systemctl kill -s KILL keepalived; systemctl stop keepalived")
+    expect(len(_holders(c)) == 2, "keepalived has removed its address")
+    c.duet("server4", "resource refresh")
+    c.wait(lambda: _holders(c) == ["server1"] and c.where("VIP") and not any(warned()), 30, "one address", 0.3)
+
+
 def test_switch_and_differences(c):
     """Without fencing: haproxy is kept, priority and weight work, and a lone node is as the page warns."""
     c.lab.up(c.journal, "keepalived", c.build_dir, files={**example.files(), **checkers.node_files(c.lab.settings)})
@@ -49,8 +61,9 @@ def test_switch_and_differences(c):
                 c.sh(name, script)
         watch.wait_served(30)
         watch.stop(1).check_exclusive()
-    checkers.observe(c)  # not earlier: haproxy ran on both nodes before it was a resource
     c.wait_started("VIP", "server1")
+    _keepalived_returns(c)
+    checkers.observe(c)  # not earlier: haproxy and the address were on both nodes without Duet's doing
     expect(c.sh("server1", "pidof keepalived", check=False) == "" and _holders(c) == ["server1"], "keepalived serves")
     expect([c.unit_start(name) for name in c.nodes] == running, "haproxy was restarted")
 

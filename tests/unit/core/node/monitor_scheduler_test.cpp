@@ -50,4 +50,12 @@ TEST_CASE("monitor scheduler: a managed unit that runs on the peer is monitored 
   CHECK(rig.services.executor.advance(rig.now()).empty() != managed);
 }
 
+TEST_CASE("monitor scheduler: an address that runs on the peer is watched here", "[node]") {
+  Rig rig;
+  rig.commit([](ClusterConfig& edited) { edited.primitives.front().agent = {"ocf", "heartbeat", "IPaddr2"}; });
+  rig.on(n4).activity = Activity::running;
+  rig.resources.monitors.poll();
+  CHECK(rig.executed<WatchResource>().at(0).stopped);
+}
+
 }  // namespace duet::test

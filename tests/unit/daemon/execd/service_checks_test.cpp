@@ -3,6 +3,7 @@
 #include "daemon/execd/service_checks.hpp"
 
 #include "daemon/execd/lost_carriers.hpp"
+#include "daemon/execd/stray_addresses.hpp"
 #include "daemon/execd/stray_units.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
@@ -116,6 +117,29 @@ TEST_CASE_METHOD(HintBench, "stray units: each activation gives one hint", "[exe
   REQUIRE(gets_hints(2));
   loop->run_for(30ms);
   CHECK(hints.size() == 2);
+}
+
+TEST_CASE_METHOD(HintBench, "stray addresses: one that other machines can find is reported while it is watched",
+                 "[execd]") {
+  const auto address = *net::IpAddress::parse("192.0.2.7");
+  net::Network network{{{.index = 1, .name = "lo", .loopback = true}, {.index = 2, .name = "eth0", .resolves = true}},
+                       {{1, address, 32}}};
+  std::optional<std::string> reported;
+  StrayAddresses strays{*loop, [&](const std::string& text) { reported = text; },
+                        [&]() -> Result<net::Network> { return network; }, 1ms};
+  const auto next_report = [&] {
+    reported.reset();
+    REQUIRE(test::run_until(*loop, [&] { return reported.has_value(); }));
+    return *reported;
+  };
+  strays.watch({"VIP", {"ocf", "heartbeat", "IPaddr2"}, {{"ip", "192.0.2.7"}}});
+  strays.watch({"block", {"ocf", "heartbeat", "portblock"}, {{"ip", "192.0.2.7"}}});
+  CHECK(next_report().empty());
+  network.addresses.push_back({2, address, 24});
+  strays.look();
+  CHECK(next_report() == "192.0.2.7 of VIP was added to eth0 outside the cluster");
+  strays.unwatch("VIP");
+  CHECK(next_report().empty());
 }
 
 }  // namespace duet::execd
