@@ -10,23 +10,46 @@ watchdog=${watchdog:-i6300esb}
 # Debian enables sbd when it is installed, and corosync would not start while that has no disks.
 grep -qs '^SBD_DEVICE=.' /etc/default/sbd /etc/sysconfig/sbd || systemctl disable sbd
 modprobe "$watchdog"
-# systemd's modules-load.d skips watchdog drivers on systems that blacklist them, as Ubuntu does.
 mkdir -p /etc/systemd/system/sbd.service.d
-printf '[Service]\nExecStartPre=/sbin/modprobe %s\n' "$watchdog" >/etc/systemd/system/sbd.service.d/watchdog.conf
+cat >/etc/systemd/system/sbd.service.d/production-pair.conf <<END
+[Service]
+# systemd's modules-load.d skips watchdog drivers on systems that blacklist them, as Ubuntu does.
+ExecStartPre=/sbin/modprobe $watchdog
+# After a power failure a node can be up before its disks. sbd would give up, and nothing would start the cluster later.
+ExecStartPre=/bin/sh -c 'until ls /dev/disk/by-path | grep -c invalid.duet:sbd- | grep -q "[23]"; do sleep 2; done'
+TimeoutStartSec=infinity
+END
+
+# open-iscsi logs in only once, at boot, and drops a session that a restarting target has turned away.
+cat >/etc/systemd/system/sbd-login.service <<END
+[Unit]
+Description=Log in to the missing iSCSI disks of sbd
+After=iscsid.service open-iscsi.service
+[Service]
+ExecStart=/bin/sh -c 'while sleep 10; do for portal in $portals; do \\
+    name=iqn.2026-01.invalid.duet:sbd-\$\$portal; \\
+    test -e /dev/disk/by-path/ip-\$\$portal:3260-iscsi-\$\$name-lun-1 || \\
+    iscsiadm --mode=node --targetname=\$\$name --login; done; done'
+StandardOutput=null
+[Install]
+WantedBy=multi-user.target
+END
 
 for portal in $portals; do
     target="--mode=node --portal=$portal --targetname=iqn.2026-01.invalid.duet:sbd-$portal"
     # shellcheck disable=SC2086  # $target is several options
     if ! iscsiadm $target >/dev/null 2>&1; then
         # By default a dead machine blocks its disk's readers, and a node's boot, for two minutes.
+        # reopen_max=0: a broken session is retried for ever.
         iscsiadm $target --op=new
         iscsiadm $target --op=update --name=node.startup --value=automatic \
             --name=node.session.timeo.replacement_timeout --value=5 \
+            --name=node.session.reopen_max --value=0 \
             --name=node.session.initial_login_retry_max --value=2 \
             --name='node.conn[0].timeo.login_timeout' --value=5
     fi
 done
 systemctl daemon-reload
-systemctl enable --now iscsid open-iscsi
+systemctl enable --now iscsid open-iscsi sbd-login
 iscsiadm --mode=node --loginall=automatic || [ $? = 15 ]  # 15: it was logged in already
 udevadm settle

@@ -14,6 +14,14 @@ from lab import debs
 EXAMPLE = pathlib.Path(ROOT, "examples/production-pair")
 MSGWAIT = 20  # seconds, as in the example
 LIFE = "resource create life ocf:labtest:Life"
+PACEMAKER_RESOURCES = """<resources>
+  <primitive id="disk" class="stonith" type="fence_sbd">
+    <instance_attributes id="disk-set"><nvpair id="disk-devices" name="devices" value="{disks}"/></instance_attributes>
+  </primitive>
+  <primitive id="life" class="ocf" provider="labtest" type="Life">
+    <operations><op id="life-monitor" name="monitor" interval="30s"/></operations>
+  </primitive>
+</resources>"""
 
 
 def _refused(c, words, reason):
@@ -54,17 +62,38 @@ def _without_sbd(c):
     c.duet("server1", "stonith delete disk --yes")
 
 
+def _attach_disks(c):
+    for target in iscsi.targets(c):
+        target.run((EXAMPLE / "disk.sh").read_text(), address=target.address,
+                   nodes=" ".join(node.spec.address for node in c.nodes.values()))
+    for name, node in c.nodes.items():
+        node.write("/etc/iscsi/initiatorname.iscsi", f"InitiatorName=iqn.2026-01.invalid.duet:{name}\n")
+        _run_example(c, name, "prepare.sh", watchdog="softdog")
+
+
+def _wait_reset(c, node, since):
+    c.wait(lambda: _last_reset(c, node) > since, 20, f"{node} has reset")
+
+
+def _reset_by_watchdog_test(c, node):
+    _refused(c, "stonith sbd watchdog test --yes", "duet cluster stop")
+    c.duet(node, "cluster stop")
+    expect(c.duet(node, "stonith sbd watchdog test", check=False).returncode == 107, "no confirmation is needed")
+    began = c.now()
+    c.sh(node, "systemd-run -q duet stonith sbd watchdog test --yes")
+    _wait_reset(c, node, began)
+    c.nodes[node].wait_booted()
+    c.wait_online(60)
+    c.sh(node, "modprobe softdog")
+
+
 def _set_up(c):
     """The steps of docs/production.md."""
     c.pair()
     c.duet("server1", "resource op defaults timeout=80s")
-    for target in iscsi.targets(c):
-        target.run((EXAMPLE / "disk.sh").read_text(), address=target.address,
-                   nodes=" ".join(node.spec.address for node in c.nodes.values()))
+    _attach_disks(c)
+    _reset_by_watchdog_test(c, "server4")
     links.add_addresses(c)
-    for name, node in c.nodes.items():
-        node.write("/etc/iscsi/initiatorname.iscsi", f"InitiatorName=iqn.2026-01.invalid.duet:{name}\n")
-        _run_example(c, name, "prepare.sh", watchdog="softdog")
     _without_sbd(c)
     _run_example(c, "server1", "cluster.sh", map="server1:Node1;server4:Node4",
                  link=" ".join(f"{name}={address}" for name, address in links.SECOND.items()))
@@ -221,10 +250,78 @@ def test_lost_disk_upgrade_and_reboot(c):
     expect(c.nodes[other].boot_id() == boots[other], f"{other} was reset")
     expect(c.duet(other, "stonith history").stdout == fencings, "somebody was fenced")
     iscsi.targets(c)[-1].start()
-    _run_example(c, active, "prepare.sh", watchdog="softdog")
     c.wait_settled(60)
 
 
+def test_two_disks_are_lost(c):
+    """Both nodes reset and start nothing. When the disks are back, the resource returns without a person."""
+    _ready(c)
+    began = c.now()
+    for target in iscsi.targets(c)[1:]:
+        target.stop()
+    for name in c.nodes:
+        _wait_reset(c, name, began)
+    with Lives(c) as lives:
+        for name in c.nodes:
+            c.wait(lambda: c.sh(name, "systemctl is-active sbd", check=False) == "activating", 75, "sbd waits")
+        time.sleep(MSGWAIT)
+        expect(not lives.heard(), f"started with one disk: {lives.heard()}")
+        _ready(c)
+        lives.check_exclusive()
+
+
+def _pacemaker_with_sbd(c):
+    """With the settings that `pcs stonith sbd enable` writes. Returns the node that has the resource."""
+    agent = {"/usr/lib/ocf/resource.d/labtest/Life": (pathlib.Path(ROOT, "tests/e2e/agents/Life"), 0o755)}
+    c.lab.up(c.journal, "vm-sbd-pacemaker", c.build_dir, enable=False, two_hosts=True,
+             files=agent | checkers.node_files(c.lab.settings))
+    checkers.observe(c)
+    for target in iscsi.targets(c):
+        target.start()
+    _attach_disks(c)
+    c.sh("server1", f"sbd -d {' -d '.join(_disks(c))} -1 10 -4 {MSGWAIT} create", timeout=120)
+    for name, node in c.nodes.items():
+        node.write("/etc/default/sbd", f'SBD_DELAY_START=no\nSBD_DEVICE="{";".join(_disks(c))}"\nSBD_OPTS="-n {name}"\n'
+                                       "SBD_PACEMAKER=yes\nSBD_STARTMODE=always\nSBD_WATCHDOG_DEV=/dev/watchdog\n")
+        node.sh("systemctl enable sbd corosync pacemaker && systemctl start pacemaker", timeout=300)
+    c.wait(lambda: "Online: [ server1 server4 ]" in c.sh("server1", "crm_mon -1", check=False), 60, "Pacemaker is up")
+    c.server1.run(["cibadmin", "--replace", "--scope", "resources", "--xml-text",
+                   PACEMAKER_RESOURCES.format(disks=",".join(_disks(c)))], timeout=120)
+    c.sh("server1", "crm_attribute -t rsc_defaults -n resource-stickiness -v 100; "
+                    "crm_attribute -t op_defaults -n timeout -v 80s; crm_resource --wait", timeout=300)
+    c.pair()
+    return c.sh("server1", "crm_resource -Q --locate -r life")
+
+
+def test_takeover_from_pacemaker(c):
+    """It is refused while only Pacemaker keeps sbd from resetting the nodes. Neither direction resets or restarts
+    anything. In between, the sbd that was started for Pacemaker resets a node that is cut off."""
+    active = _pacemaker_with_sbd(c)
+    boots = _boot_ids(c)
+    with Lives(c) as lives:
+        for target in iscsi.targets(c)[1:]:
+            target.stop()
+        time.sleep(MSGWAIT)
+        _refused(c, "cluster take-over --force", "would reset when Pacemaker stops")
+        for target in iscsi.targets(c)[1:]:
+            target.start()
+        for name in c.nodes:
+            c.wait(lambda: c.sh(name, "pgrep -cf '^sbd: watcher: /dev.* slot'") == "3", 30, "sbd reads all disks")
+        c.duet("server1", "cluster take-over --yes", timeout=600)
+        c.wait_settled(60)
+        time.sleep(MSGWAIT)
+        expect(_boot_ids(c) == boots and len(lives.heard()) == 1, f"a reset or a restart: {lives.heard()}")
+    c.sh(active, "sync")
+    _reset_before_takeover(c, active, "host cut off after a takeover", _host_of(c, active).unplugged())
+    _ready(c)
+    boots = _boot_ids(c)
+    with Lives(c) as lives:
+        c.duet("server1", "cluster hand-back --yes", timeout=600)
+        time.sleep(MSGWAIT)
+        expect(_boot_ids(c) == boots and len(lives.heard()) == 1, f"a reset or a restart: {lives.heard()}")
+
+
 for _test in (test_set_up, test_host_dies, test_host_is_cut_off, test_split_with_sbd_alone,
-              test_lost_disk_upgrade_and_reboot):
+              test_lost_disk_upgrade_and_reboot, test_two_disks_are_lost, test_takeover_from_pacemaker):
     _test.vm, _test.two_hosts, _test.recipe = True, True, "vm-sbd"
+test_takeover_from_pacemaker.own_lab = True

@@ -24,6 +24,7 @@ RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],
 RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-agents-paf"]
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
 RECIPES["vm-sbd"] = RECIPES["vm"] + ["sbd", "fence-agents", "open-iscsi"]
+RECIPES["vm-sbd-pacemaker"] = RECIPES["vm-sbd"] + ["pacemaker", "pacemaker-cli-utils"]
 RECIPES["iscsi-target"] = ["tgt"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
