@@ -12,7 +12,7 @@ import os
 import shlex
 import shutil
 
-from . import procs
+from . import overlay, procs
 from .settings import CACHE
 
 SIZE = "4G"  # of the disk, sparse
@@ -71,11 +71,8 @@ def image(layers, prepare=()):
 
 def _make(layers, prepare, path):
     work = path + ".work"
-    for part in ("upper", "work", "root"):
-        os.makedirs(os.path.join(work, part), exist_ok=True)
-    options = f"lowerdir={':'.join(layers)},upperdir={work}/upper,workdir={work}/work"
     script = ["set -e", "mount --make-rprivate /",
-              f"mount -t overlay -o {shlex.quote(options)} overlay {shlex.quote(work)}/root",
+              overlay.prepare(layers, work),
               *[shlex.join(word.format(root=work + "/root") for word in command) for command in prepare],
               shlex.join(["mke2fs", "-q", "-t", "ext4", "-E", "root_owner=0:0", "-d",
                           work + "/root", path, SIZE])]

@@ -12,7 +12,7 @@ import shlex
 import signal
 from xml.etree import ElementTree
 
-from . import procs, shared
+from . import overlay, procs, shared
 from .network import inside
 from .settings import BRIDGE, LabError
 
@@ -129,10 +129,7 @@ def start(settings, journal, layers, prepare=()):
     overlays = []
     for spec in settings.specs:
         base = settings.node_dir(spec)
-        for part in ("upper", "work", "root"):
-            os.makedirs(os.path.join(base, part), exist_ok=True)
-        options = f"lowerdir={':'.join(layers)},upperdir={base}/upper,workdir={base}/work"
-        overlays.append(f"mount -t overlay -o {shlex.quote(options)} overlay {shlex.quote(base + '/root')}")
+        overlays.append(overlay.prepare(layers, base))
         overlays += [shlex.join(word.format(root=base + "/root") for word in command) for command in prepare]
     unified = _unified_mount()
     launch_covered(settings, journal, overlays + ([f"umount {unified}"] if unified else []))

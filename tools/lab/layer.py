@@ -11,7 +11,7 @@ import os
 import shlex
 import shutil
 
-from . import procs
+from . import overlay, procs
 from .settings import CACHE
 
 DUET_OF = {"host": ("duet", "duet-virtd")}  # of a recipe; others have only what a node needs
@@ -45,13 +45,10 @@ def _remove_old():
 
 def _install(root, files, work):
     """dpkg -i in an overlay over `root`, in a mount namespace of its own; the changes are in work/upper."""
-    for part in ("upper", "work", "root"):
-        os.makedirs(os.path.join(work, part))
     top = os.path.join(work, "root")
-    options = f"lowerdir={root},upperdir={work}/upper,workdir={work}/work"
     inside = [f"/mnt/{os.path.basename(path)}" for path in files]
     script = ["set -e", "mount --make-rprivate /",
-              f"mount -t overlay -o {shlex.quote(options)} overlay {shlex.quote(top)}",
+              overlay.prepare([root], work),
               f"mount -t proc proc {shlex.quote(top)}/proc",
               f"mount --bind {shlex.quote(os.path.dirname(files[0]))} {shlex.quote(top)}/mnt",
               shlex.join(["exec", "chroot", top, "dpkg", "--force-unsafe-io", "-i", *inside])]

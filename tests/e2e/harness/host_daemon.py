@@ -5,7 +5,7 @@ its own. It ends when that host loses power; its files stay."""
 import os
 import shlex
 
-from lab import hypervisor, network, procs, rootfs
+from lab import hypervisor, network, overlay, procs, rootfs
 
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"}
 
@@ -20,11 +20,8 @@ class HostDaemon:
     def launch(self, ready):
         """Starts it, and waits until the script `ready` succeeds there."""
         base = os.path.join(self.host.host_data, self.name)
-        for part in ("upper", "work", "root"):
-            os.makedirs(os.path.join(base, part), exist_ok=True)
-        options = f"lowerdir={rootfs.ensure(self.recipe)[0]},upperdir={base}/upper,workdir={base}/work"
         script = ["set -e", "mount --make-rprivate /",
-                  shlex.join(["mount", "-t", "overlay", "-o", options, "overlay", f"{base}/root"]),
+                  overlay.prepare([rootfs.ensure(self.recipe)[0]], base),
                   shlex.join(["mount", "-t", "proc", "proc", f"{base}/root/proc"]),
                   shlex.join(["exec", "chroot", f"{base}/root", "sh", "-ec", self.command])]
         child = procs.spawn(network.inside(self.host, ["unshare", "-m", "sh", "-c", "\n".join(script)]),
