@@ -61,6 +61,7 @@ struct PutExecRequest {
   void operator()(const duet::RebootNow& value) const {
     wire.mutable_reboot_now()->set_reason(display_text(value.reason, limits::text_length));
   }
+  void operator()(const duet::RelyOnSbd& value) const { wire.mutable_rely_on_sbd()->set_relied_on(value.relied_on); }
   void operator()(const duet::QueryMetadata& value) const {
     wire.mutable_query_metadata()->set_run(value.run);
     put(*wire.mutable_query_metadata()->mutable_agent(), value.agent);
@@ -238,6 +239,9 @@ void take(Check& check, const ExecRequest& wire, duet::ExecRequest& value) {
       return take_exec_body<duet::QueryMetadata>(check, "query_metadata", wire.query_metadata(), value);
     case ExecRequest::kDeriveNoticeKey:
       return take_exec_body<duet::DeriveNoticeKey>(check, "derive_notice_key", wire.derive_notice_key(), value);
+    case ExecRequest::kRelyOnSbd:
+      value = duet::RelyOnSbd{wire.rely_on_sbd().relied_on()};
+      return;
     case ExecRequest::REQUEST_NOT_SET:
       return check.refuse("", {}, "an order that is known here");
   }

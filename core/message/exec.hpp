@@ -86,9 +86,13 @@ struct DeriveNoticeKey {
   std::uint64_t run = 0;
   std::string key_file;
 };
+/// Whether the peer may take a message on sbd's disks for the end of this node. It outlasts duetd.
+struct RelyOnSbd {
+  bool relied_on = false;
+};
 
 using ExecRequest = std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource,
-                                 UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey>;
+                                 UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 

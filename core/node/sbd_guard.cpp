@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include "core/policy/leaving.hpp"
+#include "core/replica/membership.hpp"
 #include "core/sbd/judgement.hpp"
 
 namespace duet::node {
@@ -24,6 +26,20 @@ void SbdGuard::poll() {
   if (!peer) return;
   const NodeState& node = state_.node(*peer);
   peer_left_group_ = node.membership == Membership::absent && (peer_left_group_ || node.in_corosync);
+  if (const auto relied_on = is_relied_on_by(node); relied_on && relied_on != told_) {
+    told_ = relied_on;
+    step_.execute(RelyOnSbd{*relied_on});
+  }
+}
+
+/// Empty: as before. A peer that is out of contact goes by the last report that it has heard.
+std::optional<bool> SbdGuard::is_relied_on_by(const NodeState& peer) const {
+  if (!own_) return std::nullopt;
+  if (peer.evidence) return false;
+  if (peer.membership == Membership::absent || !channel_.can_send()) return std::nullopt;
+  if (!own_->running || !is_needed()) return false;
+  if (!state_.node(self()).leaving) return true;
+  return may_run_anything(state_, self(), left_running({config_.effective(), state_, view_.may_decide(), {}}, self()));
 }
 
 bool SbdGuard::is_needed() const {

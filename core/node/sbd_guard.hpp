@@ -29,13 +29,16 @@ class SbdGuard : public Component {
   [[nodiscard]] std::string reported_flaw(NodeId target) const;
 
   void on_boot_known() override { waits_since_ = now(); }
+  void on_executor_connected(const ExecWelcome& /*welcome*/) override { told_.reset(); }
 
  private:
   [[nodiscard]] bool is_needed() const;
+  [[nodiscard]] std::optional<bool> is_relied_on_by(const NodeState& peer) const;
   [[nodiscard]] std::string flaw_of(NodeId node, const SbdReport& report) const;
   [[nodiscard]] std::optional<Impairment> impairment() const;
 
   std::optional<SbdReport> own_;
+  std::optional<bool> told_;            ///< the last RelyOnSbd
   std::optional<Instant> waits_since_;  ///< for the first report
   bool peer_left_group_ = false;        ///< its duetd has gone while its corosync ran on
 };

@@ -58,8 +58,9 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
     case ClusterVerb::stop:
       return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit)};
     case ClusterVerb::kill:
-      // The stop afterwards keeps systemd from starting them again.
-      return {kill(duetd_unit), kill(corosync_unit), job(JobKind::stop_now, duetd_unit),
+      // The stop afterwards keeps systemd from starting them again. corosync goes first: a peer that has seen duetd
+      // go before it does not believe that sbd still runs.
+      return {kill(corosync_unit), kill(duetd_unit), job(JobKind::stop_now, duetd_unit),
               job(JobKind::stop_now, corosync_unit)};
     case ClusterVerb::enable:
       return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};

@@ -39,6 +39,8 @@ class LastStarts {
   void forget(const ObjectId& resource);
   /// Null: none since it was stopped.
   [[nodiscard]] const Start* find(const ObjectId& resource) const;
+  /// Everything is stopped.
+  [[nodiscard]] bool empty() const { return starts_.empty(); }
   /// The order as it is to be carried out: a start or reload as it is, everything else with agent and parameters of the
   /// start.
   [[nodiscard]] RunAgent in_force(RunAgent order) const;

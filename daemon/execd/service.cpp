@@ -81,7 +81,15 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                      .overrule = [this](const RunAgent& order,
                                         OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
   sbd_ = std::make_unique<SbdWatch>(loop_, settings_, [this](const auto& report) { fitness_->set_sbd(report); });
-  if (settings.is_service) sbd_->look();
+  if (settings.is_service) {
+    sbd_->look();
+    const auto reset = [this] {
+      take(RebootNow{"sbd has ended while resources run, and the other node relies on it"});
+    };
+    sbd_reliance_ = std::make_unique<SbdReliance>(
+        loop_, settings_,
+        SbdReliance::Hooks{[this] { return greeted_; }, [this] { return !last_starts_.empty(); }, reset});
+  }
   sbd_calls_ = std::make_unique<SbdCalls>(
       loop_, *sbd_, [this](const RunFenceAgent& order) { transient_->run(order); }, send);
   transient_ = std::make_unique<TransientRuns>(
@@ -197,7 +205,10 @@ void Service::take(const ExecHello& hello) {
   welcome.duetd_start = *start;
   welcome.machine_uuid = machine_uuid_;
   welcome.runs = operations_->kept();
-  if (settings_.is_service) sbd_->look_afresh();
+  if (settings_.is_service) {
+    sbd_reliance_->look();
+    sbd_->look_afresh();
+  }
   fitness_->set_sbd(sbd_->report());
   greeted_ = true;
   knows_fitness_ = hello.knows_fitness;
@@ -245,6 +256,10 @@ void Service::take(const RebootNow& order) {
   if (reboot(RB_AUTOBOOT) != 0) {
     log::write(log::Level::error, std::string{"reboot is not possible: "} + std::strerror(errno));
   }
+}
+
+void Service::take(const RelyOnSbd& order) {
+  if (sbd_reliance_) sbd_reliance_->set(order.relied_on);
 }
 
 void Service::take(const QueryMetadata& order) {

@@ -14,6 +14,7 @@
 #include "daemon/execd/reloads.hpp"
 #include "daemon/execd/run_trace.hpp"
 #include "daemon/execd/sbd_calls.hpp"
+#include "daemon/execd/sbd_reliance.hpp"
 #include "daemon/execd/settings.hpp"
 #include "daemon/execd/transient.hpp"
 #include "daemon/execd/watches.hpp"
@@ -54,6 +55,7 @@ class Service {
   void take(const UnwatchResource& order);
   void take(const ForgetResource& order);
   void take(const RebootNow& order);
+  void take(const RelyOnSbd& order);
   void take(const QueryMetadata& order);
   void take(const DeriveNoticeKey& order);
 
@@ -71,6 +73,7 @@ class Service {
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;
   std::unique_ptr<SbdCalls> sbd_calls_;
+  std::unique_ptr<SbdReliance> sbd_reliance_;  ///< only in a service, so that no test can reset its machine
   std::unique_ptr<TransientRuns> transient_;
   std::unique_ptr<Reloads> reloads_;
   std::unique_ptr<ipc::Server> server_;

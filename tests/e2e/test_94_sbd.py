@@ -225,6 +225,17 @@ def test_split_with_sbd_alone(c):
     c.duet(heir, "resource delete anchor")
 
 
+def test_cluster_is_stopped_after_corosync_has_died(c):
+    """That stops sbd and leaves the resource running. The node resets before the other one believes its message."""
+    victim, heir = _ready(c)
+    c.duet(heir, "stonith level clear")
+    c.duet(heir, "stonith disable vmfence")
+    with Lives(c) as lives:
+        time.sleep(1)
+        c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop'")
+        _taken_over(c, lives, victim)
+
+
 def test_lost_disk_upgrade_and_reboot(c):
     """With one of three disks lost, an upgrade of both nodes and a reboot of the active one reset nobody."""
     active, other = _ready(c)
@@ -322,6 +333,7 @@ def test_takeover_from_pacemaker(c):
 
 
 for _test in (test_set_up, test_host_dies, test_host_is_cut_off, test_split_with_sbd_alone,
-              test_lost_disk_upgrade_and_reboot, test_two_disks_are_lost, test_takeover_from_pacemaker):
+              test_cluster_is_stopped_after_corosync_has_died, test_lost_disk_upgrade_and_reboot,
+              test_two_disks_are_lost, test_takeover_from_pacemaker):
     _test.vm, _test.two_hosts, _test.recipe = True, True, "vm-sbd"
 test_takeover_from_pacemaker.own_lab = True

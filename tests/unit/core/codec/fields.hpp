@@ -157,6 +157,7 @@ DUET_FIELDS(ForgetResource, 2);
 DUET_FIELDS(RebootNow, 1);
 DUET_FIELDS(QueryMetadata, 2);
 DUET_FIELDS(DeriveNoticeKey, 2);
+DUET_FIELDS(RelyOnSbd, 1);
 DUET_FIELDS(KeptRun, 6);
 DUET_FIELDS(ExecWelcome, 5);
 DUET_FIELDS(RunBegun, 1);

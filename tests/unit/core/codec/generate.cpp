@@ -639,6 +639,8 @@ ExecRequest Generator::exec_request(std::size_t index) {
       return RebootNow{text()};
     case 9:
       return QueryMetadata{run, agent()};
+    case 10:
+      return RelyOnSbd{flip()};
     default:
       return DeriveNoticeKey{run, "/" + name()};
   }

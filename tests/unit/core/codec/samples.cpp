@@ -235,7 +235,8 @@ Named<ExecRequest> sample_exec_requests() {
           {"forget-resource", ForgetResource{"haproxy", {"systemd", "", "haproxy"}}},
           {"reboot-now", RebootNow{"fenced while alive"}},
           {"query-metadata", QueryMetadata{11, primitive.agent}},
-          {"derive-notice-key", DeriveNoticeKey{12, "/etc/cluster/fence_xvm.key"}}};
+          {"derive-notice-key", DeriveNoticeKey{12, "/etc/cluster/fence_xvm.key"}},
+          {"rely-on-sbd", RelyOnSbd{true}}};
 }
 
 Named<ExecReply> sample_exec_replies() {

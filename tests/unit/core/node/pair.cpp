@@ -208,6 +208,7 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   PairNode& node = nodes_[id];
   if (const auto* fence_call = std::get_if<RunFenceAgent>(&request)) return fence(id, *fence_call);
   if (std::holds_alternative<RebootNow>(request)) node.rebooted = true;
+  if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
   if (const auto* watch = std::get_if<WatchResource>(&request)) node.watched.insert(watch->resource);
   if (const auto* watch = std::get_if<UnwatchResource>(&request)) node.watched.erase(watch->resource);
   const auto* job = std::get_if<RunAgent>(&request);

@@ -44,6 +44,7 @@ struct PairNode {
   std::optional<std::string> stopped;
   int wait_cancellations = 0;
   bool rebooted = false;
+  bool sbd_relied_on = false;
   bool disk_fails = false;
   bool disk_slow = false;  ///< writes are answered by flush_disk()
   std::vector<Persist> unanswered;

@@ -119,4 +119,28 @@ TEST_CASE("sbd: nothing starts before duet-execd has reported on it", "[node]") 
   CHECK(pair.runs_on("new"));
 }
 
+TEST_CASE_METHOD(SbdPair, "sbd: duet-execd knows whether the peer relies on it", "[node][S7]") {
+  REQUIRE(node(active).sbd_relied_on);
+  SECTION("a clean leave that leaves the resources running") {
+    edit(n1, {SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
+    step(active, StopWanted{});
+    pass(3s);
+    REQUIRE(node(active).stopped == "");
+  }
+  SECTION("the peer is lost, and then fenced") {
+    fence_is_slow = true;
+    lose(other);
+    pass(8s);
+    CHECK(node(active).sbd_relied_on);
+    fence_is_slow = false;
+    answer_fencing();
+    pass(20s);
+  }
+  SECTION("the peer has heard that the daemon has ended") {
+    reports[active] = {};
+    pass(1s);
+  }
+  CHECK_FALSE(node(active).sbd_relied_on);
+}
+
 }  // namespace duet::test

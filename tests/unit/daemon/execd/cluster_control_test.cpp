@@ -113,7 +113,7 @@ TEST_CASE("cluster control: kill takes both at once, and overtakes what goes on"
   CHECK(refused.error().code == Errc::busy);
   bench.systemd.units["duetd.service"].job_result = "done";
   CHECK(bench.run(ClusterVerb::kill));
-  CHECK(bench.systemd.jobs == Jobs{"KillUnit duetd.service", "KillUnit corosync.service", "StopUnit duetd.service",
+  CHECK(bench.systemd.jobs == Jobs{"KillUnit corosync.service", "KillUnit duetd.service", "StopUnit duetd.service",
                                    "StopUnit corosync.service"});
 }
 

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "daemon/execd/sbd_calls.hpp"
+#include "daemon/execd/sbd_reliance.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/sbd/samples.hpp"
 #include "tests/waiting.hpp"
@@ -156,6 +157,23 @@ TEST_CASE_METHOD(SbdBench, "sbd: a success counts only with the message on most 
     CHECK(calls.cancel(1));
     CHECK(answer->outcome.status == OpStatus::cancelled);
   }
+}
+
+TEST_CASE_METHOD(SbdBench, "sbd: its end resets a node that duetd has left with resources", "[execd][S7]") {
+  const bool relied_on = GENERATE(true, false);
+  const bool has_duetd = GENERATE(true, false);
+  const bool runs = GENERATE(true, false);
+  bool reset = false;
+  const SbdReliance::Hooks hooks{[&] { return has_duetd; }, [&] { return runs; }, [&] { reset = true; }};
+  SbdReliance{*loop, settings, hooks}.set(true);
+  SbdReliance restarted{*loop, settings, hooks};
+  if (!relied_on) restarted.set(false);
+  restarted.look();
+  CHECK_FALSE(reset);
+  put("sbd.pid", "8");
+  if (GENERATE(true, false)) put("proc/8/cmdline", "sbd: inquisitor");
+  restarted.look();
+  CHECK(reset == (relied_on && !has_duetd && runs));
 }
 
 }  // namespace duet::execd

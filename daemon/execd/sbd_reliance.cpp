@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// See sbd_reliance.hpp.
+#include "daemon/execd/sbd_reliance.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <utility>
+
+#include "daemon/execd/sbd_process.hpp"
+#include "platform/log/log.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+SbdReliance::SbdReliance(Loop& loop, const Settings& settings, Hooks hooks)
+    : settings_{settings},
+      hooks_{std::move(hooks)},
+      file_{settings.run_directory + "/sbd-relied-on"},
+      daemon_{read_file(file_).value_or("")},
+      next_look_{loop, [this] { look(); }} {
+  next_look_.arm(Instant{});
+}
+
+void SbdReliance::set(bool relied_on) {
+  remember(relied_on ? find_sbd(settings_).value_or(SbdProcess{"ended"}).identity : "");
+  look();
+}
+
+/// A new sbd does not help: it clears its slot when it starts.
+void SbdReliance::look() {
+  if (daemon_.empty()) return;
+  next_look_.arm_in(1s);
+  const auto running = find_sbd(settings_);
+  if (running && running->identity == daemon_) return;
+  if (hooks_.has_duetd()) {
+    if (running) remember(running->identity);
+  } else if (hooks_.runs_resources()) {
+    hooks_.reset_node();
+  } else {
+    remember("");
+  }
+}
+
+void SbdReliance::remember(std::string daemon) {
+  if (daemon == daemon_) return;
+  daemon_ = std::move(daemon);
+  unlink(file_.c_str());  // with a full /run, an outdated file would have the next process reset the node
+  if (daemon_.empty()) return;
+  if (const auto kept = replace_file(AT_FDCWD, file_, daemon_); !kept)
+    log::write(log::Level::warning, kept.error().what);
+}
+
+}  // namespace duet::execd

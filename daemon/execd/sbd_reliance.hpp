@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// SbdReliance: systemd stops sbd together with corosync, also after duetd has ended without stopping its resources. The
+// peer would then take a message that nobody reads for a fencing, so this node has to reset itself.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "daemon/execd/settings.hpp"
+#include "platform/loop/loop.hpp"
+
+namespace duet::execd {
+
+class SbdReliance {
+ public:
+  struct Hooks {
+    std::function<bool()> has_duetd;  ///< which tells the peer what has become of sbd
+    std::function<bool()> runs_resources;
+    std::function<void()> reset_node;
+  };
+  /// Continues with what an earlier process of this boot was told. `settings` must outlive the object.
+  SbdReliance(Loop& loop, const Settings& settings, Hooks hooks);
+
+  void set(bool relied_on);
+  /// Now, and each second while the peer relies on sbd.
+  void look();
+
+ private:
+  void remember(std::string daemon);
+
+  const Settings& settings_;
+  Hooks hooks_;
+  std::string file_;
+  std::string daemon_;  ///< the identity of the sbd that the peer relies on; empty: it relies on none
+  Timer next_look_;
+};
+
+}  // namespace duet::execd
