@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/model/sbd_report.hpp"
 #include "daemon/execd/settings.hpp"
 #include "platform/clock/clock.hpp"
 
@@ -68,6 +69,8 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
       return {disable};
     case ClusterVerb::destroy:
       return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable,
+              // In its next cluster, it would read the slot of its replacement. sbd may not be installed.
+              [this](Sequence&, Done done) { units_.disable({sbd_unit}, unless_passing(std::move(done))); },
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
     case ClusterVerb::stop_pacemaker:
       return {job(JobKind::stop, duetd_unit), [this](Sequence&, Done done) { hooks_.retire_state(std::move(done)); },

@@ -12,6 +12,7 @@
 #include "cli/commands/cluster/pairing.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
+#include "core/sbd/judgement.hpp"
 
 namespace duet::cli {
 
@@ -76,6 +77,10 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
     auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
     if (!done) return tl::unexpected(done.error());
+  }
+  if (const auto view = shell.view(); view && sbd::is_relied_on((*view)->effective)) {
+    shell.warn(fmt::format("{} starts no resource until its sbd runs", call.args[0]),
+               "duet stonith sbd enable device=DISK...; then start the cluster there anew");
   }
   if (call.has("start")) {
     auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});

@@ -14,6 +14,7 @@
 #include "core/base/escape.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/preparation.hpp"
+#include "core/sbd/settings.hpp"
 
 namespace duet::cli {
 
@@ -60,6 +61,19 @@ Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node) {
   variables["SBD_OPTS"] = "-n " + node;  // the fence device knows it by this name, whatever its host name is
   if (auto good = sbd::check_variables(variables); !good) return failure(to_failure(good.error()));
   return variables;
+}
+
+/// New disks cannot take effect on one node after the other.
+Outcome<void> check_sbd_keeps_disks(Shell& shell, const std::string& name, const std::string& disks) {
+  const auto view = shell.view();
+  const Node* node = view ? (*view)->effective.node(name) : nullptr;
+  if (node == nullptr || shell.force || !sbd::is_relied_on((*view)->effective)) return {};
+  const auto running = sbd::disk_paths((*view)->state.node(node->id).fitness.sbd.value_or(SbdReport{}));
+  if (running.empty() || std::ranges::is_permutation(running, sbd::split_disks(disks, ';'))) return {};
+  return failure({.what = fmt::format("sbd runs with other disks on {}, and a fence device relies on it", name),
+                  .why = "nothing starts while the nodes and the device do not have the same disks",
+                  .fix = "see 'Changing the disks' in /usr/share/doc/duet/sbd.md; to go on anyway: --force",
+                  .subject = name});
 }
 
 Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<std::string, ControlSbd>& orders,
@@ -142,6 +156,10 @@ Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
     }
     disks_of_first = *disks;
     orders[node.name] = {SbdVerb::enable, *variables, check_watchdog};
+  }
+  for (const auto& [node, control] : orders) {
+    const auto kept = check_sbd_keeps_disks(shell, node, control.variables.at("SBD_DEVICE"));
+    if (!kept) return tl::unexpected(kept.error());
   }
   return change_sbd(shell, call, orders, "enable");
 }

@@ -67,8 +67,13 @@ Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, cons
   for (const SbdNode& node : *nodes) {
     const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
     const auto report = known == nullptr ? std::nullopt : (*view)->state.node(known->id).fitness.sbd;
-    const bool uses =
-        report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit && node.unit->active;
+    if (!report && !node.unit) {
+      return failure(
+          {.what = fmt::format("{} does not answer, and its sbd may be using {}", node.name, path),
+           .why = "a node resets when the headers of its disks change",
+           .fix = fmt::format("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}", path)});
+    }
+    const bool uses = report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit->active;
     if (!uses) continue;
     return failure({.what = fmt::format("sbd runs on {} and may be using {}", node.name, path),
                     .why = "a node resets when the headers of its disks change",

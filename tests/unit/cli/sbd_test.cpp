@@ -151,4 +151,12 @@ TEST_CASE_METHOD(SbdCluster, "sbd: a takeover needs a daemon that can do without
   CHECK(refusal() == "server4 would reset when Pacemaker stops");
 }
 
+TEST_CASE_METHOD(SbdCluster, "sbd enable: the disks that a device relies on stay", "[cli][sbd]") {
+  use_sbd();
+  CHECK_THAT(duet(daemon, "stonith sbd enable device=/dev/a device=/dev/b device=/dev/d").err,
+             Catch::Contains("other disks"));
+  CHECK(changed.empty());
+  CHECK(duet(daemon, "stonith sbd enable device=/dev/c device=/dev/b device=/dev/a").code == 0);
+}
+
 }  // namespace duet::cli::test

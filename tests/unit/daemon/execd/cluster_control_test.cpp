@@ -125,8 +125,8 @@ TEST_CASE("cluster control: files are removed only after all has stopped", "[exe
   bench.systemd.units["duetd.service"].job_result = "done";
   CHECK(bench.run(ClusterVerb::destroy));
   CHECK(bench.removed == 1);
-  CHECK(bench.systemd.calls_of("DisableUnitFiles") == 1);
-  CHECK(bench.systemd.calls_of("Reload") == 1);
+  CHECK(bench.systemd.calls_of("DisableUnitFiles") == 2);  // the cluster, and sbd
+  CHECK(bench.systemd.calls_of("Reload") == 2);
 }
 
 TEST_CASE("cluster control: at boot or not", "[execd]") {
