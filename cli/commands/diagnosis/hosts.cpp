@@ -17,6 +17,7 @@
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
+#include "core/sbd/judgement.hpp"
 
 namespace duet::cli {
 
@@ -111,6 +112,15 @@ bool host_decides_alone(const ClusterConfig& config, const NodeHosts& hosts) {
          });
 }
 
+/// fence_sbd passes its check whether or not anybody reads the disks.
+bool can_fence_through_sbd(const ClusterConfig& config, const ClusterState& state, const Node& target) {
+  const SbdReport theirs = state.node(target.id).fitness.sbd.value_or(SbdReport{});
+  return std::ranges::all_of(config.nodes, [&](const Node& node) {
+    const auto& report = state.node(node.id).fitness.sbd;
+    return report && sbd::flaw(config, node, *report).empty() && sbd::share_enough_disks(*report, theirs);
+  });
+}
+
 }  // namespace
 
 FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config) {
@@ -171,6 +181,7 @@ std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterSta
   for (const FenceDevice& device : config.devices) {
     const auto known = state.devices.find(device.id);
     if (known == state.devices.end() || !device_enabled(device) || !device_covers(device, node)) continue;
+    if (sbd::is_sbd_device(device) && !can_fence_through_sbd(config, state, node)) failing.insert(device.id);
     for (const auto& [by, seen] : known->second.seen) {
       if (by != node.id && !seen.healthy) failing.insert(device.id);
     }

@@ -76,7 +76,9 @@ class Supposition {
       if (!node) return tl::unexpected(node.error());
       const HostDevices lost = devices_of_host(config_, agents, *config_.node(*node));
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
-      for (const ObjectId& id : failing_devices(config_, view_.state, *config_.node(*node))) {
+      const auto failing =
+          call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_.state, *config_.node(*node));
+      for (const ObjectId& id : failing) {
         if (lost_with_host_[*node].insert(id).second)
           simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, value));
       }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/test_94_sbd.py.
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/words/words.hpp"
@@ -157,6 +158,18 @@ TEST_CASE_METHOD(SbdCluster, "sbd enable: the disks that a device relies on stay
              Catch::Contains("other disks"));
   CHECK(changed.empty());
   CHECK(duet(daemon, "stonith sbd enable device=/dev/c device=/dev/b device=/dev/a").code == 0);
+}
+
+TEST_CASE_METHOD(SbdCluster, "sbd: no prediction for a dead host counts on it unless both daemons run", "[cli][sbd]") {
+  use_sbd();
+  ClusterView& view = daemon.view;
+  view.state.devices["disk"].seen[server4].healthy = true;
+  const auto fails = [&] {
+    return failing_devices(view.effective, view.state, *view.effective.node(server1)).contains("disk");
+  };
+  CHECK_FALSE(fails());
+  view.state.nodes[GENERATE(true, false) ? server1 : server4].fitness.sbd.reset();
+  CHECK(fails());
 }
 
 }  // namespace duet::cli::test
