@@ -39,7 +39,7 @@ Outcome<std::string> watchdog_to_test(const Invocation& call) {
         {.what = "this node has several watchdogs", .fix = "name one of those in: duet stonith sbd watchdog list"});
   }
   if (call.args.empty() && !found.empty()) return found.begin()->first;
-  const std::string path = call.args.empty() ? first_watchdog_alias : call.args[0];
+  std::string path = call.args.empty() ? first_watchdog_alias : call.args[0];
   if (found.contains(path == first_watchdog_alias ? first_watchdog : path)) return path;
   return failure({.code = Exit::not_found,
                   .what = fmt::format("there is no watchdog {}", cited(path)),
@@ -54,8 +54,15 @@ Outcome<void> check_node_may_reset(Machine& machine) {
                     .why = "the test resets the node without stopping its resources, and needs the watchdog for itself",
                     .fix = "first: duet cluster stop"});
   }
-  if (!machine.ask("/usr/bin/systemd-detect-virt", {"--container"})) return {};
-  return failure({.what = "this node is a container", .why = "a watchdog would reset its host"});
+  return {};
+}
+
+Outcome<void> check_not_a_container(Machine& machine) {
+  const auto kind = machine.run({.command = {"/usr/bin/systemd-detect-virt", "--container"}});
+  if (kind && kind->text == "none\n") return {};
+  return failure({.what = "this node is a container, or may be one",
+                  .why = "a watchdog would reset its host",
+                  .fix = "systemd-detect-virt --container"});
 }
 
 }  // namespace
@@ -79,6 +86,7 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
   if (auto idle = check_node_may_reset(shell.machine()); !idle) return tl::unexpected(idle.error());
   const auto path = watchdog_to_test(call);
   if (!path) return tl::unexpected(path.error());
+  if (auto own = check_not_a_container(shell.machine()); !own) return tl::unexpected(own.error());
   const std::string& node = shell.machine().host_name;
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
   if (auto sure = confirm(shell, fmt::format("this resets {} without a shutdown", node), node); !sure) {
@@ -89,7 +97,7 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
   const auto said = run_sbd(shell, {"-w", *path, "-1", "5", "test-watchdog"}, 1min);
   Failure failed = said ? Failure{} : said.error();
   failed.why = std::exchange(failed.what, fmt::format("{} has not reset {}", *path, node));
-  if (!failed.detail.empty()) failed.fix = "do not use it for sbd; under libvirt, give it action='reset'";
+  if (!failed.detail.empty()) failed.fix = "reboot, because it may still fire; under libvirt, give it action='reset'";
   return failure(std::move(failed));
 }
 

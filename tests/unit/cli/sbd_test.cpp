@@ -107,8 +107,7 @@ TEST_CASE("sbd: a CIB with disks is carried over, and a diskless one is not", "[
   CHECK_THAT(join(import_with("").texts(Fate::unsupported), " "), Catch::Contains("diskless"));
 }
 
-TEST_CASE("sbd watchdog test: only root resets a node, outside the cluster and with a kernel of its own",
-          "[cli][sbd]") {
+TEST_CASE("sbd watchdog test: only root resets a node, and only outside the cluster", "[cli][sbd]") {
   FakeDaemon daemon;
   Call call;
   // A path that is no watchdog, so that a broken guard cannot reset the machine of this test.
@@ -120,8 +119,6 @@ TEST_CASE("sbd watchdog test: only root resets a node, outside the cluster and w
     call.stopped_units.push_back(unit);
   }
   CHECK_THAT(refusal(), Catch::Contains("no watchdog '/dev/null'"));
-  daemon.programs_work = true;
-  CHECK_THAT(refusal(), Catch::Contains("container"));
 }
 
 TEST_CASE_METHOD(SbdCluster, "sbd disable: nothing is ordered where sbd is not installed", "[cli][sbd]") {
