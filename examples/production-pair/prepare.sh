@@ -10,15 +10,25 @@ watchdog=${watchdog:-i6300esb}
 # Debian enables sbd when it is installed, and corosync would not start while that has no disks.
 grep -qs '^SBD_DEVICE=.' /etc/default/sbd /etc/sysconfig/sbd || systemctl disable sbd
 modprobe "$watchdog"
+cat >/usr/local/sbin/wait-for-sbd-disks <<'END'
+#!/bin/sh
+IFS=';'
+set -- $SBD_DEVICE
+echo "waiting for at least half of these disks: $*"
+until [ $(($(ls -L "$@" 2>/dev/null | wc -l) * 2)) -ge $# ]; do sleep 2; done
+END
+chmod 755 /usr/local/sbin/wait-for-sbd-disks
 mkdir -p /etc/systemd/system/sbd.service.d
 cat >/etc/systemd/system/sbd.service.d/production-pair.conf <<END
 [Service]
 # systemd's modules-load.d skips watchdog drivers on systems that blacklist them, as Ubuntu does.
 ExecStartPre=/sbin/modprobe $watchdog
 # After a power failure a node can be up before its disks. sbd would give up, and nothing would start the cluster later.
-ExecStartPre=/bin/sh -c 'until ls /dev/disk/by-path | grep -c invalid.duet:sbd- | grep -q "[23]"; do sleep 2; done'
+ExecStartPre=/usr/local/sbin/wait-for-sbd-disks
 TimeoutStartSec=infinity
 END
+
+# The rest is for iSCSI.
 
 # open-iscsi logs in only once, at boot, and drops a session that a restarting target has turned away.
 cat >/etc/systemd/system/sbd-login.service <<END
