@@ -37,9 +37,9 @@ add_subdirectory(core/node)
 set(CMAKE_UNITY_BUILD ON)  # from here on in every preset; see cmake/DuetOptions.cmake
 add_subdirectory(platform)
 add_subdirectory(status)
+add_subdirectory(cli)  # Ninja keeps this order, and a long batch at the end would leave the other cores idle
 add_subdirectory(daemon)
 add_subdirectory(agents)
-add_subdirectory(cli)
 add_subdirectory(systemd)
 add_subdirectory(docs/man)
 

@@ -51,6 +51,9 @@ function(duet_program name)
   if(ARG_DESTINATION)
     install(TARGETS ${name} RUNTIME DESTINATION ${ARG_DESTINATION})
     add_dependencies(duet_product ${name})
+    if(ARG_DEPENDS)  # which bring the options of fmt
+      duet_use_precompiled_header(${name} libraries)
+    endif()
   endif()
 endfunction()
 

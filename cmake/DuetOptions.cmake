@@ -11,7 +11,7 @@ add_compile_options(-fPIE -pthread)
 
 set(DUET_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=LIST; empty for none")
 option(DUET_HARDEN "Hardening flags of a release (PIE, full RELRO, stack protector, control-flow protection)" ON)
-option(DUET_WARNINGS_AS_ERRORS "For developers: a warning stops the build" OFF)
+option(DUET_WARNINGS_AS_ERRORS "For developers: more warnings, and each stops the build" OFF)
 
 option(DUET_MUTANTS "Compile the seeded mutants in (for the simulator only; cannot be hardened or installed)" OFF)
 if(DUET_MUTANTS)
@@ -42,12 +42,12 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND mib_per_job GREATER_EQUAL 2048)
 endif()
 
 add_library(duet_warnings INTERFACE)
-duet_accepted_flags(warnings
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
-if(DUET_WARNINGS_AS_ERRORS)
-  list(APPEND warnings -Werror)
+target_compile_options(duet_warnings INTERFACE -D_GLIBCXX_ASSERTIONS)
+if(DUET_WARNINGS_AS_ERRORS)  # other builds are spared the time that these analyses take
+  duet_accepted_flags(warnings
+    -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
+  target_compile_options(duet_warnings INTERFACE ${warnings} -Werror)
 endif()
-target_compile_options(duet_warnings INTERFACE ${warnings} -D_GLIBCXX_ASSERTIONS)
 # In a batch, a file also shadows the names of other files. Which ones depends on the batch size and the compiler, so
 # only `gate` and `dev` keep the warning.
 option(DUET_WARN_SHADOW_IN_BATCHES "Keep -Wshadow although CMAKE_UNITY_BUILD is set" OFF)
@@ -56,7 +56,7 @@ if(CMAKE_UNITY_BUILD AND NOT DUET_WARN_SHADOW_IN_BATCHES)
 endif()
 if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # At -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
-  # `release` keeps the warnings.
+  # The release build of `tools/test full` keeps the warnings.
   target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
 endif()
 

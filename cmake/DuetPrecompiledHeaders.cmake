@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Two precompiled headers that all targets share: one for libraries, one for test programs. They hold foreign headers
-# only, so that no edit of the tree rebuilds them. The preset `release` goes without, and so finds a missing #include.
+# only, so that no edit of the tree rebuilds them. A build without a preset has none, and finds a missing #include.
 option(DUET_PRECOMPILED_HEADERS "Precompile the standard library, fmt and Catch2" OFF)
 
 # duet_use_precompiled_header(TARGET libraries|tests)

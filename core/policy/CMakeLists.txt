@@ -12,6 +12,7 @@ duet_library(policy LAYER 4
 
 # A release is optimised for size. A decision has a budget (1 ms for 100 resources), and would take more than twice as
 # long.
-foreach(library IN ITEMS duet_policy duet_model)
-  target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O2>)
-endforeach()
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  set_property(TARGET duet_policy duet_model APPEND PROPERTY COMPILE_OPTIONS -O2)
+  set_property(TARGET duet_policy duet_model PROPERTY DISABLE_PRECOMPILE_HEADERS ON)  # they were made with -Os
+endif()

@@ -15,7 +15,8 @@ def compile_preset(preset="release", log_path=None, timeout=1500, tell=lambda te
     folder = os.path.join(ROOT, "build", preset)
     os.makedirs(folder, exist_ok=True)
     log_path = log_path or os.path.join(folder, "build.log")
-    steps = [["cmake", "--preset", preset, "-DBUILD_TESTING=OFF"], ["cmake", "--build", folder]]
+    steps = [["cmake", "--preset", preset, "-DBUILD_TESTING=OFF"],
+             ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2)]]
     with open(log_path, "w", encoding="utf-8") as log:
         for step in steps:
             status, tail = procs.follow(step, log, timeout, tell, r"^\[\d+/\d+\]", cwd=ROOT)
