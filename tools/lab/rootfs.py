@@ -65,7 +65,7 @@ def ensure(recipe):
     if os.path.isdir(final):  # it gets this name when it is complete; another one may take minutes
         return final, False
     os.makedirs(CACHE, mode=0o755, exist_ok=True)
-    with open(os.path.join(CACHE, "lock"), "w", encoding="ascii") as lock:
+    with open(os.path.join(CACHE, f"lock-root-{recipe}"), "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if os.path.isdir(final):
             return final, False
@@ -82,7 +82,7 @@ def ensure(recipe):
 def _remove_old(recipe):
     """Drops half made roots. Finished roots of older recipes stay: another checkout's lab may be running on them."""
     for name in os.listdir(CACHE):
-        if name.startswith(f"root-{recipe}-") and name.endswith(".partial"):
+        if name.rpartition("-")[0] == f"root-{recipe}" and name.endswith(".partial"):
             shutil.rmtree(os.path.join(CACHE, name))
 
 
