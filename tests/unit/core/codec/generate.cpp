@@ -640,9 +640,9 @@ ExecRequest Generator::exec_request(std::size_t index) {
     case 9:
       return QueryMetadata{run, agent()};
     case 10:
-      return RelyOnSbd{flip()};
-    default:
       return DeriveNoticeKey{run, "/" + name()};
+    default:
+      return RelyOnSbd{flip()};
   }
 }
 
