@@ -237,8 +237,10 @@ def test_cluster_is_stopped_after_corosync_has_died(c):
     c.duet(heir, "stonith disable vmfence")
     with Lives(c) as lives:
         time.sleep(1)
-        c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop'")
-        _taken_over(c, lives, victim)
+        c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --yes'")
+        c.wait(lambda: len(lives.heard()) == 2, 45, "the resource is started again")
+        time.sleep(2)
+        lives.check_exclusive()
 
 
 def test_lost_disk_upgrade_and_reboot(c):
