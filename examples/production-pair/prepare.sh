@@ -61,5 +61,6 @@ for portal in $portals; do
 done
 systemctl daemon-reload
 systemctl enable --now iscsid open-iscsi sbd-login
-iscsiadm --mode=node --loginall=automatic || [ $? = 15 ]  # 15: it was logged in already
+# 15: it was logged in already.
+said=$(iscsiadm --mode=node --loginall=automatic 2>&1) || [ $? = 15 ] || { echo "$said" >&2; exit 1; }
 udevadm settle

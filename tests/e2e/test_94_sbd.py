@@ -17,6 +17,7 @@ LIFE = "resource create life ocf:labtest:Life"
 PACEMAKER_RESOURCES = """<resources>
   <primitive id="disk" class="stonith" type="fence_sbd">
     <instance_attributes id="disk-set"><nvpair id="disk-devices" name="devices" value="{disks}"/></instance_attributes>
+    <operations><op id="disk-monitor" name="monitor" interval="10min" timeout="80s"/></operations>
   </primitive>
   <primitive id="life" class="ocf" provider="labtest" type="Life">
     <operations><op id="life-monitor" name="monitor" interval="30s"/></operations>
