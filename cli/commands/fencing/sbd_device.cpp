@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <utility>
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
@@ -23,14 +24,36 @@ namespace {
 constexpr std::size_t searched_for_data = 4UL * 1024 * 1024;
 constexpr std::uint64_t smallest_sbd_disk = 2UL * 1024 * 1024;  // 255 slots of two sectors of 4 KiB
 constexpr std::uint64_t longest_sbd_timeout = 3600;
+constexpr std::uint32_t default_sbd_watchdog = 5;
 
 struct SbdLayout {
   std::vector<std::string> disks;
+  /// 0: not given yet.
   std::map<std::string, std::uint32_t> seconds{
-      {"watchdog-timeout", 5}, {"allocate-timeout", 2}, {"loop-timeout", 1}, {"msgwait-timeout", 0}};
+      {"watchdog-timeout", 0}, {"allocate-timeout", 2}, {"loop-timeout", 1}, {"msgwait-timeout", 0}};
 };
 
-Outcome<SbdLayout> read_sbd_layout(const Invocation& call) {
+/// A running sbd takes up the replacement of a disk at once, and its watchdog keeps the timeout that it has.
+Outcome<void> inherit_sbd_timeouts(Shell& shell, SbdLayout& layout) {
+  const auto view = shell.view();
+  if (!view) return {};
+  const std::vector<SbdDisk> disks = (*view)->state.node((*view)->self).fitness.sbd.value_or(SbdReport{}).disks;
+  const auto is_replaced = [&](const SbdDisk& disk) { return std::ranges::count(layout.disks, disk.path) > 0; };
+  const auto kept =
+      std::ranges::find_if(disks, [&](const SbdDisk& disk) { return !disk.uuid.empty() && !is_replaced(disk); });
+  if (kept == disks.end() || std::ranges::none_of(disks, is_replaced)) return {};
+  for (const auto& [name, in_use] :
+       {std::pair{"watchdog-timeout", kept->watchdog_s}, std::pair{"msgwait-timeout", kept->msgwait_s}}) {
+    const std::uint32_t given = std::exchange(layout.seconds[name], in_use);
+    if (given == 0 || given == in_use) continue;
+    return failure({.what = fmt::format("the other disks of the running sbd have {}={}", name, in_use),
+                    .why = "with disks that differ, neither node might start a resource",
+                    .fix = fmt::format("omit {}; to change it on all disks, first: duet cluster stop --all", name)});
+  }
+  return {};
+}
+
+Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
   SbdLayout layout;
   for (const std::string& word : call.args) {
     const auto pair = name_value(word);
@@ -49,7 +72,9 @@ Outcome<SbdLayout> read_sbd_layout(const Invocation& call) {
     }
     layout.seconds[pair->first] = static_cast<std::uint32_t>(number);
   }
-  const std::uint32_t watchdog = layout.seconds["watchdog-timeout"];
+  if (auto same = inherit_sbd_timeouts(shell, layout); !same) return tl::unexpected(same.error());
+  std::uint32_t& watchdog = layout.seconds["watchdog-timeout"];
+  if (watchdog == 0) watchdog = default_sbd_watchdog;
   const std::uint32_t loop = layout.seconds["loop-timeout"];
   std::uint32_t& msgwait = layout.seconds["msgwait-timeout"];
   if (msgwait == 0) msgwait = sbd::default_msgwait(watchdog, loop);
@@ -101,7 +126,7 @@ Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
 }  // namespace
 
 Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
-  auto layout = read_sbd_layout(call);
+  auto layout = read_sbd_layout(shell, call);
   if (!layout) return tl::unexpected(layout.error());
   std::vector<std::string> arguments;
   std::vector<std::string> initialised;
