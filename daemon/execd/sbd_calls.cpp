@@ -9,6 +9,7 @@
 #include "core/sbd/judgement.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/process/block_device.hpp"
 
 namespace duet::execd {
 
@@ -52,6 +53,10 @@ void SbdCalls::run(RunFenceAgent order) {
   }
   std::vector<std::string> readable;
   for (const SbdDisk& disk : report.disks) {
+    // The agent's check writes nothing, and calls a disk that it cannot open for writing "not initialized".
+    if (order.action == "monitor" && is_read_only_disk(disk.path)) {
+      return reply_(sbd_refusal(order.run, disk.path + " is read-only"));
+    }
     if (disk.fault.empty()) readable.push_back(disk.path);
   }
   if (fits)

@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,7 +13,9 @@
 #include <cstring>
 #include <vector>
 
+#include "core/base/concat.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/read_file.hpp"
 
 namespace duet {
 
@@ -53,6 +56,12 @@ Result<DiskEnds> read_disk_ends(const std::string& path, std::size_t length, boo
     return disk_failure(path);
   }
   return ends;
+}
+
+bool is_read_only_disk(const std::string& path) {
+  struct stat status {};
+  if (stat(path.c_str(), &status) != 0 || !S_ISBLK(status.st_mode)) return false;
+  return read_file(concat("/sys/dev/block/", major(status.st_rdev), ':', minor(status.st_rdev), "/ro")) == "1\n";
 }
 
 }  // namespace duet

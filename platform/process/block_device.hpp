@@ -21,4 +21,7 @@ struct DiskEnds {
 /// claimed on this machine. Other errors: not_found, invalid_argument (no block device), not_permitted, storage.
 [[nodiscard]] Result<DiskEnds> read_disk_ends(const std::string& path, std::size_t length, bool exclusive = false);
 
+/// Whether the kernel refuses writes to it. This does not touch the disk, and so never blocks.
+[[nodiscard]] bool is_read_only_disk(const std::string& path);
+
 }  // namespace duet

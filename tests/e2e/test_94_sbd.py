@@ -180,6 +180,22 @@ def test_set_up(c):
     c.duet("server1", f"stonith sbd device message {disks[0]} server4 test")
 
 
+def test_read_only_and_replaced_disk(c):
+    """A read-only disk is named. An empty one in its place gets the timeouts of the others, and nobody resets."""
+    _ready(c)
+    boots, disk = _boot_ids(c), _disks(c)[-1]
+    c.sh("server1", f"blockdev --setro {disk}")
+    said = c.duet("server1", "doctor fence", check=False, timeout=300).stdout
+    c.sh("server1", f"blockdev --setrw {disk}")
+    expect(f"{disk} is read-only" in said, said)
+    iscsi.targets(c)[-1].run("dd if=/dev/zero of=/var/lib/duet-sbd.img bs=1M count=8 conv=notrunc,fsync")
+    c.wait(lambda: c.duet("server1", "stonith sbd status").stdout.count("FAILED") == 2, 20, "the disk is lost")
+    c.duet("server1", f"stonith sbd device setup device={disk}")
+    c.wait(lambda: c.duet("server1", "stonith sbd status").stdout.count(f"msgwait {MSGWAIT} s") == 6, 20, "it is read")
+    c.wait_settled(60)
+    expect(_boot_ids(c) == boots, "a node was reset")
+
+
 def _agent_overhead(c, node):
     """Seconds of a call of fence_sbd that waits for nothing. Python and six runs of sbd take an emulated processor
     several seconds, and a fencing has as much to do before it writes its message."""
@@ -342,6 +358,6 @@ def test_takeover_from_pacemaker(c):
 
 for _test in (test_set_up, test_host_dies, test_host_is_cut_off, test_split_with_sbd_alone,
               test_cluster_is_stopped_after_corosync_has_died, test_lost_disk_upgrade_and_reboot,
-              test_two_disks_are_lost, test_takeover_from_pacemaker):
+              test_two_disks_are_lost, test_read_only_and_replaced_disk, test_takeover_from_pacemaker):
     _test.vm, _test.two_hosts, _test.recipe = True, True, "vm-sbd"
 test_takeover_from_pacemaker.own_lab = True
