@@ -1,6 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
-# Adds a second link, sbd and both fencing levels to a running cluster. Run it once, as root on either node.
+# Adds a second link, sbd and both fencing levels to a running cluster. Run it as root on either node, and again if it
+# has failed.
 set -eu
 
 : "${portals:?the addresses of the three machines with a disk}"
@@ -13,13 +14,14 @@ for portal in $portals; do
 done
 
 # shellcheck disable=SC2086  # one word for each node
-duet cluster link add $link
+grep -q ring1_addr /etc/corosync/corosync.conf || duet cluster link add $link
 
 # Twice sbd's default, so that a short stall of the network or of a host resets nobody. msgwait becomes 20 s.
-duet stonith sbd device setup "$@" watchdog-timeout=10
+# After an interruption before `enable`, this asks whether to initialise the disks again.
+duet stonith sbd config | grep -q invalid.duet:sbd- || duet stonith sbd device setup "$@" watchdog-timeout=10
 duet stonith sbd enable "$@"
 for node in $nodes; do
-    duet cluster stop "$node"
+    duet stonith sbd status | grep -qx "$node: YES | YES | YES" || duet cluster stop "$node"
     duet cluster start "$node" --wait=120
 done
 

@@ -30,16 +30,28 @@ END
 
 # The rest is for iSCSI.
 
-# open-iscsi logs in only once, at boot, and drops a session that a restarting target has turned away.
+# open-iscsi logs in only once, at boot, and a session can stay broken after its target has restarted.
+cat >/usr/local/sbin/sbd-login <<'END'
+#!/bin/sh
+while sleep 10; do
+    for portal; do
+        name=iqn.2026-01.invalid.duet:sbd-$portal
+        target="--mode=node --targetname=$name"
+        case $(lsblk -dnro STATE,RO "/dev/disk/by-path/ip-$portal:3260-iscsi-$name-lun-1" 2>/dev/null) in
+        '') iscsiadm $target --rescan 2>/dev/null || iscsiadm $target --login ;;
+        *offline*) iscsiadm $target --logout ;;
+        'running 1') iscsiadm $target --rescan ;;
+        esac
+    done
+done
+END
+chmod 755 /usr/local/sbin/sbd-login
 cat >/etc/systemd/system/sbd-login.service <<END
 [Unit]
 Description=Log in to the missing iSCSI disks of sbd
 After=iscsid.service open-iscsi.service
 [Service]
-ExecStart=/bin/sh -c 'while sleep 10; do for portal in $portals; do \\
-    name=iqn.2026-01.invalid.duet:sbd-\$\$portal; \\
-    test -e /dev/disk/by-path/ip-\$\$portal:3260-iscsi-\$\$name-lun-1 || \\
-    iscsiadm --mode=node --targetname=\$\$name --login; done; done'
+ExecStart=/usr/local/sbin/sbd-login $portals
 StandardOutput=null
 [Install]
 WantedBy=multi-user.target
@@ -50,11 +62,9 @@ for portal in $portals; do
     # shellcheck disable=SC2086  # $target is several options
     if ! iscsiadm $target >/dev/null 2>&1; then
         # By default a dead machine blocks its disk's readers, and a node's boot, for two minutes.
-        # reopen_max=0: a broken session is retried for ever.
         iscsiadm $target --op=new
         iscsiadm $target --op=update --name=node.startup --value=automatic \
             --name=node.session.timeo.replacement_timeout --value=5 \
-            --name=node.session.reopen_max --value=0 \
             --name=node.session.initial_login_retry_max --value=2 \
             --name='node.conn[0].timeo.login_timeout' --value=5
     fi

@@ -96,8 +96,9 @@ def _set_up(c):
     _reset_by_watchdog_test(c, "server4")
     links.add_addresses(c)
     _without_sbd(c)
-    _run_example(c, "server1", "cluster.sh", map="server1:Node1;server4:Node4",
-                 link=" ".join(f"{name}={address}" for name, address in links.SECOND.items()))
+    for name in c.nodes:  # it can be repeated
+        _run_example(c, name, "cluster.sh", map="server1:Node1;server4:Node4",
+                     link=" ".join(f"{name}={address}" for name, address in links.SECOND.items()))
     c.duet("server1", LIFE)
     for name in c.nodes:
         c.sh(name, "sync")
