@@ -73,10 +73,7 @@ class SocketConnection final : public Connection {
 
  private:
   Outcome<void> connect(bool change) {
-    // duetd closes an idle connection, for example while a person thinks about a question.
-    pollfd closed{client_ ? client_->fd() : -1, POLLRDHUP, 0};
-    if (::poll(&closed, 1, 0) > 0) client_.reset();
-    if (client_) return {};
+    if (is_still_open(client_)) return {};
     auto client = connect_to_daemon(options_);
     if (client) {
       client_.emplace(std::move(*client));
@@ -164,6 +161,12 @@ Result<ipc::Client> connect_to_daemon(const ConnectionOptions& options) {
 
 std::unique_ptr<Connection> socket_connection(ConnectionOptions options) {
   return std::make_unique<SocketConnection>(std::move(options));
+}
+
+bool is_still_open(const std::optional<ipc::Client>& client) {
+  if (!client) return false;
+  pollfd closed{client->fd(), POLLRDHUP, 0};
+  return ::poll(&closed, 1, 0) <= 0;
 }
 
 }  // namespace duet::cli

@@ -23,4 +23,7 @@ struct ConnectionOptions {
 /// Connects at the first call.
 [[nodiscard]] std::unique_ptr<Connection> socket_connection(ConnectionOptions options);
 
+/// The daemons close an idle connection, for example while a person thinks about a question.
+[[nodiscard]] bool is_still_open(const std::optional<ipc::Client>& client);
+
 }  // namespace duet::cli

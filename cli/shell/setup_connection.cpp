@@ -78,7 +78,7 @@ class SetupSocket final : public Setup {
 
  private:
   Outcome<void> connect() {
-    if (client_) return {};
+    if (is_still_open(client_)) return {};
     auto client = connect_to_daemon(options_);
     if (client) {
       client_.emplace(std::move(*client));

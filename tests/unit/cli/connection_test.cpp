@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <atomic>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
@@ -54,12 +55,14 @@ class OneAnswer {
     std::filesystem::remove_all(folder_);
   }
   [[nodiscard]] std::string path() const { return (folder_ / "socket").string(); }
+  void hang_up() const { ::shutdown(accepted_, SHUT_RDWR); }
 
  private:
   void serve() {
     int peer = -1;
     if (!duet::test::eventually([&] { return (peer = ::accept(listener_.get(), nullptr, nullptr)) >= 0; })) return;
     const UniqueFd connection{peer};
+    accepted_ = peer;
     ipc::FrameReader reader{1UL << 20U};
     std::array<std::uint8_t, 4096> buffer{};
     while (true) {
@@ -79,6 +82,7 @@ class OneAnswer {
   Answerer answer_;
   std::filesystem::path folder_;
   UniqueFd listener_;
+  std::atomic<int> accepted_{-1};
   std::thread thread_;
 };
 
@@ -152,6 +156,22 @@ TEST_CASE("connection: a set-up that destroys a running cluster may be silent fo
   wanted.nodes = {{"server1", {}}, {"server4", {}}};
   wanted.overwrite = true;
   CHECK(connection->call(wanted, {}));
+}
+
+TEST_CASE("connection: one that duet-admind has closed between two requests is made again", "[cli]") {
+  const Answerer done = [](const Bytes& bytes) {
+    return encode(SetupReply{decode_setup_request(bytes).value().number, SetupResult{}});
+  };
+  const OneAnswer first{done};
+  const OneAnswer second{done};
+  const passwd* self = ::getpwuid(::geteuid());
+  REQUIRE(self != nullptr);
+  const auto connection =
+      setup_connection({.path = first.path(), .timeout = duet::test::patience, .service_user = self->pw_name});
+  REQUIRE(connection->call(ListHosts{}, {}));
+  first.hang_up();
+  std::filesystem::rename(second.path(), first.path());
+  CHECK(connection->call(ListHosts{}, {}));
 }
 
 }  // namespace duet::cli::test
