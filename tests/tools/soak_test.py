@@ -61,6 +61,13 @@ class Judges(unittest.TestCase):
                     dict(steps=[step("reloads"), step("hang-disk")]), dict(steps=[killed, step("full-disk")]),
                     dict(steps=[killed, step("hang-disk", "b")]), dict(steps=[killed, step("hang-disk", end=20)]))
 
+    def test_a_duetd_that_is_killed_while_its_node_leaves_is_a_cause(self):
+        killed = step("kill-duetd", begin=11, end=11)
+        self.border("fencing", dict(steps=[killed, step("cluster-stop")], fenced=[Event("a", 18)]),
+                    dict(steps=[killed]), dict(steps=[step("cluster-stop")]), dict(fenced=[Event("b", 18)]),
+                    dict(steps=[killed, step("cluster-stop", "b")]),
+                    *(dict(steps=[killed, step("cluster-stop", begin=begin)]) for begin in (5, 12)))
+
     def test_a_dead_fence_host_postpones_a_fencing(self):
         killed = step("kill-corosync", end=10)
         self.border("fencing", dict(steps=[killed, step("kill-virtd")], fenced=[Event("a", 159)]),

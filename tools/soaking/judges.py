@@ -11,6 +11,7 @@ BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # of an outage, before 
 UNSERVED_AT_OK = 5.0
 SECOND_COPY_AT_OK = 10.0
 BACK_ENDS_RETURN = 3.0  # after a cable is back: a request for their address, and haproxy's check interval
+LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
 
@@ -46,6 +47,10 @@ def _is_cause(step: Applied, event: Event, record: Record) -> bool:
         if kind.kills_duetd and other.kind in ("hang-disk", "read-only-disk") and other.node == step.node:
             # duetd cannot start without its store, so it stays away.
             after, end = KINDS["break-duetd"].fence_after, max(end, other.end)
+        leaving = other.kind == "cluster-stop" and other.begin <= step.end and step.begin <= other.begin + LEAVE
+        if kind.kills_duetd and leaving and other.node == step.node:
+            # systemd does not restart a unit that it is stopping, so corosync ends while the resources run.
+            after = 0
     if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):
         return False
     postponed = [other.end + KINDS[other.kind].delay for other in record.steps if KINDS[other.kind].place is Place.HOST]
