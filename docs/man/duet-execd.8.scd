@@ -177,6 +177,10 @@ _/etc/corosync/corosync.conf_, _/etc/corosync/authkey_, _/etc/cluster/fence\_xvm
 _/run/sbd.pid_, _/etc/default/sbd_ or _/etc/sysconfig/sbd_, _/run/duet/sbd-settings_
 	By these duet-execd finds *sbd*(8) and its settings. The last is a copy of the settings that the running daemon has.
 
+_/run/duet/sbd-relied-on_
+	Exists while the other node relies on this node's sbd. If sbd then ends while resources run without *duetd*(8),
+	duet-execd reboots the machine.
+
 _/var/lib/duet-execd_
 	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.
 
