@@ -319,6 +319,7 @@ def _pacemaker_with_sbd(c):
     for name, node in c.nodes.items():
         node.write("/etc/default/sbd", f'SBD_DELAY_START=no\nSBD_DEVICE="{";".join(_disks(c))}"\nSBD_OPTS="-n {name}"\n'
                                        "SBD_PACEMAKER=yes\nSBD_STARTMODE=always\nSBD_WATCHDOG_DEV=/dev/watchdog\n")
+        node.sh("systemctl start trace-ports && systemctl restart duet-execd", timeout=120)  # no duetd has pulled it in
         node.sh("systemctl enable sbd corosync pacemaker && systemctl start pacemaker", timeout=300)
     c.wait(lambda: "Online: [ server1 server4 ]" in c.sh("server1", "crm_mon -1", check=False), 60, "Pacemaker is up")
     c.server1.run(["cibadmin", "--replace", "--scope", "resources", "--xml-text",
