@@ -56,6 +56,8 @@ Outcome<void> judge_inherited_sbd(const ClusterConfig& config, const std::map<No
 }
 
 Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config) {
+  // A node before 0.3.0 cannot be asked. sbd without a device has been refused already, by have-watchdog.
+  if (!sbd::is_configured(config)) return {};
   std::map<NodeId, SbdReport> reports;
   for (const Node& node : config.nodes) {
     auto report = running_sbd(shell, node.name);
