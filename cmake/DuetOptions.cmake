@@ -33,7 +33,8 @@ duet_accepted_flags(prefix_map "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 add_compile_options(${prefix_map})
 
 # GCC collects its garbage less often where memory allows: the same code in a tenth less time. The presets keep this
-# option out of the compiler cache's keys.
+# option out of the compiler cache's keys. They also give the compiler's heap huge pages (GLIBC_TUNABLES), because page
+# faults are expensive in a virtual machine.
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
 math(EXPR mib_per_job "${memory_mib} / (${cores} + 2)")  # as many as Ninja starts
