@@ -5,7 +5,7 @@
 duet_library(execd LAYER 7
   SOURCES corosync_keeper.cpp fitness_watch.cpp own_space.cpp
           agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
-          machine_service.cpp node_files.cpp notice_key.cpp operations.cpp own_kernel.cpp password_check.cpp places.cpp
+          machine_service.cpp node_files.cpp notice_key.cpp operations.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
           unit_parts.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
           network_returns.cpp reloads.cpp stray_addresses.cpp

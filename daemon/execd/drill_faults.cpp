@@ -15,12 +15,12 @@
 #include <utility>
 
 #include "daemon/execd/boot.hpp"
-#include "daemon/execd/own_kernel.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/cgroup.hpp"
 #include "platform/process/child.hpp"
+#include "platform/process/own_kernel.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {

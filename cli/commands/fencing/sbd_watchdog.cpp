@@ -13,6 +13,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
+#include "platform/process/own_kernel.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::cli {
@@ -57,14 +58,6 @@ Outcome<void> check_node_may_reset(Machine& machine) {
   return {};
 }
 
-Outcome<void> check_not_a_container(Machine& machine) {
-  const auto kind = machine.run({.command = {"/usr/bin/systemd-detect-virt", "--container"}});
-  if (kind && kind->text == "none\n") return {};
-  return failure({.what = "this node is a container, or may be one",
-                  .why = "a watchdog would reset its host",
-                  .fix = "systemd-detect-virt --container"});
-}
-
 }  // namespace
 
 Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
@@ -86,7 +79,10 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
   if (auto idle = check_node_may_reset(shell.machine()); !idle) return tl::unexpected(idle.error());
   const auto path = watchdog_to_test(call);
   if (!path) return tl::unexpected(path.error());
-  if (auto own = check_not_a_container(shell.machine()); !own) return tl::unexpected(own.error());
+  if (auto own = check_own_kernel(read_kernel_signs()); !own) {
+    return failure(
+        {.what = own.error().what, .why = own.error().why, .fix = "use sbd only on physical or virtual machines"});
+  }
   const std::string& node = shell.machine().host_name;
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
   if (auto sure = confirm(shell, fmt::format("this resets {} without a shutdown", node), node); !sure) {

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of platform/process.
-duet_test(process_test LABEL unit SOURCES durable_directory_test.cpp process_test.cpp unit_files_test.cpp
+duet_test(process_test LABEL unit
+  SOURCES durable_directory_test.cpp own_kernel_test.cpp process_test.cpp unit_files_test.cpp
   DEPENDS process loop base)

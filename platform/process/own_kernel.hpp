@@ -8,7 +8,7 @@
 
 #include "core/base/result.hpp"
 
-namespace duet::execd {
+namespace duet {
 
 struct KernelSigns {
   std::string process_namespace;   ///< that PID 1 lives in: "pid:[4026531836]"
@@ -33,4 +33,4 @@ struct KernelSigns {
 /// backend. If all goes well it does not return.
 [[nodiscard]] Result<void> crash_kernel(const KernelSigns& signs, const std::string& trigger);
 
-}  // namespace duet::execd
+}  // namespace duet

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A kernel is crashed only where every sign says that it is the machine's own. The trigger here is a file of the test:
 // the real one is named in main() of duet-execd and nowhere else.
-#include "daemon/execd/own_kernel.hpp"
+#include "platform/process/own_kernel.hpp"
 
 #include <unistd.h>
 
@@ -11,7 +11,7 @@
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 
-namespace duet::execd {
+namespace duet {
 
 namespace {
 
@@ -95,4 +95,4 @@ TEST_CASE("power off: in a namespace of its own only the container ends, in the 
   CHECK_FALSE(check_own_power(contained));
 }
 
-}  // namespace duet::execd
+}  // namespace duet

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See own_kernel.hpp. Each sign stands alone: none of them is trusted to be there in every kind of container.
-#include "daemon/execd/own_kernel.hpp"
+#include "platform/process/own_kernel.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -16,7 +16,7 @@
 #include "platform/process/child.hpp"
 #include "platform/process/read_file.hpp"
 
-namespace duet::execd {
+namespace duet {
 
 namespace {
 
@@ -117,4 +117,4 @@ Result<void> crash_kernel(const KernelSigns& signs, const std::string& trigger) 
   return {};
 }
 
-}  // namespace duet::execd
+}  // namespace duet
