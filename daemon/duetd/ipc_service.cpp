@@ -26,6 +26,14 @@ constexpr ipc::ServerOptions reader_bounds{.connections = 16, .connections_per_u
 /// Longest wait for a change (core/message/ipc.hpp).
 constexpr std::uint32_t longest_wait_ms = 30'000;
 
+/// A command may send a trial and a dry run before its change, all with the same command line.
+std::string audit_result(const AdminReply& reply, bool dry_run) {
+  if (reply.error) return fmt::format("{}: {} {}", to_string(reply.error->code), reply.error->what, reply.error->why);
+  if (!reply.trial.empty()) return "device tested, nothing changed";
+  if (dry_run) return "dry run, nothing changed";
+  return fmt::format("done, commit {}.{}", reply.position.epoch, reply.position.index);
+}
+
 }  // namespace
 
 Role IpcService::role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group_id,
@@ -115,7 +123,7 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   const auto* action = std::get_if<ClusterAction>(&request.body);
   const bool audited = action == nullptr || !std::holds_alternative<WriteAttribute>(*action) || peer->uid != 0;
   if (audited) log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
-  asked_.emplace(client, Asked{caller, request.author, request.command, audited});
+  asked_.emplace(client, Asked{caller, request.author, request.command, audited, request.dry_run});
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);
   if (!driver_.view().executor_connected) {
@@ -130,11 +138,8 @@ void IpcService::answer(std::uint64_t client, const AdminReply& admin_reply) {
   if (found == asked_.end()) return;
   const Asked asked = std::move(found->second);
   asked_.erase(found);
-  const auto& error = admin_reply.error;
-  const std::string result =
-      error ? fmt::format("{}: {} {}", to_string(error->code), error->what, error->why)
-            : fmt::format("done, commit {}.{}", admin_reply.position.epoch, admin_reply.position.index);
-  if (asked.audited) log::audit(fmt::format("{}: {}: {}", asked.author, asked.command, result));
+  if (asked.audited)
+    log::audit(fmt::format("{}: {}: {}", asked.author, asked.command, audit_result(admin_reply, asked.dry_run)));
   if (asked.caller.connection != 0) reply(asked.caller, admin_reply);
 }
 

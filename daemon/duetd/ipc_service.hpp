@@ -40,6 +40,7 @@ class IpcService {
     std::string author;
     std::string command;
     bool audited = true;
+    bool dry_run = false;
   };
   struct Waiting {
     Caller caller;

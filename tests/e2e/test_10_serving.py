@@ -69,6 +69,8 @@ def test_changed_device_is_proven_anew(c):
     expect(done.returncode == 1 and "vmfence: no answer on server4; nothing is changed" in done.stderr,
            f"server4 was not asked: {done.returncode} {done.stderr}")
     expect("timeout" not in c.duet("server4", "stonith config vmfence").stdout, "it was changed all the same")
+    logged = c.sh("server1", "journalctl -u duetd -o cat | grep 'update vmfence timeout'")
+    expect("device tested" in logged and "commit" not in logged, f"the journal claims a change:\n{logged}")
     c.duet("server1", wrong + " --no-proof")
     c.wait(lambda: "failing, last checked" in c.text_status("server4"), 10, "server4 shows it, too")
     done = c.duet("server4", "stonith update vmfence key_file=")
