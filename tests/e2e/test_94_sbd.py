@@ -121,6 +121,11 @@ def _ready(c):
     return active, c.other(active)
 
 
+def _leave_only_sbd(c):
+    c.duet("server1", "stonith level clear")
+    c.duet("server1", "stonith disable vmfence")
+
+
 def _host_of(c, node):
     return c.lab.hosts()[c.nodes[node].spec.host]
 
@@ -238,8 +243,7 @@ def test_split_with_sbd_alone(c):
     with links.dropping(c, links.LINKS[0]):
         time.sleep(MSGWAIT)
         expect(c.is_online(victim, heir) and _boot_ids(c) == boots, "one link was not enough")
-    c.duet(heir, "stonith level clear")
-    c.duet(heir, "stonith disable vmfence")
+    _leave_only_sbd(c)
     c.duet(heir, "resource create anchor ocf:labtest:Puppet meta priority=10 --disabled")
     c.duet(heir, f"constraint location anchor avoids {victim}")
     c.duet(heir, "resource enable anchor --wait=120", timeout=150)
@@ -250,15 +254,38 @@ def test_split_with_sbd_alone(c):
 
 def test_cluster_is_stopped_after_corosync_has_died(c):
     """That stops sbd and leaves the resource running. The node resets before the other one believes its message."""
-    victim, heir = _ready(c)
-    c.duet(heir, "stonith level clear")
-    c.duet(heir, "stonith disable vmfence")
+    victim, _ = _ready(c)
+    _leave_only_sbd(c)
     with Lives(c) as lives:
         time.sleep(1)
         c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --yes'")
         c.wait(lambda: len(lives.heard()) == 2, 45, "the resource is started again")
         time.sleep(2)
         lives.check_exclusive()
+
+
+def test_cluster_kill(c):
+    """sbd outlives `cluster kill`, so it resets the node before the takeover."""
+    victim, _ = _ready(c)
+    _leave_only_sbd(c)
+    with Lives(c) as lives:
+        time.sleep(1)
+        began = c.now()
+        c.sh(victim, "sync; systemd-run -q duet cluster kill --yes")
+        _, after = _taken_over(c, lives, victim)
+    expect(began < _last_reset(c, victim) < after.first, f"{victim} did not reset before the takeover")
+
+
+def test_crash_test(c):
+    """A crash test waits for a fencing through sbd, and passes."""
+    victim, heir = _ready(c)
+    _leave_only_sbd(c)
+    with Lives(c) as lives:
+        time.sleep(1)
+        c.sh(victim, "sync")
+        said = c.duet(heir, f"crash-test {victim} --method=freeze --yes", timeout=600).stdout
+        _taken_over(c, lives, victim)
+    expect("PASS" in said and f"fenced: {victim}" in said, said)
 
 
 def test_lost_disk_upgrade_and_reboot(c):
@@ -304,6 +331,25 @@ def test_two_disks_are_lost(c):
         expect(not lives.heard(), f"started with one disk: {lives.heard()}")
         _ready(c)
         lives.check_exclusive()
+
+
+def test_removal(c):
+    """The steps of docs/sbd.md end both daemons, and nobody resets."""
+    _ready(c)
+    boots = _boot_ids(c)
+    _refused(c, "stonith sbd disable", "disk")
+    c.duet("server1", "stonith enable vmfence")
+    with Lives(c) as lives:
+        for words in ("stonith level clear", "stonith delete disk", "stonith sbd disable"):
+            c.duet("server1", words)
+        for name in c.nodes:
+            c.duet(name, "cluster stop", timeout=150)
+            c.duet(name, "cluster start --wait=120", timeout=200)
+            expect(not c.sh(name, "pgrep -x sbd", check=False), f"sbd still runs on {name}")
+        time.sleep(MSGWAIT)
+        lives.check_exclusive()
+    c.wait_settled(60)
+    expect(c.where("life") and _boot_ids(c) == boots, "the resource is stopped, or a node was reset")
 
 
 def _pacemaker_with_sbd(c):
@@ -360,6 +406,7 @@ def test_takeover_from_pacemaker(c):
 
 for _test in (test_set_up, test_host_dies, test_host_is_cut_off, test_split_with_sbd_alone,
               test_cluster_is_stopped_after_corosync_has_died, test_lost_disk_upgrade_and_reboot,
+              test_cluster_kill, test_crash_test, test_removal,
               test_two_disks_are_lost, test_read_only_and_replaced_disk, test_takeover_from_pacemaker):
     _test.vm, _test.two_hosts, _test.recipe = True, True, "vm-sbd"
 test_takeover_from_pacemaker.own_lab = True
