@@ -284,8 +284,9 @@ class Cluster:
         return seen
 
     def learnt_of_loss(self, node, since):
-        """When `node` was told that its peer is gone: by the peer's host, or else by corosync."""
-        return self._first_line(node, "duetd", " reported by its host$", since) or self.lost_member(node, since)
+        """When `node` was told that its peer is gone: by the peer's host or fence device, or else by corosync."""
+        told = " reported by its host$| lost: it is silent, and its fence device reports it as off$"
+        return self._first_line(node, "duetd", told, since) or self.lost_member(node, since)
 
     def dispatched(self, node, since):
         """When duetd of `node` gave the first order to fence its peer after `since` (wall clock), by its journal."""
