@@ -49,7 +49,7 @@ class OtherNode {
   OtherNode() {
     REQUIRE(pipe2(ready_.data(), O_CLOEXEC) == 0);
     REQUIRE(pipe2(go_.data(), O_CLOEXEC) == 0);
-    pid_ = fork();
+    pid_ = test::fork_without_threads();
     REQUIRE(pid_ >= 0);
     if (pid_ == 0) live();
     char byte = 0;

@@ -17,9 +17,13 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
+#include <iterator>
+#include <thread>
 #include <vector>
 
+#include "platform/clock/clock.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::test {
@@ -146,6 +150,20 @@ void PrivateCorosync::pause() {
 }
 void PrivateCorosync::resume() {
   ::kill(pid_, SIGCONT);
+}
+
+pid_t fork_without_threads() {
+#ifdef __SANITIZE_THREAD__
+  constexpr int lasting_threads = 2;  // the sanitizer has one
+#else
+  constexpr int lasting_threads = 1;
+#endif
+  const auto threads = [] { return std::distance(std::filesystem::directory_iterator{"/proc/self/task"}, {}); };
+  for (const Instant end = boot_now() + 30s; threads() > lasting_threads && boot_now() < end;) {
+    std::this_thread::sleep_for(10ms);
+  }
+  REQUIRE(threads() <= lasting_threads);
+  return fork();
 }
 
 }  // namespace duet::test

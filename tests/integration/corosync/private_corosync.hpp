@@ -36,4 +36,7 @@ class PrivateCorosync {
   pid_t pid_ = -1;
 };
 
+/// The detached threads of an earlier test's session may still run. A child would wait for ever for a lock of theirs.
+pid_t fork_without_threads();
+
 }  // namespace duet::test

@@ -7,10 +7,7 @@
 #include <unistd.h>
 
 #include <csignal>
-#include <filesystem>
-#include <iterator>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "tests/catch.hpp"
@@ -197,25 +194,10 @@ TEST_CASE("corosync: a stopped corosync does not hold up the loop", "[corosync][
   CHECK(recorder.until([&] { return recorder.messages.size() == 100; }));
 }
 
-/// The detached threads of an earlier test's session may still run. A child would wait for ever for a lock of theirs.
-pid_t fork_without_threads() {
-#ifdef __SANITIZE_THREAD__
-  constexpr int lasting_threads = 2;  // the sanitizer has one
-#else
-  constexpr int lasting_threads = 1;
-#endif
-  const auto threads = [] { return std::distance(std::filesystem::directory_iterator{"/proc/self/task"}, {}); };
-  for (const Instant end = boot_now() + 30s; threads() > lasting_threads && boot_now() < end;) {
-    std::this_thread::sleep_for(10ms);
-  }
-  REQUIRE(threads() <= lasting_threads);
-  return fork();
-}
-
 /// Another process of this node in the same group: sends one message and goes. It is in no view, since it does not
 /// count. It waits for intrude(), because the thread sanitizer allows no fork once a session has its threads.
 pid_t prepare_intruder() {
-  const pid_t child = fork_without_threads();
+  const pid_t child = test::fork_without_threads();
   REQUIRE(child >= 0);
   if (child == 0) {
     std::raise(SIGSTOP);
@@ -256,7 +238,7 @@ TEST_CASE("corosync: a second process of the node in the group is no member and 
 TEST_CASE("corosync: the second process of the node is no member, also with the lower pid", "[corosync][A11]") {
   if (!test::enter_sandbox()) return;
   const test::PrivateCorosync corosync;
-  const pid_t child = fork_without_threads();  // the higher pid, but for the moment when they wrap around
+  const pid_t child = test::fork_without_threads();  // the higher pid, but for the moment when they wrap around
   REQUIRE(child >= 0);
   if (child == 0) {
     Recorder first;
