@@ -6,7 +6,10 @@
 #include <fmt/core.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
+// After sys/mount.h, which before glibc 2.36 cannot follow it.
+#include <linux/mount.h>
 
 #include <cerrno>
 #include <filesystem>
@@ -23,16 +26,19 @@ namespace {
 /// Only a limit: memory is taken as it is used. A thousand results with the longest output need half of it.
 constexpr const char* own_space_size = "256m";
 
+// The mount API is called through syscall(): glibc has its wrappers from 2.36 on, and RHEL 9 has 2.34.
 UniqueFd detached_tmpfs() {
-  const UniqueFd context{fsopen("tmpfs", FSOPEN_CLOEXEC)};
-  const auto set = [&](const char* key, const char* value) {
-    return fsconfig(context.get(), FSCONFIG_SET_STRING, key, value, 0) == 0;
+  const UniqueFd context{static_cast<int>(syscall(SYS_fsopen, "tmpfs", FSOPEN_CLOEXEC))};
+  const auto configure = [&](fsconfig_command command, const char* key, const char* value) {
+    return syscall(SYS_fsconfig, context.get(), command, key, value, 0) == 0;
   };
+  const auto set = [&](const char* key, const char* value) { return configure(FSCONFIG_SET_STRING, key, value); };
   if (!context || !set("source", "tmpfs") || !set("size", own_space_size) || !set("mode", "0700") ||
-      fsconfig(context.get(), FSCONFIG_CMD_CREATE, nullptr, nullptr, 0) != 0) {
+      !configure(FSCONFIG_CMD_CREATE, nullptr, nullptr)) {
     return {};
   }
-  return UniqueFd{fsmount(context.get(), FSMOUNT_CLOEXEC, MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV | MOUNT_ATTR_NOEXEC)};
+  constexpr unsigned attributes = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV | MOUNT_ATTR_NOEXEC;
+  return UniqueFd{static_cast<int>(syscall(SYS_fsmount, context.get(), FSMOUNT_CLOEXEC, attributes))};
 }
 
 }  // namespace
@@ -61,7 +67,8 @@ Result<void> give_own_space(const std::string& directory) {
     if (!content) return fail(Errc::storage, content.error().what);
     if (auto copied = replace_file(space.get(), name, *content); !copied) return copied;
   }
-  if (move_mount(space.get(), "", AT_FDCWD, directory.c_str(), MOVE_MOUNT_F_EMPTY_PATH) != 0) return failed(errno);
+  if (syscall(SYS_move_mount, space.get(), "", AT_FDCWD, directory.c_str(), MOVE_MOUNT_F_EMPTY_PATH) != 0)
+    return failed(errno);
   for (const std::string& name : names) unlinkat(covered.get(), name.c_str(), 0);
   return {};
 }
