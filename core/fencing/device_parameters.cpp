@@ -3,6 +3,7 @@
 #include "core/fencing/device_parameters.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

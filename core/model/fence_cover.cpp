@@ -3,6 +3,7 @@
 #include "core/model/fence_cover.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

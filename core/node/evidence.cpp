@@ -3,6 +3,7 @@
 #include "core/node/evidence.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"

@@ -3,6 +3,7 @@
 #include "core/node/leave.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

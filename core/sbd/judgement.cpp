@@ -3,6 +3,7 @@
 #include "core/sbd/judgement.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What several commands need: which nodes are meant, how the whole went, files on all nodes.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -4,6 +4,7 @@
 #include "daemon/alertd/notification.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

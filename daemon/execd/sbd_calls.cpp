@@ -3,6 +3,7 @@
 #include "daemon/execd/sbd_calls.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -3,6 +3,7 @@
 #include "daemon/execd/sbd_setup.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 #include <set>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // config show, export, backup, history, show, diff.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

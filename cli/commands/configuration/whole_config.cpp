@@ -2,6 +2,7 @@
 // Changes of the configuration as a whole: rollback, apply, restore, cib-push. All of them name the configuration that
 // is wanted; core/admin finds the edits that lead there.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

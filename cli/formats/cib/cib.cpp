@@ -3,6 +3,7 @@
 #include "cli/formats/cib/cib.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <limits>

@@ -3,6 +3,7 @@
 #include "cli/formats/cib/cib_xml.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

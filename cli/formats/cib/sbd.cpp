@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // sbd with disks in a CIB: the plug-in external/sbd, and the property that Pacemaker sets while the daemon runs.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/formats/cib/reading.hpp"
 #include "core/model/options.hpp"
