@@ -9,7 +9,9 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
+#include "core/model/fence_cover.hpp"
 #include "core/model/service_check.hpp"
+#include "core/setup/corosync_conf.hpp"
 #include "core/xvm/address.hpp"
 
 namespace duet::cli {
@@ -17,6 +19,20 @@ namespace duet::cli {
 namespace {
 
 using Words = std::vector<std::string>;
+
+/// The host's name, without its domain if the peer is named without one. The full name stays where corosync.conf or
+/// the fence map has it already.
+std::string own_node_name(Shell& shell, const Invocation& call) {
+  const std::string& full = shell.machine().host_name;
+  bool keeps_domain = call.args[1].find('.') != std::string::npos;
+  if (const auto map = parse_host_map(call.value("fence-map").value_or(""))) {
+    keeps_domain = keeps_domain || std::ranges::count(*map, full, &HostMapEntry::node) > 0;
+  }
+  if (const auto conf = setup::read_conf(shell.machine().corosync_conf().value_or(""))) {
+    keeps_domain = keeps_domain || std::ranges::count(setup::nodes_of(*conf), full, &setup::CorosyncNode::name) > 0;
+  }
+  return keeps_domain ? full : full.substr(0, full.find('.'));
+}
 
 void add_cluster(std::vector<Words>& steps, const Invocation& call, const std::string& self) {
   const std::string& peer = call.args[1];
@@ -89,7 +105,7 @@ Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
   if (call.has("nic") && !call.has("vip")) return usage_failure("'--nic' needs '--vip'");
   if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
   std::vector<Words> steps;
-  add_cluster(steps, call, shell.machine().host_name);
+  add_cluster(steps, call, own_node_name(shell, call));
   if (auto good = add_fencing(steps, call); !good) return tl::unexpected(good.error());
   if (auto good = add_resources(steps, call); !good) return tl::unexpected(good.error());
   return steps;

@@ -230,7 +230,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   machine.root = call.root;
   machine.as_pcs = call.as_pcs;
   machine.trusted_keys = [&call] { return call.trusted_keys; };
-  machine.host_name = "server1";
+  machine.host_name = call.host_name;
   machine.corosync_conf = [&call]() -> Outcome<std::string> {
     if (!call.corosync_conf.empty()) return call.corosync_conf;
     return cli::failure({.code = Exit::not_found, .what = "there is no corosync.conf"});

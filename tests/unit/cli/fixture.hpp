@@ -77,6 +77,7 @@ struct Call {
   bool as_pcs = false;
   std::string trusted_keys = {};  ///< the file
   Duration clock_step{0};         ///< passes whenever the command reads the clock
+  std::string host_name = "server1";
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

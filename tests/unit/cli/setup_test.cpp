@@ -208,6 +208,20 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
   CHECK(daemon.view.effective.devices.size() == 1);
 }
 
+TEST_CASE("init: this node is named like its peer, with or without a domain", "[cli][init]") {
+  FakeDaemon daemon;
+  const auto names = [&](const std::string& words, const std::string& conf = {}) {
+    const std::string out =
+        duet(daemon, "init C --dry-run " + words, {.corosync_conf = conf, .host_name = "a.example.org"}).out;
+    const auto begin = out.find("setup C ") + 8;
+    return out.substr(begin, out.find(" --enable") - begin);
+  };
+  CHECK(names("b") == "a b");
+  CHECK(names("b.example.org") == "a.example.org b.example.org");
+  CHECK(names("b --fence-map=a.example.org:A;b:B") == "a.example.org b");
+  CHECK(names("b", "nodelist {\n node {\n name: a.example.org\n nodeid: 1\n }\n}\n") == "a.example.org b");
+}
+
 TEST_CASE("init: --fence-host fences over TCP", "[cli][init]") {
   FakeDaemon daemon;
   const std::string line = "init TestCluster server4 --dry-run --fence-host=";
