@@ -10,7 +10,7 @@ import time
 from harness import checkers
 from harness.runner import expect, figure
 from harness.terminal import Terminal
-from lab import fencehost
+from lab import fencehost, stock
 from lab.build import ROOT
 from lab.settings import VIP
 
@@ -46,9 +46,17 @@ def readme_commands():
 
 
 def test_the_readmes_way(c):
-    """At most 3 commands from the installed programs to a cluster, at most 8 to the fenced pair; no file is edited."""
+    """At most 3 commands from the installed programs to a cluster, at most 8 to the fenced pair; no file is edited.
+    The machines are as Debian leaves them."""
     for name in c.nodes:
         c.sh(name, "rm /etc/cluster/fence_xvm.key")
+        c.wait(lambda name=name: c.sh(name, "systemctl is-active corosync haproxy | xargs") == "active active", 30,
+               f"the packaged services run on {name}")
+        expect(c.sh(name, "hostname") == f"{name}.{stock.DOMAIN}", c.sh(name, "hostname"))
+        expect("Nodes:            1" in c.sh(name, "corosync-quorumtool -s"), "no ring of one node")
+        for where, line in readme_commands():
+            if where == "both machines" and "systemctl" in line:
+                c.sh(name, line.removeprefix("sudo "))
     commands = [(where, line) for where, line in readme_commands() if not re.search(r"apt install|systemctl", line)]
     expect(len(commands) <= 8, f"{len(commands)} commands")
     code, formed, offered = None, None, None
@@ -71,9 +79,11 @@ def test_the_readmes_way(c):
     expect(formed is not None and formed <= 3, f"a cluster after {formed} commands")
     c.wait_settled()
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
+    running = [name for name in c.nodes if c.sh(name, "systemctl is-active haproxy", check=False) == "active"]
+    expect(running == [c.where("haproxy")], f"haproxy runs on {running}")
 
 
-test_the_readmes_way.machines = True
+test_the_readmes_way.machines = test_the_readmes_way.stock = True
 
 
 def test_init_does_all_of_it(c):

@@ -17,7 +17,7 @@ def run(args):
     packages.check_machine()
     lab = Lab(args.id or ("vm" if args.vm else "demo"), Progress(), args.vm)
     if args.command == "up":
-        return up(lab, args.build, args.two_hosts)
+        return up(lab, args.build, args.two_hosts, args.stock)
     if not lab.exists():
         if args.command == "down":
             print("nothing to undo")
@@ -26,7 +26,7 @@ def run(args):
     return globals()["do_" + args.command](lab, args)
 
 
-def up(lab, build_dir, two_hosts=False):
+def up(lab, build_dir, two_hosts=False, stock=False):
     """`up`: from nothing to a page fetched through the floating address."""
     progress = lab.progress
     with progress.step("packages"):
@@ -43,7 +43,12 @@ def up(lab, build_dir, two_hosts=False):
             while not wait([root], procs.SIGN_OF_LIFE).done:
                 progress.say("  still downloading and unpacking packages")
             root.result()
-    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), files=example.files(), two_hosts=two_hosts)
+    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), cluster=not stock, enable=not stock, files=example.files(),
+           two_hosts=two_hosts, stock=stock)
+    if stock:
+        print("server1 and server4 are up, and have the key of their fence host.\n"
+              "Next: tools/demo exec server4 -- duet token")
+        return 0
     with progress.step("corosync: both members"):
         lab.wait_corosync(120 if lab.settings.vm else 40)
     server1 = lab.node("server1")

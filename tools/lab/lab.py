@@ -6,6 +6,7 @@ import sys
 import time
 
 from . import backends, cleanup, debs, fencehost, hypervisor, layer, machine, network, nodefiles, procs, rootfs
+from . import stock as stock_nodes
 from .host import Host
 from .journal import Journal
 from .machine import Machine
@@ -76,7 +77,7 @@ class Lab:
         return journal
 
     def up(self, journal, recipe="base", build_dir=None, cluster=True, enable=True, files=None, packages=None,
-           prepare=(), two_hosts=False):
+           prepare=(), two_hosts=False, stock=False):
         """Makes everything and boots both nodes. `journal` comes from lock(). An older lab of this id is undone first.
 
         build_dir: a built tree of Duet, whose packages are installed; or None. cluster: write corosync.conf and key.
@@ -84,6 +85,7 @@ class Lab:
         files: {path in the node: (path here, mode)} that both nodes get before they boot.
         packages: debs.Packages that the nodes get in place of those of build_dir; without build_dir, the host too.
         prepare: more command lines for hypervisor.start(). two_hosts: each node has a host of its own (host.py).
+        stock: the nodes are as Debian's packages leave them (stock.py); it needs cluster=False.
         """
         settings = self.settings
         recipe = "vm" if settings.vm and not recipe.startswith("vm") else recipe
@@ -103,6 +105,8 @@ class Lab:
                 layers.insert(0, self._install_duet(root, recipe, build_dir, packages))
         with self.progress.step("network, libvirtd, fence host, web back ends"):
             self._write_nodes(cluster, enable, files or {})
+            for spec in NODES if stock else ():
+                stock_nodes.restore(root, os.path.join(settings.node_dir(spec), "upper"), spec)
             network.create(settings, journal)
             for host in self.hosts().values():
                 host.create(journal)

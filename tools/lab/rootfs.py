@@ -6,10 +6,10 @@ import hashlib
 import os
 import shutil
 
-from . import bootable, distribution, packages, procs
+from . import bootable, distribution, packages, procs, stock
 from .settings import CACHE, LabError
 
-FORMAT = "4"  # raise it when CUSTOMIZE changes what a root looks like
+FORMAT = "5"  # raise it when CUSTOMIZE changes what a root looks like
 
 BASE = """systemd systemd-sysv dbus udev kmod iproute2 iputils-ping procps psmisc python3-minimal
 corosync haproxy rsyslog fence-virt resource-agents curl nftables apache2-bin
@@ -106,6 +106,7 @@ def _bootstrap(recipe, target):
 
 
 def _customise(root):
+    stock.keep(root)
     systemctl = ["systemctl", f"--root={root}", "--quiet"]
     for unit in DISABLED:
         procs.run([*systemctl, "disable", unit], check=False)

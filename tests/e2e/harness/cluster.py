@@ -61,11 +61,11 @@ class Cluster:
         self.lab.wait_corosync(40 * self.patience)
         self.wait_online(timeout=40)
 
-    def machines(self):
-        """A new lab whose nodes have the programs and no cluster; haproxy is configured."""
+    def machines(self, stock=False):
+        """A new lab whose nodes have the programs and no cluster; haproxy is configured. `stock`: see lab/stock.py."""
         files = {**example.files(), **checkers.node_files(self.lab.settings)}
         self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files,
-                    two_hosts=self.two_hosts)
+                    two_hosts=self.two_hosts, stock=stock)
         checkers.observe(self)
 
     def close(self):

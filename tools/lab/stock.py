@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Nodes as Debian leaves them: corosync runs its packaged one-node ring, services are enabled by their packages, and
+the host name is fully qualified and resolves to a loopback address.
+
+rootfs.py tidies all that away in the common root. keep() saves it before, and restore() gives it back to one node."""
+
+import shutil
+from pathlib import Path
+
+from . import nodefiles
+from .settings import HOST_IP, NODES, NodeSpec
+
+DOMAIN = "lab.example"
+_KEPT = "usr/local/share/lab-stock"
+_WANTS = "etc/systemd/system/multi-user.target.wants"
+_NEVER = ("e2scrub_reap.service",)  # it looks for volumes of the machine that runs the containers
+
+
+def keep(root: str) -> None:
+    """Copies corosync's packaged configuration and the links of the enabled services aside."""
+    for path in (Path(root, "etc/corosync/corosync.conf"), *Path(root, _WANTS).glob("*.service")):
+        if (path.is_symlink() or path.exists()) and path.name not in _NEVER:
+            copy = Path(root, _KEPT, path.relative_to(root))
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy2(path, copy, follow_symlinks=False)
+
+
+def restore(root: str, upper: str, spec: NodeSpec) -> None:
+    """`upper` is the node's overlay over `root`, with the files of nodefiles.write_identity()."""
+    shutil.copytree(Path(root, _KEPT), upper, symlinks=True, dirs_exist_ok=True)
+    nodefiles.write(f"{upper}/etc/hostname", f"{spec.name}.{DOMAIN}\n")
+    # The installer writes the line of the machine itself. The other machine's line stands for the name service.
+    hosts = ["127.0.0.1 localhost", f"{HOST_IP} host",
+             *(f"{'127.0.1.1' if node == spec else node.address} {node.name}.{DOMAIN} {node.name}" for node in NODES)]
+    nodefiles.write(f"{upper}/etc/hosts", "\n".join(hosts) + "\n")
