@@ -57,7 +57,7 @@ if(CMAKE_UNITY_BUILD AND NOT DUET_WARN_SHADOW_IN_BATCHES)
 endif()
 if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # At -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
-  # The release build of `tools/test full` keeps the warnings.
+  # The release build of `tools/test release` keeps the warnings.
   target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
 endif()
 

@@ -41,12 +41,14 @@ function(duet_install_page source page pages)
 endfunction()
 
 cmake_path(GET CMAKE_CURRENT_LIST_DIR PARENT_PATH source)
-file(GLOB pages RELATIVE "${source}" "${source}/examples/*/README.md")
-foreach(name agent-calls from-keepalived rhel
-             alerts backup clones events fence-devices from-pacemaker limitations messages monitoring operating
-             resources sbd security upgrading)
-  list(APPEND pages "docs/${name}.md")
-endforeach()
+file(GLOB pages RELATIVE "${source}" "${source}/docs/*.md" "${source}/examples/*/README.md")
+# Every page is for users, unless the README lists it for contributors.
+file(READ "${source}/README.md" readme)
+if(NOT readme MATCHES "\n### For contributors\n([^#]*)")
+  message(FATAL_ERROR "README.md has no section 'For contributors', which names the pages that are not installed")
+endif()
+string(REGEX MATCHALL "docs/[A-Za-z-]+\\.md" for_contributors "${CMAKE_MATCH_1}")
+list(REMOVE_ITEM pages ${for_contributors})
 foreach(page IN LISTS pages)
   duet_install_page("${source}" "${page}" "${pages}")
 endforeach()
