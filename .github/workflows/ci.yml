@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: Apache-2.0
+# The unit tests, the linters and the packages, by the commands of the README. The tests on real nodes need a machine
+# of their own: .ci/run runs those.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: tools/test ${{ matrix.mode }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      # As root, a test fails if it cannot make cgroups and namespaces. --init reaps the processes that tests orphan.
+      options: --privileged --init
+    strategy:
+      fail-fast: false
+      matrix:
+        mode: [unit, lint]
+    steps:
+      - name: Install what a bare container lacks
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: tools/test ${{ matrix.mode }}
+
+  debian-packages:
+    name: Packages of Debian ${{ matrix.release }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    container: debian:${{ matrix.release }}
+    strategy:
+      fail-fast: false
+      matrix:
+        release: [12, 13]
+    steps:
+      - name: Install what a bare container lacks
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
+      - uses: actions/checkout@v4
+      - run: tools/package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: debian-${{ matrix.release }}
+          path: build/release/packages/*.deb
+          if-no-files-found: error
+
+  rpms:
+    name: Packages of Rocky Linux 9
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    container: rockylinux/rockylinux:9
+    steps:
+      - name: Enable the repositories of docs/rhel.md
+        run: |
+          dnf install -y git python3 rpm-build dnf-plugins-core epel-release
+          dnf config-manager --set-enabled crb highavailability
+      - uses: actions/checkout@v4
+      - run: dnf builddep -y rpm/duet.spec
+      - run: tools/package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: rocky-9
+          path: build/rpm/**/*.rpm
+          if-no-files-found: error
