@@ -1,20 +1,45 @@
 # SPDX-License-Identifier: Apache-2.0
 """The compiler, libraries and Python of RHEL 9 on a Debian 12 machine: GCC 11 from Debian, the rest from conda-forge.
-Neither has libmicrohttpd 0.9.72."""
+Neither has libmicrohttpd 0.9.72. A second build has fmt 11, which the distributions after RHEL 9 ship."""
 
 import shutil
 from pathlib import Path
+from typing import NamedTuple
 
 from . import procs
 from .build import ROOT
 from .settings import LabError
 
-BUILD = Path(ROOT, "build/portability")
 PREFIXES = Path(ROOT, "build/old-tools")
 # Each in a prefix of its own: curl brings the headers of an OpenSSL that is older than RHEL 9's.
 _WANTED = {"libraries": ["--no-deps", "libprotobuf=3.14", "fmt=8.1"], "curl": ["libcurl=7.76.1"],
-           "python": ["python=3.9"]}
+           "python": ["python=3.9"], "glibc": ["sysroot_linux-64=2.34"], "fmt": ["--no-deps", "fmt=11"]}
 PYTHON = PREFIXES / "python/bin/python3"
+SYSROOT = PREFIXES / "glibc/x86_64-conda-linux-gnu/sysroot"
+# The C library's headers and its libc.so.6 come from the sysroot, and only what that lacks from this machine.
+_GLIBC_COMPILE = [f"--sysroot={SYSROOT}", "-idirafter /usr/include", "-idirafter /usr/include/x86_64-linux-gnu"]
+# Debian's shared libraries need a newer C library themselves, which is no fault of our programs.
+_GLIBC_LINK = [f"-B{SYSROOT}/usr/lib64", f"-L{SYSROOT}/usr/lib64", "-L/usr/lib/x86_64-linux-gnu",
+               "-Wl,--allow-shlib-undefined"]
+
+
+class Toolset(NamedTuple):
+    """One build folder, and the options of CMake that choose its compiler and libraries."""
+    build: Path
+    options: list[str]
+
+    def configure_command(self) -> list[str]:
+        """Without optimization, for only the programs' sources are in question."""
+        return ["env", f"PKG_CONFIG_PATH={PREFIXES / 'pkgconfig'}", "cmake", "-B", str(self.build), "-G", "Ninja",
+                "-DCMAKE_BUILD_TYPE=None", "-DDUET_HARDEN=OFF", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36", *self.options]
+
+
+RHEL_9 = Toolset(Path(ROOT, "build/portability"), [
+    "-DCMAKE_CXX_COMPILER=g++-11", f"-DCMAKE_CXX_FLAGS={' '.join(['-O0', *_GLIBC_COMPILE])}",
+    f"-DCMAKE_EXE_LINKER_FLAGS={' '.join(_GLIBC_LINK)}", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'libraries'}",
+    "-DCMAKE_LIBRARY_ARCHITECTURE=x86_64-linux-gnu", "-DDUET_CRYPTO_ARCHIVE="])  # RHEL has no static libcrypto
+FMT_11 = Toolset(Path(ROOT, "build/portability-fmt"), [
+    "-DCMAKE_CXX_FLAGS=-O0", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'fmt'}"])
 
 
 def ensure() -> None:
@@ -33,11 +58,3 @@ def ensure() -> None:
         stamp.write_text(str(packages), encoding="ascii")
     (PREFIXES / "pkgconfig").mkdir(exist_ok=True)
     shutil.copy(PREFIXES / "curl/lib/pkgconfig/libcurl.pc", PREFIXES / "pkgconfig")
-
-
-def configure_command() -> list[str]:
-    """Without optimization, for only the programs' sources are in question. RHEL has no static libcrypto."""
-    return ["env", f"PKG_CONFIG_PATH={PREFIXES / 'pkgconfig'}", "cmake", "-B", str(BUILD), "-G", "Ninja",
-            "-DCMAKE_CXX_COMPILER=g++-11", "-DCMAKE_BUILD_TYPE=None", "-DCMAKE_CXX_FLAGS=-O0", "-DDUET_HARDEN=OFF",
-            "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36", "-DDUET_CRYPTO_ARCHIVE=",
-            f"-DCMAKE_PREFIX_PATH={PREFIXES / 'libraries'}"]
