@@ -35,7 +35,8 @@ class Linters(unittest.TestCase):
 
     def count(self, mode, name):
         """What that part of a mode of tools/test makes of the tree."""
-        named = {part.name: part for stage in modes.MODES[mode].stages() for part in (*stage.parts, *stage.beside)}
+        stages = modes.MODES[mode].stages(mock.Mock())
+        named = {part.name: part for stage in stages for part in (*stage.parts, *stage.beside)}
         self.write({"build/gate/compile_commands.json": "[]"})
         with mock.patch.object(parts, "ROOT", str(self.root)), \
                 mock.patch.dict("os.environ", XDG_CACHE_HOME=str(self.root / ".cache")):
@@ -88,7 +89,7 @@ class Linters(unittest.TestCase):
         files = {"core/new.cpp": "int half(int a) {\n  int zero = 0;\n  return a / zero;\n}\n"}
         self.assertEqual(self.verdicts(files), {("clang-tidy", "core/new.cpp"): ""})
         self.assertIn("core.DivideZero", self.verdicts(files, lint.analyze)["clang-tidy", "core/new.cpp"])
-        self.assertIn("core.DivideZero", self.count("full", "path analysis").causes[0])
+        self.assertIn("core.DivideZero", self.count("release", "path analysis").causes[0])
 
     def test_progress_is_printed_while_a_linter_runs(self):
         with mock.patch.object(lint, "_REPORT_EVERY", 0.001):

@@ -12,13 +12,14 @@ from unittest import mock
 
 from harness import runner
 from lab import released
-from suite import changed, command, modes, parts, run
+from suite import changed, command, modes, parts, passes, run
 
 ROOT = Path(command.ROOT)
+NO_PASSES = mock.Mock(run=lambda name, tests, file="": tests())
 
 
 def names(mode):
-    return [part.name for stage in modes.MODES[mode].stages() for part in (*stage.parts, *stage.beside)]
+    return [part.name for stage in modes.MODES[mode].stages(NO_PASSES) for part in (*stage.parts, *stage.beside)]
 
 
 class Modes(unittest.TestCase):
@@ -29,18 +30,42 @@ class Modes(unittest.TestCase):
     def test_full_has_all_of_the_gate(self):
         self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT})
 
+    def test_release_has_all_of_the_other_modes(self):
+        others = {name for mode in ("full", "vm", "debian13", "portability") for name in names(mode)}
+        # The soak has the release build there, and the RPMs are among its end-to-end tests.
+        self.assertEqual(others - set(names("release")),
+                         {modes.PRODUCT, "soak of the gate build", "RPMs on real nodes"})
+        self.assertIn("soak of the release build", names("release"))
+
+    def end_to_end_tests(self, mode):
+        chosen = {part.run.args[2] for stage in modes.MODES[mode].stages(NO_PASSES) for part in stage.parts
+                  if getattr(part.run, "func", None) is modes.real_nodes.end_to_end}
+        return {test for test in self.all_tests if runner.part_of(test[0], test[2]) in chosen}
+
+    def test_each_end_to_end_test_has_its_mode(self):
+        self.all_tests = set(runner.discover("", long=True))
+        self.assertEqual(self.end_to_end_tests("release"), self.all_tests)
+        emulated = {test for test in self.all_tests if getattr(test[2], "vm", False)}
+        long = {test for test in self.all_tests if getattr(test[2], "long", False)}
+        other_builds = {test for test in self.all_tests if test[0] in ("test_92_upgrade", "test_96_debian13")}
+        self.assertEqual(self.end_to_end_tests("vm"), emulated - long)
+        self.assertEqual(self.end_to_end_tests("full"), self.all_tests - emulated - long - other_builds)
+
+    def test_only_the_long_modes_skip_what_has_passed(self):
+        self.assertEqual({name for name, mode in modes.MODES.items() if mode.continues}, {"full", "vm", "release"})
+
     def test_a_part_needs_only_what_has_ended_before_it_or_what_it_can_wait_for(self):
         for name in modes.MODES.keys() - {"changed"}:
             ended = set()
-            for stage in modes.MODES[name].stages():
+            for stage in modes.MODES[name].stages(NO_PASSES):
                 for part in (*stage.beside, *stage.parts):
                     self.assertLessEqual(set(part.needs), ended, name)
                     ended.add(part.name)
 
     def test_single_parts_come_with_what_they_need(self):
-        stages = modes.MODES["full"].stages()
-        chosen = [part.name for stage in modes.only(stages, ["mutants", "soak"]) for row in stage for part in row]
-        self.assertEqual(chosen, ["release build", "mutants build", "mutants", "soak"])
+        stages = modes.MODES["full"].stages(NO_PASSES)
+        chosen = [part.name for stage in modes.only(stages, ["mutants", "unit"]) for row in stage for part in row]
+        self.assertEqual(chosen, ["build", "unit", "mutants build", "mutants"])
         self.assertRaisesRegex(modes.LabError, "no part 'mutant'.* mutants", modes.only, stages, ["mutant"])
 
     def run_stage(self, build):
@@ -52,7 +77,7 @@ class Modes(unittest.TestCase):
         beside = [modes.Part("build", (), lambda: reached.wait(60) and build()),
                   modes.Part("more", (), lambda: parts.Count(int(tested.wait(60))))]
         with contextlib.redirect_stdout(io.StringIO()), mock.patch.object(command, "end_all"):
-            run._run_stages([modes.Stage(own, beside)], results, {})
+            run._run_stages([modes.Stage(own, beside)], NO_PASSES, results, {})
         return {name for name, count in results.items() if count.failed}
 
     def test_a_part_waits_for_what_it_needs_of_the_other_row_and_no_longer(self):
@@ -69,6 +94,54 @@ class Modes(unittest.TestCase):
         files = {file for file, _, _ in runner.of_the_gate()}
         self.assertTrue(files)
         self.assertFalse(files & set(runner.ALONE))
+
+
+class RememberedPasses(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        subprocess.run(["git", "init", self.root], capture_output=True, check=True)
+        (self.root / "tests/e2e").mkdir(parents=True)
+        for name, text in {".gitignore": "build", "main.cpp": "", "tests/e2e/test_a.py": "", "tests/e2e/test_b.py": "",
+                           "tests/e2e/test_c.py": "from test_a import ready"}.items():
+            (self.root / name).write_text(text)
+
+    def what_runs(self, recalls=True, failing=(), meanwhile=lambda: None):
+        ran, remembered = [], passes.Passes(self.root, recalls)
+        for name, file in (("unit", ""), ("a", "test_a"), ("b", "test_b"), ("c", "test_c")):
+            def tests(name=name):
+                ran.append(name)
+                meanwhile()
+                return parts.Count(7, int(name in failing))
+            self.assertEqual(remembered.run(name, tests, file).passed, 7)
+        return ran
+
+    def test_only_what_has_not_passed_runs_again(self):
+        self.assertEqual(self.what_runs(failing=["b"]), ["unit", "a", "b", "c"])
+        self.assertEqual(self.what_runs(), ["b"])
+        self.assertEqual(self.what_runs(), [])
+
+    def test_a_later_failure_deletes_a_pass(self):
+        self.what_runs()
+        self.assertEqual(self.what_runs(recalls=False, failing=["unit"]), ["unit", "a", "b", "c"])
+        self.assertEqual(self.what_runs(), ["unit"])
+
+    def test_a_changed_source_or_variable_repeats_everything(self):
+        self.what_runs()
+        (self.root / "main.cpp").write_text("changed")
+        self.assertEqual(len(self.what_runs()), 4)
+        with mock.patch.dict("os.environ", DUET_FENCE_AGENT="original"):
+            self.assertEqual(len(self.what_runs()), 4)
+
+    def test_a_changed_test_repeats_its_file_and_those_that_import_it(self):
+        self.what_runs()
+        (self.root / "tests/e2e/test_a.py").write_text("changed")
+        self.assertEqual(self.what_runs(), ["a", "c"])
+
+    def test_a_pass_during_an_edit_does_not_count(self):
+        self.what_runs(meanwhile=lambda: (self.root / "main.cpp").write_text("changed"))
+        (self.root / "main.cpp").write_text("")
+        self.assertEqual(len(self.what_runs()), 4)
 
 
 class Changed(unittest.TestCase):

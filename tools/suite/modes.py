@@ -6,12 +6,13 @@ from functools import partial
 from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
-from lab import distribution, released
+from lab import distribution, old_tools, released
 from lab.settings import LabError
 
-from . import changed, lint, parts
+from . import changed, lint, parts, real_nodes
 from .command import ROOT, say
 from .parts import Count
+from .passes import Passes
 
 QUICK_SEEDS = 100
 CHANGED_SEEDS = 20
@@ -23,6 +24,8 @@ NOT_SANITIZED = r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_
 FRESH_SEEDS = 200  # at least: two canaries
 FULL_SEEDS_SECONDS = 60
 SEEDS_ALONE_SECONDS = 300
+CAMPAIGN_SECONDS = 450  # for each of four families
+LABS = 4  # of `full`; together they keep two cores busy
 BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"
@@ -30,10 +33,12 @@ NODE_ROOT = "nodes' file system"  # corosync of the integration tests comes from
 
 
 class Part(NamedTuple):
-    """Tests that are counted and timed together; it runs only if the parts in `needs` have passed."""
+    """Tests that are counted and timed together; it runs only if the parts in `needs` have passed. The pass of a part
+    that is `remembered` can stand in for a later run (passes.py)."""
     name: str
     needs: Sequence[str]
     run: Callable[[], Count]
+    remembered: bool = False
 
 
 class Stage(NamedTuple):
@@ -45,10 +50,11 @@ class Stage(NamedTuple):
 
 
 class Mode(NamedTuple):
-    """`packages` are sections of tools/packages.txt."""
-    stages: Callable[[], list[Stage]]
+    """`packages` are sections of tools/packages.txt. A mode that `continues` skips what has passed before."""
+    stages: Callable[[Passes], list[Stage]]
     packages: Sequence[str]
     needs_root: bool
+    continues: bool = False
 
 
 def only(stages: Sequence[Stage], names: Sequence[str]) -> list[Stage]:
@@ -71,8 +77,12 @@ def _ctest(name: str, needs: Sequence[str], arguments: Sequence[str], preset: st
     return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 1800))
 
 
-def _end_to_end(name: str, needs: Sequence[str], preset: str, part: str, labs: int) -> Part:
-    return Part(name, (*needs, NODE_ROOT), partial(parts.end_to_end, name, preset, part, labs))
+def _remembered(*slow: Part) -> list[Part]:
+    return [part._replace(remembered=True) for part in slow]
+
+
+def _end_to_end(passes: Passes, name: str, needs: Sequence[str], preset: str, part: str, labs: int = 1) -> Part:
+    return Part(name, (*needs, NODE_ROOT), partial(real_nodes.end_to_end, name, preset, part, labs, passes))
 
 
 def _seeds(last: int) -> Part:
@@ -83,16 +93,21 @@ def _fresh_seeds(seconds: int) -> Part:
     return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FRESH_SEEDS))
 
 
-_RELEASE_OPTIONS = ("-DBUILD_TESTING=OFF", "-DDUET_WARNINGS_AS_ERRORS=ON")
+def _campaign(name: str, family: list[str], seconds: int) -> Part:
+    return Part(name, (BUILD,), partial(parts.campaign, name, family, seconds))
+
+
 _ALL = _build(BUILD, "gate")
+_PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
+_RELEASE = _build("release build", "release", options=("-DBUILD_TESTING=OFF", "-DDUET_WARNINGS_AS_ERRORS=ON"))
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root)
-_UNIT = _ctest("unit", (BUILD,), ["-L", "unit"])
+_UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
+                                              _ctest("simulator", (BUILD,), ["-L", "sim"]),
+                                              _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"]))
 # The verdicts of the formatter and the linters differ between their versions. Those of Debian 12 count.
 JUDGES_STYLE = distribution.debian_release() != distribution.DEBIAN_13
 _RULES = _ctest("tree rules and tools", (BUILD,),
                 ["-LE", "unit|sim|integration", *([] if JUDGES_STYLE else ["-E", r"^(arch\.format|tools\.lint)$"])])
-_SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])
-_INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])
 _LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check))] if JUDGES_STYLE else []
 _ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze))] if JUDGES_STYLE else []
 _RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_packages, release))
@@ -109,71 +124,99 @@ _DEBIAN_13_BUILD = _in_debian13(
     "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
 _DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,),
                                "ctest --test-dir build -j 2 -L unit --output-on-failure")
+_RHEL_9_BUILD = "build with the tools of RHEL 9"
+_OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUILD, old_tools.RHEL_9)),
+              Part("RPMs of that build", (_RHEL_9_BUILD,), parts.old_tools_rpms),
+              Part("build with fmt 11", (), partial(parts.old_tools_build, "build with fmt 11", old_tools.FMT_11))]
 
 
-def _gate() -> list[Stage]:
-    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"])], [_NODE_ROOT]),
-            Stage([_end_to_end("end to end", (PRODUCT,), "gate", "gate", 2), _INTEGRATION, _UNIT],
+def _gate(passes: Passes) -> list[Stage]:
+    return [Stage([_PRODUCT], [_NODE_ROOT]),
+            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", 2), _INTEGRATION, _UNIT],
                   [_ALL, *_LINT, _RULES, _SIMULATOR])]
 
 
-def _full() -> list[Stage]:
-    release, sanitized, threads, mutants = "release build", "sanitizer build", "thread sanitizer build", "mutants build"
-    computing = [  # first the builds that the other row needs
-        _build(sanitized, "asan"),  # everything, for this is the second compiler, too
-        _build(threads, "tsan", parts.THREADED),
-        _DEBIAN_13_BUILD,
+def _all_containers(passes: Passes, preset: str, builds: Sequence[str]) -> Stage:
+    """The stage of `full`, with the packages of a preset's build on the nodes."""
+    sanitized, mutants = "sanitizer build", "mutants build"
+    waiting = [_end_to_end(passes, "end to end", builds, preset, "beside", LABS),
+               _end_to_end(passes, "end to end alone", builds, preset, "alone"),
+               *_remembered(Part(f"soak of the {preset} build", builds, partial(real_nodes.soak, preset))),
+               _UNIT,
+               _INTEGRATION,
+               # The corpus of the fuzz targets is replayed by tests of the label `unit`.
+               *_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"))]
+    computing = [
         *_LINT,
         _RULES,
-        _SIMULATOR,
-        Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
-        Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
-        Part("simulator with sanitizers", (BUILD, sanitized),
-             partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
+        _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"]),
         Part(mutants, (), parts.mutants_build),
-        Part("mutants", (mutants,), parts.mutants),
-        *_ANALYSIS,
+        _SIMULATOR,
+        *_remembered(Part("mutants", (mutants,), parts.mutants),
+                     Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
+                     Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
+                     Part("simulator with sanitizers", (BUILD, sanitized),
+                          partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS))),
         _fresh_seeds(FULL_SEEDS_SECONDS),
-        Part("fresh clone seeds", (BUILD,), partial(parts.fresh_clone_seeds, FULL_SEEDS_SECONDS)),
+        _campaign("fresh clone seeds", ["--clones"], FULL_SEEDS_SECONDS),
+    ]
+    return Stage(waiting, computing)
+
+
+def _full(passes: Passes) -> list[Stage]:
+    return [Stage([_ALL], [_NODE_ROOT]), _all_containers(passes, "gate", (BUILD,))]
+
+
+def _vm(passes: Passes) -> list[Stage]:
+    return [Stage([_PRODUCT, _NODE_ROOT, _end_to_end(passes, "emulated machines", (PRODUCT,), "gate", "vm")])]
+
+
+def _release(passes: Passes) -> list[Stage]:
+    builds = (BUILD, _RELEASE.name)
+    sanitized, threads = "sanitizer build of everything", "thread sanitizer build"
+    computing = [  # first the builds that the other row needs
+        *_RELEASES,
+        _DEBIAN_13_BUILD,
+        _build(sanitized, "asan"),  # this is the second compiler, too
+        _build(threads, "tsan", parts.THREADED),
+        _build("build file by file", "dev", ["duet-sim"]),  # a batch hides a missing #include
+        *_OLD_TOOLS,
+        *_ANALYSIS,
+        *_remembered(*(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS) for name, family in (
+            ("seeds", []), ("storms", ["--storm"]), ("clones", ["--clones"]),
+            ("clone storms", ["--clones", "--storm"])))),
     ]
     waiting = [
-        _end_to_end("end to end", (BUILD, release), "release", "beside", 3),
-        _UNIT,
-        _INTEGRATION,
-        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-        _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
-        _ctest("integration with sanitizers", (sanitized, NODE_ROOT), ["-L", "integration", "-E", NOT_SANITIZED],
-               "asan"),
-        Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads),
-        _DEBIAN_13_UNIT,
+        _end_to_end(passes, "upgrades", (*builds, *(part.name for part in _RELEASES)), "release", "upgrade"),
+        _end_to_end(passes, "end to end on Debian 13", (*builds, DEBIAN_13_BUILD), "release", "debian13"),
+        *_remembered(_DEBIAN_13_UNIT,
+                     _ctest("integration with sanitizers", (sanitized, NODE_ROOT),
+                            ["-L", "integration", "-E", NOT_SANITIZED], "asan"),
+                     Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads)),
     ]
-    return [Stage([_ALL, _build(release, "release", options=_RELEASE_OPTIONS)], [_NODE_ROOT, *_RELEASES]),
+    # Emulated machines miss their time limits beside a compiler.
+    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]),
+            _all_containers(passes, "release", builds),
             Stage(waiting, computing),
-            Stage([_end_to_end("end to end alone", (BUILD, release), "release", "alone", 1),
-                   Part("soak", (release,), parts.soak),
-                   _end_to_end("end to end on Debian 13", (release, DEBIAN_13_BUILD), "release", "debian13", 1)])]
+            Stage([_end_to_end(passes, "emulated machines", builds, "release", "vm"),
+                   _end_to_end(passes, "long tests", builds, "release", "long")])]
 
 
-def _debian13() -> list[Stage]:
-    return [Stage([_build(PRODUCT, "gate", ["duet_product", "duet-check"]), _NODE_ROOT, _DEBIAN_13_BUILD,
-                   _DEBIAN_13_UNIT,
-                   _end_to_end("end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13", 1)])]
+def _debian13(passes: Passes) -> list[Stage]:
+    return [Stage([_PRODUCT, _NODE_ROOT, _DEBIAN_13_BUILD, _DEBIAN_13_UNIT,
+                   _end_to_end(passes, "end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13")])]
 
 
-def _portability() -> list[Stage]:
-    old = "build with the tools of RHEL 9"
-    return [Stage([Part(old, (), partial(parts.old_tools_build, old)),
-                   Part("RPMs of that build", (old,), parts.old_tools_rpms),
-                   _build(PRODUCT, "gate", ["duet_product", "duet-check"]),
-                   Part("RPMs on real nodes", (PRODUCT,), parts.rpms_on_nodes)])]
+def _portability(_: Passes) -> list[Stage]:
+    return [Stage([*_OLD_TOOLS, _PRODUCT, Part("RPMs on real nodes", (PRODUCT,), real_nodes.rpms_on_nodes)])]
 
 
-def _quick() -> list[Stage]:
+def _quick(_: Passes) -> list[Stage]:
     return [Stage([_ALL], [_NODE_ROOT]),
             Stage([_INTEGRATION, _UNIT], [*_LINT, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)])]
 
 
-def _changed() -> list[Stage]:
+def _changed(_: Passes) -> list[Stage]:
     selection = changed.select(Path(ROOT), changed.edited(Path(ROOT)))
     for path in selection.uncovered:
         say(f"no unit test program covers {path}; `sudo tools/test` runs the other tests")
@@ -190,13 +233,16 @@ _COMPILE = ("build", "presets", "test")
 _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),
-    "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), True),
+    "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), True, continues=True),
+    "vm": Mode(_vm, (*_COMPILE, "package", "lab", "vm"), True, continues=True),
+    "release": Mode(_release, (*_EVERYTHING, "monitoring", "rpm", "portability"), True, continues=True),
     "debian13": Mode(_debian13, _EVERYTHING, True),
     "portability": Mode(_portability, (*_COMPILE, "package", "lab", "rpm", "portability"), True),
     "quick": Mode(_quick, _EVERYTHING, True),
-    "unit": Mode(lambda: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
+    "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
     "changed": Mode(_changed, _COMPILE, False),
-    "lint": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), False),
-    "seeds": Mode(lambda: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
+    "lint": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"),
+                 False),
+    "seeds": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
                   _COMPILE, False),
 }

@@ -2,7 +2,6 @@
 """The parts of the suite. Each returns a Count; a part that ran nothing has failed."""
 
 import os
-import queue
 import re
 import sys
 import xml.etree.ElementTree
@@ -42,7 +41,7 @@ def _print_indented(lines):
     print("\n".join("      " + line[:200] for line in lines), flush=True)
 
 
-def _show_failure(name, ended, begin=None):
+def show_failure(name, ended, begin=None):
     """Where the log is and 25 lines of it: the last, or those from the first match of `begin`. Returns the line
     that says most."""
     say(f"  {name}: FAILED, all of it in {ended.log}")
@@ -66,7 +65,7 @@ def _run_steps(steps: list[tuple[str, list[str], int]]) -> Count:
     for step, argv, limit in steps:
         ended = command.run(step, argv, limit)
         if not ended.ok:
-            return Count(0, 1, [_show_failure(step, ended, r"^.*(?: error: |CMake Error|undefined reference)")])
+            return Count(0, 1, [show_failure(step, ended, r"^.*(?: error: |CMake Error|undefined reference)")])
     return Count(passed=1)
 
 
@@ -110,7 +109,7 @@ def ctest(name, folder, arguments, jobs, timeout):
     ended = command.run(name, ["ctest", "--test-dir", folder, "-j", jobs, "--output-on-failure", "--no-tests=error",
                                "--test-output-truncation", "head", "--output-junit", report, *arguments], timeout)
     if not os.path.exists(report):
-        return Count(0, 1, [_show_failure(name, ended)])
+        return Count(0, 1, [show_failure(name, ended)])
     passed, failures, failed = _read_junit(report)
     if failed:
         say(f"  {name}: output of the failed tests in {ended.log}")
@@ -118,7 +117,7 @@ def ctest(name, folder, arguments, jobs, timeout):
             say(f"  failed: {test}")
             _print_indented([line for line in output.splitlines() if line.strip()][-25:])
     elif not ended.ok:
-        _show_failure(name, ended)
+        show_failure(name, ended)
     causes = [f"{test}: {_gist(output)}" for test, output in failed.items()]
     return Count(passed, max(failures, 0 if ended.ok else 1), causes)
 
@@ -150,32 +149,26 @@ def in_debian13(name: str, script: str) -> Count:
     except LabError as failed:
         return Count(0, 1, [str(failed)])
     if not ended.ok:
-        return Count(0, 1, [_show_failure(name, ended, r"^.*(?: error: |CMake Error|FAILED:)")])
+        return Count(0, 1, [show_failure(name, ended, r"^.*(?: error: |CMake Error|FAILED:)")])
     return Count(passed=max(1, len(re.findall(r"^ *\d+/\d+ Test .* Passed ", ended.output, re.MULTILINE))))
 
 
-def old_tools_build(name: str) -> Count:
+def old_tools_build(name: str, toolset: old_tools.Toolset) -> Count:
     """One test: the programs build, and the command line starts."""
     try:
         old_tools.ensure()
     except LabError as failed:
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
-    return _run_steps([(f"{name} configure", old_tools.configure_command(), 300),
-                       (name, ["cmake", "--build", str(old_tools.BUILD), "-j", _cores()], 3600),
-                       (f"{name} start", [str(old_tools.BUILD / "cli/duet"), "--version"], 60)])
+    return _run_steps([(f"{name} configure", toolset.configure_command(), 300),
+                       (name, ["cmake", "--build", str(toolset.build), "-j", _cores()], 3600),
+                       (f"{name} start", [str(toolset.build / "cli/duet"), "--version"], 60)])
 
 
 def old_tools_rpms() -> Count:
     """One test: tools/package packs that build under the old Python."""
     return _run_steps([("old RPMs", [str(old_tools.PYTHON), "tools/package", "--format=rpm", "--build",
-                                     str(old_tools.BUILD)], 900)])
-
-
-def rpms_on_nodes() -> Count:
-    """The end-to-end tests of the RPMs. They pack the gate's build, whose libraries the nodes have."""
-    return _end_to_end_file("RPMs on real nodes", [os.path.join(ROOT, "tests/e2e/run"), "--build",
-                                                   os.path.join(ROOT, "build/gate"), "-k", "test_92_rpms."])
+                                     str(old_tools.RHEL_9.build)], 900)])
 
 
 def linters(check):
@@ -201,7 +194,7 @@ def threads():
         if ended.ok:
             count.passed += 1
         else:
-            cause = _show_failure(f"tsan {program}", ended, r"^WARNING: ThreadSanitizer")
+            cause = show_failure(f"tsan {program}", ended, r"^WARNING: ThreadSanitizer")
             count.add(Count(0, 1, [f"{program}: {cause}"]))
     return count
 
@@ -227,9 +220,9 @@ def fresh_seeds(seconds, min_seeds):
     return _simulate("fresh seeds", what, seconds * 3 + 600)
 
 
-def fresh_clone_seeds(seconds: int) -> Count:
-    """As fresh_seeds(), with clones and roles."""
-    return _simulate("fresh clone seeds", ["--clones", f"--for={seconds}", "--keep-going"], seconds * 3 + 600)
+def campaign(name: str, family: list[str], seconds: int) -> Count:
+    """Fresh seeds of a family of plans, for so many seconds; each is a test."""
+    return _simulate(name, [*family, f"--for={seconds}", "--keep-going"], seconds * 3 + 600)
 
 
 def _sanitized_seed(seed, storm):
@@ -238,7 +231,7 @@ def _sanitized_seed(seed, storm):
     how = [f"--seed={seed}", *(["--storm"] if storm else [])]
     sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300) for preset in ("asan", "gate"))
     if not sanitized.ok:
-        return Count(0, 1, [f"{name}: " + _show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])
+        return Count(0, 1, [f"{name}: " + show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])
     if sanitized.output != plain.output:
         return Count(0, 1, [f"by clang {sanitized.tail(1)}; by GCC {plain.tail(1)}"])
     return Count(passed=1)
@@ -261,25 +254,25 @@ def _simulate(name, what, limit):
     ended = command.run(name, [program, *what, "--shrink=200", "--plans", command.LOGS, "--commit", known], limit)
     match = re.search(r"(\d+) seeds, (\d+) failed", ended.output)
     if not match:
-        return Count(0, 1, [_show_failure(name, ended)])
+        return Count(0, 1, [show_failure(name, ended)])
     seeds, failed = int(match.group(1)), int(match.group(2))
     say("  " + match.group(0) + ended.output[match.end():].partition("\n")[0])
     causes = [f"replay: {os.path.relpath(program, ROOT)} {how}"
               for how in re.findall(r"^replay: .*duet-sim (.* --explain)$", ended.output, re.MULTILINE)]
     if failed or not ended.ok:
-        causes.append(_show_failure(name, ended, r"^SIM FAIL"))
+        causes.append(show_failure(name, ended, r"^SIM FAIL"))
     return Count(seeds - failed, max(failed, 0 if ended.ok else 1), causes)
 
 
 def mutants_build():
-    """The programs that find mutants, with the switch that puts them in. Core and simulator are compiled file by file,
-    as for `dev`: a batch hides a missing #include."""
+    """The programs that find mutants, with the switch that puts them in."""
     folder = os.path.join(ROOT, "build", "mutants")
     targets = ["duet-sim", "node_test", "process_test", "store_test"]
     targets += ["fence_xvm_test", "fencehost_test", "fencing_test", "setup_test"]
     targets += ["virt_test", "virtd_test", "xvm_test"]
-    return build("mutants build", "dev", targets, ["-DDUET_MUTANTS=ON", "-DCMAKE_UNITY_BUILD=OFF",
-                                                   "-DDUET_PRECOMPILED_HEADERS=ON"], folder)
+    options = ["-DDUET_MUTANTS=ON", "-DDUET_HARDEN=OFF", "-DDUET_WARN_SHADOW_IN_BATCHES=OFF",
+               "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36"]
+    return build("mutants build", "gate", targets, options, folder)
 
 
 def mutants():
@@ -289,62 +282,5 @@ def mutants():
     verdicts = re.findall(r"^(ok  |FAIL) (\S+) (.*)$", ended.output, re.MULTILINE)
     survivors = [f"{name} survived: {how}" for verdict, name, how in verdicts if verdict == "FAIL"]
     if not ended.ok and not survivors:
-        return Count(len(verdicts), 1, [_show_failure("mutants", ended)])
+        return Count(len(verdicts), 1, [show_failure("mutants", ended)])
     return Count(len(verdicts) - len(survivors), len(survivors), survivors)
-
-
-def soak() -> Count:
-    """The fixed schedule of tools/soak on the release build; each round is a test."""
-    ended = command.run("soak", [os.path.join(ROOT, "tools/soak"), "--build", os.path.join(ROOT, "build/release"),
-                                 "--schedule", os.path.join(ROOT, "tools/soaking/short.schedule"), "--keep-going",
-                                 "--id", "soaktest", "--output", os.path.join(command.LOGS, "soak")], 1800)
-    passed = len(re.findall(r"^PASS  ", ended.output, re.MULTILINE))
-    causes = re.findall(r"^FAIL  (.*(?:\n      .*)*)", ended.output, re.MULTILINE)
-    if not ended.ok:
-        last_words = _show_failure("soak", ended, r"^FAIL  ")
-        causes = causes or [last_words]
-    return Count(passed, len(causes), causes)
-
-
-def end_to_end(name, preset, part, labs):
-    """Real nodes, with the packages of a preset's build. So many labs each take the next file of tests."""
-    runner = [os.path.join(ROOT, "tests/e2e/run"), "--part", part, "--build", os.path.join(ROOT, "build", preset)]
-    listed = command.run(f"{name} list", [*runner, "--list"], 60)
-    if not listed.ok:
-        return Count(0, 1, [_show_failure(name, listed)])
-    free = queue.SimpleQueue()
-    for number in range(labs):
-        free.put(f"e2e{number + 1}")
-
-    def run_file(file):
-        lab = free.get()
-        try:
-            return _end_to_end_file(f"{name} {file}", [*runner, "-k", f"{file}.", "--lab", lab])
-        finally:
-            free.put(lab)
-
-    count = Count()
-    with ThreadPoolExecutor(labs) as pool:
-        try:
-            for one in pool.map(run_file, dict.fromkeys(re.findall(r"^(test_\w+)\.", listed.output, re.MULTILINE))):
-                count.add(one)
-        except KeyboardInterrupt:
-            command.end_all()  # the pool waits for its threads
-            raise
-    return count
-
-
-def _end_to_end_file(name, argv):
-    """The runner prints PASS and FAIL lines and its own sum."""
-    ended = command.run(name, argv, 3600)
-    sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
-    causes = []
-    for text in re.findall(r"^FAIL  (.*(?:\n      .*)*)", ended.output, re.MULTILINE):
-        print("FAIL  " + text, flush=True)
-        causes.append(text)
-    if not sums:
-        causes.append(_show_failure(name, ended))
-        return Count(len(re.findall(r"^PASS  ", ended.output, re.MULTILINE)), len(causes), causes)
-    passed, failed = (int(number) for number in sums[-1])
-    say(f"  {name}: {passed} passed, {failed} failed")
-    return Count(passed, max(failed, 0 if ended.ok else 1), causes)

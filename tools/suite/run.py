@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
+from pathlib import Path
 
 from lab import packages
 from lab.settings import LabError
@@ -16,14 +17,15 @@ from . import command
 from .command import say
 from .modes import JUDGES_STYLE, MODES, only
 from .parts import Count
+from .passes import Passes
 
 CAUSES_SHOWN = 10  # of each part
 
 
-def _run_parts(chosen, results, times, others=None):
+def _run_parts(chosen, passes, results, times, others=None):
     """One after the other; their counts and seconds are entered by name. `others` is the future of the row beside
     this one: a part waits for what it needs of that."""
-    for name, needs, function in chosen:
+    for name, needs, function, remembered in chosen:
         while others and not all(need in results for need in needs):
             if wait([others], 0.2).done:
                 others.result()
@@ -31,19 +33,22 @@ def _run_parts(chosen, results, times, others=None):
         began = time.monotonic()
         broken = [need for need in needs if results[need].failed]
         say(f"{name}: not run, because of {', '.join(broken)}" if broken else f"{name} ...")
-        count = Count(0, 1, ["not run"]) if broken else function()
+        if broken:
+            count = Count(0, 1, ["not run"])
+        else:
+            count = passes.run(name, function) if remembered else function()
         if count.passed + count.failed == 0:
             count = Count(0, 1, ["no test ran"])
         results[name], times[name] = count, time.monotonic() - began
         say(f"{name}: {count.passed} passed, {count.failed} failed in {_minutes(times[name])}")
 
 
-def _run_stages(stages, results, times):
+def _run_stages(stages, passes, results, times):
     with ThreadPoolExecutor(1, initializer=command.yield_from_now_on) as second:
         try:
             for own, beside in stages:
-                others = second.submit(_run_parts, beside, results, times)
-                _run_parts(own, results, times, others)
+                others = second.submit(_run_parts, beside, passes, results, times)
+                _run_parts(own, passes, results, times, others)
                 others.result()
         finally:
             command.end_all()
@@ -91,11 +96,14 @@ def main(text):
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("how", nargs="?", choices=MODES, default="gate", help="what to run (default: gate)")
     parser.add_argument("--only", nargs="+", metavar="PART", help="only these parts, and the builds that they need")
+    parser.add_argument("--again", action="store_true", help="also run what has passed in an earlier run")
     arguments = parser.parse_args()
+    mode = MODES[arguments.how]
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # whoever ends this ends what it has started
     try:
-        _prepare(MODES[arguments.how])
-        stages = MODES[arguments.how].stages()
+        _prepare(mode)
+        passes = Passes(Path(command.ROOT), mode.continues and not arguments.again)
+        stages = mode.stages(passes)
         if arguments.only:
             stages = only(stages, arguments.only)
     except LabError as error:
@@ -106,13 +114,16 @@ def main(text):
         return 2
     total, results, times = Count(), {}, {}
     try:
-        _run_stages(stages, results, times)
+        _run_stages(stages, passes, results, times)
     except KeyboardInterrupt:
         say("interrupted")
         total.failed += 1
     for count in results.values():
         total.add(count)
     _print_times(times)
+    if passes.recalled:
+        print(f"{len(passes.recalled)} parts or files were not run, because they had passed in an earlier run; "
+              "--again runs them")
     _print_failures(results)
     print(f"{total.passed} passed, {total.failed} failed", flush=True)
     return 1 if total.failed else 0

@@ -7,6 +7,7 @@ too. `machines` instead asks for two machines that have the programs and are in 
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
 kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
 as if its file were in ALONE. `slow = True` on all tests of a file lets tools/test begin with it.
+`stock = True` beside `machines` leaves them as Debian's packages do (tools/lab/stock.py).
 `own_lab = True`: the test brings its lab up itself. `two_hosts = True` gives each node a host of its own.
 """
 
@@ -26,10 +27,11 @@ from .cluster import Cluster
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 FIGURES = {}
-# Files that look for what any lab has left on the machine, races, and emulated machines: tools/test runs nothing
-# beside these.
-ALONE = ("test_00_lab", "test_45_races", "test_93_replicated_disk", "test_94_kernels", "test_94_sbd",
-         "test_95_readme")
+# Files that look for what any lab has left on the machine, and races: tools/test runs no other lab beside these.
+ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
+# Files that need other builds than that of this checkout.
+OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
+PARTS = ("beside", "alone", "vm", "long", *OWN_PARTS.values())  # each test is in exactly one
 # Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
 SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
 PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service
@@ -77,9 +79,12 @@ def of_the_gate():
 
 
 def part_of(file, function):
-    """In which step of `tools/test full` a test runs."""
-    if file == "test_96_debian13":
-        return "debian13"
+    """In which part of tools/test a test runs."""
+    if file in OWN_PARTS:
+        return OWN_PARTS[file]
+    for part in ("long", "vm"):
+        if getattr(function, part, False):
+            return part
     return "alone" if getattr(function, "alone", file in ALONE) else "beside"
 
 
@@ -117,14 +122,15 @@ def main():
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
     parser.add_argument("--long", action="store_true", help="also the tests that take half an hour")
-    parser.add_argument("--part", choices=["gate", "alone", "debian13", "beside"],
-                        help="only those of gate.txt; those that need the machine for themselves; those that need "
-                             "the build for Debian 13; all others")
+    parser.add_argument("--part", choices=["gate", *PARTS],
+                        help="gate: those of gate.txt; beside: on containers, beside other labs; alone: on containers, "
+                             "with no other lab; vm: on emulated machines; long: as --long adds; upgrade: from "
+                             "earlier releases; debian13: with the build for Debian 13")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
-    tests = discover(args.k, args.long)
+    tests = discover(args.k, args.long or args.part == "long")
     if args.part == "gate":
         tests = [test for test in of_the_gate() if args.k in f"{test[0]}.{test[1]}"]
     elif args.part:
@@ -155,7 +161,7 @@ def run_all(cluster, tests, stop_at_failure):
             two_hosts = getattr(function, "two_hosts", False)
             broken, cluster.two_hosts = broken or two_hosts != cluster.two_hosts, two_hosts
             if getattr(function, "machines", False):
-                cluster.machines()
+                cluster.machines(getattr(function, "stock", False))
             elif getattr(function, "own_lab", False):
                 pass
             elif broken or file != last_file or getattr(function, "fresh", False):

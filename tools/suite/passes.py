@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The passes of earlier runs, by which an interrupted run continues.
+
+A pass holds for one digest. That covers what the packages are made of (the checkout and the machine's installed
+packages) and the test code. A file of end-to-end tests counts only for its own pass, so that its repair does not
+repeat all other tests."""
+
+import hashlib
+import json
+import os
+import re
+import subprocess
+from pathlib import Path
+from typing import Callable, Optional
+
+from .command import say
+from .parts import Count
+
+_END_TO_END_FILE = re.compile(r"tests/e2e/(test_\w+)\.py")
+
+
+def _checkout(root: Path) -> Optional[dict[str, str]]:
+    """{name: mode and digest} of the files that git does not ignore; None outside a git checkout."""
+    listed = subprocess.run(["git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
+                            capture_output=True, check=False)
+    if listed.returncode != 0:
+        return None
+    paths = {name: root / name for name in os.fsdecode(listed.stdout).split("\0")}
+    return {name: f"{path.stat().st_mode:o} {hashlib.sha256(path.read_bytes()).hexdigest()}"
+            for name, path in paths.items() if path.is_file()}
+
+
+def _surroundings() -> list[str]:
+    """The variables choose another fence agent, another fence host or stricter limits."""
+    installed = subprocess.run(["dpkg-query", "--show"], capture_output=True, text=True, check=False).stdout
+    return [installed, *sorted(f"{name}={value}" for name, value in os.environ.items() if name.startswith("DUET_"))]
+
+
+class Passes:
+    """With `recalls` false, everything runs and its pass is only recorded."""
+
+    def __init__(self, root: Path, recalls: bool) -> None:
+        self._root, self._recalls = root, recalls
+        self._files, self._surroundings = _checkout(root), _surroundings()
+        self.recalled: list[str] = []
+
+    def run(self, name: str, tests: Callable[[], Count], end_to_end_file: str = "") -> Count:
+        """The count of an earlier pass of that name, or else that of tests()."""
+        path = self._root / "build/passes" / (re.sub(r"\W+", "-", name) + ".json")
+        if self._files is None:
+            return tests()
+        digest = self._digest(self._files, end_to_end_file)
+        if self._recalls and (passed := self._read(path, digest)):
+            say(f"  {name}: passed in an earlier run")
+            self.recalled.append(name)
+            return Count(passed)
+        path.unlink(missing_ok=True)
+        count = tests()
+        # After an edit during the run, nobody knows which version has passed.
+        if count.passed and not count.failed and self._digest(_checkout(self._root) or {}, end_to_end_file) == digest:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(json.dumps({digest: count.passed}), encoding="ascii")
+        return count
+
+    @staticmethod
+    def _read(path: Path, digest: str) -> int:
+        try:
+            return int(json.loads(path.read_text(encoding="ascii")).get(digest, 0))
+        except (OSError, ValueError):
+            return 0
+
+    def _digest(self, files: dict[str, str], end_to_end_file: str) -> str:
+        own = self._with_its_imports(end_to_end_file) if end_to_end_file else set()
+        counted = {name: state for name, state in files.items()
+                   if not (match := _END_TO_END_FILE.fullmatch(name)) or match.group(1) in own}
+        return hashlib.sha256(json.dumps([counted, self._surroundings], sort_keys=True).encode()).hexdigest()
+
+    def _with_its_imports(self, file: str) -> set[str]:
+        text = (self._root / "tests/e2e" / f"{file}.py").read_text(encoding="utf-8")
+        imported = re.findall(r"^(?:from|import) (test_\w+)", text, re.MULTILINE)
+        return {file}.union(*(self._with_its_imports(name) for name in imported))

@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The parts of the suite that run on real nodes: the end-to-end tests and the soak."""
+
+import os
+import queue
+import re
+from concurrent.futures import ThreadPoolExecutor
+
+from . import command
+from .command import ROOT, say
+from .parts import Count, show_failure
+from .passes import Passes
+
+_FAILURES = re.compile(r"^FAIL  (.*(?:\n      .*)*)", re.MULTILINE)
+_FILE_SECONDS = {"vm": 10800, "long": 10800}  # of one file; they only end a hang
+
+
+def soak(preset: str) -> Count:
+    """The fixed schedule of tools/soak; each round is a test."""
+    ended = command.run("soak", [os.path.join(ROOT, "tools/soak"), "--build", os.path.join(ROOT, "build", preset),
+                                 "--schedule", os.path.join(ROOT, "tools/soaking/short.schedule"), "--keep-going",
+                                 "--id", "soaktest", "--output", os.path.join(command.LOGS, "soak")], 1800)
+    passed = len(re.findall(r"^PASS  ", ended.output, re.MULTILINE))
+    causes = _FAILURES.findall(ended.output)
+    if not ended.ok:
+        last_words = show_failure("soak", ended, r"^FAIL  ")
+        causes = causes or [last_words]
+    return Count(passed, len(causes), causes)
+
+
+def _runner(preset: str) -> list[str]:
+    return [os.path.join(ROOT, "tests/e2e/run"), "--build", os.path.join(ROOT, "build", preset)]
+
+
+def rpms_on_nodes() -> Count:
+    """The end-to-end tests of the RPMs. They pack the gate's build, whose libraries the nodes have."""
+    return _run_file("RPMs on real nodes", [*_runner("gate"), "-k", "test_92_rpms."], 3600)
+
+
+def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> Count:
+    """Real nodes, with the packages of a preset's build. So many labs each take the next file of tests."""
+    runner = [*_runner(preset), "--part", part]
+    listed = command.run(f"{name} list", [*runner, "--list"], 60)
+    if not listed.ok:
+        return Count(0, 1, [show_failure(name, listed)])
+    free: queue.SimpleQueue[str] = queue.SimpleQueue()
+    for number in range(labs):
+        free.put(f"e2e{number + 1}")
+
+    def run_in_a_free_lab(file: str) -> Count:
+        lab = free.get()
+        try:
+            return _run_file(f"{name} {file}", [*runner, "-k", f"{file}.", "--lab", lab], _FILE_SECONDS.get(part, 3600))
+        finally:
+            free.put(lab)
+
+    def run_unless_passed(file: str) -> Count:
+        return passes.run(f"{file} ({part}, {preset} build)", lambda: run_in_a_free_lab(file), file)
+
+    files = dict.fromkeys(re.findall(r"^(test_\w+)\.", listed.output, re.MULTILINE))
+    count = Count()
+    with ThreadPoolExecutor(labs) as pool:
+        try:
+            for one in pool.map(run_unless_passed, files):
+                count.add(one)
+        except KeyboardInterrupt:
+            command.end_all()  # the pool waits for its threads
+            raise
+    return count
+
+
+def _run_file(name: str, argv: list[str], seconds: int) -> Count:
+    """The runner prints PASS and FAIL lines and its own sum."""
+    ended = command.run(name, argv, seconds)
+    sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
+    causes = _FAILURES.findall(ended.output)
+    for text in causes:
+        print("FAIL  " + text, flush=True)
+    if not sums:
+        causes.append(show_failure(name, ended))
+        return Count(len(re.findall(r"^PASS  ", ended.output, re.MULTILINE)), len(causes), causes)
+    passed, failed = (int(number) for number in sums[-1])
+    say(f"  {name}: {passed} passed, {failed} failed")
+    return Count(passed, max(failed, 0 if ended.ok else 1), causes)
