@@ -57,6 +57,7 @@ def test_the_readmes_way(c):
         for where, line in readme_commands():
             if where == "both machines" and "systemctl" in line:
                 c.sh(name, line.removeprefix("sudo "))
+    checkers.observe(c)
     commands = [(where, line) for where, line in readme_commands() if not re.search(r"apt install|systemctl", line)]
     expect(len(commands) <= 8, f"{len(commands)} commands")
     code, formed, offered = None, None, None

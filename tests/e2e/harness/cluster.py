@@ -62,11 +62,13 @@ class Cluster:
         self.wait_online(timeout=40)
 
     def machines(self, stock=False):
-        """A new lab whose nodes have the programs and no cluster; haproxy is configured. `stock`: see lab/stock.py."""
+        """A new lab whose nodes have the programs and no cluster; haproxy is configured. On `stock` nodes
+        (lab/stock.py) it runs on both, so the test calls checkers.observe() itself once it has stopped it."""
         files = {**example.files(), **checkers.node_files(self.lab.settings)}
         self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files,
                     two_hosts=self.two_hosts, stock=stock)
-        checkers.observe(self)
+        if not stock:
+            checkers.observe(self)
 
     def close(self):
         """Takes the lab down."""
