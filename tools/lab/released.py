@@ -27,8 +27,8 @@ class Release(NamedTuple):
         return [int(part) for part in self.version.split(".")] >= [int(part) for part in version.split(".")]
 
 
-# Each has fixtures in tests/releases, and `tools/test full` upgrades from each.
-RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"))
+# Each has fixtures in tests/releases, and `tools/test release` upgrades from each.
+RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"), Release("0.3.0", "93b4b43f"))
 
 
 def packages(release: Release) -> debs.Packages:

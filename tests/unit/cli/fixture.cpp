@@ -185,7 +185,8 @@ class FakeCatalog final : public AgentCatalog {
   }
   bool installed(const AgentRef& agent) override {
     const auto all = list();
-    return agent.text() == "systemd:getty@" || std::find(all.begin(), all.end(), agent) != all.end();
+    const bool unlisted = agent.text() == "systemd:getty@" || agent.type == "fence_sbd";
+    return unlisted || std::find(all.begin(), all.end(), agent) != all.end();
   }
   Outcome<AgentMetadata> metadata(const AgentRef& agent) override { return metadata_of(agent); }
   Outcome<void> validate(const AgentRef& agent, const std::string& id, const Attributes& parameters) override {
