@@ -24,7 +24,9 @@ NOT_SANITIZED = r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_
 FRESH_SEEDS = 200  # at least: two canaries
 FULL_SEEDS_SECONDS = 60
 SEEDS_ALONE_SECONDS = 300
-CAMPAIGN_SECONDS = 450  # for each of four families
+CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones": ["--clones"],
+                                   "clone storms": ["--clones", "--storm"]}
+CAMPAIGN_SECONDS = 450  # of each
 LABS = 4  # of `full`; together they keep two cores busy
 BUILD = "build"
 PRODUCT = "build of the programs"
@@ -132,7 +134,7 @@ _OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUI
 
 def _gate(passes: Passes) -> list[Stage]:
     return [Stage([_PRODUCT], [_NODE_ROOT]),
-            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", 2), _INTEGRATION, _UNIT],
+            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", 3), _INTEGRATION, _UNIT],
                   [_ALL, *_LINT, _RULES, _SIMULATOR])]
 
 
@@ -182,9 +184,8 @@ def _release(passes: Passes) -> list[Stage]:
         _build("build file by file", "dev", ["duet-sim"]),  # a batch hides a missing #include
         *_OLD_TOOLS,
         *_ANALYSIS,
-        *_remembered(*(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS) for name, family in (
-            ("seeds", []), ("storms", ["--storm"]), ("clones", ["--clones"]),
-            ("clone storms", ["--clones", "--storm"])))),
+        *_remembered(*(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS)
+                       for name, family in CAMPAIGNS.items())),
     ]
     waiting = [
         _end_to_end(passes, "upgrades", (*builds, *(part.name for part in _RELEASES)), "release", "upgrade"),
