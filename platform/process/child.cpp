@@ -125,7 +125,8 @@ void raise_file_limit() {
 
 std::optional<int> reap(const UniqueFd& pidfd) {
   siginfo_t info{};
-  if (waitid(P_PIDFD, static_cast<id_t>(pidfd.get()), &info, WEXITED | WNOHANG) != 0 || info.si_pid == 0) {
+  constexpr auto by_pidfd = static_cast<idtype_t>(3);  // P_PIDFD, which glibc has only from 2.36 on
+  if (waitid(by_pidfd, static_cast<id_t>(pidfd.get()), &info, WEXITED | WNOHANG) != 0 || info.si_pid == 0) {
     return std::nullopt;
   }
   return info.si_status;
