@@ -2,6 +2,7 @@
 // See attempt.hpp. Redirects are not followed and no proxy is used: the service itself must answer.
 #include "agents/service_check/attempt.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <utility>
 
@@ -13,6 +14,7 @@ namespace duet::service_check {
 namespace {
 
 constexpr std::size_t searched_bytes = 64UL * 1024;
+constexpr curl_off_t awaited_bytes = 1024L * 1024;
 
 /// A restart of the service repairs none of these. A server whose certificate is refused has answered.
 bool is_fault_of_check(CURLcode code) {
@@ -63,6 +65,8 @@ CURLcode Attempt::configure() {
   }
   set(CURLOPT_WRITEFUNCTION, take_body);
   set(CURLOPT_WRITEDATA, this);
+  set(CURLOPT_HEADERFUNCTION, take_header);
+  set(CURLOPT_HEADERDATA, this);
   set(CURLOPT_SOCKOPTFUNCTION, note_socket);
   set(CURLOPT_SOCKOPTDATA, this);
   return code;
@@ -70,8 +74,30 @@ CURLcode Attempt::configure() {
 
 std::size_t Attempt::take_body(char* data, std::size_t size, std::size_t count, void* attempt) {
   auto& self = *static_cast<Attempt*>(attempt);
-  self.received_.append(data, size * count);
-  return self.wants_more() ? size * count : 0;
+  if (self.wants_more()) self.received_.append(data, size * count);
+  self.body_size_ += size * count;
+  return self.wants_more() || self.lacks_body() ? size * count : 0;
+}
+
+/// Called for each complete line. A status below 200 has a header of its own, which another follows.
+std::size_t Attempt::take_header(char* data, std::size_t size, std::size_t count, void* attempt) {
+  auto& self = *static_cast<Attempt*>(attempt);
+  const std::string_view line{data, size * count};
+  if (line == "\r\n" || line == "\n") self.has_header_ = self.status() >= 200;
+  return size * count;
+}
+
+long Attempt::status() const {
+  long status = 0;
+  curl_easy_getinfo(handle_, CURLINFO_RESPONSE_CODE, &status);
+  return status;
+}
+
+/// A body without a declared length may be a stream, which never ends. Of a large one, the beginning is enough.
+bool Attempt::lacks_body() const {
+  curl_off_t declared = -1;
+  curl_easy_getinfo(handle_, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &declared);
+  return result_ != CURLE_OK && std::cmp_less(body_size_, std::min(declared, awaited_bytes));
 }
 
 int Attempt::note_socket(void* attempt, curl_socket_t /*socket*/, curlsocktype /*purpose*/) {
@@ -114,10 +140,13 @@ CheckReport Attempt::judge() const {
   const auto report = [this](CheckVerdict verdict, std::string why) {
     return CheckReport{verdict, began_, boot_now(), std::move(why)};
   };
-  long status = 0;
-  curl_easy_getinfo(handle_, CURLINFO_RESPONSE_CODE, &status);
+  const long status = this->status();
   if (status >= 200 && !check_.accepts(status)) {
     return report(CheckVerdict::failed, "HTTP status " + std::to_string(status));
+  }
+  if (status >= 200 && (!has_header_ || lacks_body())) {
+    return report(CheckVerdict::failed, has_header_ ? "the body is shorter than its Content-Length"
+                                                    : "the header of the answer is unfinished");
   }
   if (check_.is_tcp() ? result_ == CURLE_OK : status >= 200) {
     return has_text() ? report(CheckVerdict::passed, "") : report(CheckVerdict::failed, "the expected text is missing");

@@ -31,9 +31,12 @@ class Attempt {
  private:
   CURLcode configure();
   static std::size_t take_body(char* data, std::size_t size, std::size_t count, void* attempt);
+  static std::size_t take_header(char* data, std::size_t size, std::size_t count, void* attempt);
   static int note_socket(void* attempt, curl_socket_t socket, curlsocktype purpose);
   [[nodiscard]] bool has_text() const { return received_.find(check_.text) != std::string::npos; }
   [[nodiscard]] bool wants_more() const;
+  [[nodiscard]] long status() const;
+  [[nodiscard]] bool lacks_body() const;
   [[nodiscard]] bool receive_greeting();
   [[nodiscard]] CheckReport judge() const;
 
@@ -43,6 +46,8 @@ class Attempt {
   Instant began_;
   bool had_socket_ = false;
   std::optional<CURLcode> result_;
+  bool has_header_ = false;
+  std::size_t body_size_ = 0;
   std::string received_;
   std::array<char, CURL_ERROR_SIZE> error_{};
 };
