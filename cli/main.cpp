@@ -117,6 +117,7 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   machine.input_is_terminal = ::isatty(STDIN_FILENO) == 1;
   const char* layout = std::getenv("DUET_STATUS_FORMAT");  // NOLINT: one thread
   machine.classic_status = layout != nullptr && std::string_view{layout} == "classic";
+  machine.pid = static_cast<std::uint32_t>(::getpid());
   machine.root = ::geteuid() == 0;
   machine.host_name = host_name();
   machine.corosync_conf = []() -> Outcome<std::string> {

@@ -59,8 +59,7 @@ std::optional<HealthReason> missing_successor(const ClusterView& view, const Pla
   if (!item.active() || item.promoted) return std::nullopt;
   const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
   if (verdict.allowed || verdict.why.empty()) return std::nullopt;
-  // This agent holds its election when the primary is gone, and gives no score before that.
-  if (item.agent == "ocf:heartbeat:mariadb" && verdict.why.front().reason == Reason::promotion_score &&
+  if (elects_late(item.agent) && verdict.why.front().reason == Reason::promotion_score &&
       !node_attribute(view.effective, view.state, *view.effective.node(item.nodes.front()),
                       promotion_score_name(item.id)))
     return std::nullopt;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The word after "Health:" and its reasons: DOWN if something that should run does not, WARNING if it runs and the next
-// failure is not covered, UNKNOWN if this node cannot tell.
+// The word after "Health:" and its reasons: DOWN if something that should serve does not, WARNING if it serves and the
+// next failure is not covered, UNKNOWN if this node cannot tell.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -13,6 +13,7 @@
 #include "core/policy/crash_loop.hpp"
 #include "status/agent_reports.hpp"
 #include "status/clones.hpp"
+#include "status/serving.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
 
@@ -62,6 +63,7 @@ class Judge {
     knowledge();
     doubles();
     services();
+    add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add(Health::down, *view_.state.fork, end_of_fork());
     nodes();
     switches();
@@ -69,8 +71,9 @@ class Judge {
     fencing();
     fitness(Ability::fence, Ability::keep_stopped);  // after the devices, whose own errors say more
     crash_loops();
-    for (const HealthReason& reason : agent_reports(view_)) add(reason.level, reason.text, reason.next);
+    add_all(agent_reports(view_));
     barred();
+    add_all(unready_reasons(view_));
     for (const auto& override_request : view_.overrides) {
       add(Health::warning, fmt::format("emergency override on {}: {}", view_.node_name, override_request.command), "");
     }
@@ -80,6 +83,8 @@ class Judge {
       if (!counted) add(Health::warning, warning, "");
     }
     if (view_.committed.unconfirmed) unconfirmed(*view_.committed.unconfirmed);
+    // Any other reason would be told again by this one, which also costs two more plans.
+    if (model_.reasons.empty()) add_all(uncovered_reasons(view_));
     finish();
   }
 
@@ -90,6 +95,10 @@ class Judge {
       return reason.text.find(text) != std::string::npos;
     });
     if (!said) model_.reasons.push_back({level, escape_line(text, 400), std::move(next)});
+  }
+
+  void add_all(const std::vector<HealthReason>& reasons) {
+    for (const HealthReason& reason : reasons) add(reason.level, reason.text, reason.next);
   }
 
   void unconfirmed(const Unconfirmed& waits) {
@@ -103,6 +112,7 @@ class Judge {
     for (const auto& node : model_.nodes) {
       for (const Impairment& one : node.fitness.impairments) {
         if (one.ability < first || one.ability > last) continue;
+        if (one.ability == Ability::serve && node.fitness.checks) continue;  // said of each service
         const bool unobserved = one.ability == Ability::execute && !one.imminent &&
                                 std::ranges::any_of(view_.state.resources, [&](const auto& resource) {
                                   const ResourceOnNode* on = view_.state.find(resource.first, node.id);
@@ -150,9 +160,7 @@ class Judge {
     for (std::size_t at = 0; at < model_.resources.size(); at += entries_at(model_, at).size()) {
       const GroupStatus& group = model_.resources[at];
       if (!group.clone.empty()) {
-        for (const HealthReason& reason : clone_health(view_, plan_, entries_at(model_, at))) {
-          add(reason.level, reason.text, reason.next);
-        }
+        add_all(clone_health(view_, plan_, entries_at(model_, at)));
         continue;
       }
       const auto item = std::find_if(group.items.begin(), group.items.end(), [](const ItemStatus& i) {
@@ -323,8 +331,11 @@ class Judge {
           return ban.reason == Reason::colocation || follows_marker(view_.effective, ban);
         }))
       return false;
+    const bool is_last_resort =
+        std::ranges::all_of(verdict.why, [](const Why& ban) { return ban.reason == Reason::caused_fencing; });
     add(Health::warning,
-        fmt::format("{} cannot run on {}: {}", group.id.empty() ? item.id : group.id, node->name,
+        fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
+                    is_last_resort ? "runs only as the last resort" : "cannot run", node->name,
                     escape_line(verdict.why.front().text, clause_length)),
         fmt::format("duet why-not {} {}", item.id, node->name));
     return true;

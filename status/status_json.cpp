@@ -56,6 +56,11 @@ Json node_json(const NodeStatus& node) {
                {"attributes", node.attributes},
                {"impairments", impairments}};
   if (node.fitness.sbd) json["sbd"] = sbd_json(*node.fitness.sbd);
+  if (node.fitness.readiness) {
+    json["unready"] = Json::array();
+    for (const ServiceNote& fault : node.fitness.readiness->faults)
+      json["unready"].push_back({{"resource", fault.resource}, {"reason", escape_line(fault.text, 400)}});
+  }
   return json;
 }
 

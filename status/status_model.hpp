@@ -40,6 +40,9 @@ struct NodeStatus {
   std::string why;
   Attributes attributes;  ///< as rules see them
   Fitness fitness = {};
+  [[nodiscard]] bool is_fit() const {
+    return fitness.impairments.empty() && (!fitness.readiness || fitness.readiness->faults.empty());
+  }
 };
 
 /// A primitive, an instance of a cloned one, or a fence device.

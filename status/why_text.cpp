@@ -12,6 +12,7 @@
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
 #include "core/model/options.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "status/advice.hpp"
@@ -378,11 +379,14 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const Node* config = view.effective.node(node);
   if (config == nullptr) return out;
   const NodeStatus status = node_status(view, *config);
-  out.as_wanted = status.state == "online" && !status.leaving && status.fitness.impairments.empty();
+  out.as_wanted = status.state == "online" && !status.leaving && status.is_fit();
   out.text = fmt::format("Node {} is {}.\n", status.name, status.state);
   if (!status.why.empty()) out.text += fmt::format("  {}\n", escape_line(status.why, 400));
   for (const Impairment& one : status.fitness.impairments) {
     out.text += fmt::format("  {}\n", escape_line(impairment_text(status.name, one), 400));
+  }
+  for (const ServiceNote& fault : status.fitness.readiness.value_or(Readiness{}).faults) {
+    out.text += fmt::format("  {}\n", escape_line(unready_text(status.name, fault), 400));
   }
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {

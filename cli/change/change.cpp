@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "cli/change/change_review.hpp"
+#include "cli/change/planned_step.hpp"
 #include "cli/change/sbd_check.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/render/outage.hpp"
@@ -15,6 +16,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/move.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
 
@@ -211,12 +213,15 @@ std::string action_preview(const ClusterView& view, const ClusterAction& action)
   return leaving_preview(view, {view.self});
 }
 
-std::string leaving_preview(const ClusterView& view, const std::vector<NodeId>& nodes) {
-  ClusterConfig without = view.effective;  // leaving is a standby that ends with the daemon
-  for (auto& node : without.nodes) {
+ClusterConfig as_if_left(ClusterConfig config, const std::vector<NodeId>& nodes) {
+  for (auto& node : config.nodes) {
     if (std::find(nodes.begin(), nodes.end(), node.id) != nodes.end()) node.attributes["standby"] = "on";
   }
-  return preview(view.effective, without, view.state, view.quorate);
+  return config;
+}
+
+std::string leaving_preview(const ClusterView& view, const std::vector<NodeId>& nodes) {
+  return preview(view.effective, as_if_left(view.effective, nodes), view.state, view.quorate);
 }
 
 Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
@@ -278,6 +283,18 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
   return review_change(shell, call, (*view)->effective, *after);
 }
 
+Outcome<void> guard_change(Shell& shell, const Invocation& call, const Change& change) {
+  if (change.planned == Change::Planned::no) return {};
+  const auto step = [&change](ClusterConfig& config, ClusterState& state) {
+    if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body)) {
+      config = apply_edits(config, *edits, true).value_or(config);
+    } else if (const auto* move = std::get_if<MoveResource>(&std::get<ClusterAction>(change.body))) {
+      begin_move(config, state, move->id, move->target);
+    }
+  };
+  return guard_planned_step(shell, call, step, change.planned == Change::Planned::all_nodes);
+}
+
 void warn_of_idle_options(Shell& shell, const Invocation& call) {
   if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
   if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
@@ -295,6 +312,7 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
     if (!call.has("dry-run") || safe.error().code != Exit::dangerous) return tl::unexpected(safe.error());
     shell.warn("--safe would refuse this: " + safe.error().what);
   }
+  if (auto good = guard_change(shell, call, change); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) return show_preview(shell, call, change);
   auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
   if (!reply) return tl::unexpected(reply.error());

@@ -34,6 +34,8 @@ struct Change {
   /// For --dry-run of a command whose `body` only stops resources: the configuration that it commits afterwards.
   std::optional<ClusterConfig> then = {};
   bool reviewed = false;  ///< the caller has run review_change() itself
+  /// It moves services on purpose: see guard_planned_step(). `all_nodes`: it leaves them no node on purpose, too.
+  enum class Planned : std::uint8_t { no, yes, all_nodes } planned = Planned::no;
 };
 
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.
@@ -55,6 +57,8 @@ struct Change {
 /// What would follow from a change, one line each, computed here from the view: duetd previews edits only, and an
 /// action must not travel to it just to be looked at.
 [[nodiscard]] std::string action_preview(const ClusterView& view, const ClusterAction& action);
+/// Leaving is a standby that ends with the daemon.
+[[nodiscard]] ClusterConfig as_if_left(ClusterConfig config, const std::vector<NodeId>& nodes);
 /// What would move or stop if these nodes left the cluster.
 [[nodiscard]] std::string leaving_preview(const ClusterView& view, const std::vector<NodeId>& nodes);
 

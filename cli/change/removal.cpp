@@ -93,7 +93,7 @@ Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal remov
   if (!limit) return tl::unexpected(limit.error());
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  Change stopping = disabling(**view, removal.going);
+  Change stopping = disabling(shell, **view, removal.going);
   std::vector<ObjectId> running = stopping.goal.ids;
   std::erase_if(running, [&](const ObjectId& id) { return !may_run(**view, {id}); });
   if (!running.empty()) {

@@ -10,45 +10,55 @@
 #include "cli/change/wait.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
 #include "core/model/members.hpp"
+#include "core/model/temporary_stop.hpp"
 
 namespace duet::cli {
 
 namespace {
 
 constexpr Duration resume_patience = 30s;  // for a restart of duetd, or the fencing of the other node
-/// `resource disable` writes "Stopped", so somebody else's disable meanwhile is a change, which is then left in place.
-constexpr const char* temporarily_stopped = "stopped";
 
 /// Empty if it has none; absent if there is no such resource.
 std::optional<std::string> own_target_role(const ClusterConfig& config, const ObjectId& id) {
-  const auto role_in = [](const Attributes& meta) {
-    return meta.contains("target-role") ? meta.at("target-role") : "";
-  };
-  if (const Primitive* primitive = config.primitive(id)) return role_in(primitive->meta);
-  if (const Group* group = config.group(id)) return role_in(group->meta);
-  if (const Clone* clone = config.clone(id)) return role_in(clone->meta);
-  return std::nullopt;
+  const Attributes* meta = own_meta(config, id);
+  if (meta == nullptr) return std::nullopt;
+  return meta->contains("target-role") ? meta->at("target-role") : "";
 }
 
-/// Its id leaves room for a ban of the promoted role, and its lifetime ends it if the command is killed.
+/// If another command has stopped it already, what that one has found is what must come back.
+StopOwner stop_owner(const ClusterView& view, const ObjectId& id, std::uint32_t pid) {
+  StopOwner owner{view.self, RecordAuthor::of(view.self, view.state.node(view.self).incarnation.boot).boot, pid,
+                  own_target_role(view.effective, id).value_or("")};
+  for (const auto& [stopped, earlier] : temporary_stops(view.effective)) {
+    if (stopped == id && owner.role_before == temporarily_stopped) owner.role_before = earlier.role_before;
+  }
+  return owner;
+}
+
+/// Its lifetime ends it where a node of an older version takes no stop back.
 LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
-  return {ban_id(id, config.node_name(node)) + "-restart", id, node, Score::minus_infinity(), 61min};
+  return {ban_id(id, config.node_name(node)) + temporary_ban_suffix, id, node, Score::minus_infinity(), 61min};
 }
 
 }  // namespace
 
-Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids, std::optional<NodeId> only_on) {
+Change disabling(Shell& shell, const ClusterView& view, const std::vector<ObjectId>& ids,
+                 std::optional<NodeId> only_on) {
   Goal goal{.named = join(ids, "', '"), .leave = only_on, .stopped = !only_on};
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : ids) {
     std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
+    Attributes meta{{temporary_stop_name, stop_owner(view, id, shell.machine().pid).text()}};
     if (only_on) {
       edits.emplace_back(AddLocation{temporary_ban(view.effective, id, *only_on)});
-      continue;
+    } else if (own_target_role(view.effective, id) == "Stopped") {
+      meta = {{"target-role", "Stopped"}};
+    } else {
+      meta.emplace("target-role", temporarily_stopped);
     }
-    const bool is_disabled = own_target_role(view.effective, id) == "Stopped";
-    edits.emplace_back(UpdateResource{id, {}, {{"target-role", is_disabled ? "Stopped" : temporarily_stopped}}, {}});
+    edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
   }
   // With a position no node takes it for an emergency: alone it could stop the service, and not start it again.
   return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position};
@@ -56,7 +66,11 @@ Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids, std:
 
 TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view,
                              const std::vector<ObjectId>& ids, std::optional<NodeId> only_on)
-    : shell_{shell}, call_{call}, before_{view.effective}, ids_{ids}, disabling_{disabling(view, ids, only_on)} {}
+    : shell_{shell},
+      call_{call},
+      before_{view.effective},
+      ids_{ids},
+      disabling_{disabling(shell, view, ids, only_on)} {}
 
 Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>& based_on) {
   const auto limit = wait_limit(call_);
@@ -76,20 +90,7 @@ Outcome<AdminReply> TemporaryStop::take_back() {
   shell_.forget_view();
   const auto view = shell_.view();
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& now = (*view)->effective;
-  std::vector<ConfigEdit> edits;
-  for (const ObjectId& id : ids_) {
-    if (const auto node = disabling_.goal.leave) {
-      const LocationConstraint ban = temporary_ban(now, id, *node);
-      if (std::ranges::count(now.locations, ban) > 0) edits.emplace_back(DeleteConstraints{{ban.id}});
-      continue;
-    }
-    const Primitive* was = before_.primitive(id);
-    const bool replaced = was != nullptr && (now.primitive(id) == nullptr || now.primitive(id)->agent != was->agent);
-    if (replaced || own_target_role(now, id).value_or("Stopped") == "Stopped") continue;
-    edits.emplace_back(UpdateResource{id, {}, {{"target-role", own_target_role(before_, id).value_or("")}}, {}});
-  }
-  return send_change(shell_, call_, std::move(edits), false);
+  return send_change(shell_, call_, end_of_temporary_stops((*view)->effective, ids_), false);
 }
 
 Outcome<AdminReply> TemporaryStop::resume() {
@@ -104,8 +105,9 @@ Outcome<AdminReply> TemporaryStop::resume() {
   if (reply) return reply;
   for (const ObjectId& id : ids_) {
     if (own_target_role(before_, id) == "Stopped") continue;
-    reply.error().detail.push_back(fmt::format("{0} {1} disabled now. To start it again: duet resource {2} {0}", id,
-                                               certainty_, disabling_.goal.leave ? "clear" : "enable"));
+    reply.error().detail.push_back(
+        fmt::format("{0} {1} disabled now, until the cluster can commit its start. Or run: duet resource {2} {0}", id,
+                    certainty_, disabling_.goal.leave ? "clear" : "enable"));
   }
   return reply;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // TemporaryStop: disables resources for the rest of a command, and enables them again if that fails or is interrupted.
+// If the command dies, the cluster does so (core/model/temporary_stop.hpp).
 #pragma once
 
 #include "cli/change/change.hpp"
@@ -9,7 +10,7 @@ namespace duet::cli {
 
 /// The change that disables all of them: one that is stopped may only be waiting for the stop of another.
 /// With `only_on` it bans them from that node instead, which stops one instance of a clone.
-[[nodiscard]] Change disabling(const ClusterView& view, const std::vector<ObjectId>& ids,
+[[nodiscard]] Change disabling(Shell& shell, const ClusterView& view, const std::vector<ObjectId>& ids,
                                std::optional<NodeId> only_on = {});
 
 class TemporaryStop {

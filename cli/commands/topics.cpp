@@ -122,9 +122,9 @@ constexpr std::string_view differences = R"(Differences from pcs
 
   move         moves the resource once and leaves no constraint
   fencing      is retried until it succeeds; an unreachable node blocks only the resources that may be running on it
-  failed stop  a resource that had a node fenced stays banned from that node until a cleanup. No node is fenced for
-               a resource that has never run with its present parameters (it is probed again, and blocked unless
-               it is found stopped), or whose agent cannot be executed (it is blocked)
+  failed stop  a resource that had a node fenced runs there only as the last resort, until a cleanup. No node is
+               fenced for a resource that has never run with its present parameters (it is probed again, and blocked
+               unless it is found stopped), or whose agent cannot be executed (it is blocked)
   crash loop   restarts after quick failures are delayed, and the fifth in a row moves the resource unless it has a
                migration-threshold
   exit codes   outside a promotable clone, 8 (promoted) from a probe or monitor means running, and 9 is an ordinary

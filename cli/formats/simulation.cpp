@@ -27,8 +27,9 @@ std::string place_text(const Simulation::Place& place) {
 }  // namespace
 
 bool Simulation::all_served() const {
-  return !split && std::none_of(places.begin(), places.end(),
-                                [](const Place& place) { return !place.before.empty() && place.after.empty(); });
+  return !split && !unready && std::none_of(places.begin(), places.end(), [](const Place& place) {
+    return !place.before.empty() && place.after.empty();
+  });
 }
 
 std::string simulation_text(const Simulation& simulation) {

@@ -27,12 +27,13 @@ struct Simulation {
   std::vector<std::string> notes;  ///< what else is to be known of that situation
   bool settled = true;             ///< false: it would not come to rest
   bool split = false;              ///< both nodes would run the same
+  bool unready = false;            ///< a service would move to a node that is not ready for it
   bool no_node_left = false;       ///< both have died with their host, so there is nothing to predict
   /// Resource, node, and Started, Promoted or Unpromoted.
   std::map<std::string, std::map<std::string, std::string>> final_roles;
   std::vector<std::string> unsupported;  ///< of a CIB: what the prediction lacks
 
-  /// Nothing that runs now is without a node in the end, or on two.
+  /// Nothing that runs now is without a node in the end, on two, or on one that is not ready for it.
   [[nodiscard]] bool all_served() const;
 };
 

@@ -173,7 +173,8 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
   const auto* action = std::get_if<ClusterAction>(&request.body);
   if (action == nullptr) {
     request.confirm_within = confirm_within;
-  } else if (confirm_within && !std::holds_alternative<TryDevice>(*action)) {  // a trial changes nothing
+  } else if (confirm_within && !std::holds_alternative<TryDevice>(*action) &&
+             !std::holds_alternative<RenewReadiness>(*action)) {  // these change nothing
     return cannot_be_taken_back();
   }
   if (!request.dry_run && !is_file_) {  // a preview goes no further than the duetd of this node

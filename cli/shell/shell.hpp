@@ -91,6 +91,7 @@ struct Machine {
   bool as_pcs = false;  ///< the program was called by that name
   /// The file of the fingerprints that `cluster auth` accepts without a question; empty if there is none.
   std::function<std::string()> trusted_keys = {};
+  std::uint32_t pid = 1;  ///< of this process
 };
 
 class AgentCatalog;

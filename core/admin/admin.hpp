@@ -31,6 +31,11 @@ namespace duet {
 /// that no edits lead to (an id twice, an option without a value).
 [[nodiscard]] Result<std::vector<ConfigEdit>> edits_between(const ClusterConfig& from, const ClusterConfig& to);
 
+/// Edits that take back the temporary stops of these resources (core/model/temporary_stop.hpp). A target-role that
+/// somebody has set since is left in place.
+[[nodiscard]] std::vector<ConfigEdit> end_of_temporary_stops(const ClusterConfig& config,
+                                                             const std::vector<ObjectId>& ids);
+
 /// Equal but for the order in which objects were created.
 [[nodiscard]] bool same_objects(const ClusterConfig& a, const ClusterConfig& b);
 

@@ -40,6 +40,7 @@ struct PutAction {
     wire.mutable_stop_fencing()->set_boot(value.boot.get());
   }
   void operator()(const duet::GiveUpBranch& /*value*/) const { wire.mutable_give_up_branch(); }
+  void operator()(const duet::RenewReadiness& /*value*/) const { wire.mutable_renew_readiness(); }
   void operator()(const duet::WriteAttribute& value) const {
     WriteAttribute& out = *wire.mutable_write_attribute();
     put(*out.mutable_key(), value.key);
@@ -144,6 +145,9 @@ void take(Check& check, const ClusterAction& wire, duet::ClusterAction& value) {
       return take_as<duet::WriteAttribute>(check, "write_attribute", wire.write_attribute(), value);
     case ClusterAction::kGiveUpBranch:
       value = duet::GiveUpBranch{};
+      return;
+    case ClusterAction::kRenewReadiness:
+      value = duet::RenewReadiness{};
       return;
     case ClusterAction::ACTION_NOT_SET:
       return check.refuse("", {}, "an action that is known here");

@@ -50,6 +50,11 @@ struct PutExecRequest {
     put_attributes(*out.mutable_parameters(), value.parameters);
     put_attributes(*out.mutable_check(), value.check);
     out.set_stopped(value.stopped);
+    out.set_unanswered_starts(value.unanswered_starts);
+  }
+  void operator()(const duet::ExamineReadiness& value) const {
+    wire.mutable_examine_readiness()->set_round(value.round);
+    put_list(*wire.mutable_examine_readiness()->mutable_subjects(), value.subjects);
   }
   void operator()(const duet::UnwatchResource& value) const {
     wire.mutable_unwatch_resource()->set_resource(value.resource);
@@ -125,6 +130,12 @@ void take(Check& check, const WatchResource& wire, duet::WatchResource& value) {
   take_attributes(check, "parameters", wire.parameters(), value.parameters);
   take_attributes(check, "check", wire.check(), value.check);
   value.stopped = wire.stopped();
+  value.unanswered_starts = wire.unanswered_starts();
+}
+
+void take(Check& check, const ExamineReadiness& wire, duet::ExamineReadiness& value) {
+  value.round = wire.round();
+  take_list(check, "subjects", wire.subjects(), limits::resources, value.subjects);
 }
 
 void take(Check& check, const UnwatchResource& wire, duet::UnwatchResource& value) {
@@ -161,6 +172,7 @@ struct PutReply {
     out.set_duetd_start(value.duetd_start);
     put_list(*out.mutable_runs(), value.runs);
     out.set_machine_uuid(value.machine_uuid);
+    out.set_examines_readiness(value.examines_readiness);
   }
   void operator()(const duet::RunBegun& value) const { wire.mutable_run_begun()->set_run(value.run); }
   void operator()(const duet::RunEnded& value) const {
@@ -185,6 +197,7 @@ void take(Check& check, const ExecWelcome& wire, duet::ExecWelcome& value) {
   value.duetd_start = wire.duetd_start();
   take_list(check, "runs", wire.runs(), limits::kept_runs, value.runs);
   check.name_or_empty("machine_uuid", wire.machine_uuid(), value.machine_uuid);
+  value.examines_readiness = wire.examines_readiness();
 }
 
 void take(Check& check, const RunBegun& wire, duet::RunBegun& value) {
@@ -242,9 +255,34 @@ void take(Check& check, const ExecRequest& wire, duet::ExecRequest& value) {
     case ExecRequest::kRelyOnSbd:
       value = duet::RelyOnSbd{wire.rely_on_sbd().relied_on()};
       return;
+    case ExecRequest::kExamineReadiness:
+      return take_exec_body<duet::ExamineReadiness>(check, "examine_readiness", wire.examine_readiness(), value);
     case ExecRequest::REQUEST_NOT_SET:
       return check.refuse("", {}, "an order that is known here");
   }
+}
+
+void put(ReadinessSubject& wire, const duet::ReadinessSubject& value) {
+  wire.set_resource(value.resource);
+  put(*wire.mutable_agent(), value.agent);
+  put_attributes(*wire.mutable_parameters(), value.parameters);
+  put_attributes(*wire.mutable_settings(), value.settings);
+  wire.set_active(value.active);
+  wire.set_on_both(value.on_both);
+  wire.set_follows(value.follows);
+  put_texts(*wire.mutable_listeners(), value.listeners, duet::ServiceNote::text_length);
+}
+
+void take(Check& check, const ReadinessSubject& wire, duet::ReadinessSubject& value) {
+  check.id("resource", wire.resource(), value.resource);
+  take_part(check, "agent", wire.agent(), value.agent);
+  take_attributes(check, "parameters", wire.parameters(), value.parameters);
+  take_attributes(check, "settings", wire.settings(), value.settings);
+  value.active = wire.active();
+  value.on_both = wire.on_both();
+  value.follows = wire.follows();
+  take_texts(check, "listeners", wire.listeners(), duet::Readiness::listeners_max, duet::ServiceNote::text_length,
+             value.listeners);
 }
 
 void put(KeptRun& wire, const duet::KeptRun& value) {

@@ -10,6 +10,8 @@ namespace duet::v1 {
 
 void put(ExecRequest& wire, const duet::ExecRequest& value);
 void take(Check& check, const ExecRequest& wire, duet::ExecRequest& value);
+void put(ReadinessSubject& wire, const duet::ReadinessSubject& value);
+void take(Check& check, const ReadinessSubject& wire, duet::ReadinessSubject& value);
 void put(KeptRun& wire, const duet::KeptRun& value);
 void take(Check& check, const KeptRun& wire, duet::KeptRun& value);
 void put(ExecReply& wire, const duet::ExecReply& value);

@@ -200,6 +200,7 @@ void put(OpResult& wire, const duet::OpResult& value) {
   put(*wire.mutable_highest(), value.highest);
   put(*wire.mutable_outcome(), value.outcome);
   wire.set_soon_after_start(value.soon_after_start);
+  wire.set_never_answered(value.never_answered);
 }
 
 void take(Check& check, const OpResult& wire, duet::OpResult& value) {
@@ -210,6 +211,7 @@ void take(Check& check, const OpResult& wire, duet::OpResult& value) {
   take_part(check, "highest", wire.highest(), value.highest);
   take_part(check, "outcome", wire.outcome(), value.outcome);
   value.soon_after_start = wire.soon_after_start();
+  value.never_answered = wire.never_answered();
 }
 
 void put(ProposalChunk& wire, const duet::ProposalChunk& value) {

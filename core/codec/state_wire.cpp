@@ -44,6 +44,7 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_departure(static_cast<std::uint32_t>(value.departure));
   wire.set_transit(static_cast<std::uint32_t>(value.transit));
   wire.set_reload_refused(value.reload_refused);
+  wire.set_unanswered_starts(value.unanswered_starts);
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -72,6 +73,7 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   take_choice(check, "departure", wire.departure(), Departure::promoted, value.departure);
   take_choice(check, "transit", wire.transit(), Transit::arrived, value.transit);
   value.reload_refused = wire.reload_refused();
+  value.unanswered_starts = wire.unanswered_starts();
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {
@@ -392,7 +394,46 @@ void take(Check& check, const SbdReport& wire, duet::SbdReport& value) {
   take_list(check, "disks", wire.disks(), duet::SbdReport::disks_max, value.disks);
 }
 
+void put(ServiceNote& wire, const duet::ServiceNote& value) {
+  wire.set_resource(value.resource);
+  wire.set_text(display_text(value.text, duet::ServiceNote::text_length));
+}
+
+void take(Check& check, const ServiceNote& wire, duet::ServiceNote& value) {
+  check.id("resource", wire.resource(), value.resource);
+  check.text("text", wire.text(), duet::ServiceNote::text_length, value.text);
+}
+
+void put(FileDigest& wire, const duet::FileDigest& value) {
+  wire.set_resource(value.resource);
+  wire.set_name(value.name);
+  wire.set_digest(value.digest);
+}
+
+void take(Check& check, const FileDigest& wire, duet::FileDigest& value) {
+  check.id("resource", wire.resource(), value.resource);
+  check.text("name", wire.name(), duet::Readiness::name_length, value.name);
+  check.digest("digest", wire.digest(), value.digest);
+}
+
+void put(Readiness& wire, const duet::Readiness& value) {
+  wire.set_round(value.round);
+  put_list(*wire.mutable_faults(), value.faults);
+  put_list(*wire.mutable_listeners(), value.listeners);
+  put_list(*wire.mutable_files(), value.files);
+}
+
+void take(Check& check, const Readiness& wire, duet::Readiness& value) {
+  value.round = wire.round();
+  take_list(check, "faults", wire.faults(), duet::Readiness::faults_max, value.faults);
+  take_list(check, "listeners", wire.listeners(), duet::Readiness::listeners_max, value.listeners);
+  take_list(check, "files", wire.files(), duet::Readiness::files_max, value.files);
+}
+
 void put(Fitness& wire, const duet::Fitness& value) {
+  wire.set_lists_checks(value.checks.has_value());
+  if (value.checks) put_list(*wire.mutable_checks(), *value.checks);
+  if (value.readiness) put(*wire.mutable_readiness(), *value.readiness);
   if (value.sbd) put(*wire.mutable_sbd(), *value.sbd);
   for (const duet::Impairment& one : value.impairments) {
     Impairment& out = *wire.add_impairments();
@@ -403,6 +444,8 @@ void put(Fitness& wire, const duet::Fitness& value) {
 }
 
 void take(Check& check, const Fitness& wire, duet::Fitness& value) {
+  if (wire.lists_checks()) take_list(check, "checks", wire.checks(), duet::Fitness::checks_max, value.checks.emplace());
+  if (wire.has_readiness()) take_part(check, "readiness", wire.readiness(), value.readiness.emplace());
   if (wire.has_sbd()) take_part(check, "sbd", wire.sbd(), value.sbd.emplace());
   for (const Impairment& in : wire.impairments()) {
     duet::Impairment one;

@@ -168,9 +168,11 @@ struct WriteAttribute {
   std::optional<std::string> value;  ///< absent: delete it
   Duration delay{0};
 };
+/// Both nodes examine their readiness now. The answer does not wait for that; Readiness::round shows its end.
+struct RenewReadiness {};
 
 using ClusterAction = std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory,
-                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute>;
+                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute, RenewReadiness>;
 
 /// On a configuration that waits to be confirmed. It is a commit: with `keep` of the edits of its request, which may be
 /// none; with `take_back` of what was there before.

@@ -10,6 +10,7 @@
 
 #include "core/base/time.hpp"
 #include "core/model/config.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -60,8 +61,9 @@ struct WatchResource {
   ObjectId resource;
   AgentRef agent;
   Attributes parameters;
-  Attributes check = {};  ///< the settings of its service check; empty: it has none
-  bool stopped = false;   ///< it must not run on this node: report when it seems to have appeared
+  Attributes check = {};                ///< the settings of its service check; empty: it has none
+  bool stopped = false;                 ///< it must not run on this node: report when it seems to have appeared
+  std::uint32_t unanswered_starts = 0;  ///< each lengthens the start period of the check
 };
 struct UnwatchResource {
   ObjectId resource;
@@ -90,9 +92,16 @@ struct DeriveNoticeKey {
 struct RelyOnSbd {
   bool relied_on = false;
 };
+/// Examine these now, and again and again until the next such order. The results come as part of the Fitness.
+struct ExamineReadiness {
+  std::uint32_t round = 0;  ///< for the report
+  std::vector<ReadinessSubject> subjects;
+  friend bool operator==(const ExamineReadiness&, const ExamineReadiness&) = default;
+};
 
-using ExecRequest = std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource,
-                                 UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd>;
+using ExecRequest =
+    std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource, UnwatchResource,
+                 ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd, ExamineReadiness>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 
@@ -112,6 +121,7 @@ struct ExecWelcome {
   std::vector<KeptRun> runs;  ///< operations (not fence agents) that run or whose results were not acknowledged
   /// By which the hypervisor knows this machine: 36 characters in lower case; empty if there is none.
   std::string machine_uuid = {};
+  bool examines_readiness = false;  ///< a duet-execd before 0.4.0 would refuse that order
 };
 struct RunBegun {
   std::uint64_t run = 0;

@@ -118,7 +118,9 @@ struct OpResult {
   Duration interval{0};
   OpId highest;  ///< highest operation id that the node has seen for this resource
   OpOutcome outcome;
-  bool soon_after_start = false;  ///< within limits::stable_after, on the sender's clock
+  /// Within limits::stable_after on the sender's clock, or before its service check has passed.
+  bool soon_after_start = false;
+  bool never_answered = false;  ///< it runs, and its service check has failed without passing since its start
 };
 
 struct Propose {
@@ -159,7 +161,7 @@ struct FailureExpired {
   enum class Cause : std::uint8_t {
     timeout,
     network_back,  ///< the network that an address needs was missing when it failed, and is there again
-    stable,        ///< it has run for limits::stable_after: only its quick failures are forgotten
+    stable,        ///< it has run for limits::stable_after, and answers: only its failed starts are forgotten
   };
   ObjectId resource;
   NodeId node;

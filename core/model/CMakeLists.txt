@@ -6,5 +6,5 @@ duet_library(model LAYER 1
           score.cpp similar.cpp state.cpp text.cpp validate.cpp validate_graph.cpp validate_objects.cpp
           validate_values.cpp option_review.cpp alerts.cpp reason.cpp clone.cpp node_attributes.cpp rule.cpp
           validate_clones.cpp without_effect.cpp migration.cpp
-          power_state.cpp service_check.cpp ties.cpp move.cpp node_health.cpp
+          power_state.cpp service_check.cpp ties.cpp move.cpp node_health.cpp readiness.cpp temporary_stop.cpp
   DEPENDS base)

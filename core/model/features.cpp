@@ -7,6 +7,7 @@
 
 #include "core/model/lone_start.hpp"
 #include "core/model/node_health.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -55,6 +56,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::lasting_moves, "the newer rules for the end of a move", 3},
     {Feature::forgotten_deletions, "the removal of deleted attributes", 3},
     {Feature::successors, "the successor of a lost promoted instance", 3},
+    {Feature::service_reports, "the readiness of nodes", 4},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},
     // Validation allows roles only in constraints on clones.
@@ -73,6 +75,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
      [](const ClusterConfig& config) { return config.properties.contains(lone_start_property); }, OlderNode::keeps},
     {Feature::webhook_formats, "the formats of webhooks", 3, has_webhook_formats, OlderNode::keeps},
     {Feature::node_health, "a node-health-strategy", 3, has_health_strategy, OlderNode::keeps},
+    {Feature::readiness_settings, "ready-test and ready-files", 4, has_readiness_settings, OlderNode::keeps},
 });
 
 }  // namespace
@@ -102,7 +105,7 @@ std::string_view export_schema(const ClusterConfig& config) {
 }
 
 std::string_view release_of_minor(std::uint16_t minor) {
-  constexpr std::array<std::string_view, stream_minor> releases{"", "0.1.0", "0.2.0"};
+  constexpr std::array<std::string_view, stream_minor> releases{"", "0.1.0", "0.2.0", "0.3.0"};
   return minor < releases.size() ? releases.at(minor) : "";
 }
 

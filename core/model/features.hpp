@@ -11,7 +11,7 @@
 namespace duet {
 
 /// What this version speaks. Once a release has spoken it, it is frozen (proto/frozen.txt).
-inline constexpr std::uint16_t stream_minor = 3;
+inline constexpr std::uint16_t stream_minor = 4;
 
 enum class Feature : std::uint8_t {
   // Messages, and rules that both nodes must apply alike (S16).
@@ -27,6 +27,7 @@ enum class Feature : std::uint8_t {
   lasting_moves,
   forgotten_deletions,
   successors,
+  service_reports,  ///< readiness, the verdicts of checks, and `unanswered_starts`
   // Parts of a configuration.
   alerts,
   clones,
@@ -42,6 +43,7 @@ enum class Feature : std::uint8_t {
   lone_start,
   webhook_formats,
   node_health,
+  readiness_settings,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -56,6 +56,12 @@ const Impairment* Fitness::lack_of(Ability ability) const {
   return found == impairments.end() || found->imminent ? nullptr : &*found;
 }
 
+const ServiceNote* Fitness::check_of(std::string_view resource) const {
+  if (!checks) return nullptr;
+  const auto found = std::ranges::find(*checks, resource, &ServiceNote::resource);
+  return found == checks->end() ? nullptr : &*found;
+}
+
 std::string_view to_string(Ability ability) {
   return words_for(ability).name;
 }

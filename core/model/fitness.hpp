@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/ids.hpp"
 #include "core/model/sbd_report.hpp"
 
 namespace duet {
@@ -35,13 +36,48 @@ struct Impairment {
   friend bool operator==(const Impairment&, const Impairment&) = default;
 };
 
+struct ServiceNote {
+  static constexpr std::size_t text_length = 240;
+
+  ObjectId resource;
+  std::string text = {};
+  friend bool operator==(const ServiceNote&, const ServiceNote&) = default;
+};
+
+struct FileDigest {
+  ObjectId resource;
+  std::string name;  ///< in the node's list; empty: the service's own configuration, which only doctor compares
+  std::string digest;
+  friend bool operator==(const FileDigest&, const FileDigest&) = default;
+};
+
+/// What a node has found when it examined whether it could run the resources (readiness.hpp).
+struct Readiness {
+  static constexpr std::size_t faults_max = 16;
+  static constexpr std::size_t listeners_max = 64;
+  static constexpr std::size_t files_max = 64;
+  static constexpr std::size_t name_length = 64;
+
+  std::uint32_t round = 0;  ///< changes when a command has had it renewed; 0: nothing has been examined yet
+  std::vector<ServiceNote> faults = {};
+  /// Of the resources that run there: "0.0.0.0:80", "[::1]:80", or "*:80" for both address families.
+  std::vector<ServiceNote> listeners = {};
+  std::vector<FileDigest> files = {};
+  friend bool operator==(const Readiness&, const Readiness&) = default;
+};
+
 struct Fitness {
   /// It travels with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
   static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
+  static constexpr std::size_t checks_max = 100;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
+  /// Each service check that has a verdict, and why it does not pass; without text it has passed since the resource's
+  /// start. Absent: the node does not report them, or has too many.
+  std::optional<std::vector<ServiceNote>> checks = {};
+  std::optional<Readiness> readiness = {};  ///< absent: the node does not examine it
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);
@@ -49,6 +85,10 @@ struct Fitness {
   /// Null if the node has the ability.
   [[nodiscard]] const Impairment* lack_of(Ability ability) const;
   [[nodiscard]] bool lacks(Ability ability) const { return lack_of(ability) != nullptr; }
+  /// Null if the check has no verdict.
+  [[nodiscard]] const ServiceNote* check_of(std::string_view resource) const;
+  /// Without what Feature::service_reports has added.
+  [[nodiscard]] Fitness without_services() const { return {impairments, sbd}; }
   friend bool operator==(const Fitness&, const Fitness&) = default;
 };
 

@@ -11,8 +11,10 @@
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/option_tables.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/similar.hpp"
+#include "core/model/temporary_stop.hpp"
 #include "core/model/text.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -166,6 +168,17 @@ class OptionReview {
     if (!why.empty()) no_effect(owner, option.name, why);
   }
 
+  void readiness_setting(std::string_view owner, const AttributeInfo& option, std::string_view value) {
+    check_value(owner, option, value);
+    const std::vector<std::string> names = listed_names(value);
+    if (option.kind == ValueKind::text && (names.empty() || !std::ranges::all_of(names, is_list_name))) {
+      unreadable(owner, option.name, value,
+                 fmt::format("names from {} on each node, separated by commas; not a path", readiness_list_path));
+    } else if (config_.primitive(owner) == nullptr) {
+      no_effect(owner, option.name, "it is not inherited; set it on the resource itself");
+    }
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const AttributeInfo* option = option_named(known_meta_attributes(), name);
@@ -173,8 +186,10 @@ class OptionReview {
         clone_option(owner, name);
       } else if (const CheckOption* of_check = check_option(name)) {
         check_setting(owner, *of_check, value);
+      } else if (const AttributeInfo* of_readiness = option_named(readiness_options(), name)) {
+        readiness_setting(owner, *of_readiness, value);
       } else if (option == nullptr) {
-        unknown_meta(owner, name);
+        if (name != temporary_stop_name) unknown_meta(owner, name);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
         unreadable(owner, name, value, "Started or Stopped");
       } else if (name == "allow-migrate" && parse_bool(value) == true && cannot_migrate(owner)) {

@@ -157,6 +157,20 @@ Attributes check_settings(const Attributes& meta) {
   return settings;
 }
 
+Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& primitive, bool promoted) {
+  Attributes settings = check_settings(primitive.meta);
+  if (settings.empty() || !is_promotable(config, primitive.id)) return settings;
+  const auto check = parse_check(settings);
+  return check && check->role == (promoted ? ResourceRole::unpromoted : ResourceRole::promoted) ? Attributes{}
+                                                                                                : settings;
+}
+
+Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_starts) {
+  if (unanswered_starts == 0) return configured;
+  const Duration doubled = std::max<Duration>(configured, 5s) * (1U << std::min(unanswered_starts, 8U));
+  return std::max(configured, std::min<Duration>(doubled, 15min));
+}
+
 Result<ServiceCheck> parse_check(const Attributes& settings) {
   ServiceCheck check;
   for (const CheckOption& option : all_check_options) {

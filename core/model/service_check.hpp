@@ -52,6 +52,11 @@ struct CheckOption {
 
 /// Those of a resource's meta attributes that configure its TCP or HTTP check; none without a URL.
 [[nodiscard]] Attributes check_settings(const Attributes& meta);
+/// The same for the resource as it runs on one node; none if only the other role of a promotable clone is checked.
+[[nodiscard]] Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& primitive, bool promoted);
+/// The start period doubles with each start after which the check has never passed: a service that is slow on both
+/// nodes is better left running.
+[[nodiscard]] Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_starts);
 /// Error: invalid_argument.
 [[nodiscard]] Result<ServiceCheck> parse_check(const Attributes& settings);
 /// Whether duet-execd watches the carrier for an address agent that does not look at it.

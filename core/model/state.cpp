@@ -109,6 +109,7 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     digest.add(place.quick_failures);
     if (place.transit != Transit::none) add_enum(digest, place.transit);
     if (place.reload_refused) add_enum(digest, Action::reload);
+    if (place.unanswered_starts != 0) digest.add(place.unanswered_starts);
   }
   digest.add(std::uint64_t{resource.unproven});
   if (resource.cloned) add_roles(digest, resource);
@@ -197,7 +198,7 @@ void ResourceState::forget_failures(NodeId node) {
   if (banned_all) fatal = false;
   there.failures.clear();
   there.hard_ban = false;
-  there.quick_failures = 0;
+  there.forget_failed_starts();
 }
 
 void ResourceState::forget_boot(NodeId node) {
@@ -234,7 +235,8 @@ void ResourceState::end_change(const RoleChangeEnd& end) {
 void ClusterState::set_level(std::uint16_t wanted) {
   level = wanted;
   for (auto& [id, node] : nodes) {
-    if (allows(Feature::fitness)) break;
+    if (!allows(Feature::service_reports)) node.fitness = node.fitness.without_services();
+    if (allows(Feature::fitness)) continue;
     node.fitness = {};
     node.provisional_standby.reset();
   }
@@ -242,6 +244,8 @@ void ClusterState::set_level(std::uint16_t wanted) {
     if (!allows(Feature::refined_results)) forget_refined_results(resource);
     if (!allows(Feature::live_changes)) forget_live_changes(resource);
     if (!allows(Feature::successors)) resource.successor.reset();
+    if (allows(Feature::service_reports)) continue;
+    for (auto& [node, place] : resource.on) place.unanswered_starts = 0;
   }
 }
 

@@ -146,8 +146,11 @@ struct ResourceOnNode {
   Departure departure = Departure::none;  ///< of a clone, until the other instance has been notified
   Transit transit = Transit::none;
   bool reload_refused = false;  ///< the agent cannot reload what `needs_stop` is about
+  /// Starts in a row after which its service check has failed without ever passing. They are no quick failures.
+  std::uint32_t unanswered_starts = 0;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
+  void forget_failed_starts() { quick_failures = unanswered_starts = 0; }
 };
 
 struct ResourceState {

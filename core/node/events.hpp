@@ -96,13 +96,17 @@ struct AlertsReported {
 struct DisksChecked {
   Fitness fitness;
 };
+/// The answer to LookForProcess, if there is no such process.
+struct ProcessEnded {
+  std::uint32_t pid = 0;
+};
 /// SIGTERM: leave cleanly, then Stopped.
 struct StopWanted {};
 struct TimePassed {};
 
 using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered,
                            MessageRefused, Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked,
-                           StopWanted, TimePassed, AlertsReported, DisksChecked>;
+                           StopWanted, TimePassed, AlertsReported, DisksChecked, ProcessEnded>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------
@@ -128,6 +132,10 @@ struct FollowNotices {
 };
 /// Ask corosync for quorum although it has not seen the peer. If that works, a QuorumChanged follows.
 struct CancelWaitForAll {};
+/// Of a command on this node that has stopped resources for a while.
+struct LookForProcess {
+  std::uint32_t pid = 0;
+};
 struct Answer {
   std::uint64_t client = 0;
   AdminReply reply;
@@ -147,6 +155,6 @@ struct Stopped {
 };
 
 using Command = std::variant<Multicast, DiscardUnsent, Persist, Execute, FollowNotices, Answer, LogLine, Trace, Stopped,
-                             CancelWaitForAll>;
+                             CancelWaitForAll, LookForProcess>;
 
 }  // namespace duet

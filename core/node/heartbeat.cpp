@@ -37,7 +37,8 @@ void Heartbeat::send_tick() {
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
   tick.awaits_unfencing = awaits_unfencing_;
-  if (state_.allows(Feature::fitness)) tick.fitness = fitness_;
+  if (state_.allows(Feature::fitness))
+    tick.fitness = state_.allows(Feature::service_reports) ? fitness_ : fitness_.without_services();
   if (!ticks_.empty()) {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;

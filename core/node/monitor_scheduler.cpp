@@ -6,7 +6,6 @@
 #include <tuple>
 #include <utility>
 
-#include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/service_check.hpp"
 #include "core/node/operations.hpp"
@@ -71,12 +70,7 @@ bool MonitorScheduler::hears_peer() const {
 }
 
 Attributes MonitorScheduler::check_of(const Primitive& primitive, const ResourceOnNode& on) const {
-  Attributes settings = check_settings(primitive.meta);
-  if (!settings.empty() && is_promotable(config_.effective(), primitive.id)) {
-    const auto check = parse_check(settings);
-    const ResourceRole other_role = on.promotion == Promotion::none ? ResourceRole::promoted : ResourceRole::unpromoted;
-    if (check && check->role == other_role) settings.clear();
-  }
+  Attributes settings = check_settings_in_role(config_.effective(), primitive, on.promotion != Promotion::none);
   if (hears_peer_ && checks_carrier(primitive)) settings.emplace(check_carrier_name, "true");
   return settings;
 }
@@ -90,7 +84,11 @@ MonitorScheduler::Watches MonitorScheduler::watches_of_active(const std::vector<
     Attributes check = check_of(primitive, on);
     // One that has failed is monitored only if it is unmanaged. Without its check it would seem to have recovered.
     if (on.activity != Activity::running && (on.activity != Activity::failed || check.empty())) continue;
-    watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, std::move(check)});
+    // A migration-threshold counts failures at the pace that the administrator has set.
+    const bool slows_down =
+        on.unanswered_starts > 0 && !resource_options(config_.effective(), primitive).has_migration_threshold;
+    watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, std::move(check),
+                                                false, slows_down ? on.unanswered_starts : 0});
   }
   return watches;
 }
@@ -126,7 +124,7 @@ void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& mon
 void MonitorScheduler::update_watches(Watches wanted) {
   if (!executor_.is_connected()) return;
   const auto content = [](const WatchResource& one) {
-    return std::tie(one.agent, one.parameters, one.check, one.stopped);
+    return std::tie(one.agent, one.parameters, one.check, one.stopped, one.unanswered_starts);
   };
   for (const auto& [id, watch] : wanted) {
     const auto known = watched_.find(id);

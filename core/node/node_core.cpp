@@ -108,6 +108,7 @@ void NodeCore::Impl::handle(const Event& event) {
             [&](const AdminAsked& asked) { ask(asked); },
             [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
             [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
+            [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
             [&](const StopWanted&) { members.shutdown.begin(); },  //
             [&](const TimePassed&) {}},
       event);
@@ -178,6 +179,7 @@ void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
 
 void NodeCore::Impl::apply_proposal(NodeId sender, const Propose& proposal) {
   const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
+  if (action != nullptr && std::holds_alternative<RenewReadiness>(*action)) members.readiness.renew();
   if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
   if (!node::is_provisional(state, proposal.body)) {
     config.standby.yield_to(writer, std::get<std::vector<ConfigEdit>>(proposal.body.body));
@@ -214,7 +216,10 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
 
 void NodeCore::Impl::executor_replied(const ExecReply& reply) {
   if (const auto* hint = std::get_if<ResourceHint>(&reply)) return resources.operations.hinted(*hint);
-  if (const auto* fitness = std::get_if<Fitness>(&reply)) return members.fitness.executor_reported(*fitness);
+  if (const auto* fitness = std::get_if<Fitness>(&reply)) {
+    resources.retries.checks_reported(*fitness);
+    return members.fitness.executor_reported(*fitness);
+  }
   const auto* ended = std::get_if<RunEnded>(&reply);
   if (ended == nullptr) return;
   if (node::FenceRuns::is_fence_run(ended->run)) {
@@ -262,6 +267,7 @@ void NodeCore::Impl::poll() {
   config.standby.poll();
   config.lifetimes.poll();
   config.rollback.poll();
+  config.abandoned.poll();
   config.dampening.poll();
   // 5. Fencing, before anything else that would use a device or the evidence record.
   poll_fencing();
@@ -270,6 +276,7 @@ void NodeCore::Impl::poll() {
   // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
   resources.orders.poll();
   resources.monitors.poll();
+  members.readiness.poll();
   services.plan_status.end_round();
   resources.operations.poll();
   // 7. Proposals follow the overrides and the results above (S21).

@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "core/agentapi/ocf_agent.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
@@ -103,6 +104,10 @@ void OperationRunner::poll() {
   if (channel_.can_send() && !channel_.is_merging() && own.membership != Membership::absent && own.reported) {
     for (OpResult& result : executor_.to_propose()) {
       result.soon_after_start = result.action == Action::monitor && retries_.is_soon_after_start(result.resource);
+      // A process that has exited is restarted by the rules for crashes.
+      result.never_answered = result.soon_after_start && retries_.has_never_answered(result.resource) &&
+                              !exited_with(result.outcome, static_cast<int>(OcfExit::not_running)) &&
+                              state_.allows(Feature::service_reports);
       channel_.send(result);
     }
   }

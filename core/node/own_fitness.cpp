@@ -25,6 +25,7 @@ constexpr Duration report_deadline = 30s;
 void OwnFitness::executor_reported(const Fitness& fitness) {
   of_executor_ = fitness;
   sbd_.reported(fitness.sbd);
+  readiness_.reported(fitness.readiness);
   executor_heard_ = now();
 }
 
@@ -60,6 +61,8 @@ Fitness OwnFitness::judge() const {
   }
   fitness.add_all(of_executor_);
   fitness.add_all(of_disks_);
+  fitness.checks = of_executor_.checks;
+  fitness.readiness = readiness_.report();
   if (const std::string fault = writes_.fault(); !fault.empty()) {
     fitness.add({Ability::store, fault});
     if (joining_since_ && now() - *joining_since_ >= join_deadline && !writes_.is_empty()) {
@@ -101,6 +104,12 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
     if (std::ranges::count(before.impairments, one) == 0)
       step_.log(Level::warning, impairment_text(name_of(self()), one));
   }
+  const std::vector<ServiceNote> known = before.readiness.value_or(Readiness{}).faults;
+  const std::vector<ServiceNote> found = after.readiness.value_or(Readiness{}).faults;
+  for (const ServiceNote& fault : found) {
+    if (std::ranges::count(known, fault) == 0) step_.log(Level::warning, unready_text(name_of(self()), fault));
+  }
+  if (found.empty() && !known.empty()) step_.log(Level::notice, fmt::format("{} is ready again", name_of(self())));
   if (after.impairments.empty() && !before.impairments.empty()) {
     step_.log(Level::notice, fmt::format("{} is fit again", name_of(self())));
   }
@@ -112,10 +121,11 @@ bool OwnFitness::holds_up_peer() const {
   return policy::can_be_replaced(input, self()) && may_run_anything(state_, self(), left_running(input, self()));
 }
 
-void OwnFitness::on_executor_connected(const ExecWelcome& /*welcome*/) {
+void OwnFitness::on_executor_connected(const ExecWelcome& welcome) {
   executor_lost_.reset();
   executor_heard_.reset();
   of_executor_ = {};
+  if (welcome.examines_readiness) of_executor_.checks.emplace();  // it lists them too, and none has passed yet
 }
 
 /// The whole machine may have been paused, and duet-execd with it.

@@ -6,19 +6,22 @@
 
 #include "core/node/devices.hpp"
 #include "core/node/heartbeat.hpp"
+#include "core/node/own_readiness.hpp"
 #include "core/node/sbd_guard.hpp"
 
 namespace duet::node {
 
 class OwnFitness : public Component {
  public:
-  OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices, SbdGuard& sbd)
+  OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices, SbdGuard& sbd,
+             OwnReadiness& readiness)
       : Component{services},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         heartbeat_{heartbeat},
         devices_{devices},
-        sbd_{sbd} {}
+        sbd_{sbd},
+        readiness_{readiness} {}
 
   void executor_reported(const Fitness& fitness);
   void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
@@ -41,6 +44,7 @@ class OwnFitness : public Component {
   Heartbeat& heartbeat_;
   const DeviceMonitor& devices_;
   SbdGuard& sbd_;
+  OwnReadiness& readiness_;
   Fitness of_executor_;
   Fitness of_disks_;
   std::optional<Instant> executor_lost_;

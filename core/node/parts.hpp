@@ -2,6 +2,7 @@
 // All components of a node, in the order of their construction. Each uses only those above it.
 #pragma once
 
+#include "core/node/abandoned_stops.hpp"
 #include "core/node/attributes.hpp"
 #include "core/node/dampening.hpp"
 #include "core/node/failure_expiry.hpp"
@@ -48,6 +49,7 @@ struct ConfigParts {
   ProvisionalStandby standby{services, requests};
   ConstraintLifetimes lifetimes{services, requests};
   TrialRollback rollback{services, requests};
+  AbandonedStops abandoned{services, requests};
   AttributeStore attributes{services};
   Dampening dampening{services};
 };
@@ -93,7 +95,8 @@ struct MemberParts {
   BaseParts& base;
   ConfigParts& config;
   FencingParts& fencing;
-  OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd};
+  OwnReadiness readiness{services};
+  OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd, readiness};
   ShutdownProtocol shutdown{services, config.resources, config.attributes, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};

@@ -30,7 +30,7 @@ void RequestTable::add(ClientId client, const AdminRequest& request) {
 }
 
 bool RequestTable::may_propose_unattended() const {
-  return acting_coordinator(state_) == self() && !state_.prepared && !config_.commit_obstacle();
+  return acting_coordinator(state_) == self() && may_commit();
 }
 
 void RequestTable::propose_unattended(std::string command, std::vector<ConfigEdit> edits, Verdict verdict) {

@@ -31,6 +31,7 @@ class RequestTable : public Component {
   /// Also for proposals and trials that are not in the table.
   [[nodiscard]] std::uint64_t take_number() { return ++last_number_; }
   void add(ClientId client, const AdminRequest& request);
+  [[nodiscard]] bool may_commit() const { return !state_.prepared && !config_.commit_obstacle(); }
   /// This node is the coordinator, and a commit is possible now.
   [[nodiscard]] bool may_propose_unattended() const;
   /// A commit that no client waits for. If it is lost, the caller finds that it is still due.

@@ -103,6 +103,9 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {
     if (auto obstacle = move_obstacle(config, state_, *wanted, view_.may_decide())) return obstacle;
   }
+  if (std::holds_alternative<RenewReadiness>(action) && !state_.allows(Feature::service_reports)) {
+    return older_peer_error(feature_info(Feature::service_reports).name);
+  }
   if (const auto* fence = std::get_if<FenceNode>(&action)) {
     const Node* target = config.node(fence->target);
     if (target == nullptr) return Error{Errc::not_found, "there is no such node", {}, {}};
@@ -118,7 +121,8 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
 }
 
 void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& proposal, const ClusterAction& action) {
-  events_.request(config_.committed(), origin, proposal.body);
+  // A renewal changes nothing, and the request that follows it has the same words.
+  if (!std::holds_alternative<RenewReadiness>(action)) events_.request(config_.committed(), origin, proposal.body);
   if (const auto* fence = std::get_if<FenceNode>(&action)) return order_fencing(origin, proposal.request, *fence);
   AdminReply reply = new_reply();
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {

@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/service_check.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/role_results.hpp"
@@ -25,9 +26,34 @@ bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& op
 
 }  // namespace
 
+void RetryTimers::start_ended(const ObjectId& resource) {
+  started_.insert_or_assign(resource, now());
+  unanswered_.insert(resource);
+}
+
+void RetryTimers::checks_reported(const Fitness& of_executor) {
+  silent_.clear();
+  for (const ServiceNote& check : of_executor.checks.value_or(std::vector<ServiceNote>{})) {
+    if (check.text.empty()) unanswered_.erase(check.resource);
+    if (!check.text.empty()) silent_.insert(check.resource);
+  }
+}
+
+bool RetryTimers::has_never_answered(const ObjectId& resource) const {
+  return unanswered_.contains(resource) && silent_.contains(resource);
+}
+
+/// One attempt of a check can take longer than a resource needs to count as stable.
+bool RetryTimers::awaits_first_verdict(const ObjectId& resource) const {
+  const Primitive* primitive = config_.effective().primitive(resource);
+  const ResourceOnNode* on = state_.find(resource, self());
+  return on != nullptr && on->unanswered_starts > 0 && unanswered_.contains(resource) && primitive != nullptr &&
+         !check_settings(primitive->meta).empty();
+}
+
 bool RetryTimers::is_soon_after_start(const ObjectId& resource) const {
   const auto started = started_.find(resource);
-  return started != started_.end() && now() - started->second < limits::stable_after;
+  return has_never_answered(resource) || (started != started_.end() && now() - started->second < limits::stable_after);
 }
 
 bool RetryTimers::delays(const PlannedOp& start) {
@@ -45,11 +71,12 @@ void RetryTimers::network_is_back(const ObjectId& resource) {
 
 void RetryTimers::follow_state() {
   std::erase_if(started_, [this](const auto& item) { return !state_.resources.contains(item.first); });
+  std::erase_if(unanswered_, [this](const ObjectId& id) { return !state_.resources.contains(id); });
   std::erase_if(failed_, [this](const auto& item) { return !state_.resources.contains(item.first.first); });
   std::map<ObjectId, Instant> stable_at;
   for (const auto& [id, resource] : state_.resources) {
     const auto on = resource.on.find(self());
-    if (on == resource.on.end() || on->second.quick_failures == 0) continue;
+    if (on == resource.on.end() || on->second.quick_failures + on->second.unanswered_starts == 0) continue;
     if (on->second.activity != Activity::running || on->second.pending) continue;
     const Primitive* primitive = config_.effective().primitive(id);
     if (primitive != nullptr && has_failed_in_role(*primitive, on->second) && is_promotable(config_.effective(), id))
@@ -63,6 +90,7 @@ void RetryTimers::follow_state() {
 void RetryTimers::poll() {
   if (plan_status_.is_new()) follow_state();
   for (auto& [id, due] : stable_at_) {
+    if (silent_.contains(id) || awaits_first_verdict(id)) due = now() + limits::stable_after;
     if (now() >= due && channel_.send(FailureExpired{id, self(), FailureExpired::Cause::stable})) {
       due = now() + resend_after;
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "core/model/plan.hpp"
@@ -14,22 +15,28 @@ class RetryTimers : public Component {
  public:
   explicit RetryTimers(Services& services) : Component{services} {}
 
-  void start_ended(const ObjectId& resource) { started_.insert_or_assign(resource, now()); }
+  void start_ended(const ObjectId& resource);
+  void checks_reported(const Fitness& of_executor);
   void restart_is_due(const ObjectId& resource, NodeId node) { failed_.insert_or_assign({resource, node}, now()); }
   void network_is_back(const ObjectId& resource);
 
   [[nodiscard]] bool is_soon_after_start(const ObjectId& resource) const;
+  /// Its service check is failing, and has not passed since this process has seen it start.
+  [[nodiscard]] bool has_never_answered(const ObjectId& resource) const;
   /// Only the coordinator's clock decides: the delay is not part of the shared state. Asks for a step at its end.
   [[nodiscard]] bool delays(const PlannedOp& start);
   void poll();
 
  private:
+  [[nodiscard]] bool awaits_first_verdict(const ObjectId& resource) const;
   void follow_state();
 
   std::map<ObjectId, Instant> started_;                    ///< when the last start on this node ended
   std::map<std::pair<ObjectId, NodeId>, Instant> failed_;  ///< the last failure that leads to a restart
   std::map<ObjectId, Instant> stable_at_;                  ///< runs here after quick failures, which end then
   std::map<ObjectId, Instant> network_back_;               ///< hints of duet-execd, and when they lapse
+  std::set<ObjectId> unanswered_;                          ///< started here, and no check has passed since
+  std::set<ObjectId> silent_;                              ///< their checks do not pass now
 };
 
 }  // namespace duet::node

@@ -2,7 +2,7 @@
 # core/policy: placement and plan, pure functions with reasons.
 duet_library(policy LAYER 4
   SOURCES dependence.cpp failure.cpp favoured.cpp forecast.cpp leaving.cpp monitors.cpp picture.cpp placement.cpp
-          plan.cpp recovery.cpp starting.cpp trouble.cpp verdict.cpp
+          plan.cpp recovery.cpp starting.cpp trouble.cpp verdict.cpp last_resort.cpp
           action_graph.cpp assessment.cpp colocation_filter.cpp edges.cpp group_placer.cpp node_chooser.cpp progress.cpp
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
           deadlock.cpp

@@ -12,7 +12,8 @@ namespace duet {
 /// Quick failures in a row from which restarts are delayed and the status warns. Two are left to an administrator who
 /// kills a service to watch it come back.
 inline constexpr std::uint32_t quick_failures_to_delay = 3;
-/// And from which the resource moves, if it can run on the other node and has no migration-threshold.
+/// And from which the resource moves, if it can run on the other node and has no migration-threshold. One start after
+/// which its service check never passes has the same effect.
 inline constexpr std::uint32_t quick_failures_to_move = 5;
 
 [[nodiscard]] inline bool is_crash_looping(const ResourceOnNode& place) {

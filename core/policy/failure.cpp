@@ -325,7 +325,7 @@ void forget_changed(ResourceState& resource) {
     if (std::any_of(place.failures.begin(), place.failures.end(), not_configured)) resource.fatal = false;
     std::erase_if(place.failures, [](const FailureRecord& record) { return record.action != Action::stop; });
     if (place.failures.empty()) place.hard_ban = false;
-    place.quick_failures = 0;
+    place.forget_failed_starts();
   }
 }
 

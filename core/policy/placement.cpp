@@ -8,6 +8,7 @@
 
 #include "core/policy/dependence.hpp"
 #include "core/policy/group_placer.hpp"
+#include "core/policy/last_resort.hpp"
 #include "core/policy/score_feedback.hpp"
 #include "core/policy/verdict.hpp"
 
@@ -23,7 +24,7 @@ struct Ban {
 
 /// What earlier attempts have found.
 struct Lessons {
-  std::vector<bool> stays_in_crash_loop;  ///< per resource: it can run nowhere else
+  std::vector<LastResort> accepted;  ///< per resource, because it can run nowhere else
   /// Nobody keeps away from these. They still draw their leaders, which might otherwise move to and fro.
   std::vector<std::size_t> down = {};
   std::vector<Ban> bans = {};                ///< against the feedback of promotion scores
@@ -47,8 +48,7 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
   for (std::size_t i = 0; i < count; ++i) {
     board.placed[i].verdicts.reserve(board.nodes());
     for (std::size_t n = 0; n < board.nodes(); ++n) {
-      board.placed[i].verdicts.push_back(
-          own_verdict(facts, i, n, lessons.stays_in_crash_loop[i], lessons.unscored == i));
+      board.placed[i].verdicts.push_back(own_verdict(facts, i, n, lessons.accepted[i], lessons.unscored == i));
     }
   }
   spare_prerequisites(facts, board.placed);
@@ -127,19 +127,11 @@ Placement place_around_lost(const Assessment& facts, Lessons lessons) {
   return std::move(first.placed);
 }
 
-/// A crash loop bans a resource from a node only if it then runs elsewhere: restarts with a delay are better than none.
-Placement place_around_crash_loops(const Assessment& facts, Lessons lessons) {
-  for (;;) {
-    Placement placed = place_around_lost(facts, lessons);
-    bool again = false;
-    for (std::size_t i = 0; i < placed.size(); ++i) {
-      for (std::size_t n = 0; n < facts.nodes.size() && !placed[i].node; ++n) {
-        if (lessons.stays_in_crash_loop[i] || !should_leave_crash_loop(facts, i, n)) continue;
-        lessons.stays_in_crash_loop[i] = again = true;
-      }
-    }
-    if (!again) return placed;
-  }
+Placement place_with_lessons(const Assessment& facts, Lessons lessons) {
+  return place_with_last_resorts(facts, [&](const std::vector<LastResort>& accepted) {
+    lessons.accepted = accepted;
+    return place_around_lost(facts, lessons);
+  });
 }
 
 /// A displacement that would not happen without the scores of the role's agent.
@@ -151,7 +143,7 @@ std::optional<Displacement> find_score_feedback(const Assessment& facts, const P
     if (found.empty()) continue;
     Lessons without_scores = lessons;
     without_scores.unscored = unit.members.front();
-    const Placement other = place_around_crash_loops(facts, std::move(without_scores));
+    const Placement other = place_with_lessons(facts, std::move(without_scores));
     for (const Displacement& one : found) {
       if (remains_on(facts.picture, other, one.resource, one.runs_on)) return one;
     }
@@ -165,20 +157,20 @@ std::optional<Displacement> find_score_feedback(const Assessment& facts, const P
 /// role gives way. Each round adds a ban that did not exist, so the rounds end.
 Placement place_all(const Assessment& facts) {
   const Picture& picture = facts.picture;
-  Lessons lessons{std::vector<bool>(facts.resources.size())};
-  Placement placed = place_around_crash_loops(facts, lessons);
+  Lessons lessons;
+  Placement placed = place_with_lessons(facts, lessons);
   while (const auto found = find_score_feedback(facts, placed, lessons)) {
     Lessons staying = lessons;
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
       if (n != found->runs_on) staying.bans.push_back({found->resource, n, stays_why(picture, *found)});
     }
-    placed = place_around_crash_loops(facts, staying);
+    placed = place_with_lessons(facts, staying);
     if (remains_on(picture, placed, found->resource, found->runs_on)) {
       lessons = std::move(staying);
       continue;
     }
     lessons.bans.push_back({found->role, found->promoted_on, unpromoted_why(picture, *found)});
-    placed = place_around_crash_loops(facts, lessons);
+    placed = place_with_lessons(facts, lessons);
   }
   return placed;
 }

@@ -142,6 +142,14 @@ class Assessor {
     }
   }
 
+  void block_after_fencing(std::size_t i, std::size_t n, const FailureRecord& failure) {
+    const std::string& node = picture_.nodes[n].name;
+    block(i, Reason::caused_fencing,
+          fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then 'duet resource "
+                      "cleanup {}'",
+                      describe(failure, node), node, picture_.resources[i].id()));
+  }
+
   void node_failures(std::size_t i, std::size_t n) {
     const Resource& resource = picture_.resources[i];
     const NodeInfo& node = picture_.nodes[n];
@@ -157,13 +165,9 @@ class Assessor {
           i, Reason::not_executed,
           fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
     }
-    if (place.caused_fencing) {
-      // It was not started there, so this is a probe. Its stop would fail as before, and would take the copy that
-      // serves on the other node down with it.
-      if (place.activity != Activity::failed) return;
-      return block(i, Reason::caused_fencing,
-                   fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then '{}'",
-                               describe(place.failures.back(), node.name), node.name, cleanup));
+    if (place.caused_fencing && place.activity == Activity::failed && place.failures.back().action == Action::probe) {
+      // Its stop would fail as before, and would take the copy that serves on the other node down with it.
+      return block_after_fencing(i, n, place.failures.back());
     }
     for (const FailureRecord& failure : place.failures) {
       if (failure.action == Action::stop) continue;
@@ -173,6 +177,7 @@ class Assessor {
       const std::string what = describe(failure, node.name);
       OnFail rule = effect.on_fail;
       std::string unable;
+      if (rule == OnFail::fence && place.caused_fencing) return block_after_fencing(i, n, failure);
       if (rule == OnFail::fence) {
         unable = fencing_obstacle(n);
         if (!unable.empty()) rule = OnFail::stop;

@@ -55,9 +55,17 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   }
 }
 
+/// It keeps failing right after its start there, or does not answer, and is to try the other node.
+bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t node) {
+  const Resource& resource = facts.picture.resources[i];
+  const ResourceOnNode& place = *resource.on[node];
+  return (place.quick_failures >= quick_failures_to_move || place.unanswered_starts > 0) &&
+         !resource.options.has_migration_threshold && !facts.at(i, node).is_unmanaged();
+}
+
 /// Bans that hold without a failure on record.
-void lasting_bans(const Picture& picture, const Resource& resource, std::size_t node, bool leaves_crash_loop,
-                  NodeVerdict& verdict) {
+void lasting_bans(const Picture& picture, const Resource& resource, std::size_t node, bool leaves_fenced_node,
+                  bool leaves_crash_loop, NodeVerdict& verdict) {
   const ResourceOnNode& place = *resource.on[node];
   const std::string& name = picture.nodes[node].name;
   const auto cleanup = [&] { return fmt::format("duet resource cleanup {}", resource.id()); };
@@ -65,13 +73,15 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
     forbid(verdict, {Reason::unavailable, describe({Action::probe, Duration{0}, 0, *place.unavailable}, name)},
            cleanup());
   }
-  if (place.caused_fencing) {
+  if (place.caused_fencing && leaves_fenced_node) {
     forbid(verdict, {Reason::caused_fencing, fmt::format("{} was fenced because of this resource", name)}, cleanup());
   }
   if (leaves_crash_loop) {
     forbid(verdict,
            {Reason::crash_loop,
-            fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
+            place.unanswered_starts > 0
+                ? fmt::format("its check never passed after its last start on {}", name)
+                : fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
            cleanup());
   }
 }
@@ -135,23 +145,25 @@ void forbid(NodeVerdict& verdict, Why why, std::string fix) {
   if (!fix.empty()) verdict.fix.push_back(std::move(fix));
 }
 
-bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t node) {
-  const Resource& resource = facts.picture.resources[i];
-  return resource.on[node]->quick_failures >= quick_failures_to_move && !resource.options.has_migration_threshold &&
-         !facts.at(i, node).is_unmanaged();
+std::optional<LastResort> next_resort(const Assessment& facts, std::size_t i, LastResort accepted) {
+  std::optional<LastResort> next;
+  for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
+    if (accepted < LastResort::fenced_node && facts.at(i, n).state->caused_fencing) return LastResort::fenced_node;
+    if (accepted < LastResort::crash_loop && should_leave_crash_loop(facts, i, n)) next = LastResort::crash_loop;
+  }
+  return next;
 }
 
 bool is_banned_from(const Picture& picture, const Resource& resource, std::size_t node) {
   NodeVerdict verdict;
   verdict.allowed = resource.may_be_on(node);
   failures(picture, resource, node, true, verdict);
-  lasting_bans(picture, resource, node, false, verdict);
+  lasting_bans(picture, resource, node, true, false, verdict);
   locations(picture, resource, node, verdict);
   return !verdict.allowed;
 }
 
-NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, bool stays_in_crash_loop,
-                        bool unscored) {
+NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, LastResort accepted, bool unscored) {
   const Picture& picture = facts.picture;
   const Resource& resource = picture.resources[i];
   const NodeStatus& status = facts.nodes[node];
@@ -173,7 +185,8 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
   if (const Impairment* lack = unfitness(facts, i, node))
     forbid(verdict, {Reason::unfit, impairment_text(info.name, *lack)});
   if (!resource.is_role) failures(picture, resource, node, !facts.at(i, node).is_unmanaged(), verdict);
-  lasting_bans(picture, resource, node, !stays_in_crash_loop && should_leave_crash_loop(facts, i, node), verdict);
+  lasting_bans(picture, resource, node, accepted < LastResort::fenced_node,
+               accepted < LastResort::crash_loop && should_leave_crash_loop(facts, i, node), verdict);
   if (verdict.allowed && facts.at(i, node).is_current) verdict.score = verdict.score + resource.options.stickiness;
   locations(picture, resource, node, verdict);
   if (resource.is_role) add_promotion_score(facts, i, node, unscored, verdict);

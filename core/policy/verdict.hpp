@@ -6,10 +6,16 @@
 
 namespace duet::policy {
 
-/// `stays_in_crash_loop`: the resource can run nowhere else, so a crash loop does not ban it.
+/// Bans that hold only while the resource can run elsewhere. Each value lifts those before it, too.
+enum class LastResort : std::uint8_t {
+  none,
+  fenced_node,  ///< its reboot has probably removed the cause
+  crash_loop,
+};
+
 /// `unscored`: the resource is a promoted role, and is judged without its agent's score.
 [[nodiscard]] NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node,
-                                      bool stays_in_crash_loop = false, bool unscored = false);
+                                      LastResort accepted = LastResort::none, bool unscored = false);
 
 /// By its failures or its location constraints, whatever the state of the node.
 [[nodiscard]] bool is_banned_from(const Picture& picture, const Resource& resource, std::size_t node);
@@ -17,7 +23,7 @@ namespace duet::policy {
 /// Adds an obstacle: not allowed any more, score -INFINITY.
 void forbid(NodeVerdict& verdict, Why why, std::string fix = {});
 
-/// It keeps failing right after its start there, and is to try the other node.
-[[nodiscard]] bool should_leave_crash_loop(const Assessment& facts, std::size_t i, std::size_t node);
+/// The next step after `accepted` that lifts a ban of the resource; absent if there is none.
+[[nodiscard]] std::optional<LastResort> next_resort(const Assessment& facts, std::size_t i, LastResort accepted);
 
 }  // namespace duet::policy

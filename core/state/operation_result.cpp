@@ -99,6 +99,13 @@ void count_quick_failure(Applied& at) {
   const std::int32_t counts = at.effects.meaning.counts;
   at.effects.restarts = counts > 0 && counts < Score::infinite && at.state.allows(Feature::refined_results);
   if (!at.effects.restarts) return;
+  // A role has its own rules for leaving a node, which count quick failures.
+  if (at.result.never_answered && at.state.allows(Feature::service_reports) &&
+      !is_promotable(at.config, at.result.resource)) {
+    at.on.quick_failures = 0;
+    at.on.unanswered_starts = std::min<std::uint32_t>(at.on.unanswered_starts + 1, Score::infinite);
+    return;
+  }
   const bool quick = acquires(at.result.action) || at.result.soon_after_start;
   at.on.quick_failures = quick ? std::min<std::uint32_t>(at.on.quick_failures + 1, Score::infinite) : 0;
 }

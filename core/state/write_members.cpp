@@ -125,7 +125,8 @@ void StateWriter::set_awaits_unfencing(NodeId node, bool awaits) {
   if (read().node(node).awaits_unfencing != awaits) edit().nodes[node].awaits_unfencing = awaits;
 }
 
-bool StateWriter::set_fitness(NodeId node, const Fitness& fitness) {
+bool StateWriter::set_fitness(NodeId node, const Fitness& reported) {
+  const Fitness fitness = read().allows(Feature::service_reports) ? reported : reported.without_services();
   if (!read().allows(Feature::fitness) || read().node(node).fitness == fitness) return false;
   edit().nodes[node].fitness = fitness;
   return true;

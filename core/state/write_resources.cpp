@@ -19,7 +19,7 @@ namespace {
 /// runs (S2).
 void clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
   on.caused_fencing = false;
-  on.quick_failures = 0;
+  on.forget_failed_starts();
   const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
   if (!failed && !refresh) return;
   on.failures.clear();
@@ -93,7 +93,7 @@ bool StateWriter::expire_failures(const FailureExpired& expired) {
   ResourceState& resource = edit().resources.at(expired.resource);
   ResourceOnNode& on = resource.on.at(expired.node);
   if (expired.cause == FailureExpired::Cause::stable) {
-    on.quick_failures = 0;
+    on.forget_failed_starts();
     return false;
   }
   if (on.stop_failed) return false;  // S2

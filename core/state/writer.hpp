@@ -55,7 +55,7 @@ class StateWriter {
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
   void set_awaits_unfencing(NodeId node, bool awaits);
   /// Returns whether that is a change.
-  bool set_fitness(NodeId node, const Fitness& fitness);
+  bool set_fitness(NodeId node, const Fitness& reported);
   void set_provisional_standby(NodeId node, std::optional<bool> standby);
 
   void mark_leaving(const ClusterConfig& config, NodeId id);

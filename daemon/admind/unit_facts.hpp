@@ -2,17 +2,15 @@
 // From what systemd says about a unit and its neighbours to the facts that doctor checks.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 
 #include "core/message/examination.hpp"
-#include "platform/units/inspection.hpp"
+#include "platform/units/boot_start.hpp"
 
 namespace duet::admind {
 
-/// As UnitInspector::describe().
-using UnitLookup = std::function<std::optional<units::UnitDescription>(const std::string& unit)>;
+using units::UnitLookup;
 
 /// Nothing if systemd does not answer.
 [[nodiscard]] std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& lookup);

@@ -21,6 +21,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/corosync/control.hpp"
 #include "platform/log/log.hpp"
+#include "platform/process/child.hpp"
 
 namespace duet {
 namespace {
@@ -97,6 +98,9 @@ struct Driver::Performer {
   }
   void operator()(const FollowNotices& command) const { driver.notices_.follow(command.devices); }
   void operator()(const CancelWaitForAll&) const { corosync::cancel_wait_for_all_in_background(); }
+  void operator()(const LookForProcess& command) const {
+    if (has_ended(static_cast<pid_t>(command.pid))) driver.feed(ProcessEnded{command.pid});
+  }
   void operator()(const Answer& command) const { driver.handlers_.answer(command.client, command.reply); }
   void operator()(const LogLine& command) const { log::write(level_of(command.level), command.text); }
   void operator()(const Trace&) const {}  // the tracer has it

@@ -21,6 +21,9 @@ ClusterView reader_view(ClusterView view) {
   for (auto& [id, device] : view.state.devices) {
     for (auto& [node, seen] : device.seen) seen.fingerprint = 0;
   }
+  for (auto& [id, node] : view.state.nodes) {
+    if (node.fitness.readiness) node.fitness.readiness->files.clear();  // a digest would confirm a guess of a key
+  }
   view.committed.config = view.effective;                               // equal ones are sent once
   view.committed.command = hide_webhook_paths(view.committed.command);  // an older version may have made the commit
   view.committed.hash.clear();

@@ -10,6 +10,7 @@ duet_library(execd LAYER 7
           unit_parts.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
           network_returns.cpp reloads.cpp stray_addresses.cpp
           sbd_calls.cpp sbd_disk_reader.cpp sbd_process.cpp sbd_reliance.cpp sbd_setup.cpp sbd_watch.cpp
+          readiness/examination.cpp readiness/list.cpp readiness/software.cpp readiness/storage.cpp readiness/watch.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process sbd service setup trace units xvm
   LINKS fmt::fmt)
 

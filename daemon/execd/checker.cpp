@@ -28,14 +28,15 @@ void CheckTally::take(const CheckReport& report) {
   } else if (obstacle_.empty()) {
     obstacle_ = report.why;
   }
-  if (report.verdict == CheckVerdict::passed) counts_from_ = Instant{};
+  has_passed_ = has_passed_ || report.verdict == CheckVerdict::passed;
   if (report.verdict != CheckVerdict::failed && report.verdict != CheckVerdict::refused) {
     in_a_row_ = 0;
     failure_.clear();
     not_ready_.clear();
-  } else if (report.began < counts_from_) {
-    if (not_ready_.empty()) not_ready_ = report.why;
-  } else if (failure_.empty() && ++in_a_row_ >= limit_) {
+    return;
+  }
+  if (!has_passed_ && not_ready_.empty()) not_ready_ = report.why;
+  if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
     failure_ = fmt::format("check of {} failed{}: {}", escape_line(url_, 120),
                            limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);
   }
@@ -93,7 +94,10 @@ void Checker::read_reports() {
 void Checker::take(const CheckReport& report) {
   const CheckTally before = tally_;
   tally_.take(report);
-  if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready()) hooks_.warning_changed();
+  // First, so that duetd knows whether the check has ever passed when the monitor fails.
+  if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready() ||
+      tally_.has_passed() != before.has_passed() || tally_.failure() != before.failure())
+    hooks_.warning_changed();
   if (tally_.failure() != before.failure()) hooks_.verdict_changed();
 }
 

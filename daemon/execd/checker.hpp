@@ -18,11 +18,13 @@ class CheckTally {
       : url_{check.url}, limit_{check.failures}, counts_from_{now + check.start_period} {}
 
   void take(const CheckReport& report);
+  /// Since the tally began; it may have failed again.
+  [[nodiscard]] bool has_passed() const { return has_passed_; }
   /// Why the service counts as failed; empty if it does not.
   [[nodiscard]] const std::string& failure() const { return failure_; }
   /// Why nothing is known about it; empty if the check works.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
-  /// Why the attempts of the start period fail; empty once one has passed.
+  /// Why the attempts fail; empty once one has passed.
   [[nodiscard]] const std::string& not_ready() const { return not_ready_; }
 
  private:
@@ -30,6 +32,7 @@ class CheckTally {
   unsigned limit_;
   Instant counts_from_;
   unsigned in_a_row_ = 0;
+  bool has_passed_ = false;
   std::string failure_;
   std::string obstacle_;
   std::string not_ready_;

@@ -27,6 +27,7 @@ FitnessWatch::FitnessWatch(Loop& loop, const Settings& settings, Places& places,
       changed_{std::move(changed)},
       next_test_{loop, [this] { test_execution(); }},
       next_ping_{loop, [this] { ping_systemd(); }} {
+  fitness_.checks.emplace();
   if (!settings.is_service) return;
   next_test_.arm(Instant{});
   next_ping_.arm_in(ping_interval);
@@ -85,6 +86,23 @@ void FitnessWatch::ping_systemd() {
   });
 }
 
+void FitnessWatch::replace(const Fitness& next) {
+  if (std::exchange(fitness_, next) != next) changed_(fitness_);
+}
+
+void FitnessWatch::set_checks(const Fitness& checks) {
+  Fitness next = fitness_;
+  std::erase_if(next.impairments,
+                [](const Impairment& one) { return one.ability == Ability::check || one.ability == Ability::serve; });
+  next.add_all(checks);
+  next.checks = checks.checks;
+  replace(next);
+}
+
+void FitnessWatch::set_readiness(const std::optional<Readiness>& readiness) {
+  if (std::exchange(fitness_.readiness, readiness) != readiness) changed_(fitness_);
+}
+
 void FitnessWatch::set_sbd(const std::optional<SbdReport>& report) {
   if (std::exchange(fitness_.sbd, report) != report) changed_(fitness_);
 }
@@ -93,7 +111,7 @@ void FitnessWatch::set(Ability ability, const std::string& fault) {
   Fitness next = fitness_;
   std::erase_if(next.impairments, [ability](const Impairment& one) { return one.ability == ability; });
   if (!fault.empty()) next.add({ability, escape_line(fault, Fitness::why_length - 3)});  // "..." may follow
-  if (std::exchange(fitness_, next) != next) changed_(fitness_);
+  replace(next);
 }
 
 }  // namespace duet::execd

@@ -22,6 +22,9 @@ class FitnessWatch {
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   /// An empty fault restores the ability.
   void set(Ability ability, const std::string& fault);
+  /// The verdicts and the impairments of the service checks.
+  void set_checks(const Fitness& checks);
+  void set_readiness(const std::optional<Readiness>& readiness);
   void set_sbd(const std::optional<SbdReport>& report);
   /// An agent could not be launched. A trivial program shows whether that holds for all; it is tried until it runs.
   void test_execution();
@@ -31,6 +34,7 @@ class FitnessWatch {
   Result<void> launch_test();
   void end_test(const std::string& fault);
   void ping_systemd();
+  void replace(const Fitness& next);
 
   Loop& loop_;
   const Settings& settings_;

@@ -16,6 +16,7 @@
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
+#include "platform/loop/worker_pool.hpp"
 #include "platform/units/journal.hpp"
 
 namespace duet::execd {
@@ -224,7 +225,10 @@ void MachineService::take(const Order& order, CheckPassword& body) {
 
 void MachineService::take(const Order& order, TestHaproxy&) {
   const bool taken = test_worker().run([this, order] {
-    Result<void> result = test_haproxy(settings_.fence_directory, settings_.etc_directory + "/haproxy/haproxy.cfg");
+    const std::vector<std::string> command{settings_.fence_directory + "/haproxy", "-c", "-f",
+                                           settings_.etc_directory + "/haproxy/haproxy.cfg"};
+    Result<void> result = run_service_test({Software::haproxy, command}, [](std::string_view) { return false; });
+    if (!result) result.error().what = escape_line(result.error().what, 300);
     loop_.post([this, order, result = std::move(result)] { answer(order, result); });
   });
   if (!taken) answer(order, fail(Errc::busy, "other tests are still running", "", "try again"));

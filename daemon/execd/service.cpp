@@ -66,16 +66,18 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
   fitness_ = std::make_unique<FitnessWatch>(loop_, settings_, *places_, *units_, send);
   watches_ = std::make_unique<Watches>(
       loop_, units_.get(), settings_, last_starts_, send,
-      [this](const Fitness& checks) {
-        for (const Ability ability : {Ability::check, Ability::serve}) {
-          fitness_->set(ability, checks.lacks(ability) ? checks.lack_of(ability)->why : "");
-        }
-      },
+      [this](const Fitness& checks) { fitness_->set_checks(checks); },
       [this](const std::string& stray) { fitness_->set(Ability::keep_stopped, stray); });
+  readiness_ = std::make_unique<ReadinessWatch>(loop_, settings_, last_starts_,
+                                                [this](const auto& found) { fitness_->set_readiness(found); });
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
       OperationHooks{.reply = send,
-                     .began = [this](const RunAgent& order) { watches_->operation_began(order); },
+                     .began =
+                         [this](const RunAgent& order) {
+                           watches_->operation_began(order);
+                           readiness_->operation_began(order);
+                         },
                      .ended = [this](const RunAgent& order,
                                      const OpOutcome& outcome) { watches_->operation_ended(order, outcome); },
                      .overrule = [this](const RunAgent& order,
@@ -173,6 +175,7 @@ void Service::disconnected(const std::string& why) {
   client_.reset();
   greeted_ = false;
   watches_->clear();
+  readiness_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
   reloads_->end_all();
@@ -204,6 +207,7 @@ void Service::take(const ExecHello& hello) {
   welcome.boot = boot_;
   welcome.duetd_start = *start;
   welcome.machine_uuid = machine_uuid_;
+  welcome.examines_readiness = true;
   welcome.runs = operations_->kept();
   if (settings_.is_service) {
     sbd_reliance_->look();
@@ -213,7 +217,7 @@ void Service::take(const ExecHello& hello) {
   greeted_ = true;
   knows_fitness_ = hello.knows_fitness;
   reply(welcome);
-  if (fitness_->fitness() != Fitness{}) reply(fitness_->fitness());
+  if (fitness_->fitness().without_services() != Fitness{}) reply(fitness_->fitness());
 }
 
 void Service::take(const RunAgent& order) {
@@ -260,6 +264,10 @@ void Service::take(const RebootNow& order) {
 
 void Service::take(const RelyOnSbd& order) {
   if (sbd_reliance_) sbd_reliance_->set(order.relied_on);
+}
+
+void Service::take(const ExamineReadiness& order) {
+  readiness_->set(order);
 }
 
 void Service::take(const QueryMetadata& order) {

@@ -11,6 +11,7 @@
 #include "daemon/execd/last_starts.hpp"
 #include "daemon/execd/operations.hpp"
 #include "daemon/execd/places.hpp"
+#include "daemon/execd/readiness/watch.hpp"
 #include "daemon/execd/reloads.hpp"
 #include "daemon/execd/run_trace.hpp"
 #include "daemon/execd/sbd_calls.hpp"
@@ -56,6 +57,7 @@ class Service {
   void take(const ForgetResource& order);
   void take(const RebootNow& order);
   void take(const RelyOnSbd& order);
+  void take(const ExamineReadiness& order);
   void take(const QueryMetadata& order);
   void take(const DeriveNoticeKey& order);
 
@@ -70,6 +72,7 @@ class Service {
   std::unique_ptr<units::UnitManager> units_;
   std::unique_ptr<FitnessWatch> fitness_;
   std::unique_ptr<Watches> watches_;
+  std::unique_ptr<ReadinessWatch> readiness_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;
   std::unique_ptr<SbdCalls> sbd_calls_;

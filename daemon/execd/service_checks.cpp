@@ -6,6 +6,7 @@
 
 #include <csignal>
 
+#include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "platform/log/log.hpp"
@@ -25,13 +26,13 @@ bool may_interrupt_service(Action action) {
 ServiceChecks::ServiceChecks(Loop& loop, std::string program, Hooks hooks)
     : loop_{loop}, program_{std::move(program)}, hooks_{std::move(hooks)}, reap_{loop, [this] { reap_killed(); }} {}
 
-void ServiceChecks::set(const ObjectId& resource, const Attributes& settings) {
+void ServiceChecks::set(const ObjectId& resource, const Attributes& settings, std::uint32_t unanswered_starts) {
   const auto known = wanted_.find(resource);
   if (known == wanted_.end() ? settings.empty() : known->second == settings) return;
   checkers_.erase(resource);
   wanted_.erase(resource);
   if (!settings.empty()) wanted_.emplace(resource, settings);
-  begin_checker(resource);
+  begin_checker(resource, unanswered_starts);
   report_warnings();
 }
 
@@ -41,9 +42,13 @@ void ServiceChecks::clear() {
   report_warnings();
 }
 
-void ServiceChecks::begin_checker(const ObjectId& resource) {
+void ServiceChecks::begin_checker(const ObjectId& resource, std::uint32_t unanswered_starts) {
   if (!wanted_.contains(resource) || changing_.contains(resource)) return;
-  checkers_.try_emplace(resource, loop_, program_, wanted_.at(resource),
+  Attributes settings = wanted_.at(resource);
+  if (const auto check = parse_check(settings); check && unanswered_starts > 0) {
+    settings["check-start-period"] = format_duration(lengthened_start_period(check->start_period, unanswered_starts));
+  }
+  checkers_.try_emplace(resource, loop_, program_, settings,
                         Checker::Hooks{.verdict_changed = [this, resource] { take_verdict(resource); },
                                        .warning_changed = [this] { report_warnings(); },
                                        .killed =
@@ -63,7 +68,7 @@ void ServiceChecks::take_verdict(const ObjectId& resource) {
 
 void ServiceChecks::report_warnings() {
   constexpr std::size_t cut_mark = 8;
-  Fitness fitness;
+  Fitness fitness{.checks = std::vector<ServiceNote>{}};
   const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const std::string& why) {
     if (why.empty()) return;
     fitness.add({ability, escape_line(fmt::format("the check of {} {}: {}", resource, what, why),
@@ -72,7 +77,13 @@ void ServiceChecks::report_warnings() {
   for (const auto& [resource, checker] : checkers_) {
     add(Ability::check, resource, "cannot run", checker.tally().obstacle());
     add(Ability::serve, resource, "has not passed yet", checker.tally().not_ready());
+    const CheckTally& tally = checker.tally();
+    const std::string why =
+        !tally.not_ready().empty() ? "its check has not passed yet: " + tally.not_ready() : tally.failure();
+    if (!why.empty() || tally.has_passed())
+      fitness.checks->push_back({resource, why.substr(0, ServiceNote::text_length)});
   }
+  if (fitness.checks->size() > Fitness::checks_max) fitness.checks.reset();
   if (std::exchange(reported_, fitness) != fitness && hooks_.fitness) hooks_.fitness(fitness);
 }
 

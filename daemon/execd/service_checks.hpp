@@ -18,13 +18,14 @@ class ServiceChecks {
  public:
   struct Hooks {
     std::function<void(const ResourceHint&)> hint;
-    std::function<void(const Fitness&)> fitness;              ///< while a check cannot run, or has not passed yet
+    std::function<void(const Fitness&)> fitness;              ///< the verdicts, and the checks that cannot run
     std::function<void(const RunAgent&, int signal)> signal;  ///< to all processes of the service
   };
   ServiceChecks(Loop& loop, std::string program, Hooks hooks);
 
-  /// Empty settings end the check; the same as before change nothing.
-  void set(const ObjectId& resource, const Attributes& settings);
+  /// Empty settings end the check; the same as before change nothing. `unanswered_starts` lengthens the start
+  /// period of a check that begins now.
+  void set(const ObjectId& resource, const Attributes& settings, std::uint32_t unanswered_starts = 0);
   void clear();
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
@@ -32,7 +33,7 @@ class ServiceChecks {
   [[nodiscard]] std::string objection(const RunAgent& order) const;
 
  private:
-  void begin_checker(const ObjectId& resource);
+  void begin_checker(const ObjectId& resource, std::uint32_t unanswered_starts = 0);
   void take_verdict(const ObjectId& resource);
   void report_warnings();
   void help_to_stop(const RunAgent& order);
@@ -45,7 +46,7 @@ class ServiceChecks {
   std::set<ObjectId> changing_;
   std::set<ObjectId> failed_;  ///< outlasts the watch, which ends before the stop begins
   std::map<ObjectId, Timer> kills_;
-  Fitness reported_;
+  Fitness reported_{.checks = std::vector<ServiceNote>{}};
   std::vector<UniqueFd> killed_;
   Timer reap_;
   std::map<ObjectId, Checker> checkers_;  ///< last: their ends use the others

@@ -2,13 +2,19 @@
 // Opened like an agent: only what belongs to root and nobody else can write is executed.
 #include "daemon/execd/service_test.hpp"
 
+#include <fcntl.h>
+#include <fmt/core.h>
 #include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <csignal>
+#include <filesystem>
+#include <map>
+#include <mutex>
 
-#include "core/base/escape.hpp"
+#include "platform/clock/clock.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/child.hpp"
 
@@ -16,53 +22,138 @@ namespace duet::execd {
 
 namespace {
 
-constexpr int limit_ms = 10'000;  // a configuration with some thousand certificates takes 3 s
+constexpr Duration test_limit = 10s;  // a configuration with some thousand certificates takes 3 s
+constexpr int test_end_wait_ms = 1000;
 constexpr std::size_t output_max = 16 * 1024;
 
-std::string text_in(const UniqueFd& file) {
-  std::string text(output_max, '\0');
-  const ssize_t size = pread(file.get(), text.data(), text.size(), 0);
-  text.resize(size > 0 ? static_cast<std::size_t>(size) : 0);
-  return text;
+bool has_text(std::string_view line, std::string_view text) {
+  return line.find(text) != std::string_view::npos;
 }
 
-}  // namespace
+/// Apache names the place of an error in one line, and the error in the next.
+std::vector<std::string> lines_of_output(Software software, std::string_view output) {
+  std::vector<std::string> lines;
+  while (!output.empty()) {
+    const std::string_view line = output.substr(0, output.find('\n'));
+    output.remove_prefix(std::min(output.size(), line.size() + 1));
+    if (software == Software::apache && !lines.empty() && lines.back().ends_with(':')) {
+      lines.back() += fmt::format(" {}", line);
+    } else if (!line.empty()) {
+      lines.emplace_back(line);
+    }
+  }
+  return lines;
+}
 
-std::string haproxy_complaint(std::string_view output) {
-  const std::size_t alert = output.find("[ALERT]");
-  std::string_view line = output.substr(alert == std::string_view::npos ? 0 : alert);
-  line = line.substr(0, line.find('\n'));
+/// Not a warning, and not the summary that follows the complaints.
+bool is_complaint(Software software, std::string_view line) {
+  switch (software) {
+    case Software::haproxy:
+      return line.starts_with("[ALERT]") && !has_text(line, "Error(s) found in") && !has_text(line, "Fatal errors");
+    case Software::nginx:
+      return has_text(line, "[emerg]");
+    case Software::apache:
+      return has_text(line, "Syntax error") || has_text(line, "Could not open") || has_text(line, "Cannot access");
+    case Software::samba:
+      return has_text(line, "ERROR") || has_text(line, "not a") || has_text(line, "not boolean") ||
+             has_text(line, "Can't") || has_text(line, "nvalid");
+    case Software::other:
+      return false;
+  }
+  return false;
+}
+
+std::string shortened(Software software, std::string_view line) {
+  // Without nginx's time and process id, which would make each examination find something new.
+  if (software == Software::nginx && has_text(line, "[emerg] ")) {
+    line.remove_prefix(line.find("[emerg] ") + 8);
+    if (line.find('#') < line.find(' ')) line.remove_prefix(line.find(' ') + 1);
+  }
+  if (software != Software::haproxy) return std::string{line};
   // [ALERT]    (4711) : config : parsing [/etc/haproxy/haproxy.cfg:31] : unknown keyword 'blance' in 'backend' section
   const std::size_t open = line.find("parsing [");
   const std::size_t close = line.find("] : ", open == std::string_view::npos ? 0 : open);
   if (open != std::string_view::npos && close != std::string_view::npos) {
     const std::string_view place = line.substr(open + 9, close - open - 9);
-    const std::size_t slash = place.rfind('/');
-    return std::string{place.substr(slash == std::string_view::npos ? 0 : slash + 1)} + ": " +
-           escape_line(line.substr(close + 4), 300);
+    return fmt::format("{}: {}", place.substr(place.rfind('/') + 1), line.substr(close + 4));
   }
   const std::size_t colon = line.find(" : ");
-  return escape_line(line.substr(colon == std::string_view::npos ? 0 : colon + 3), 300);
+  return std::string{line.substr(colon == std::string_view::npos ? 0 : colon + 3)};
 }
 
-Result<void> test_haproxy(const std::string& program_directory, const std::string& configuration) {
-  const auto program = open_agent(program_directory, "haproxy");
+/// Reads until the process ends; false if it has not by the limit. The beginning of the output is kept.
+bool collect_output(const Child& child, const UniqueFd& pipe, std::string& output) {
+  const Instant deadline = boot_now() + test_limit;
+  std::array<pollfd, 2> watched{{{pipe.get(), POLLIN, 0}, {child.pidfd.get(), POLLIN, 0}}};
+  while (boot_now() < deadline) {
+    poll(watched.data(), watched.size(), static_cast<int>((deadline - boot_now()) / 1ms) + 1);
+    std::array<char, 4096> buffer{};
+    const ssize_t size = watched[0].revents != 0 ? read(pipe.get(), buffer.data(), buffer.size()) : 0;
+    if (size > 0) output.append(buffer.data(), static_cast<std::size_t>(size));
+    if ((size <= 0 || output.size() >= output_max) && watched[1].revents != 0) return true;
+    output.resize(std::min(output.size(), output_max));
+    if (size <= 0 && watched[0].revents != 0) watched[0].fd = -1;
+  }
+  return false;
+}
+
+/// Tests that have outlived SIGKILL, as on a hung file system. No second one is started beside each.
+class UndeadTests {
+ public:
+  bool has(const std::vector<std::string>& command) {
+    const std::lock_guard lock{mutex_};
+    std::erase_if(tests_, [](const auto& test) { return reap(test.second).has_value(); });
+    return tests_.contains(command);
+  }
+  void add(const std::vector<std::string>& command, UniqueFd process) {
+    const std::lock_guard lock{mutex_};
+    tests_.insert_or_assign(command, std::move(process));
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<std::vector<std::string>, UniqueFd> tests_;
+};
+
+}  // namespace
+
+std::optional<std::string> first_complaint(Software software, std::string_view output, const Excuse& excuse) {
+  const std::vector<std::string> lines = lines_of_output(software, output);
+  std::vector<std::string> complaints = lines;
+  std::erase_if(complaints, [software](const std::string& line) { return !is_complaint(software, line); });
+  if (lines.empty()) return "";
+  if (complaints.empty()) complaints = {software == Software::apache ? lines.front() : lines.back()};
+  const auto found = std::ranges::find_if_not(complaints, excuse);
+  return found == complaints.end() ? std::nullopt : std::optional{shortened(software, *found)};
+}
+
+Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
+  static auto* const undead = new UndeadTests;  // never taken down, as the threads that use it
+  const std::filesystem::path path = test.command.front();
+  const auto timed_out = [&] { return fail(Errc::timeout, path.string() + " has not ended within 10 s"); };
+  if (undead->has(test.command)) return timed_out();
+  const auto program = open_agent(path.parent_path(), path.filename());
   if (!program) return tl::unexpected{program.error()};
-  const auto output = memory_file("");
-  if (!output) return tl::unexpected{output.error()};
-  const auto child = spawn({program->path,
-                            {program->path, "-c", "-f", configuration},
-                            {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"},
-                            {{1, output->get()}, {2, output->get()}}});
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::backend, "no pipe for the output of " + path.string());
+  const UniqueFd pipe{ends[0]};
+  UniqueFd input{ends[1]};
+  std::vector<std::string> environment{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
+  for (const auto& [name, value] : test.variables) environment.push_back(fmt::format("{}={}", name, value));
+  auto child = spawn({program->path, test.command, environment, {{1, input.get()}, {2, input.get()}}, true});
   if (!child) return tl::unexpected{child.error()};
+  input.reset();
+  std::string output;
+  const bool in_time = collect_output(*child, pipe, output);
+  kill(-child->pid, SIGKILL);  // before the reaping, while the id is still its own
   pollfd ended{child->pidfd.get(), POLLIN, 0};
-  const bool in_time = poll(&ended, 1, limit_ms) > 0;
-  if (!in_time) static_cast<void>(send_signal(child->pidfd, SIGKILL));
-  if (!in_time) poll(&ended, 1, limit_ms);
+  poll(&ended, 1, test_end_wait_ms);
   const auto code = reap(child->pidfd);
-  if (!in_time) return fail(Errc::timeout, "haproxy -c takes longer than 10 s");
-  if (code && *code == 0) return {};
-  return fail(Errc::invalid_config, haproxy_complaint(text_in(*output)));
+  if (!code) undead->add(test.command, std::move(child->pidfd));
+  if (!in_time || !code) return timed_out();
+  const auto complaint = *code == 0 ? std::nullopt : first_complaint(test.software, output, excuse);
+  if (!complaint) return {};
+  return fail(Errc::invalid_config, complaint->empty() ? path.string() + " fails without a message" : *complaint);
 }
 
 }  // namespace duet::execd

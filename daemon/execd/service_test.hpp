@@ -3,21 +3,36 @@
 // certificates that nobody else may read.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.hpp"
-#include "platform/loop/loop.hpp"
-#include "platform/loop/worker_pool.hpp"
+#include "core/model/config.hpp"
 
 namespace duet::execd {
 
-/// The first complaint in what `haproxy -c` printed: "haproxy.cfg:31: unknown keyword 'blance'". Pure.
-[[nodiscard]] std::string haproxy_complaint(std::string_view output);
+/// It decides which lines of the output are complaints.
+enum class Software : std::uint8_t { haproxy, nginx, apache, samba, other };
 
-/// `haproxy -c` with the configuration that its unit starts it with. Blocks for 10 s at most. Errors: invalid_config
-/// with the complaint, not_found (not installed), timeout, backend.
-[[nodiscard]] Result<void> test_haproxy(const std::string& program_directory, const std::string& configuration);
+struct ServiceTest {
+  Software software = Software::other;
+  std::vector<std::string> command;  ///< the program's absolute path, and its arguments
+  Attributes variables = {};
+};
+
+/// Whether a complaint, as the program has printed it, is no fault of this node.
+using Excuse = std::function<bool(std::string_view)>;
+
+/// The first complaint in the output of a failed test that has no excuse: "haproxy.cfg:31: unknown keyword 'blance'".
+/// Absent if all have one; empty if there is none. Pure.
+[[nodiscard]] std::optional<std::string> first_complaint(Software software, std::string_view output,
+                                                         const Excuse& excuse);
+
+/// Blocks for about 10 s at most, and kills what the test leaves behind. Errors: invalid_config with the complaint,
+/// not_found (not installed), not_permitted (as open_agent()), timeout, backend.
+[[nodiscard]] Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse);
 
 }  // namespace duet::execd

@@ -73,7 +73,7 @@ void Watches::watch(const WatchResource& request) {
   if (request.stopped) return watch_stopped(request);
   strays_.unwatch(request.resource);
   stray_addresses_.unwatch(request.resource);
-  checks_.set(request.resource, check_settings(request.check));
+  checks_.set(request.resource, check_settings(request.check), request.unanswered_starts);
   const auto carried = request.check.contains(check_carrier_name) ? address_of(request.parameters) : std::nullopt;
   if (carried) ensure_address_watch();
   carriers_.set(request.resource, carried);

@@ -238,6 +238,16 @@ void fencing_metrics(const Snapshot& snapshot, const Counts& counts, Exposition&
   }
 }
 
+void readiness_metrics(const Snapshot& snapshot, Exposition& out) {
+  const auto& nodes = snapshot.model.nodes;
+  const auto examines = [](const cli::NodeStatus& node) { return node.fitness.readiness.has_value(); };
+  if (std::ranges::none_of(nodes, examines)) return;
+  out.family("duet_node_readiness_faults", "What the node has found that would keep it from running a resource.");
+  for (const cli::NodeStatus& node : nodes) {
+    if (examines(node)) out.sample({{"node", node.name}}, node.fitness.readiness->faults.size());
+  }
+}
+
 void sbd_metrics(const Snapshot& snapshot, Exposition& out) {
   const auto& nodes = snapshot.model.nodes;
   if (std::ranges::none_of(nodes, [](const cli::NodeStatus& node) { return node.fitness.sbd.has_value(); })) return;
@@ -318,6 +328,7 @@ std::string metrics_text(const Snapshot* snapshot, const Counts& counts) {
     state_metrics(*snapshot, out);
     fencing_metrics(*snapshot, counts, out);
     sbd_metrics(*snapshot, out);
+    readiness_metrics(*snapshot, out);
   }
   failover_metrics(counts, out);
   return out.take();

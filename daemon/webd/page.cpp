@@ -36,7 +36,7 @@ std::string_view tone_of(const ItemStatus& item) {
 
 std::string_view tone_of(const cli::NodeStatus& node) {
   if (node.unclean || (!node.online && !node.pending)) return "down";
-  return node.state == "online" && !node.leaving && node.fitness.impairments.empty() ? "ok" : "warning";
+  return node.state == "online" && !node.leaving && node.is_fit() ? "ok" : "warning";
 }
 
 /// A row that opens to the text of `duet why`.

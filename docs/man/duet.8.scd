@@ -59,8 +59,9 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 *duet status wait* [_T_]
 	Wait until the cluster is idle, with no actions in progress.
 
-*duet status query resource* _ID_ exists|is-type _TYPE_|is-state _STATE_ [on-node _NODE_]|is-in-group [_GROUP_]
-	Test a condition on a resource and report the result in the exit code.
+*duet status query resource* _ID_ exists|is-stonith|is-type _TYPE_|is-in-group [_GROUP_]|is-in-clone [_CLONE_]|is-state _STATE_ [on-node _NODE_] [members all|any|none] [instances all|any|none]
+	Test a condition on a resource and report the result in the exit code. By default a group is in a state if all its
+	members are, and a clone if one instance is; a clone is stopped if all instances are.
 
 *duet cluster status*
 	Show health, summary and nodes.
@@ -167,6 +168,7 @@ Help topics include *duet help tutorial*, *exit-codes*, *status-words* and *pcs-
 
 *duet resource restart* _ID_ [_NODE_]
 	Restart a resource or group, waiting for both the stop and the start. With _NODE_, only that instance of a clone.
+	If the command or its node dies, the cluster starts the resource again.
 
 *duet resource clone* _ID_ [_CLONE-ID_] [name=value]...
 	Run a resource or group on both nodes. The clone is called _ID_-clone. *duet-options*(7) lists its options.
@@ -802,7 +804,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *--safe* [*--no-strict*]
 	Refuse the change if it would stop or move resources that were not named. With *--no-strict*, moving them is
-	allowed.
+	allowed. A standby, move, ban or stop is also refused if it would leave a service without a ready node.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
 	Output format. _json_ is available for every command that shows something and for the result of every change; the

@@ -10,6 +10,7 @@
 
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 
 namespace {
@@ -68,6 +69,10 @@ int main() {
       "# SERVICE CHECKS\n\nMeta attributes of a single resource; they are not inherited. A check that keeps failing "
       "fails the resource's recurring monitor. One that cannot run is a warning of the health.\n\n");
   for (const auto& row : duet::check_options()) item(row.name, "", row.allowed, row.default_value, row.help);
+  table("READINESS",
+        "Meta attributes of a single resource; they are not inherited. A node that is not ready for a resource is a "
+        "warning of the health, and a failover goes there all the same.",
+        duet::readiness_options());
   table("META ATTRIBUTES OF CLONES",
         "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
         "also takes the meta attributes of resources, and passes them on to what it contains.",

@@ -5,8 +5,8 @@
 #
 #   ip=192.168.122.100 map="server1:Node1;server4:Node4" ./cluster.sh
 #
-# ip: the floating address. map: which virtual machine is which node. Both nodes need haproxy.cfg, haproxy disabled in
-# systemd (the cluster starts it), and the same /etc/cluster/fence_xvm.key as the host.
+# ip: the floating address. map: which virtual machine is which node. Both nodes need haproxy.cfg, readiness.conf,
+# haproxy disabled in systemd (the cluster starts it), and the same /etc/cluster/fence_xvm.key as the host.
 set -eu
 
 ip=${ip:-10.77.0.100}
@@ -18,5 +18,5 @@ duet stonith create vmfence fence_xvm pcmk_host_map="$map" notice=yes op monitor
 duet property set stonith-enabled=true
 duet resource create VIP ocf:heartbeat:IPaddr2 ip="$ip" cidr_netmask="$netmask" op monitor interval=30s
 duet resource create haproxy systemd:haproxy op monitor interval=60s \
-    meta check-url=http://127.0.0.2/alive check-start-period=0s check-kill-after=500ms
+    meta check-url=http://127.0.0.2/alive check-start-period=0s check-kill-after=500ms ready-files=haproxy.cfg
 duet resource group add hagroup VIP haproxy

@@ -143,7 +143,11 @@ Result<Received> recv_datagram(int fd, Bytes& buffer) {
 NetlinkSocket::NetlinkSocket(UniqueFd fd) : fd_{std::move(fd)} {}
 
 Result<NetlinkSocket> NetlinkSocket::open() {
-  UniqueFd fd{socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE)};
+  return open(NETLINK_ROUTE);
+}
+
+Result<NetlinkSocket> NetlinkSocket::open(int family) {
+  UniqueFd fd{socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, family)};
   if (fd.get() < 0) return fail(Errc::backend, "netlink: socket", std::strerror(errno));
   const timeval limit{2, 0};
   if (setsockopt(fd.get(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit) != 0) {

@@ -64,6 +64,8 @@ enum class Received { datagram, nothing, overflow, foreign };
 class NetlinkSocket {
  public:
   static Result<NetlinkSocket> open();
+  /// For another family than NETLINK_ROUTE.
+  static Result<NetlinkSocket> open(int family);
 
   /// Sends with NLM_F_ACK and waits for the kernel's verdict; `each` gets what it says before that. `what` begins the
   /// text of an error. Errors: exists (EEXIST), not_found (EADDRNOTAVAIL, ENODEV), not_permitted (EPERM),

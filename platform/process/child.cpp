@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <linux/close_range.h>
+#include <poll.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
@@ -141,6 +142,13 @@ Result<UniqueFd> open_process(pid_t pid, std::uint64_t start_time) {
     return fail(Errc::not_found, "process " + std::to_string(pid) + " no longer exists");
   }
   return pidfd;
+}
+
+bool has_ended(pid_t pid) {
+  const UniqueFd process{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))};
+  if (!process) return errno == ESRCH || errno == EINVAL;  // the second: the id is now that of a thread
+  pollfd ended{process.get(), POLLIN, 0};
+  return poll(&ended, 1, 0) > 0;
 }
 
 Result<void> send_signal(const UniqueFd& pidfd, int signal) {

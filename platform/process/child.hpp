@@ -42,6 +42,9 @@ std::optional<int> reap(const UniqueFd& pidfd);
 /// Process `pid` if it started at `start_time` (start_time_of()). Error: not_found.
 [[nodiscard]] Result<UniqueFd> open_process(pid_t pid, std::uint64_t start_time);
 
+/// No process has that id, or it only waits to be reaped. Needs neither /proc nor the right to signal it.
+[[nodiscard]] bool has_ended(pid_t pid);
+
 /// Error: not_found if the process has gone.
 Result<void> send_signal(const UniqueFd& pidfd, int signal);
 

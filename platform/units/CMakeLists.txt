@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # platform/units: systemd over D-Bus.
 duet_library(units LAYER 3
-  SOURCES bus.cpp inspection.cpp journal.cpp own_job.cpp unit_job.cpp unit_manager.cpp
+  SOURCES boot_start.cpp bus.cpp inspection.cpp journal.cpp own_job.cpp unit_job.cpp unit_manager.cpp
   DEPENDS base loop
   LINKS PkgConfig::SYSTEMD)

@@ -16,14 +16,42 @@ namespace {
 
 constexpr std::uint64_t inspection_timeout = 2'000'000;  // microseconds
 
-int read_programs(sd_bus_message* message, std::vector<std::string>& out) {
+int read_arguments(sd_bus_message* message, std::vector<std::string>& out) {
+  int rc = sd_bus_message_enter_container(message, 'a', "s");
+  const char* word = nullptr;
+  for (bool is_name = true; rc >= 0 && (rc = sd_bus_message_read(message, "s", &word)) > 0; is_name = false) {
+    if (!is_name) out.emplace_back(word);
+  }
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
+int read_environment_files(sd_bus_message* message, std::vector<std::string>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(sb)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sb)");
+  const char* path = nullptr;
+  int is_optional = 0;
+  while (rc >= 0 && (rc = sd_bus_message_read(message, "(sb)", &path, &is_optional)) > 0)
+    out.push_back(std::string{is_optional != 0 ? "-" : ""} + path);
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
+int read_directories(sd_bus_message* message, const std::string& parent, std::vector<std::string>& out) {
+  std::vector<std::string> names;
+  const int rc = read_names(message, names);
+  for (const std::string& name : names) out.push_back(parent + name);
+  return rc;
+}
+
+int read_programs(sd_bus_message* message, std::vector<std::string>& out, std::vector<std::string>& arguments) {
   int rc = sd_bus_message_enter_container(message, 'v', "a(sasbttttuii)");
   if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sasbttttuii)");
   while (rc >= 0 && (rc = sd_bus_message_enter_container(message, 'r', "sasbttttuii")) > 0) {
     const char* program = nullptr;
     rc = sd_bus_message_read(message, "s", &program);
     if (rc > 0) out.emplace_back(program);
-    if (rc >= 0) rc = sd_bus_message_skip(message, "asbttttuii");
+    if (rc >= 0) rc = out.size() == 1 ? read_arguments(message, arguments) : sd_bus_message_skip(message, "as");
+    if (rc >= 0) rc = sd_bus_message_skip(message, "bttttuii");
     if (rc >= 0) rc = sd_bus_message_exit_container(message);
   }
   if (rc >= 0) rc = sd_bus_message_exit_container(message);
@@ -40,7 +68,17 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (names_parts(name)) return read_names(message, into.parts);
   if (name == "Triggers") return read_names(message, into.triggers);
   if (name == "TriggeredBy") return read_names(message, into.triggered_by);
-  if (name == "ExecStart") return read_programs(message, into.programs);
+  if (name == "ExecStart") return read_programs(message, into.programs, into.arguments);
+  if (name == "Environment") return read_names(message, into.environment);
+  if (name == "EnvironmentFiles") return read_environment_files(message, into.environment_files);
+  if (name == "Requires") return read_names(message, into.required);
+  if (name == "CacheDirectory") return read_directories(message, "/var/cache/", into.own_directories);
+  if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
+  if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);
+  if (name == "User") return read_text(message, into.user);
+  if (name == "ControlGroup") return read_text(message, into.cgroup);
+  if (name == "Where") return read_text(message, into.mount_point);
+  if (name == "What") return read_text(message, into.mounted_device);
   // The second is that of mounts, sockets and swaps.
   if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
     return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);

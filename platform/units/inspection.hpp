@@ -24,7 +24,16 @@ struct UnitDescription {
   std::vector<std::string> triggered_by = {};
   std::vector<std::string> programs = {};  ///< of ExecStart=
   bool remains_after_exit = false;
-  std::uint64_t stop_timeout_us = 0;  ///< 0: its kind has none; UINT64_MAX: infinity
+  std::uint64_t stop_timeout_us = 0;          ///< 0: its kind has none; UINT64_MAX: infinity
+  std::vector<std::string> arguments = {};    ///< of the first program, without its name; variables are not expanded
+  std::vector<std::string> environment = {};  ///< NAME=VALUE
+  std::vector<std::string> environment_files = {};  ///< one that may be missing begins with "-"
+  std::vector<std::string> own_directories = {};    ///< that systemd makes at its start
+  std::vector<std::string> required = {};           ///< Requires=
+  std::string user = {};
+  std::string cgroup = {};  ///< below the mount of cgroups; empty while it has no process
+  std::string mount_point = {};
+  std::string mounted_device = {};
 };
 
 class UnitInspector {

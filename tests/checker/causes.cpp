@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S23: between two cleanups, a resource whose stop has failed has each node fenced at most once, and is not started on
-// that node again. Exempt: the fencing node has lost its duetd, or its store, before the ledger had the cause.
+// that node while the other one is known to be able to run it: it has started it, and nothing has befallen it since.
+// Exempt: the fencing node has lost its duetd, or its store, before the ledger had the cause.
 #include <fmt/format.h>
 
 #include <map>
@@ -24,6 +25,7 @@ class OneFencingPerResource final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     const Place place{std::string{event.get("resource")}, event.node};
+    follow_ability(event, place);
     switch (event.kind) {
       case TraceKind::op_end:
         if (says_stopped(event)) {
@@ -49,12 +51,28 @@ class OneFencingPerResource final : public Checker {
     bool durable = false;
   };
 
+  /// A failure of any resource counts, because groups and colocations hand its ban on.
+  void follow_ability(const TraceEvent& event, const Place& place) {
+    const bool has_ended = event.kind == TraceKind::op_end;
+    const bool is_good = event.get("status") == "done" && (event.get("rc") == "0" || event.get("rc") == "8");
+    if (has_ended && is_good && event.get("action") == "start") able_.insert(place);
+    const auto befalls = [this](NodeNumber node) {
+      std::erase_if(able_, [node](const Place& one) { return one.second == node; });
+    };
+    if ((has_ended && !is_good && !says_stopped(event)) || event.kind == TraceKind::proc_exit ||
+        event.kind == TraceKind::power_off || event.kind == TraceKind::clean_leave)
+      befalls(event.node);
+    if (event.kind == TraceKind::fence_cause) befalls(3 - event.node);
+    if (event.kind == TraceKind::fault) able_.clear();
+  }
+
   void before_operation(Duration now, const TraceEvent& event, const Place& place) {
     const auto charge = charged_.find(place);
     if (charge == charged_.end()) return;
     evaluated();
     // A node that has not met the other one since cannot know.
-    if (event.get("action") == "start" && event.get("mode") == "normal" && informed_.contains(event.node)) {
+    if (event.get("action") == "start" && event.get("mode") == "normal" && informed_.contains(event.node) &&
+        able_.contains({place.first, 3 - event.node})) {
       violated(now, fmt::format("n{} starts {}, which had it fenced", event.node, place.first));
     }
   }
@@ -103,6 +121,7 @@ class OneFencingPerResource final : public Checker {
 
   std::map<std::string, std::set<std::string>> failed_stops_;  ///< by boot
   std::map<Place, Charge> charged_;
+  std::set<Place> able_;
   std::set<NodeNumber> informed_;
   Duration forgiven_until_{-1};
 };

@@ -15,6 +15,7 @@ bool breaks_s23(const std::string& after_the_fencing) {
 }
 
 const char* const s23_starts_again = R"(
+  9 n1/a op_end resource=r1 action=start status=done rc=0
   10 n1/a join member=2 member_boot=c step=joined
   11 n2/c op_begin resource=r1 action=start mode=normal
 )";
@@ -38,4 +39,18 @@ TEST_CASE("S23: a cleanup ends it, and a restart of the fencing node only before
   CHECK_FALSE(breaks_s23(std::string{"3 n1/a admin_req client=1 what=cleanup\n"} + s23_starts_again));
   CHECK_FALSE(breaks_s23(restart + s23_starts_again));
   CHECK(breaks_s23(stored + restart + s23_starts_again));
+}
+
+TEST_CASE("S23: the fenced node is the last resort only when something has befallen the other one", "[checker]") {
+  const auto breaks_after = [](const std::string& event) {
+    return breaks_s23(
+        "9 n1/a op_end resource=r1 action=start status=done rc=0\n"
+        "10 n1/a join member=2 member_boot=c step=joined\n11 " +
+        event + "\n12 n2/c op_begin resource=r1 action=start mode=normal\n");
+  };
+  CHECK_FALSE(breaks_after("n1/a op_end resource=r1 action=monitor status=done rc=7"));
+  CHECK_FALSE(breaks_after("n1/a power_off"));
+  CHECK(breaks_after("n1/a op_end resource=r1 action=stop status=done rc=0"));
+  CHECK(breaks_after("n1/a op_end resource=r2 action=probe status=done rc=7"));
+  CHECK(breaks_after("n2/c op_end resource=r2 action=monitor status=done rc=7"));
 }

@@ -27,6 +27,16 @@ while True:
     except OSError:
         pass
 """
+STALLING_SERVER = """
+import socket
+ENDS = {b"/header": b"", b"/short": b"Content-Length: 9\\r\\n\\r\\nready", b"/stream": b"\\r\\nready",
+        b"/whole": b"Content-Length: 5\\r\\n\\r\\nready"}
+listener, held = socket.create_server(("127.0.0.1", 8004)), []
+while True:
+    held.append(listener.accept()[0])
+    if words := held[-1].recv(4096).split():
+        held[-1].send(b"HTTP/1.1 200 OK\\r\\n" + ENDS[words[1]])
+"""
 
 
 def _failures(c, rid="haproxy"):
@@ -40,6 +50,8 @@ def _wait_said(c, words, timeout=15):
 def _wait_restarted(c, before):
     c.wait(lambda: c.unit_start("server1") != before, 15, "haproxy is restarted", 0.3)
     c.wait_served("server1", 10)
+    # A haproxy that hangs again before its check has passed would move.
+    c.wait(lambda: "haproxy does not answer" not in c.text_status("server1"), 10, "its check has passed")
 
 
 def test_check_that_never_passes(c):
@@ -47,10 +59,44 @@ def test_check_that_never_passes(c):
     c.ready("server1")
     before = c.unit_start("server1")
     c.duet("server1", "resource meta haproxy check-text=absent check-start-period=1min")
-    _wait_said(c, "WARNING - server1 cannot provide a service: the check of haproxy has not passed yet")
+    _wait_said(c, "WARNING - haproxy does not answer on server1: its check has not passed yet")
     c.duet("server1", "resource meta haproxy check-text= check-start-period=0s")
     _wait_said(c, "Health: OK")
     expect(c.unit_start("server1") == before, "haproxy was restarted")
+
+
+def test_service_that_never_answers_moves(c):
+    """haproxy starts with wrong ports on one node, and then on both: it moves, stays up, and recovers by itself."""
+    c.ready("server1")
+    ports = "sed -i '/^ *bind /s/:{}$/:{}/' /etc/haproxy/haproxy.cfg; systemctl try-reload-or-restart haproxy"
+    c.duet("server1", "resource meta haproxy check-interval=2s")
+    try:
+        c.sh("server1", ports.format(80, 81))
+        c.wait_served("server4")
+        c.sh("server4", ports.format(80, 81))
+        _wait_said(c, "DOWN - haproxy does not answer", 30)
+        c.wait(lambda: _failures(c) >= 4, 30, "it has been restarted on both nodes", 0.5)
+        where = c.wait(lambda: c.where("haproxy"), 10, "it runs")
+        c.sh(where, ports.format(81, 80))
+        c.wait_served(where)
+    finally:
+        for name in c.nodes:
+            c.sh(name, ports.format(81, 80))
+        c.duet("server1", "resource meta haproxy check-interval=")
+
+
+def test_unfinished_answers(c):
+    """A header without its end, or a body short of its length, fails. A stream that stays open passes."""
+    c.ready("server1")
+    c.server1.write("/run/stalling.py", STALLING_SERVER)
+    c.sh("server1", "systemd-run -u stalling python3 /run/stalling.py")
+    try:
+        c.wait(lambda: ":8004" in c.sh("server1", "ss -Hltn"), 20, "it listens", 0.3)
+        for path, verdict in (("header", "failed"), ("short", "failed"), ("whole", "passed"), ("stream", "passed")):
+            said = c.sh("server1", f"{CHECKER} check-interval=50ms check-url=http://127.0.0.1:8004/{path} | head -n 1")
+            expect(said.split()[0] == verdict, f"{path}: {said}")
+    finally:
+        c.sh("server1", "systemctl stop stalling")
 
 
 def test_hung_haproxy(c):

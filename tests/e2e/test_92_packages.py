@@ -164,10 +164,12 @@ def test_purge_and_first_installation(c):
     duetd is let into a corosync that was running all the time."""
     c.ready("server4")
     c.sh("server1", "dpkg -P duet 2>&1", timeout=120)
-    # The drop-ins are the lab's: an administrator's, to the package.
+    # The drop-ins and readiness.conf are the lab's: an administrator's, to the package.
     left = c.sh("server1", "find /etc /usr /var/lib /run -name '*duet*' -not -path '/run/systemd/*' -not -name '*.deb' "
                            "-not -name 'duet*.service.d'")
-    expect(not left, f"left after the purge: {left}")
+    expect(left == "/etc/duet", f"left after the purge: {left}")
+    kept = c.sh("server1", "ls -A /etc/duet")
+    expect(kept == "readiness.conf", f"in /etc/duet after the purge: {kept}")
     c.sh("server1", "test -e /etc/cluster/fence_xvm.key && test -e /etc/corosync/corosync.conf")
     c.sh("server1", "systemctl restart corosync")  # now it has never heard of user duet
     c.install("server1", debs.make(c.build_dir).files["duet"])

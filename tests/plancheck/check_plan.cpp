@@ -9,6 +9,7 @@
 #include "core/model/text.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
+#include "core/policy/verdict.hpp"
 #include "tests/plancheck/requirements.hpp"
 
 namespace duet::plancheck {
@@ -69,7 +70,19 @@ class PlacementCheck {
     const ResourceOnNode& state = *resource.on[n];
     const std::int32_t threshold = resource.options.migration_threshold;
     const bool has_failed_too_often = threshold > 0 && state.fail_count() >= threshold;
-    return state.hard_ban || state.unavailable || state.caused_fencing || has_failed_too_often ? "its failures" : "";
+    if (state.caused_fencing && has_plain_alternative(i, n)) return "the fencing that it caused";
+    return state.hard_ban || state.unavailable || has_failed_too_often ? "its failures" : "";
+  }
+
+  /// The other node welcomes its whole group, and no constraint ties that to another resource.
+  [[nodiscard]] bool has_plain_alternative(std::size_t i, std::size_t n) const {
+    const auto& members = picture_.units[picture_.resources[i].unit].members;
+    const ClusterConfig& config = picture_.input.config;
+    if (picture_.nodes.size() != 2 || !config.colocations.empty() || !config.orders.empty()) return false;
+    return std::ranges::all_of(members, [&](std::size_t member) {
+      const NodeVerdict own = policy::own_verdict(facts_, member, 1 - n);
+      return own.allowed && own.score >= Score{0} && !is_out_of_reach(member);
+    });
   }
 
   [[nodiscard]] bool begins(std::size_t i, std::size_t n) const {

@@ -35,7 +35,12 @@ class Search {
   [[nodiscard]] bool is_allowed(std::size_t i, std::size_t n) const {
     if (facts_.resources[i].nowhere) return false;
     for (const std::size_t member : picture_.units[picture_.resources[i].unit].members) {
-      const NodeVerdict own = policy::own_verdict(facts_, member, n, !planned_[member], false);
+      const ResourceOnNode& place = *facts_.at(member, n).state;
+      const bool may_be_spare =
+          picture_.resources[member].home && (place.caused_fencing || place.unanswered_starts > 0);
+      const auto accepted =
+          planned_[member] || may_be_spare ? policy::LastResort::none : policy::LastResort::crash_loop;
+      const NodeVerdict own = policy::own_verdict(facts_, member, n, accepted, false);
       if (own.allowed ? own.score < Score{0} : member == i) return false;
     }
     // An anti-colocated resource that is on its way down still holds the node.

@@ -60,6 +60,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void perform_one(const Persist& command);
   void perform_one(const Execute& command);
   static void perform_one(const CancelWaitForAll& command);
+  static void perform_one(const LookForProcess& /*the simulated administrator has no process*/) {}
   void perform_one(const FollowNotices& command);
   void perform_one(const Answer& command);
   void perform_one(const LogLine& command);

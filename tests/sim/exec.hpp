@@ -94,6 +94,7 @@ class SimExec {
   void handle(const QueryMetadata& query);
   void handle(const DeriveNoticeKey& /*asked by the real driver only*/) {}
   void handle(const RelyOnSbd& /*no simulated node has sbd*/) {}
+  void handle(const ExamineReadiness& /*its welcome does not offer that*/) {}
   void handle(const ExecHello& hello);
 
   void begin(std::uint64_t number);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The commands of tools/demo."""
 
+import contextlib
 import os
 import subprocess
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -74,6 +75,8 @@ def up(lab, build_dir, two_hosts=False, stock=False):
         server1.run(["duet", "resource", "move", "hagroup", "server1", "--wait=30"], check=False, timeout=60)
     with progress.step(f"first page from {URL}"):
         page = procs.wait_until(lambda: fetch(lab), 40, f"a page from {URL}", 0.1)
+        with contextlib.suppress(LabError):  # the status below then says why
+            procs.wait_until(lambda: "Health: OK" in status(server1), 10, "haproxy's check has passed", 0.1)
     print(status(server1))
     print(f"{URL} says: {page}")
     print("\nThe address lives in a network namespace; ask it with:  "

@@ -18,6 +18,7 @@ def files():
     """{path in the node: (path here, mode)}."""
     return {
         "/etc/haproxy/haproxy.cfg": (os.path.join(FOLDER, "haproxy.cfg"), 0o644),
+        "/etc/duet/readiness.conf": (os.path.join(FOLDER, "readiness.conf"), 0o644),
         "/etc/rsyslog.d/10-haproxy.conf": (os.path.join(FOLDER, "rsyslog-haproxy.conf"), 0o644),
         **{f"{IN_NODE}/{name}": (os.path.join(FOLDER, name), 0o755)
            for name in ("cluster.sh", "clone.sh", "uplink.sh")},

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
@@ -163,6 +164,9 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
     if (!call.has("dry-run")) {
       if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
     }
+    const auto leave = [&](ClusterConfig& config, ClusterState& /*state*/) { config = as_if_left(config, *leaving); };
+    if (auto good = guard_planned_step(shell, call, leave, leaving->size() > 1); !good)
+      return tl::unexpected(good.error());
   }
   if (call.has("dry-run")) {
     return only_shown(shell, preview + fmt::format("Stop duetd and corosync on {}\n", names_text(shell, *which)));

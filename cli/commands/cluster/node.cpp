@@ -43,7 +43,10 @@ Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::str
     goal.leave = nodes->front();
   }
   std::vector<ConfigEdit> edits{SetNodeAttributes{*nodes, {{name, value}}}};
-  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+  Change change{.body = std::move(edits), .goal = std::move(goal)};
+  if (name == "standby" && !value.empty())
+    change.planned = nodes->size() > 1 ? Change::Planned::all_nodes : Change::Planned::yes;
+  return submit(shell, call, std::move(change));
 }
 
 /// A value that an agent has written hides the configured one. A permanent one is therefore replaced as well.

@@ -9,6 +9,8 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/device_trial.hpp"
+#include "cli/change/planned_step.hpp"
+#include "cli/commands/diagnosis/doctor_health.hpp"
 #include "cli/commands/diagnosis/firewalld.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
@@ -135,6 +137,10 @@ void check_own_firewall(Shell& shell, const doctor::Facts& facts, doctor::Report
 std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
   doctor::Report report;
   doctor::Facts facts;
+  const bool wants_readiness = wish.looks_at(Area::services) || wish.looks_at(Area::config);
+  if (wants_readiness && !renew_readiness(shell, call)) {
+    report.warning(Area::services, "", "a node has not finished examining its readiness; its last report is used");
+  }
   if (auto view = shell.view()) facts.view = **view;
   facts.corosync_conf = shell.machine().corosync_conf().value_or("");
   facts.machines = ask_machines(shell, facts, report);
@@ -147,6 +153,7 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   if (wish.looks_at(Area::firewall)) check_own_firewall(shell, facts, report);
   if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
   if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);
+  if (facts.view) check_health(facts, report);
   std::vector<std::string> names;
   for (const doctor::Machine& machine : facts.machines) names.push_back(machine.name);
   std::vector<Check> checks = report.checks(names);

@@ -8,6 +8,7 @@
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
+#include "status/serving.hpp"
 
 namespace duet::cli {
 
@@ -86,6 +87,11 @@ void add_outlook(const ClusterView& view, const ClusterConfig& config, const Clu
   simulation.settled = result.settled;
   add_steps(config, result, not_fenced, simulation);
   add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe, false}), simulation);
+  for (const ServiceRisk& risk : service_risks(view, config, state)) {
+    if (risk.stops) continue;  // its place shows that
+    simulation.unready = true;
+    simulation.notes.push_back(risk.text);
+  }
 }
 
 }  // namespace duet::cli

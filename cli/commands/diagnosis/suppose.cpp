@@ -57,12 +57,18 @@ class Supposition {
   }
 
  private:
+  /// A prediction for a CIB asks no device.
+  [[nodiscard]] std::set<ObjectId> failing(NodeId node) const {
+    return call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_.state, *config_.node(node));
+  }
+
   /// True: it is known to be off at once, and `state` is that.
   bool lose(ClusterState& state, NodeId node) const {
     std::set<ObjectId> silent = silent_;
     if (const auto own = lost_with_host_.find(node); own != lost_with_host_.end()) {
       silent.insert(own->second.begin(), own->second.end());
     }
+    silent.merge(failing(node));
     return lose_node(answering(config_, silent, node), state, node);
   }
 
@@ -76,12 +82,6 @@ class Supposition {
       if (!node) return tl::unexpected(node.error());
       const HostDevices lost = devices_of_host(config_, agents, *config_.node(*node));
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
-      const auto failing =
-          call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_.state, *config_.node(*node));
-      for (const ObjectId& id : failing) {
-        if (lost_with_host_[*node].insert(id).second)
-          simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, value));
-      }
       for (const ObjectId& id : lost.all) {
         const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
         simulation_.notes.push_back(fmt::format("{} cannot fence {} without that host{}", id, value, unless));
@@ -139,6 +139,10 @@ class Supposition {
   Outcome<void> take_node(std::string_view option, const std::string& name) {
     auto node = find_node(config_, name);
     if (!node) return tl::unexpected(node.error());
+    for (const ObjectId& id : option == "standby" ? std::set<ObjectId>{} : failing(*node)) {
+      if (lost_with_host_[*node].contains(id)) continue;
+      simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, name));
+    }
     if (option == "standby") {
       for (auto& item : config_.nodes) {
         if (item.id == *node) item.attributes["standby"] = "on";

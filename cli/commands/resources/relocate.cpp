@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
@@ -119,13 +120,20 @@ Outcome<Exit> relocate_show(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
-  if (call.has("dry-run")) return relocate_show(shell, call);
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
   auto moves = moves_to_best(**view, call.args);
   if (!moves) return tl::unexpected(moves.error());
+  const auto step = [&moves](ClusterConfig& config, ClusterState& state) {
+    for (const MoveResource& move : *moves) begin_move(config, state, move.id, move.target);
+  };
+  if (!moves->empty()) {
+    if (auto good = guard_planned_step(shell, call, step); !good) return tl::unexpected(good.error());
+    if (view = shell.view(); !view) return tl::unexpected(view.error());
+  }
+  if (call.has("dry-run")) return relocate_show(shell, call);
   if (moves->empty()) return unchanged(shell);
   if (call.has("safe")) {
     if (auto safe = check_others(**view, call, *moves); !safe) return tl::unexpected(safe.error());

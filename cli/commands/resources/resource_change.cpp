@@ -239,7 +239,7 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
     if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
   }
   goal.companions = moving_together(config, id);
-  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal)});
+  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal), .planned = Change::Planned::yes});
 }
 
 Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {
@@ -268,7 +268,9 @@ Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call
                                 *lifetime,
                                 *promoted ? ResourceRole::promoted : ResourceRole::started};
   if (auto same = find_location(config, constraint.id); same != nullptr && *same == constraint) return unchanged(shell);
-  return submit(shell, call, {.body = put_in_place(config, std::move(constraint)), .goal = std::move(goal)});
+  return submit(
+      shell, call,
+      {.body = put_in_place(config, std::move(constraint)), .goal = std::move(goal), .planned = Change::Planned::yes});
 }
 
 Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
@@ -299,7 +301,9 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   Goal goal = goal_of_all(config, {id});
   goal.leave = *node;
   goal.promoted = promoted;
-  return submit(shell, call, {.body = put_in_place(config, std::move(ban)), .goal = std::move(goal)});
+  return submit(
+      shell, call,
+      {.body = put_in_place(config, std::move(ban)), .goal = std::move(goal), .planned = Change::Planned::yes});
 }
 
 Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {

@@ -56,7 +56,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  Change stopping = disabling(**view, {id}, *only_on);
+  Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
   if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());

@@ -77,15 +77,17 @@ constexpr std::array status_table{
             .max_args = 1,
             .run = status_wait},
     Command{.words = "status query resource",
-            .synopsis = "ID exists|is-type TYPE|is-state STATE [on-node NODE]|is-in-group [GROUP]",
+            .synopsis = "ID exists|is-stonith|is-type TYPE|is-in-group [GROUP]|is-in-clone [CLONE]|is-state STATE "
+                        "[on-node NODE] [members all|any|none] [instances all|any|none]",
             .summary = "Test a condition on a resource and report the result in the exit code.",
             .examples = "status query resource VIP is-state started\n"
                         "status query resource VIP is-state started on-node server1\n"
+                        "status query resource hagroup is-state failed members any\n"
                         "status query resource VIP is-in-group hagroup --quiet",
             .exits = "0 yes   1 no   105 no such resource",
             .json = true,
             .min_args = 2,
-            .max_args = 5,
+            .max_args = 9,
             .run = status_query},
     Command{.words = "cluster status",
             .summary = "Show health, summary and nodes.",

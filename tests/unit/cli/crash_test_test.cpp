@@ -145,7 +145,7 @@ TEST_CASE("crash-test: the node that stays must be able to take over", "[cli][dr
   refused("server4 has not yet verified that it can fence server1");
   view = well;
   view.effective.primitives[1].meta["is-managed"] = "false";
-  refused("server4 could not take over everything from server1\n    haproxy: ");
+  refused("haproxy is unmanaged: it is neither restarted nor moved");
 }
 
 TEST_CASE("crash-test: what goes wrong while somebody thinks about it counts, too", "[cli][drill]") {

@@ -67,7 +67,7 @@ TEST_CASE("resource restart: Ctrl-C amid it leaves no service that is switched o
   const auto restart = duet(daemon, "resource restart hagroup");
   CHECK(restart.code == 130);
   REQUIRE(daemon.requests.size() == 2);
-  CHECK(edit_of<UpdateResource>(daemon, 1).meta == Attributes{{"target-role", ""}});
+  CHECK(edit_of<UpdateResource>(daemon, 1).meta == Attributes{{"target-role", ""}, {"temporary-stop", ""}});
 }
 
 TEST_CASE("resource restart: says that it left the resource disabled", "[cli][restart]") {
@@ -76,8 +76,8 @@ TEST_CASE("resource restart: says that it left the resource disabled", "[cli][re
   daemon.later = [&](ClusterView&) { daemon.lose_changes = true; };
   const auto restart = duet(daemon, "resource restart hagroup");
   CHECK(restart.code == 112);
-  CHECK(restart.err.find("hagroup is disabled now. To start it again: duet resource enable hagroup") !=
-        std::string::npos);
+  CHECK_THAT(restart.err,
+             Catch::Contains("hagroup is disabled now") && Catch::Contains("duet resource enable hagroup"));
 }
 
 TEST_CASE("stonith cleanup: of a device there is nothing to clean up, which is no error", "[cli][cleanup]") {

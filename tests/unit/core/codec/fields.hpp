@@ -47,13 +47,16 @@ DUET_FIELDS(OpOutcome, 6);
 DUET_FIELDS(PendingOp, 3);
 DUET_FIELDS(FailureRecord, 4);
 DUET_FIELDS(MayRun, 2);
-DUET_FIELDS(ResourceOnNode, 17);
+DUET_FIELDS(ResourceOnNode, 18);
 DUET_FIELDS(ResourceState, 9);
 DUET_FIELDS(Evidence, 7);
 DUET_FIELDS(Impairment, 3);
 DUET_FIELDS(SbdDisk, 6);
 DUET_FIELDS(SbdReport, 5);
-DUET_FIELDS(Fitness, 2);
+DUET_FIELDS(ServiceNote, 2);
+DUET_FIELDS(FileDigest, 3);
+DUET_FIELDS(Readiness, 4);
+DUET_FIELDS(Fitness, 4);
 DUET_FIELDS(NodeState, 14);
 DUET_FIELDS(FenceEvent, 12);
 DUET_FIELDS(PreparedEntry, 4);
@@ -120,7 +123,7 @@ DUET_FIELDS(ReportedFailures, 3);
 DUET_FIELDS(JoinReport, 5);
 DUET_FIELDS(JoinRecorded, 2);
 DUET_FIELDS(Order, 7);
-DUET_FIELDS(OpResult, 7);
+DUET_FIELDS(OpResult, 8);
 DUET_FIELDS(Propose, 2);
 DUET_FIELDS(ProposalChunk, 4);
 DUET_FIELDS(Prepared, 4);
@@ -151,15 +154,17 @@ DUET_FIELDS(RunAgent, 12);
 DUET_FIELDS(CancelRun, 1);
 DUET_FIELDS(AckResult, 1);
 DUET_FIELDS(RunFenceAgent, 5);
-DUET_FIELDS(WatchResource, 5);
+DUET_FIELDS(WatchResource, 6);
 DUET_FIELDS(UnwatchResource, 1);
 DUET_FIELDS(ForgetResource, 2);
 DUET_FIELDS(RebootNow, 1);
 DUET_FIELDS(QueryMetadata, 2);
 DUET_FIELDS(DeriveNoticeKey, 2);
 DUET_FIELDS(RelyOnSbd, 1);
+DUET_FIELDS(ReadinessSubject, 8);
+DUET_FIELDS(ExamineReadiness, 2);
 DUET_FIELDS(KeptRun, 6);
-DUET_FIELDS(ExecWelcome, 5);
+DUET_FIELDS(ExecWelcome, 6);
 DUET_FIELDS(RunBegun, 1);
 DUET_FIELDS(RunEnded, 3);
 DUET_FIELDS(ResourceHint, 3);
@@ -242,7 +247,7 @@ DUET_FIELDS(SetupReply, 2);
 template <class T>
 auto fields(const T& value) {
   constexpr std::size_t n = field_count<T>;
-  static_assert((n >= 1 && n <= 17) || n == 20, "not in the list above");
+  static_assert((n >= 1 && n <= 18) || n == 20, "not in the list above");
   if constexpr (n == 1) {
     const auto& [a] = value;
     return std::tie(a);
@@ -294,6 +299,9 @@ auto fields(const T& value) {
   } else if constexpr (n == 17) {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r);
+  } else if constexpr (n == 18) {
+    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s] = value;
+    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s);
   } else {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u);

@@ -198,6 +198,7 @@ ResourceOnNode Generator::on_node() {
   out.departure = static_cast<Departure>(below(3));
   out.transit = static_cast<Transit>(below(4));
   out.reload_refused = flip();
+  out.unanswered_starts = u32();
   return out;
 }
 
@@ -242,6 +243,10 @@ Fitness Generator::fitness() {
   while (flip()) out.add({static_cast<Ability>(below(Fitness::abilities)), id(), flip()});
   const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
+  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id()}; }); };
+  const auto file = [this] { return FileDigest{id(), id(), digest()}; };
+  out.checks = maybe<std::vector<ServiceNote>>(notes);
+  out.readiness = maybe<Readiness>([&] { return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file)}; });
   return out;
 }
 
@@ -404,6 +409,8 @@ ClusterAction Generator::action(std::size_t index) {
       return GiveUpBranch{};
     case 8:
       return WriteAttribute{attribute_key(), maybe<std::string>([this] { return text(); }), duration()};
+    case 9:
+      return RenewReadiness{};
     default:
       return TryDevice{listed<FenceDevice>()};
   }
@@ -507,7 +514,7 @@ StreamMessage Generator::stream(std::size_t index) {
           op_id(), id(), node(), pick<Action>(), position(), text(), maybe<RoleStep>([this] { return role_step(); })};
       break;
     case 6:
-      out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip()};
+      out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip(), flip()};
       break;
     case 7:
       out.body = Propose{u64(), request()};
@@ -630,7 +637,7 @@ ExecRequest Generator::exec_request(std::size_t index) {
     case 4:
       return RunFenceAgent{run, "fence_xvm", "off", attributes(), duration()};
     case 5:
-      return WatchResource{id(), agent(), attributes(), attributes(), flip()};
+      return WatchResource{id(), agent(), attributes(), attributes(), flip(), u32()};
     case 6:
       return UnwatchResource{id()};
     case 7:
@@ -641,6 +648,12 @@ ExecRequest Generator::exec_request(std::size_t index) {
       return QueryMetadata{run, agent()};
     case 10:
       return DeriveNoticeKey{run, "/" + name()};
+    case 12:
+      return ExamineReadiness{u32(), list<ReadinessSubject>(3, [this] {
+                                return ReadinessSubject{
+                                    id(),   agent(), attributes(), attributes(),
+                                    flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); })};
+                              })};
     default:
       return RelyOnSbd{flip()};
   }
@@ -660,8 +673,12 @@ KeptRun Generator::kept_run() {
 ExecReply Generator::exec_reply(std::size_t index) {
   switch (index % std::variant_size_v<ExecReply>) {
     case 0:
-      return ExecWelcome{static_cast<std::uint16_t>(1 + below(65535)), BootId{digest()}, u32(),
-                         list<KeptRun>(3, [this] { return kept_run(); }), flip() ? name() : std::string{}};
+      return ExecWelcome{static_cast<std::uint16_t>(1 + below(65535)),
+                         BootId{digest()},
+                         u32(),
+                         list<KeptRun>(3, [this] { return kept_run(); }),
+                         flip() ? name() : std::string{},
+                         flip()};
     case 1:
       return RunBegun{1 + (u64() >> 1)};
     case 2:

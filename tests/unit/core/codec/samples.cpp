@@ -236,7 +236,8 @@ Named<ExecRequest> sample_exec_requests() {
           {"reboot-now", RebootNow{"fenced while alive"}},
           {"query-metadata", QueryMetadata{11, primitive.agent}},
           {"derive-notice-key", DeriveNoticeKey{12, "/etc/cluster/fence_xvm.key"}},
-          {"rely-on-sbd", RelyOnSbd{true}}};
+          {"rely-on-sbd", RelyOnSbd{true}},
+          {"examine-readiness", ExamineReadiness{2, {{"VIP", primitive.agent, primitive.parameters}}}}};
 }
 
 Named<ExecReply> sample_exec_replies() {

@@ -66,4 +66,12 @@ TEST_CASE("service check: reports are read line by line, and noise is no verdict
   CHECK(output == "pass");
 }
 
+TEST_CASE("service check: the start period doubles with each unanswered start, up to 15 minutes", "[model]") {
+  CHECK(lengthened_start_period(0s, 0) == 0s);
+  CHECK(lengthened_start_period(0s, 1) == 10s);
+  CHECK(lengthened_start_period(60s, 2) == 4min);
+  CHECK(lengthened_start_period(60s, 1000) == 15min);
+  CHECK(lengthened_start_period(1h, 3) == 1h);
+}
+
 }  // namespace duet::test

@@ -17,5 +17,5 @@ duet_test(node_test LABEL unit
           attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
           refuted_devices_test.cpp own_fitness_test.cpp provisional_standby_test.cpp
           live_changes_test.cpp lone_start_test.cpp large_proposals_test.cpp tied_resources_test.cpp
-          role_flaps_test.cpp sbd_guard_test.cpp
+          role_flaps_test.cpp sbd_guard_test.cpp abandoned_stops_test.cpp own_readiness_test.cpp
   DEPENDS node)

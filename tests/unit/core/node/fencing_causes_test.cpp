@@ -44,16 +44,28 @@ bool is_blocked(Pair& pair, const ObjectId& id) {
 
 }  // namespace
 
-TEST_CASE("causes of fencing: the resource is not started on that node again until a cleanup", "[node][S23][PM13]") {
+TEST_CASE("causes of fencing: the resource stays away from that node until a cleanup", "[node][S23][PM13]") {
   FencedForAStop pair;
   pair.come_back();
-  pair.prefer_the_fenced_node();
-  CHECK(pair.runs_on("VIP") == pair.active);
-  CHECK_FALSE(pair.runs_on("haproxy"));
+  REQUIRE_FALSE(pair.edit(n1, {AddLocation{{"home", "hagroup", pair.active, Score::infinity()}}}).error);
+  pair.advance(5s);
+  CHECK(pair.runs_on("haproxy") == pair.other);
   REQUIRE_FALSE(pair.act(pair.other, CleanupResource{ObjectId{"haproxy"}, std::nullopt, false, false}).error);
   pair.advance(2s);
   CHECK(pair.runs_on("haproxy") == pair.active);
   for (const NodeId id : {n1, n4}) CHECK(pair.node(id).disk.caused_fencing.empty());
+}
+
+TEST_CASE("causes of fencing: that node is the last resort, and a further failed stop blocks", "[node][S23]") {
+  FencedForAStop pair;
+  pair.come_back();
+  pair.prefer_the_fenced_node();
+  REQUIRE(pair.runs_on("haproxy") == pair.active);
+  REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.other}, {{"standby", ""}}}}).error);
+  pair.advance(60s);
+  CHECK(pair.powered_off.empty());
+  CHECK(is_blocked(pair, "haproxy"));
+  CHECK(pair.runs_on("haproxy") == pair.active);
 }
 
 TEST_CASE("causes of fencing: they survive a power cut of both, whichever node is the donor", "[node][S23]") {
@@ -76,8 +88,7 @@ TEST_CASE("causes of fencing: a cleanup while the node is off holds when it is b
   FencedForAStop pair;
   REQUIRE_FALSE(pair.act(pair.other, CleanupResource{}).error);
   pair.come_back();
-  pair.prefer_the_fenced_node();
-  CHECK(pair.runs_on("haproxy") == pair.active);
+  for (const NodeId id : {n1, n4}) CHECK_FALSE(pair.state(id).find("haproxy", pair.active)->caused_fencing);
 }
 
 TEST_CASE("causes of fencing: a probe that fails after the reboot costs neither node nor service", "[node][S23]") {

@@ -144,6 +144,8 @@ void Pair::perform(NodeId id, const Command& command) {
     node.log.push_back(line->text);
   } else if (std::holds_alternative<CancelWaitForAll>(command)) {
     ++node.wait_cancellations;
+  } else if (const auto* look = std::get_if<LookForProcess>(&command)) {
+    if (!node.processes.contains(look->pid)) events_.emplace_back(id, ProcessEnded{look->pid});
   } else if (const auto* stopped = std::get_if<Stopped>(&command)) {
     node.stopped = stopped->reason;
   }
@@ -209,7 +211,11 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (const auto* fence_call = std::get_if<RunFenceAgent>(&request)) return fence(id, *fence_call);
   if (std::holds_alternative<RebootNow>(request)) node.rebooted = true;
   if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
-  if (const auto* watch = std::get_if<WatchResource>(&request)) node.watched.insert(watch->resource);
+  if (const auto* wish = std::get_if<ExamineReadiness>(&request)) node.examinations.push_back(*wish);
+  if (const auto* watch = std::get_if<WatchResource>(&request)) {
+    node.watched.insert(watch->resource);
+    node.slowed[watch->resource] = watch->unanswered_starts;
+  }
   if (const auto* watch = std::get_if<UnwatchResource>(&request)) node.watched.erase(watch->resource);
   const auto* job = std::get_if<RunAgent>(&request);
   if (job == nullptr) return;

@@ -26,6 +26,33 @@ std::ptrdiff_t crash_for(Pair& pair, const std::vector<NodeId>& nodes, Duration 
   return starts;
 }
 
+/// haproxy has a check, which passes on the nodes that are not `silent`.
+struct CheckedPair : Serving {
+  CheckedPair() { set_meta("check-url", "http://localhost/"); }
+  void set_meta(const std::string& name, const std::string& value) {
+    REQUIRE_FALSE(edit(n1, {UpdateResource{"haproxy", {}, {{name, value}}, {}}}).error);
+  }
+  /// An executor that has begun to report must keep doing so. Without a verdict the check has none.
+  void report_for(Duration length, NodeId id, const std::optional<std::string>& verdict) {
+    reports[id].checks = verdict ? std::vector<ServiceNote>{{"haproxy", *verdict}} : std::vector<ServiceNote>{};
+    for (Duration spent{0}; spent < length; spent += 1s) {
+      for (const auto& [of, fitness] : reports) step(of, ExecReplied{fitness});
+      advance(1s);
+    }
+  }
+  /// The check fails a minute after the start, which is no quick failure.
+  void stay_silent() {
+    const NodeId id = runs_on("haproxy").value();
+    report_for(60s, id, "refused");
+    node(id).next_exit["haproxy monitor"] = 1;
+    step(id, ExecReplied{ResourceHint{"haproxy", "its check failed"}});
+    run();
+    report_for(2s, id, std::nullopt);
+  }
+  std::uint32_t unanswered(NodeId id) { return state(n1).find("haproxy", id)->unanswered_starts; }
+  std::map<NodeId, Fitness> reports;
+};
+
 }  // namespace
 
 TEST_CASE("retries: a resource that dies after each start moves after five failures", "[node]") {
@@ -74,4 +101,39 @@ TEST_CASE("retries: a start that failed for want of its network is repeated when
   pair.run();
   CHECK(pair.runs_on("front") == n4);
   CHECK(pair.state(n4).find("front", n1)->fail_count() > 0);
+}
+
+TEST_CASE("retries: a service that never answers moves, and one that has answered is restarted in place", "[node]") {
+  CheckedPair pair;
+  pair.report_for(1s, pair.active, "");
+  pair.stay_silent();
+  CHECK(pair.runs_on("haproxy") == pair.active);
+  pair.stay_silent();
+  CHECK(pair.runs_on("haproxy") == pair.other);
+}
+
+TEST_CASE("retries: a service that answers on no node stays up on one, ever more slowly, and recovers", "[node]") {
+  CheckedPair pair;
+  for (int i = 0; i < 2; ++i) pair.stay_silent();
+  const NodeId last = pair.runs_on("haproxy").value();
+  for (std::uint32_t starts = 1; starts < 8; ++starts) {
+    CHECK(pair.node(last).slowed["haproxy"] == starts);
+    pair.stay_silent();
+    REQUIRE(pair.runs_on("haproxy") == last);
+  }
+  pair.report_for(20s, last, std::nullopt);  // the first attempt after the start is still under way
+  CHECK(pair.unanswered(last) == 8);
+  pair.report_for(10s, last, "");
+  CHECK(pair.unanswered(last) == 0);
+  CHECK(pair.runs_on("haproxy") == last);
+}
+
+TEST_CASE("retries: a migration-threshold counts failed checks as it counts other failures", "[node]") {
+  CheckedPair pair;
+  pair.set_meta("migration-threshold", "3");
+  for (int i = 0; i < 2; ++i) pair.stay_silent();
+  CHECK(pair.runs_on("haproxy") == pair.active);
+  CHECK(pair.node(pair.active).slowed["haproxy"] == 0);
+  pair.stay_silent();
+  CHECK(pair.runs_on("haproxy") == pair.other);
 }

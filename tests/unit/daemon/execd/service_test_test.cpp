@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What haproxy says of a bad configuration, in one line.
+// What a service says of a bad configuration, in one line.
 #include "daemon/execd/service_test.hpp"
 
 #include <sys/stat.h>
@@ -10,6 +10,22 @@
 #include "tests/catch.hpp"
 
 namespace duet::execd {
+
+namespace {
+
+bool has_no_excuse(std::string_view /*complaint*/) {
+  return false;
+}
+
+std::string haproxy_complaint(std::string_view output) {
+  return first_complaint(Software::haproxy, output, has_no_excuse).value();
+}
+
+Result<void> test_haproxy(const std::filesystem::path& folder, const std::string& file) {
+  return run_service_test({Software::haproxy, {folder / "haproxy", "-c", "-f", file}}, has_no_excuse);
+}
+
+}  // namespace
 
 TEST_CASE("service test: the first complaint of haproxy 2.6, with its line", "[execd]") {
   CHECK(haproxy_complaint(
@@ -40,6 +56,22 @@ TEST_CASE("service test: the program decides by its exit code", "[execd]") {
   CHECK(bad.error().what == "no good");
   std::filesystem::remove_all(folder);
   CHECK(test_haproxy(folder, "/the/file").error().code == Errc::not_found);
+}
+
+TEST_CASE("service test: complaints of nginx and Apache are the same in each examination", "[execd]") {
+  CHECK(first_complaint(Software::nginx,
+                        "2026/11/22 14:04:46 [emerg] 71#71: unknown directive \"lsten\" in /etc/nginx/nginx.conf:9\n"
+                        "nginx: configuration file /etc/nginx/nginx.conf test failed\n",
+                        has_no_excuse) == "unknown directive \"lsten\" in /etc/nginx/nginx.conf:9");
+  CHECK(first_complaint(Software::apache, "AH00526: Syntax error on line 3 of /a.conf:\nInvalid command 'X'\n",
+                        has_no_excuse) == "AH00526: Syntax error on line 3 of /a.conf: Invalid command 'X'");
+}
+
+TEST_CASE("service test: an excused complaint does not hide the next one", "[execd]") {
+  const auto on_storage = [](std::string_view line) { return line.find("/srv/") != std::string_view::npos; };
+  const std::string excused = "[ALERT] (1) : no file /srv/site.pem\n[ALERT] (1) : Fatal errors found\n";
+  CHECK_FALSE(first_complaint(Software::haproxy, excused, on_storage));
+  CHECK(first_complaint(Software::haproxy, excused + "[ALERT] (1) : bad word\n", on_storage) == "bad word");
 }
 
 }  // namespace duet::execd

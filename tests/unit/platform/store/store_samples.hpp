@@ -12,25 +12,9 @@
 #include "core/codec/ledger_codec.hpp"
 #include "platform/store/store_file.hpp"
 #include "tests/catch.hpp"
+#include "tests/temporary_directory.hpp"
 
 namespace duet::test {
-
-/// 0700, removed at the end. In memory: a killed process loses nothing there either, and syncs cost nothing.
-class TemporaryDirectory {
- public:
-  explicit TemporaryDirectory(const std::string& parent = "/dev/shm") {
-    path_ = parent + "/duet-store-XXXXXX";
-    REQUIRE(mkdtemp(path_.data()) != nullptr);
-  }
-  ~TemporaryDirectory() { std::filesystem::remove_all(path_); }
-  TemporaryDirectory(const TemporaryDirectory&) = delete;
-  TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
-  [[nodiscard]] const std::string& path() const { return path_; }
-  [[nodiscard]] std::string file(const std::string& name) const { return path_ + "/" + name; }
-
- private:
-  std::string path_;
-};
 
 inline StoreFile open_store(const std::string& path) {
   auto directory = StateDirectory::open(path);

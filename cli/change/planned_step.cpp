@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// See planned_step.hpp.
+#include "cli/change/planned_step.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/readiness.hpp"
+#include "core/policy/plan.hpp"
+#include "status/serving.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// More than haproxy's test of a large configuration needs, and less than a hung test is given.
+constexpr Duration renewal_limit = 5s;
+/// Enough for the slowest test that is allowed, after an examination that was under way.
+constexpr Duration safe_renewal_limit = 25s;
+
+std::map<NodeId, std::uint32_t> readiness_rounds(const ClusterView& view) {
+  std::map<NodeId, std::uint32_t> rounds;
+  for (const NodeId node : view.state.joined()) {
+    if (const auto& readiness = view.state.node(node).fitness.readiness) rounds.emplace(node, readiness->round);
+  }
+  return rounds;
+}
+
+bool has_effect_on_services(const ClusterView& view, const PlannedStep& step) {
+  ClusterConfig config = view.effective;
+  ClusterState state = view.state;
+  step(config, state);
+  return !make_plan({config, state, view.quorate, {}, false}).operations.empty();
+}
+
+/// The health gives time to copy a file. A step within that time would start the service with the other one.
+void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
+  const std::vector<NodeId> nodes = view.state.joined();
+  const auto report = [&](std::size_t n) { return view.state.node(nodes[n]).fitness.readiness.value_or(Readiness{}); };
+  if (nodes.size() != 2) return;
+  for (const FileDigest& file : differing_files(report(0), report(1))) {
+    const auto starts_it = [&](const PlannedOp& op) { return op.resource == file.resource && acquires(op.action); };
+    if (!file.name.empty() && std::ranges::any_of(plan.operations, starts_it))
+      objections.push_back(
+          escape_line("the file " + file.name + " of " + file.resource + " differs between the nodes", 400));
+  }
+}
+
+std::vector<std::string> objections_to(const ClusterView& view, const PlannedStep& step, bool is_renewed,
+                                       bool means_to_stop, bool is_safe) {
+  ClusterConfig config = view.effective;
+  ClusterState state = view.state;
+  const std::vector<ServiceRisk> anyway = service_risks(view, config, state);
+  step(config, state);
+  std::vector<std::string> objections;
+  for (const ServiceRisk& risk : service_risks(view, config, state)) {
+    if ((risk.stops && means_to_stop && !is_safe) ||
+        std::ranges::count(anyway, risk.service, &ServiceRisk::service) > 0)
+      continue;
+    objections.push_back(risk.stops && means_to_stop ? risk.service + " would stop" : escape_line(risk.text, 400));
+  }
+  add_differing_files(view, make_plan({config, state, view.quorate, {}, false}), objections);
+  if (!is_renewed)
+    objections.emplace_back("a node has not finished examining its readiness; one of its tests may be slow");
+  return objections;
+}
+
+}  // namespace
+
+bool renew_readiness(Shell& shell, const Invocation& call) {
+  auto view = shell.view();
+  if (!view || !(*view)->state.allows(Feature::service_reports) || !(*view)->corosync_connected) return true;
+  const auto before = readiness_rounds(**view);
+  if (before.size() < 2) return true;  // a node alone has nowhere to move anything
+  const Instant deadline = shell.machine().now() + (call.has("safe") ? safe_renewal_limit : renewal_limit);
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = ClusterAction{RenewReadiness{}};
+  const auto reply = shell.change(std::move(request), {.timeout = renewal_limit, .progress = {}});
+  shell.forget_view();
+  if (reply ? reply->error && reply->error->code == Errc::not_permitted : reply.error().code == Exit::not_permitted)
+    return true;  // a reader can only go by the last reports
+  while (reply && !reply->error && (view = shell.refresh(deadline - shell.machine().now()))) {
+    const auto is_unchanged = [&](const auto& node) {
+      return before.contains(node.first) && before.at(node.first) == node.second;
+    };
+    if (std::ranges::none_of(readiness_rounds(**view), is_unchanged)) return true;
+    if (shell.machine().now() >= deadline) break;
+  }
+  return false;
+}
+
+Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step, bool means_to_stop) {
+  if (shell.is_file()) return {};
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  if (!has_effect_on_services(**view, step)) return {};
+  const bool is_renewed = means_to_stop || renew_readiness(shell, call);
+  if (view = shell.view(); !view) return tl::unexpected(view.error());
+  const auto objections = objections_to(**view, step, is_renewed, means_to_stop, call.has("safe"));
+  if (objections.empty()) return {};
+  if (call.has("safe") && !call.has("dry-run")) {
+    return failure({.code = Exit::dangerous,
+                    .what = join(objections, "; "),
+                    .fix = "repair that first, or omit --safe to proceed"});
+  }
+  for (const std::string& objection : objections)
+    shell.warn(call.has("safe") ? "--safe would refuse this: " + objection : objection);
+  if (call.has("dry-run") || shell.yes || shell.force || !shell.machine().input_is_terminal || !shell.err_terminal() ||
+      shell.quiet)
+    return {};
+  shell.note("Continue (yes/no)? ");
+  if (shell.machine().read_line(false) == "yes") return {};
+  return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});
+}
+
+}  // namespace duet::cli

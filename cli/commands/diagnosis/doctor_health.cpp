@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// See doctor_health.hpp.
+#include "cli/commands/diagnosis/doctor_health.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/model/readiness.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+using doctor::Area;
+
+/// check_services() has reported a fault of its unit on that node, with a better fix.
+bool has_unit_finding(const doctor::Facts& facts, const std::string& node, const Primitive& primitive) {
+  const auto machine = std::ranges::find(facts.machines, node, &doctor::Machine::name);
+  if (machine == facts.machines.end() || !machine->facts || !machine->facts->examined) return false;
+  return std::ranges::any_of(machine->facts->examined->units, [&](const UnitFact& unit) {
+    return unit.name == doctor::unit_of(primitive) && (unit.masked || unit.enabled || !unit.complaint.empty());
+  });
+}
+
+void compare_node_files(const ClusterView& view, const Readiness& one, const Readiness& other, doctor::Report& report) {
+  for (const FileDigest& file : differing_files(one, other)) {
+    const Primitive* primitive = view.effective.primitive(file.resource);
+    const auto is_named = [&](const FileDigest& listed) {
+      return !listed.name.empty() && listed.resource == file.resource && listed.digest == file.digest;
+    };
+    if (primitive == nullptr || (file.name.empty() && std::ranges::any_of(one.files, is_named))) continue;
+    report.warning(Area::config, "",
+                   fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
+                               file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
+                   file.name.empty()
+                       ? fmt::format("copy it to the other node; if they must differ: duet resource meta {} {}=false",
+                                     file.resource, readiness_name)
+                       : "copy it to the other node");
+  }
+}
+
+}  // namespace
+
+void check_health(const doctor::Facts& facts, doctor::Report& report) {
+  const ClusterView& view = *facts.view;
+  std::vector<const Readiness*> reports;
+  std::vector<std::string> told;
+  for (const NodeId id : view.state.joined()) {
+    const auto& readiness = view.state.node(id).fitness.readiness;
+    if (!readiness) continue;
+    reports.push_back(&*readiness);
+    const std::string node = view.effective.node_name(id);
+    if (readiness->faults.empty()) report.passed(Area::services, node, "it is ready for all resources");
+    for (const ServiceNote& fault : readiness->faults) {
+      const Primitive* primitive = view.effective.primitive(fault.resource);
+      told.push_back(unready_text(node, {fault.resource}));
+      if (primitive != nullptr && !has_unit_finding(facts, node, *primitive))
+        report.warning(Area::services, node, fmt::format("not ready for {}: {}", fault.resource, fault.text));
+    }
+  }
+  if (reports.size() == 2) compare_node_files(view, *reports[0], *reports[1], report);
+  const std::vector<doctor::Check> checks = report.checks({});
+  for (const HealthReason& reason : status_model(view, plan_of(view)).reasons) {
+    const auto begins_it = [&](const std::string& text) { return reason.text.starts_with(text); };
+    if (std::ranges::any_of(told, begins_it) || std::ranges::count(checks, reason.text, &doctor::Check::text) > 0)
+      continue;
+    return report.warning(Area::services, "", fmt::format("the health is {}: {}", to_string(reason.level), reason.text),
+                          reason.next.empty() ? "duet status" : reason.next);
+  }
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The findings of doctor that come from the nodes' readiness and from the health, so that all three agree.
+#pragma once
+
+#include "core/doctor/doctor.hpp"
+
+namespace duet::cli {
+
+/// Needs a view. Comes after the other checks, whose findings it does not repeat.
+void check_health(const doctor::Facts& facts, doctor::Report& report);
+
+}  // namespace duet::cli

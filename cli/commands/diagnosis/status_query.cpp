@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// status query resource: the questions of pcs 0.12 that have a yes or a no for an answer.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "cli/commands/handlers.hpp"
+#include "cli/render/simple_json.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+using QueryWords = std::span<const std::string>;
+
+bool has_flag(const ItemStatus& item, std::string_view flag) {
+  return std::ranges::count(item.flags, flag) > 0;
+}
+
+struct QueriedState {
+  std::string_view name;
+  bool (*holds)(const ItemStatus&);
+};
+
+constexpr auto queried_states = std::to_array<QueriedState>({
+    {"started", [](const ItemStatus& item) { return item.active(); }},
+    {"stopped", [](const ItemStatus& item) { return item.role == "Stopped"; }},
+    {"failed", [](const ItemStatus& item) { return item.failed; }},
+    {"blocked", [](const ItemStatus& item) { return item.blocked; }},
+    {"disabled", [](const ItemStatus& item) { return item.disabled; }},
+    {"enabled", [](const ItemStatus& item) { return !item.disabled; }},
+    {"managed", [](const ItemStatus& item) { return item.managed; }},
+    {"unmanaged", [](const ItemStatus& item) { return !item.managed; }},
+    {"active", [](const ItemStatus& item) { return item.active() || item.failed; }},
+    {"pending", [](const ItemStatus& item) { return item.role == "Starting" || item.role == "Stopping"; }},
+    {"maintenance", [](const ItemStatus& item) { return has_flag(item, "maintenance"); }},
+    {"promoted", [](const ItemStatus& item) { return item.active() && item.promoted; }},
+    {"unpromoted", [](const ItemStatus& item) { return item.active() && item.promotable && !item.promoted; }},
+    {"starting", [](const ItemStatus& item) { return item.role == "Starting"; }},
+    {"stopping", [](const ItemStatus& item) { return item.role == "Stopping"; }},
+    {"promoting", [](const ItemStatus& item) { return item.changing_role == Action::promote; }},
+    {"demoting", [](const ItemStatus& item) { return item.changing_role == Action::demote; }},
+    {"failure_ignored", [](const ItemStatus& item) { return has_flag(item, "failure ignored"); }},
+});
+
+Outcome<const QueriedState*> find_state(const std::string& name) {
+  const auto* const found = std::ranges::find(queried_states, name, &QueriedState::name);
+  if (found != queried_states.end()) return found;
+  std::vector<std::string> names;
+  names.reserve(queried_states.size());
+  for (const QueriedState& state : queried_states) names.emplace_back(state.name);
+  const std::string guess = did_you_mean(name, names);
+  return usage_failure(fmt::format("unknown state {}", cited(name)),
+                       guess.empty() ? "one of: " + join(names, ", ") : guess);
+}
+
+/// The words after the state, by their keyword.
+Outcome<Attributes> read_qualifiers(const ClusterConfig& config, const std::string& id, QueryWords words) {
+  constexpr const char* form = "is-state STATE [on-node NODE] [members all|any|none] [instances all|any|none]";
+  const Clone* clone = config.clone(id);
+  Attributes given;
+  for (; !words.empty(); words = words.subspan(2)) {
+    const std::string& key = words[0];
+    if (key != "on-node" && key != "members" && key != "instances")
+      return usage_failure(fmt::format("unexpected word {}", cited(key)), form);
+    if (words.size() < 2) return usage_failure(fmt::format("'{}' needs a value", key), form);
+    const std::string& value = words[1];
+    if (!given.emplace(key, value).second) return usage_failure(fmt::format("'{}' is given twice", key), form);
+    if (key != "on-node" && value != "all" && value != "any" && value != "none")
+      return usage_failure(fmt::format("{} is not a value of '{}'", cited(value), key), "all, any or none");
+  }
+  if (given.contains("members") && config.group(clone != nullptr ? clone->child : id) == nullptr)
+    return usage_failure(fmt::format("{} has no members", id), "omit 'members'");
+  if (given.contains("instances") && config.clone_around(id) == nullptr)
+    return usage_failure(fmt::format("{} is not cloned", id), "omit 'instances'");
+  return given;
+}
+
+bool is_quantified(std::string_view quantifier, std::size_t matching, std::size_t all) {
+  return quantifier == "all" ? matching == all : (matching > 0) == (quantifier == "any");
+}
+
+/// As in pcs, a group is in a state if all its members are, and a clone if one instance is. But a clone is stopped only
+/// if all instances are.
+Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model, const std::string& id,
+                          QueryWords words) {
+  const auto state = find_state(words.front());
+  if (!state) return tl::unexpected(state.error());
+  auto given = read_qualifiers(config, id, words.subspan(1));
+  if (!given) return tl::unexpected(given.error());
+  given->emplace("members", "all");
+  given->emplace("instances", words.front() == "stopped" ? "all" : "any");
+  const auto matches = [&](const ItemStatus& item) {
+    const bool is_there = !given->contains("on-node") || std::ranges::count(item.nodes, given->at("on-node")) > 0;
+    return is_there && (*state)->holds(item);
+  };
+  std::vector<ObjectId> members = primitives_of(config, id);
+  if (members.empty()) members = {id};  // a fence device
+  std::size_t instances = 0;
+  std::size_t matching = 0;
+  for (const GroupStatus& instance : model.resources) {
+    std::vector<ItemStatus> items = instance.items;
+    std::erase_if(items, [&](const ItemStatus& item) { return std::ranges::count(members, item.id) == 0; });
+    if (items.empty()) continue;
+    ++instances;
+    const auto count = static_cast<std::size_t>(std::ranges::count_if(items, matches));
+    if (is_quantified(given->at("members"), count, items.size())) ++matching;
+  }
+  return is_quantified(given->at("instances"), matching, instances);
+}
+
+Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, QueryWords words) {
+  const std::vector<std::string> types{"primitive", "group", "clone", "stonith", "bundle"};
+  if (std::ranges::count(types, words.front()) == 0)
+    return usage_failure(fmt::format("unknown type {}", cited(words.front())), "one of: " + join(types, ", "));
+  bool yes = words.front() == (config.clone(id) != nullptr    ? "clone"
+                               : config.group(id) != nullptr  ? "group"
+                               : config.device(id) != nullptr ? "stonith"
+                                                              : "primitive");
+  for (const std::string& word : words.subspan(1)) {
+    if (words.front() != "clone" || (word != "promotable" && word != "unique"))
+      return usage_failure(fmt::format("unexpected word {}", cited(word)), "is-type clone [promotable] [unique]");
+    yes = yes && word == "promotable" && is_promotable(config, id);
+  }
+  return yes;
+}
+
+Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const std::string& query, QueryWords rest) {
+  const ClusterConfig& config = view.effective;
+  const bool exists = !primitives_of(config, id).empty() || config.device(id) != nullptr;
+  if (query == "exists" && rest.empty()) return exists;
+  if (!exists) {
+    if (auto found = need(config, id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+    return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
+  }
+  const auto is_in = [&](const auto* owner) {
+    return owner != nullptr && owner->id != id && (rest.empty() || owner->id == rest.front());
+  };
+  if (query == "is-type" && !rest.empty()) return is_of_type(config, id, rest);
+  if (query == "is-state" && !rest.empty()) return is_in_state(config, status_model(view, plan_of(view)), id, rest);
+  if (query == "is-in-group" && rest.size() < 2) return is_in(config.group_of(id));
+  if (query == "is-in-clone" && rest.size() < 2) return is_in(config.clone_around(id));
+  if (query == "is-stonith" && rest.empty()) return config.device(id) != nullptr;
+  const std::vector<std::string> queries{"exists", "is-type", "is-state", "is-in-group", "is-in-clone", "is-stonith"};
+  return usage_failure(std::ranges::count(queries, query) == 0 ? fmt::format("unknown query {}", cited(query))
+                                                               : fmt::format("wrong number of words after '{}'", query),
+                       "exists, is-stonith, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP], "
+                       "is-in-clone [CLONE]");
+}
+
+}  // namespace
+
+Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const auto yes = ask_query(**view, call.args[0], call.args[1], QueryWords{call.args}.subspan(2));
+  if (!yes) return tl::unexpected(yes.error());
+  if (shell.format == Format::json) shell.out(answer_json(*yes));
+  shell.note(*yes ? "True\n" : "False\n");
+  return *yes ? Exit::ok : Exit::failed;
+}
+
+}  // namespace duet::cli

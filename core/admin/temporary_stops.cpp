@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The end of a temporary stop, for its command and for the cluster alike.
+#include <algorithm>
+
+#include "core/admin/admin.hpp"
+#include "core/model/temporary_stop.hpp"
+
+namespace duet {
+
+std::vector<ConfigEdit> end_of_temporary_stops(const ClusterConfig& config, const std::vector<ObjectId>& ids) {
+  std::vector<ConfigEdit> edits;
+  for (const auto& [id, owner] : temporary_stops(config)) {
+    if (std::ranges::count(ids, id) == 0) continue;
+    Attributes meta{{temporary_stop_name, ""}};
+    const Attributes& present = *own_meta(config, id);
+    if (const auto role = present.find("target-role"); role != present.end() && role->second == temporarily_stopped)
+      meta.emplace("target-role", owner.role_before);
+    edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
+    for (const LocationConstraint& ban : config.locations) {
+      if (ban.resource == id && ban.id.starts_with("cli-ban-") && ban.id.ends_with(temporary_ban_suffix) &&
+          ban.lifetime != Duration{0})
+        edits.emplace_back(DeleteConstraints{{ban.id}});
+    }
+  }
+  return edits;
+}
+
+}  // namespace duet

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// See readiness.hpp.
+#include "core/model/readiness.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/service_check.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr std::array all_readiness_options{
+    AttributeInfo{readiness_name, ValueKind::boolean, "true",
+                  "false: the built-in examinations leave this resource out; its own tests and files still count"},
+    AttributeInfo{ready_test_name, ValueKind::text, "",
+                  "Names of tests in /etc/duet/readiness.conf, separated by commas. Each must exit with 0 on a node "
+                  "that does not run the resource"},
+    AttributeInfo{ready_files_name, ValueKind::text, "",
+                  "Names of files in /etc/duet/readiness.conf, separated by commas. Each must be equal on both nodes"},
+};
+
+/// Other parameters can hold secrets, or be too long for one request.
+constexpr auto examined_parameters = std::to_array<std::string_view>(
+    {"binary", "conffile", "config", "config_dir", "config_file", "configfile", "device", "directory", "envfiles",
+     "httpd", "ip", "ipv6addr", "link", "named_config", "nic", "options", "pgdata"});
+constexpr std::size_t examined_value_length = 255;
+
+/// A device or an interface. Addresses, file systems and the common servers make none; of other resources it is
+/// unknown.
+bool may_provide(const Primitive& primitive) {
+  constexpr auto servers = std::to_array<std::string_view>(
+      {"Filesystem", "apache",  "apache2",    "exportfs",  "galera", "haproxy", "httpd",
+       "mariadb",    "mysql",   "named",      "nfsserver", "nginx",  "pgsql",   "pgsqlms",
+       "ping",       "postfix", "postgresql", "redis",     "smb",    "smbd",    "symlink"});
+  const std::string_view type = primitive.agent.type;
+  return primitive.agent.address_parameter() == nullptr &&
+         std::ranges::count(servers, type.substr(0, type.find_first_of(".@"))) == 0;
+}
+
+/// The primitives that start, by any chain of groups and orders, after one that may provide something.
+std::set<ObjectId> followers_of_providers(const ClusterConfig& config) {
+  std::multimap<ObjectId, ObjectId> next;
+  for (const Group& group : config.groups) {
+    for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
+  }
+  for (const OrderConstraint& order : config.orders) {
+    const std::vector<ObjectId> first = primitives_of(config, order.first);
+    const std::vector<ObjectId> then = primitives_of(config, order.then);
+    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
+  }
+  std::vector<ObjectId> open;
+  for (const Primitive& primitive : config.primitives) {
+    if (may_provide(primitive)) open.push_back(primitive.id);
+  }
+  std::set<ObjectId> followers;
+  while (!open.empty()) {
+    const auto [begin, end] = next.equal_range(open.back());
+    open.pop_back();
+    for (auto edge = begin; edge != end; ++edge) {
+      if (followers.insert(edge->second).second) open.push_back(edge->second);
+    }
+  }
+  return followers;
+}
+
+ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
+  ReadinessSubject subject{primitive.id, primitive.agent};
+  for (const auto& [name, value] : primitive.parameters) {
+    if (std::ranges::count(examined_parameters, name) > 0 && !value.empty() && value.size() <= examined_value_length)
+      subject.parameters.emplace(name, value);
+  }
+  for (const char* name : {readiness_name, ready_test_name, ready_files_name, check_carrier_name}) {
+    if (const auto set = primitive.meta.find(name); set != primitive.meta.end()) subject.settings.insert(*set);
+  }
+  const auto clone = clone_options(config, primitive.id);
+  subject.on_both = clone && clone->max > 1 && !clone->promotable;
+  return subject;
+}
+
+}  // namespace
+
+std::span<const AttributeInfo> readiness_options() {
+  return all_readiness_options;
+}
+
+std::vector<std::string> listed_names(std::string_view value) {
+  std::vector<std::string> names;
+  while (!value.empty()) {
+    const std::string_view name = value.substr(0, value.find_first_of(", "));
+    if (!name.empty()) names.emplace_back(name);
+    value.remove_prefix(std::min(value.size(), name.size() + 1));
+  }
+  return names;
+}
+
+bool is_list_name(std::string_view name) {
+  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+  return !name.empty() && name.size() <= Readiness::name_length &&
+         name.find_first_not_of(allowed) == std::string_view::npos;
+}
+
+bool has_readiness_settings(const ClusterConfig& config) {
+  return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
+    return primitive.meta.contains(ready_test_name) || primitive.meta.contains(ready_files_name);
+  });
+}
+
+std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state, NodeId node) {
+  const std::set<ObjectId> followers = followers_of_providers(config);
+  const ClusterOptions cluster = cluster_options(config);
+  std::vector<ReadinessSubject> subjects;
+  for (const Primitive& primitive : config.primitives) {
+    if (resource_options(config, cluster, primitive, config.group_of(primitive.id)).stopped) continue;
+    ReadinessSubject& subject = subjects.emplace_back(configured_subject(config, primitive));
+    const ResourceOnNode* on = state.find(primitive.id, node);
+    subject.active = on != nullptr && on->may_run;
+    subject.follows = followers.contains(primitive.id);
+    for (const auto& [id, other] : state.nodes) {
+      if (id == node || !other.fitness.readiness || subject.active) continue;
+      for (const ServiceNote& listener : other.fitness.readiness->listeners) {
+        if (listener.resource == primitive.id) subject.listeners.push_back(listener.text);
+      }
+    }
+  }
+  return subjects;
+}
+
+std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other) {
+  std::vector<FileDigest> differing = one.files;
+  std::erase_if(differing, [&](const FileDigest& file) {
+    return std::ranges::none_of(other.files, [&](const FileDigest& there) {
+      return there.resource == file.resource && there.name == file.name && there.digest != file.digest;
+    });
+  });
+  return differing;
+}
+
+std::string unready_text(std::string_view node, const ServiceNote& fault) {
+  return fmt::format("{} is not ready for {}: {}", node, fault.resource, fault.text);
+}
+
+}  // namespace duet

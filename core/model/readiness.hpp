@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Readiness: whether a node could run a resource if it had to. What the configuration asks to be examined, and what the
+// reports of the nodes say. It only warns: placement never reads it.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/option_tables.hpp"
+#include "core/model/state.hpp"
+
+namespace duet {
+
+inline constexpr const char* readiness_name = "readiness";
+inline constexpr const char* ready_test_name = "ready-test";
+inline constexpr const char* ready_files_name = "ready-files";
+/// On each node, the tests and files that those names stand for. Only root writes it.
+inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
+
+/// The meta attributes.
+[[nodiscard]] std::span<const AttributeInfo> readiness_options();
+/// The names in a value of ready-test or ready-files.
+[[nodiscard]] std::vector<std::string> listed_names(std::string_view value);
+/// It can be a name in the list: never a path.
+[[nodiscard]] bool is_list_name(std::string_view name);
+[[nodiscard]] bool has_readiness_settings(const ClusterConfig& config);
+
+/// A resource, as much as duet-execd needs to examine it on one node.
+struct ReadinessSubject {
+  ObjectId resource;
+  AgentRef agent;
+  Attributes parameters = {};               ///< only those that name files, devices and addresses
+  Attributes settings = {};                 ///< readiness_options(), and check-carrier
+  bool active = false;                      ///< it may be running on this node
+  bool on_both = false;                     ///< it may run on both nodes at once, so a start at boot is harmless
+  bool follows = false;                     ///< a resource that starts before it may provide its device or interface
+  std::vector<std::string> listeners = {};  ///< where it listens on the other node
+  friend bool operator==(const ReadinessSubject&, const ReadinessSubject&) = default;
+};
+
+/// The enabled resources, in the order of the configuration.
+[[nodiscard]] std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state,
+                                                               NodeId node);
+
+/// The files that both reports have, with different content.
+[[nodiscard]] std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other);
+
+/// "server4 is not ready for haproxy: haproxy.service is masked"
+[[nodiscard]] std::string unready_text(std::string_view node, const ServiceNote& fault);
+
+}  // namespace duet

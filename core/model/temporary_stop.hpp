@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// A command that stops a resource for a while records itself in a meta attribute of that resource. If the command or
+// its node dies, the cluster finds the record and takes the stop back.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+inline constexpr const char* temporary_stop_name = "temporary-stop";
+/// `resource disable` writes "Stopped", so somebody else's disable meanwhile is a change, which is then left in place.
+inline constexpr const char* temporarily_stopped = "stopped";
+/// Of the id of a ban that stops one instance of a clone. It leaves room for a ban of the promoted role.
+inline constexpr const char* temporary_ban_suffix = "-restart";
+
+struct StopOwner {
+  NodeId node;
+  std::string boot;  ///< as in RecordAuthor
+  std::uint32_t pid = 0;
+  std::string role_before;  ///< the resource's own target-role; empty: it had none
+
+  /// The value of the attribute: NODE:BOOT:PID:ROLE.
+  [[nodiscard]] std::string text() const;
+  friend bool operator==(const StopOwner&, const StopOwner&) = default;
+};
+
+/// Of a primitive, group or clone; null if there is none with that id.
+[[nodiscard]] const Attributes* own_meta(const ClusterConfig& config, const ObjectId& id);
+/// The primitives, groups and clones with a readable record.
+[[nodiscard]] std::vector<std::pair<ObjectId, StopOwner>> temporary_stops(const ClusterConfig& config);
+
+}  // namespace duet

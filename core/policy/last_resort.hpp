@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// A fencing or a crash loop bans a resource from a node only if everything then runs elsewhere: a try is better than
+// none.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "core/policy/placement.hpp"
+#include "core/policy/verdict.hpp"
+
+namespace duet::policy {
+
+/// Places all resources, each with the bans lifted that it has accepted.
+using PlaceAccepting = std::function<Placement(const std::vector<LastResort>&)>;
+
+[[nodiscard]] Placement place_with_last_resorts(const Assessment& facts, const PlaceAccepting& place);
+
+}  // namespace duet::policy

@@ -1,0 +1,309 @@
+// SPDX-License-Identifier: Apache-2.0
+// See examination.hpp. What cannot be found out, as while systemd does not answer, is no fault here: the node's fitness
+// has that cause.
+#include "daemon/execd/readiness/examination.hpp"
+
+#include <fmt/core.h>
+#include <linux/magic.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+
+#include <algorithm>
+#include <set>
+
+#include "core/agentapi/agent_name.hpp"
+#include "core/base/digest.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/service_check.hpp"
+#include "daemon/execd/readiness/list.hpp"
+#include "daemon/execd/readiness/software.hpp"
+#include "daemon/execd/readiness/storage.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+/// From here on the kernel chooses ports, so the service would get another one on the other node.
+constexpr std::uint16_t first_chosen_port = 32768;
+
+std::string value_in(const Attributes& attributes, const char* name) {
+  const auto found = attributes.find(name);
+  return found == attributes.end() ? "" : found->second;
+}
+
+bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
+  return parse_bool(value_in(subject.settings, setting)).value_or(true);
+}
+
+/// The inodes of a cgroup and of those below it; none unless it is of version 2.
+std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
+  struct statfs kind {};
+  if (statfs(directory.c_str(), &kind) != 0 || kind.f_type != CGROUP2_SUPER_MAGIC) return {};
+  std::set<std::uint64_t> ids;
+  const auto add = [&](const std::filesystem::path& path) {
+    struct stat found {};
+    if (stat(path.c_str(), &found) == 0) ids.insert(found.st_ino);
+  };
+  add(directory);
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator below{directory, error}, end; !error && below != end;
+       below.increment(error)) {
+    if (below->is_directory(error)) add(below->path());
+  }
+  return ids;
+}
+
+/// As haproxy reads them: of a directory, the files that end in .cfg, in order.
+std::string content_of_configuration(const std::vector<std::string>& paths) {
+  std::string content;
+  for (const std::string& path : paths) {
+    std::set<std::filesystem::path> files;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry{path, error}, end; !error && entry != end; entry.increment(error)) {
+      if (entry->path().extension() == ".cfg") files.insert(entry->path());
+    }
+    if (std::filesystem::is_regular_file(path, error)) files.insert(path);
+    for (const std::filesystem::path& file : files) content += read_file(file).value_or("");
+  }
+  return content;
+}
+
+std::string address_fault(const ReadinessSubject& subject, const net::Network& network) {
+  const std::string text = value_in(subject.parameters, subject.agent.address_parameter());
+  const auto address = net::IpAddress::parse(text);
+  std::string name = value_in(subject.parameters, "nic");
+  name = name.substr(0, name.find(':'));  // eth0:1 is a label on eth0
+  const net::Link* link = network.find_link(name);
+  if (name.empty()) {
+    if (!address || text.starts_with("127.")) return {};
+    const auto connection = net::find_connection(network, *address);
+    if (!connection) return subject.follows ? "" : fmt::format("no interface that is up has the network of {}", text);
+    link = connection->link;
+  }
+  if (subject.follows && (link == nullptr || !link->up)) return {};
+  if (link == nullptr) return fmt::format("the interface {} does not exist", name);
+  if (link->usable() || !is_switched_on(subject, check_carrier_name)) return {};
+  return fmt::format("the interface {} {}", link->name, link->up ? "has no carrier" : "is down");
+}
+
+class Examiner {
+ public:
+  Examiner(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine)
+      : subjects_{subjects}, machine_{machine} {}
+
+  Readiness run() {
+    later_.add("/run");
+    for (const ReadinessSubject& subject : subjects_) survey(subject);
+    for (const ReadinessSubject& subject : subjects_) {
+      machine_.turns_to(subject.resource);
+      if (is_switched_on(subject, readiness_name)) examine(subject);
+      run_listed_tests(subject);
+      digest_listed_files(subject);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  const std::optional<units::UnitDescription>& describe(const std::string& unit) {
+    const auto known = units_.find(unit);
+    return known != units_.end() ? known->second : units_.emplace(unit, machine_.unit(unit)).first->second;
+  }
+
+  /// An init script has a unit too, which tells whether it starts at boot.
+  static std::string unit_name_of(const ReadinessSubject& subject) {
+    if (subject.agent.standard == "lsb") return subject.agent.type + ".service";
+    return subject.agent.may_be_unit() ? full_unit_name(subject.agent.type) : "";
+  }
+
+  const units::UnitDescription* unit_of(const ReadinessSubject& subject) {
+    const std::string name = unit_name_of(subject);
+    return !name.empty() && describe(name) ? &*describe(name) : nullptr;
+  }
+
+  /// What each resource means for the others: the paths that it provides, and the ports that it holds.
+  void survey(const ReadinessSubject& subject) {
+    const units::UnitDescription* unit = unit_of(subject);
+    if (!subject.active) {
+      if (subject.agent.type == "Filesystem") later_.add(value_in(subject.parameters, "directory"));
+      if (subject.agent.type == "symlink") later_.add(value_in(subject.parameters, "link"));
+      if (unit != nullptr) later_.add(unit->mount_point);
+      has_storage_elsewhere_ = has_storage_elsewhere_ || subject.agent.type == "Filesystem" ||
+                               (unit != nullptr && !unit->mount_point.empty());
+    }
+    for (const std::string& directory : unit != nullptr ? unit->own_directories : std::vector<std::string>{}) {
+      if (is_missing(directory)) later_.add(directory);
+    }
+    std::string cgroup = value_in(machine_.agent_cgroups, subject.resource.c_str());
+    if (unit != nullptr && !unit->cgroup.empty() && subject.active) cgroup = machine_.cgroup_mount + unit->cgroup;
+    if (cgroup.empty()) return;
+    const std::set<std::uint64_t> ids = cgroup_ids(cgroup);
+    managed_cgroups_.insert(ids.begin(), ids.end());
+    std::set<std::string> endpoints;
+    for (const net::Listener& listener : machine_.listeners) {
+      if (ids.contains(listener.cgroup) && listener.port < first_chosen_port) endpoints.insert(listener.endpoint);
+    }
+    for (const std::string& endpoint : endpoints) {
+      if (found_.listeners.size() < Readiness::listeners_max) found_.listeners.push_back({subject.resource, endpoint});
+    }
+  }
+
+  void fault(const ReadinessSubject& subject, std::string_view text) {
+    if (text.empty() || found_.faults.size() >= Readiness::faults_max) return;
+    found_.faults.push_back({subject.resource, escape_line(text, ServiceNote::text_length - 3)});  // "..." may follow
+  }
+
+  void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
+    if (found_.files.size() >= Readiness::files_max) {
+      if (!name.empty()) fault(subject, fmt::format("the file {} is not compared: at most 64 are", name));
+      return;
+    }
+    found_.files.push_back({subject.resource, name, to_hex(sha256(as_bytes(content)))});
+  }
+
+  void examine(const ReadinessSubject& subject) {
+    const units::UnitDescription* unit = unit_of(subject);
+    if (unit != nullptr && unit->load_state != "loaded" && unit->load_state != "not-found" &&
+        subject.agent.may_be_unit()) {
+      return fault(subject, unit->load_state == "masked"
+                                ? fmt::format("{0} is masked; systemctl unmask {0}", unit_name_of(subject))
+                                : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
+    }
+    if (!subject.on_both) examine_boot(subject);
+    examine_configuration(
+        subject, unit != nullptr ? config_test_of(*unit) : config_test_of(subject, machine_.program_directory));
+    if (subject.active) return;
+    examine_ports(subject);
+    if (subject.agent.address_parameter() != nullptr && machine_.network)
+      fault(subject, address_fault(subject, *machine_.network));
+    if (subject.follows) return;
+    if (unit != nullptr && subject.agent.standard == "systemd") fault(subject, software_fault(subject, *unit));
+    if (subject.agent.type == "Filesystem")
+      fault(subject, device_fault(value_in(subject.parameters, "device"), later_));
+    if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
+  }
+
+  /// The probe has found the software, but it may have been removed since. A unit's file can be on shared storage.
+  [[nodiscard]] std::string software_fault(const ReadinessSubject& subject, const units::UnitDescription& unit) {
+    if (unit.load_state == "not-found")
+      return has_storage_elsewhere_ ? "" : unit_name_of(subject) + " is not installed";
+    if (!unit.programs.empty() && unit.programs.front().starts_with("/usr/") && is_missing(unit.programs.front()))
+      return unit.programs.front() + " is not installed";
+    for (const std::string& file : unit.environment_files) {
+      if (file.starts_with("/etc/") && file.find('*') == std::string::npos && is_missing(file))
+        return fmt::format("its EnvironmentFile {} does not exist", file);
+    }
+    for (const std::string& name : unit.required) {
+      const auto& other = describe(name);
+      if (other && (other->load_state == "masked" || (other->load_state == "not-found" && !has_storage_elsewhere_)))
+        return fmt::format("it requires {}, which is {}", name,
+                           other->load_state == "masked" ? "masked" : "not installed");
+    }
+    return {};
+  }
+
+  [[nodiscard]] bool is_missing(const std::string& path) const {
+    std::error_code error;
+    return !later_.contain(path) && !std::filesystem::exists(machine_.root_directory + path, error) && !error;
+  }
+
+  /// Also on the active node, which will boot after its next failure while the other one runs the resource.
+  void examine_boot(const ReadinessSubject& subject) {
+    if (subject.agent.type == "Filesystem") fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
+    std::vector<std::string> names = twin_units(subject);
+    if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
+    for (const std::string& name : names) {
+      const auto& unit = describe(name);
+      if (!unit || unit->load_state != "loaded") continue;
+      const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
+      if (!cause) continue;
+      return fault(subject, cause->empty()
+                                ? fmt::format("{0} starts at boot, outside the cluster; systemctl disable {0}", name)
+                                : fmt::format("{} is started at boot by {}, outside the cluster", name, *cause));
+    }
+  }
+
+  void examine_configuration(const ReadinessSubject& subject, const std::optional<ConfigTest>& config) {
+    if (!config || std::ranges::any_of(config->files, [this](const auto& file) { return later_.contain(file); }))
+      return;
+    if (config->test.software == Software::haproxy) add_digest(subject, "", content_of_configuration(config->files));
+    if (subject.active) return;
+    const auto tested = machine_.test(config->test, excuse());
+    // A missing test says nothing of the configuration.
+    if (!tested && tested.error().code != Errc::not_found) fault(subject, tested.error().what);
+  }
+
+  /// nginx binds its addresses in a test, and the floating ones are on the other node.
+  [[nodiscard]] Excuse excuse() const {
+    return [this](std::string_view complaint) {
+      const auto is_bound = [&](const ReadinessSubject& one) {
+        if (one.agent.address_parameter() == nullptr) return false;
+        const auto address = net::IpAddress::parse(value_in(one.parameters, one.agent.address_parameter()));
+        return !address || complaint.find(" " + address->to_string() + ":") != std::string_view::npos ||
+               complaint.find("[" + address->to_string() + "]") != std::string_view::npos;
+      };
+      return (complaint.find("Cannot assign requested address") != std::string_view::npos &&
+              std::ranges::any_of(subjects_, is_bound)) ||
+             later_.are_named_in(complaint);
+    };
+  }
+
+  void examine_ports(const ReadinessSubject& subject) {
+    for (const net::Listener& listener : machine_.listeners) {
+      const auto collides = [&](const std::string& wanted) {
+        return net::endpoints_collide(wanted, listener.endpoint);
+      };
+      if (managed_cgroups_.contains(listener.cgroup) || std::ranges::none_of(subject.listeners, collides)) continue;
+      return fault(subject,
+                   fmt::format("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));
+    }
+  }
+
+  /// Null after it has noted why there is no such entry.
+  template <class Entry>
+  const Entry* listed(const ReadinessSubject& subject, std::map<std::string, Entry> ReadinessList::*kind,
+                      std::string_view word, const std::string& name) {
+    if (!list_) list_ = read_readiness_list(machine_.etc_directory + "/duet/readiness.conf");
+    const bool is_unreadable = !*list_ && list_->error().code != Errc::not_found;
+    if (*list_ && ((**list_).*kind).contains(name)) return &((**list_).*kind).at(name);
+    fault(subject, is_unreadable ? list_->error().what
+                                 : fmt::format("{} has no line '{} {} {}'", readiness_list_path, word, name,
+                                               word == "test" ? "PROGRAM" : "PATH"));
+    return nullptr;
+  }
+
+  void run_listed_tests(const ReadinessSubject& subject) {
+    for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name))) {
+      const auto* command = listed(subject, &ReadinessList::tests, "test", name);
+      if (command == nullptr || subject.active || later_.contain(command->front())) continue;
+      const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
+      if (!tested) fault(subject, fmt::format("the test {} fails: {}", name, tested.error().what));
+    }
+  }
+
+  void digest_listed_files(const ReadinessSubject& subject) {
+    for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
+      const std::string* path = listed(subject, &ReadinessList::files, "file", name);
+      if (path == nullptr || (later_.contain(*path) && !subject.active)) continue;
+      const auto content = read_without_links(*path);
+      content ? add_digest(subject, name, *content) : fault(subject, content.error().what);
+    }
+  }
+
+  const std::vector<ReadinessSubject>& subjects_;
+  const ReadinessMachine& machine_;
+  std::map<std::string, std::optional<units::UnitDescription>> units_;
+  LaterPaths later_;
+  bool has_storage_elsewhere_ = false;
+  std::set<std::uint64_t> managed_cgroups_;
+  std::optional<Result<ReadinessList>> list_;
+  Readiness found_;
+};
+
+}  // namespace
+
+Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine) {
+  return Examiner{subjects, machine}.run();
+}
+
+}  // namespace duet::execd

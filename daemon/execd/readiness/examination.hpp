@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// One examination of a node's readiness. It can block on any file, so it is not for a main loop's thread.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/model/readiness.hpp"
+#include "daemon/execd/service_test.hpp"
+#include "platform/net/listeners.hpp"
+#include "platform/net/network.hpp"
+#include "platform/units/boot_start.hpp"
+
+namespace duet::execd {
+
+/// What the examination asks of the machine; tests give their own.
+struct ReadinessMachine {
+  units::UnitLookup unit;
+  std::function<Result<void>(const ServiceTest&, const Excuse&)> test;
+  Result<net::Network> network = net::Network{};
+  std::vector<net::Listener> listeners = {};
+  std::map<ObjectId, std::string> agent_cgroups = {};  ///< of what agents have started here
+  std::string etc_directory = "/etc";
+  std::string program_directory = "/usr/sbin";
+  std::string root_directory = {};  ///< of the programs of units
+  std::string cgroup_mount = "/sys/fs/cgroup";
+  std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< names a resource on which it hangs
+};
+
+/// Without a round.
+[[nodiscard]] Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects,
+                                          const ReadinessMachine& machine);
+
+}  // namespace duet::execd

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node's list of tests and files (docs/readiness.md). The configuration and the peer can only choose among its
+// names, so neither can have root run or read anything else.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.hpp"
+
+namespace duet::execd {
+
+struct ReadinessList {
+  std::map<std::string, std::vector<std::string>> tests;  ///< the program's absolute path, and its arguments
+  std::map<std::string, std::string> files;               ///< absolute paths
+};
+
+/// Pure. Error: invalid_config, with the number of the line.
+[[nodiscard]] Result<ReadinessList> parse_readiness_list(std::string_view text);
+/// Errors: as above and as read_without_links(); not_permitted if anybody but root can change the file or its folder.
+[[nodiscard]] Result<ReadinessList> read_readiness_list(const std::string& path);
+/// A regular file of at most 16 MiB. No part of the path may be a symbolic link: whoever may write a folder on it could
+/// otherwise choose what root reads. Errors: not_found, not_permitted, limit, backend.
+[[nodiscard]] Result<std::string> read_without_links(const std::string& path);
+
+}  // namespace duet::execd

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// See storage.hpp.
+#include "daemon/execd/readiness/storage.hpp"
+
+#include <fmt/core.h>
+#include <mntent.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+namespace duet::execd {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path plain_path(const fs::path& path) {
+  const fs::path normal = path.lexically_normal();
+  return normal.has_filename() ? normal : normal.parent_path();
+}
+
+/// The path in /dev for each way in which fstab and the agent name a device; the text itself for anything else.
+std::string device_path(std::string_view device) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 6> forms{{{"UUID=", "uuid"},
+                                                                                {"-U", "uuid"},
+                                                                                {"LABEL=", "label"},
+                                                                                {"-L", "label"},
+                                                                                {"PARTUUID=", "partuuid"},
+                                                                                {"PARTLABEL=", "partlabel"}}};
+  for (const auto& [prefix, folder] : forms) {
+    if (!device.starts_with(prefix)) continue;
+    std::string name{device.substr(prefix.size())};
+    std::erase(name, '"');
+    return fmt::format("/dev/disk/by-{}/{}", folder, name.erase(0, name.find_first_not_of(' ')));
+  }
+  return std::string{device};
+}
+
+bool is_same_device(const std::string& one, const std::string& other) {
+  std::error_code error;
+  return one.starts_with("/dev/") && other.starts_with("/dev/") && (one == other || fs::equivalent(one, other, error));
+}
+
+}  // namespace
+
+void LaterPaths::add(const std::string& path) {
+  if (path.starts_with('/') && plain_path(path) != "/") paths_.push_back(plain_path(path));
+}
+
+bool LaterPaths::contain(const fs::path& path) const {
+  constexpr int links_max = 40;  // as the kernel
+  fs::path rest = plain_path(path).relative_path();
+  fs::path walked = "/";
+  for (int links = 0; !rest.empty() && links < links_max;) {
+    const fs::path part = *rest.begin();
+    rest = rest == part ? fs::path{} : rest.lexically_relative(part);
+    walked /= part;
+    if (std::ranges::count(paths_, walked) > 0) return true;
+    std::error_code error;
+    const fs::path target = fs::read_symlink(walked, error);
+    if (error) continue;
+    rest = plain_path(walked.parent_path() / target / rest).relative_path();
+    walked = "/";
+    ++links;
+  }
+  return false;
+}
+
+bool LaterPaths::are_named_in(std::string_view text) const {
+  constexpr std::string_view around = " \t\n'\"`<>()[]:,;=";
+  for (std::size_t at = 0; at < text.size();) {
+    const std::string_view word = text.substr(at, text.find_first_of(around, at) - at);
+    if (word.starts_with('/') && contain(word.substr(0, word.find_last_not_of('.') + 1))) return true;
+    at += word.size() + 1;
+  }
+  return false;
+}
+
+std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab) {
+  const std::unique_ptr<FILE, int (*)(FILE*)> table{setmntent(fstab.c_str(), "re"), endmntent};
+  Attributes given = file_system.parameters;
+  mntent entry{};
+  std::array<char, 4096> line{};
+  while (table && getmntent_r(table.get(), &entry, line.data(), line.size()) != nullptr) {
+    if (hasmntopt(&entry, "noauto") != nullptr && hasmntopt(&entry, "x-systemd.automount") == nullptr) continue;
+    const bool same_place = !given["directory"].empty() && plain_path(entry.mnt_dir) == plain_path(given["directory"]);
+    if (same_place || is_same_device(device_path(entry.mnt_fsname), device_path(given["device"]))) {
+      return fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone",
+                         entry.mnt_dir);
+    }
+  }
+  return {};
+}
+
+std::string device_fault(const std::string& device, const LaterPaths& later) {
+  const fs::path path = device_path(device);
+  // A share has two slashes, and without udev no label or UUID has a path.
+  std::error_code error;
+  if (!path.is_absolute() || device.starts_with("//") || later.contain(path)) return {};
+  if (path != device && !fs::exists("/dev/disk", error)) return {};
+  return fs::exists(path, error) ? "" : fmt::format("the device {} does not exist", device);
+}
+
+}  // namespace duet::execd

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The readiness of file systems, and the paths that a node sees only while it runs the resources.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/readiness.hpp"
+
+namespace duet::execd {
+
+/// What is missing below these paths says nothing about the node: a start mounts or creates it.
+class LaterPaths {
+ public:
+  void add(const std::string& path);
+  /// Also through symbolic links whose targets do not exist.
+  [[nodiscard]] bool contain(const std::filesystem::path& path) const;
+  [[nodiscard]] bool are_named_in(std::string_view text) const;
+
+ private:
+  std::vector<std::filesystem::path> paths_;
+};
+
+/// Of a Filesystem resource that a boot would mount too; empty if there is none.
+[[nodiscard]] std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab);
+/// Of one whose device this node does not have; empty if it has, or if that is no path, label or UUID.
+[[nodiscard]] std::string device_fault(const std::string& device, const LaterPaths& later);
+
+}  // namespace duet::execd

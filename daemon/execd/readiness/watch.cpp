@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// See watch.hpp.
+#include "daemon/execd/readiness/watch.hpp"
+
+#include <sched.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <mutex>
+
+#include "daemon/execd/readiness/examination.hpp"
+#include "platform/clock/clock.hpp"
+#include "platform/loop/worker_pool.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+constexpr Duration examination_interval = 30s;
+/// systemd needs about a millisecond to describe a unit, so each further 50 units add an interval.
+constexpr std::ptrdiff_t units_per_interval = 50;
+/// On one resource; a test is killed after 10 s.
+constexpr Duration examination_hang = 25s;
+constexpr Duration repair_interval = 3s;
+constexpr Duration examination_retry = 1s;
+
+/// Never taken down: a file system that hangs holds its thread for ever.
+WorkerPool& readiness_worker() {
+  static auto* const worker = new WorkerPool{1, 1};
+  return *worker;
+}
+
+}  // namespace
+
+struct ReadinessWatch::Progress {
+  std::mutex mutex;
+  ObjectId resource;
+  ObjectId at_last_look = {};
+};
+
+ReadinessWatch::ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report)
+    : loop_{loop},
+      settings_{settings},
+      starts_{starts},
+      report_{std::move(report)},
+      next_{loop, [this] { begin(); }},
+      hang_{loop, [this] { report_hang(); }} {}
+
+void ReadinessWatch::set(ExamineReadiness order) {
+  order_ = std::move(order);
+  is_outdated_ = true;
+  begin();
+}
+
+void ReadinessWatch::clear() {
+  order_.reset();
+  next_.cancel();
+  report_(std::nullopt);
+}
+
+void ReadinessWatch::operation_began(const RunAgent& order) {
+  if (local_effect(order.action) != Action::start || !order_) return;
+  const auto subject = std::ranges::find(order_->subjects, order.resource, &ReadinessSubject::resource);
+  is_outdated_ = is_outdated_ || (subject != order_->subjects.end() && !subject->active);
+}
+
+void ReadinessWatch::begin() {
+  if (!order_ || progress_) return;
+  ReadinessMachine machine{.unit = {},
+                           .test = run_service_test,
+                           .etc_directory = settings_.etc_directory,
+                           .program_directory = settings_.fence_directory};
+  ExamineReadiness order = *order_;
+  for (ReadinessSubject& subject : order.subjects) {
+    const LastStarts::Start* const start = starts_.find(subject.resource);
+    subject.active = subject.active || start != nullptr;  // duetd tells of a start a second later
+    if (start != nullptr) machine.agent_cgroups.emplace(subject.resource, start->cgroup);
+  }
+  const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });
+  auto progress = std::make_shared<Progress>();
+  const bool taken =
+      readiness_worker().run([this, &loop = loop_, machine, order, life = std::weak_ptr{progress}, progress]() mutable {
+        // A test may create the service's logs, which must get the modes that its own start would give them.
+        if (unshare(CLONE_FS) == 0) umask(S_IWGRP | S_IWOTH);
+        units::UnitInspector systemd;
+        machine.unit = [&systemd](const std::string& unit) { return systemd.describe(unit); };
+        machine.turns_to = [&progress](const ObjectId& resource) {
+          const std::lock_guard lock{progress->mutex};
+          progress->resource = resource;
+        };
+        machine.network = net::read_network();
+        machine.listeners = net::read_listeners().value_or(std::vector<net::Listener>{});
+        Readiness found = examine_readiness(order.subjects, machine);
+        found.round = order.round;
+        progress.reset();  // from here on only the watch keeps it, if that still exists
+        loop.post([this, life, found = std::move(found)] {
+          if (!life.expired()) end(found);
+        });
+      });
+  if (!taken) return next_.arm_in(examination_retry);
+  progress_ = progress;
+  is_outdated_ = false;
+  began_ = boot_now();
+  hang_.arm_in(examination_hang);
+  next_.arm_in(examination_interval * (1 + (units - 1) / units_per_interval));
+}
+
+void ReadinessWatch::end(Readiness found) {
+  progress_.reset();
+  hang_.cancel();
+  if (!order_) return;
+  if (is_outdated_) return begin();
+  // A repair shows soon, at a cost of at most a twentieth of a core.
+  const Duration after_fault = std::max<Duration>(repair_interval, (boot_now() - began_) * 20);
+  if (!found.faults.empty() && after_fault < examination_interval) next_.arm_in(after_fault);
+  if (!next_.armed()) next_.arm_in(examination_retry);  // it has taken longer than its interval
+  report_(std::move(found));
+}
+
+void ReadinessWatch::report_hang() {
+  hang_.arm_in(examination_hang);
+  std::unique_lock lock{progress_->mutex};
+  const ObjectId resource = progress_->resource;
+  const bool stands_still = std::exchange(progress_->at_last_look, resource) == resource;
+  lock.unlock();
+  if (!stands_still || !order_ || order_->subjects.empty()) return;
+  report_(Readiness{order_->round,
+                    {{resource.empty() ? order_->subjects.front().resource : resource,
+                      "its examination does not end; a file system may be hanging"}}});
+}
+
+}  // namespace duet::execd

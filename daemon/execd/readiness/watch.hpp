@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// ReadinessWatch: repeats the examination of this node in a thread of its own, so that nothing waits for it.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "core/message/exec.hpp"
+#include "daemon/execd/last_starts.hpp"
+#include "daemon/execd/settings.hpp"
+#include "platform/loop/loop.hpp"
+
+namespace duet::execd {
+
+class ReadinessWatch {
+ public:
+  using Report = std::function<void(const std::optional<Readiness>&)>;
+  /// All that is given must outlive the object.
+  ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report);
+
+  void set(ExamineReadiness order);
+  /// duetd has gone; it will ask again.
+  void clear();
+  /// An examination during a start could take the resource's own port for a fault.
+  void operation_began(const RunAgent& order);
+
+ private:
+  struct Progress;
+  void begin();
+  void end(Readiness found);
+  void report_hang();
+
+  Loop& loop_;
+  const Settings& settings_;
+  const LastStarts& starts_;
+  Report report_;
+  std::optional<ExamineReadiness> order_;
+  std::shared_ptr<Progress> progress_;  ///< of the examination that is under way
+  bool is_outdated_ = false;            ///< that examination
+  Instant began_;
+  Timer next_;
+  Timer hang_;
+};
+
+}  // namespace duet::execd

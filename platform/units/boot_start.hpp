@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a boot starts a unit: because it is enabled, or through a generator or another unit.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "platform/units/inspection.hpp"
+
+namespace duet::units {
+
+/// As UnitInspector::describe().
+using UnitLookup = std::function<std::optional<UnitDescription>(const std::string& unit)>;
+
+/// The unit through which a boot starts this one; empty if there is none.
+[[nodiscard]] std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& lookup);
+/// Absent if no boot starts it. Otherwise the file or unit that does, or empty where `systemctl disable` would help.
+[[nodiscard]] std::optional<std::string> boot_cause(const UnitDescription& unit, const UnitLookup& lookup);
+[[nodiscard]] bool is_init_script(const UnitDescription& unit);
+
+}  // namespace duet::units

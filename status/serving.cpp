@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// See serving.hpp.
+#include "status/serving.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+
+#include "core/model/members.hpp"
+#include "core/model/readiness.hpp"
+#include "core/model/service_check.hpp"
+#include "core/model/temporary_stop.hpp"
+#include "core/model/ties.hpp"
+#include "core/policy/forecast.hpp"
+#include "core/policy/monitors.hpp"
+#include "core/policy/plan.hpp"
+#include "status/agent_reports.hpp"
+#include "status/clones.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+bool is_running_on(const ClusterState& state, const ObjectId& id, NodeId node) {
+  const ResourceOnNode* on = state.find(id, node);
+  return on != nullptr && on->activity == Activity::running && state.node(node).membership == Membership::joined;
+}
+
+/// Why its check gives no evidence on a node where it runs; empty if it does, or if that node could give none.
+std::string_view silence_of(const ClusterView& view, const Primitive& primitive, NodeId node) {
+  const ResourceOnNode& on = *view.state.find(primitive.id, node);
+  const Fitness& fitness = view.state.node(node).fitness;
+  if (!fitness.checks || on.pending ||
+      check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
+    return {};
+  if (const ServiceNote* verdict = fitness.check_of(primitive.id)) return verdict->text;
+  return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is a reason of its own
+}
+
+/// The first attempts after a start may fail. After a failure, they show that the service is still down.
+Health level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
+  const ResourceState& resource = view.state.resources.at(id);
+  const bool has_failed =
+      !resource.on.at(node).failures.empty() ||
+      std::ranges::any_of(resource.on, [](const auto& on) { return on.second.unanswered_starts > 0; });
+  const auto answers_on = [&](NodeId other) {
+    return is_running_on(view.state, id, other) && silence_of(view, *view.effective.primitive(id), other).empty();
+  };
+  const bool has_verdict = view.state.node(node).fitness.check_of(id) != nullptr;
+  const bool is_promoted = resource.on.at(node).promotion != Promotion::none;
+  return has_failed && has_verdict && (is_promoted || std::ranges::none_of(view.state.joined(), answers_on))
+             ? Health::down
+             : Health::warning;
+}
+
+void add_silent_services(const ClusterView& view, std::vector<HealthReason>& reasons) {
+  if (!has_service_checks(view.effective)) return;
+  for (const NodeId node : view.state.joined()) {
+    // Without a recurring monitor, as in maintenance, no check runs.
+    for (const MonitorDue& monitor : wanted_monitors(view.effective, view.state, node)) {
+      if (!is_running_on(view.state, monitor.resource, node)) continue;
+      const std::string_view why = silence_of(view, *view.effective.primitive(monitor.resource), node);
+      if (why.empty()) continue;
+      reasons.push_back(
+          {level_of_silence(view, monitor.resource, node),
+           fmt::format("{} does not answer on {}: {}", monitor.resource, view.effective.node_name(node), why),
+           fmt::format("on {}: journalctl -e", view.effective.node_name(node))});
+    }
+  }
+}
+
+/// A resource that the cluster does not try to run. The maintenance of a node or the cluster is a reason of its own.
+void add_left_alone(const ClusterView& view, const GroupStatus& group, const ItemStatus& item,
+                    std::vector<HealthReason>& reasons) {
+  const Primitive* primitive = view.effective.primitive(item.id);
+  if (primitive == nullptr || item.should_run) return;
+  const ResourceOptions options = resource_options(view.effective, *primitive);
+  const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
+  const std::string name = group.unmanaged ? outermost(view.effective, item.id) : item.id;
+  if (options.maintenance) {
+    reasons.push_back({Health::warning, fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
+                       fmt::format("duet resource meta {} maintenance=", name)});
+  } else if (!options.managed) {
+    const auto resource = view.state.resources.find(item.id);
+    const bool has_run = resource != view.state.resources.end() && resource->second.last_node && group.clone.empty();
+    if (!item.disabled && (item.failed || (has_run && item.role == "Stopped"))) {
+      reasons.push_back({Health::down,
+                         fmt::format("{} {}, and is not recovered because it is unmanaged", item.id,
+                                     item.failed ? "failed" + where : "has stopped"),
+                         "duet resource manage " + name});
+    }
+    reasons.push_back({Health::warning, fmt::format("{} is unmanaged: it is neither restarted nor moved", name),
+                       "duet resource manage " + name});
+  }
+  if (item.failed && (options.managed || item.disabled)) {
+    reasons.push_back({Health::warning, fmt::format("{} failed{}", item.id, where), "duet why " + item.id});
+  }
+}
+
+/// Resources whose place depends on what an agent will write only when the time has come.
+std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) {
+  std::vector<ObjectId> ids;
+  for (const Primitive& primitive : config.primitives) {
+    const auto& verdicts = plan.placement.at(primitive.id).verdicts;
+    const auto awaits_marker = [&](const auto& verdict) {
+      return std::ranges::any_of(verdict.second.why, [&](const Why& ban) { return follows_marker(config, ban); });
+    };
+    if (elects_late(primitive.agent.text()) || std::ranges::any_of(verdicts, awaits_marker))
+      ids.push_back(primitive.id);
+  }
+  return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);
+}
+
+/// Empty if nothing speaks against a start of the resource there.
+std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node) {
+  const Fitness& fitness = view.state.node(node).fitness;
+  const std::string name = view.effective.node_name(node);
+  for (const Ability ability : {Ability::execute, Ability::start}) {
+    if (fitness.lacks(ability)) return impairment_text(name, *fitness.lack_of(ability));
+  }
+  for (const ServiceNote& fault : fitness.readiness.value_or(Readiness{}).faults) {
+    if (fault.resource == id) return unready_text(name, fault);
+  }
+  const ResourceOnNode* on = view.state.find(id, node);
+  if (on == nullptr || on->unanswered_starts == 0) return {};
+  return fmt::format("{} did not answer after its last start on {}", id, name);
+}
+
+std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig& config, const Plan& plan,
+                                   const ObjectId& id, bool is_foreseeable) {
+  const PlacementDecision& placed = plan.placement.at(id);
+  const ObjectId service = outermost(config, id);
+  if (!placed.node && is_foreseeable) {
+    if (placed.why.reason == Reason::disabled || placed.why.reason == Reason::stop_all) return std::nullopt;
+    return ServiceRisk{service, true, fmt::format("{} would stop: {}", id, placed.why.text)};
+  }
+  const auto role = plan.promotion.find(id);
+  if (role != plan.promotion.end() && !role->second.node && is_foreseeable && !promoted_nodes(view, id).empty()) {
+    return ServiceRisk{service, true, fmt::format("{} would not be promoted: {}", service, role->second.why.text)};
+  }
+  for (const Node& node : config.nodes) {
+    if (!placed.includes(node.id) || is_running_on(view.state, id, node.id)) continue;
+    if (const std::string risk = start_risk(view, id, node.id); !risk.empty())
+      return ServiceRisk{service, false, fmt::format("{} would move, but {}", service, risk)};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<HealthReason> unserved_reasons(const ClusterView& view, const StatusModel& model) {
+  std::vector<HealthReason> reasons;
+  add_silent_services(view, reasons);
+  for (const GroupStatus& group : model.resources) {
+    for (const ItemStatus& item : group.items) add_left_alone(view, group, item, reasons);
+  }
+  for (const auto& [id, owner] : temporary_stops(view.effective)) {
+    reasons.push_back({Health::warning,
+                       fmt::format("{} is stopped for a command on {} (process {}), until that ends", id,
+                                   view.effective.node_name(owner.node), owner.pid),
+                       "duet history"});
+  }
+  return reasons;
+}
+
+std::vector<HealthReason> unready_reasons(const ClusterView& view) {
+  std::vector<HealthReason> reasons;
+  for (const NodeId node : view.state.joined()) {
+    const auto& readiness = view.state.node(node).fitness.readiness;
+    const std::string name = view.effective.node_name(node);
+    if (!readiness) continue;
+    if (readiness->round == 0 && !view.effective.primitives.empty())
+      reasons.push_back({Health::warning, fmt::format("{} has not examined its readiness yet", name), ""});
+    for (const ServiceNote& fault : readiness->faults) {
+      if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since
+      reasons.push_back(
+          {Health::warning, unready_text(name, fault), fmt::format("repair it on {}; duet doctor shows more", name)});
+    }
+  }
+  return reasons;
+}
+
+std::vector<HealthReason> uncovered_reasons(const ClusterView& view) {
+  std::vector<HealthReason> reasons;
+  if (view.effective.colocations.empty() && view.effective.orders.empty()) return reasons;
+  for (const NodeId node : view.state.joined()) {
+    ClusterState without = view.state;
+    if (!lose_node(view.effective, without, node)) continue;
+    for (const ServiceRisk& risk : service_risks(view, view.effective, without)) {
+      const std::string name = view.effective.node_name(node);
+      reasons.push_back(
+          {Health::warning, fmt::format("if {} failed, {}", name, risk.text), "duet simulate --down " + name});
+    }
+  }
+  return reasons;
+}
+
+std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
+                                       const ClusterState& state) {
+  const Plan plan = make_plan({config, state, view.quorate, {}, false});
+  const std::set<ObjectId> unknown = unforeseeable(config, plan);
+  const std::vector<NodeId> members = view.state.joined();
+  std::vector<ServiceRisk> risks;
+  for (const Primitive& primitive : config.primitives) {
+    const auto runs_on = [&](NodeId node) { return is_running_on(view.state, primitive.id, node); };
+    if (std::ranges::none_of(members, runs_on)) continue;
+    auto risk = risk_of(view, config, plan, primitive.id, !unknown.contains(primitive.id));
+    if (risk && std::ranges::count(risks, risk->service, &ServiceRisk::service) == 0) risks.push_back(std::move(*risk));
+  }
+  return risks;
+}
+
+}  // namespace duet::cli

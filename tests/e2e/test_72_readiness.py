@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Drift on the idle node shows in the health and guards planned steps, and nothing stays down that could run."""
+
+from harness.runner import expect
+
+CONFIG = "/etc/haproxy/haproxy.cfg"
+LIST = "/etc/duet/readiness.conf"
+BREAK, MEND = f"echo '  blance roundrobin' >>{CONFIG}", f"sed -i /blance/d {CONFIG}"
+SQUATTER = ("systemd-run -u squatter python3 -c \"import socket, time; held = socket.create_server(('', 80)); "
+            "time.sleep(99)\"; until ss -Hltn | grep -q ':80 '; do sleep 0.1; done")
+DRIFTS = [  # what somebody does on server4, what the health says, what mends it
+    (BREAK, "unknown keyword 'blance'", MEND),
+    ("systemctl mask haproxy", "haproxy.service is masked", "systemctl unmask haproxy"),
+    ("systemctl enable haproxy", "haproxy.service starts at boot", "systemctl disable haproxy"),
+    (SQUATTER, "its TCP port 80 is taken", "systemctl stop squatter"),
+    (f"mv {LIST} /root/list", "has no line 'file haproxy.cfg PATH'", f"mv /root/list {LIST}"),
+    ("echo 'tmpfs /srv/data tmpfs defaults 0 0' >>/etc/fstab", "/etc/fstab mounts /srv/data",
+     "sed -i /srv.data/s/defaults/noauto/ /etc/fstab"),
+]
+
+
+def _renewed_health(c):
+    c.duet("server1", "node standby server1 --dry-run")
+    return c.duet("server1", "status --check", check=False).stdout
+
+
+def test_each_drift_is_found(c):
+    """A planned step learns of it at once, and --safe refuses. The warning ends with the repair."""
+    c.ready("server1")
+    c.duet("server1", "resource create data ocf:heartbeat:Filesystem device=tmpfs directory=/srv/data fstype=tmpfs "
+                      "--group hagroup --wait=20")
+    for harm, words, cure in DRIFTS:
+        c.sh("server4", harm)
+        try:
+            refused = c.duet("server1", "node standby server1 --safe --no-strict", check=False)
+            expect(refused.returncode == 107 and words in refused.stderr, f"{harm}: {refused.stderr}")
+            expect(words in c.text_status("server4"), c.text_status("server4"))
+        finally:
+            c.sh("server4", cure)
+        expect("OK" in _renewed_health(c), c.text_status("server1"))
+    c.sh("server4", "sed -i /srv.data/d /etc/fstab")
+
+
+def test_drift_is_found_unasked_and_holds_back_no_failover(c):
+    """A test of the administrator begins to fail, and then hangs; the service moves all the same."""
+    c.ready("server1")
+    for name in c.nodes:
+        c.sh(name, f"echo \"test own /bin/sh /run/own\" >>{LIST}; echo true >/run/own")
+    try:
+        c.duet("server1", "resource meta haproxy ready-test=own")
+        expect("OK" in _renewed_health(c), c.text_status("server1"))
+        c.sh("server4", "echo 'echo no licence; exit 1' >/run/own")
+        c.wait(lambda: "the test own fails: no licence" in c.text_status("server1"), 45, "the health warns", 1)
+        c.sh("server4", "echo 'sleep 600' >/run/own")
+        moved = c.duet("server1", "resource move hagroup server4 --wait=30")
+        expect("not ready for haproxy" in moved.stderr, moved.stderr)
+        c.wait_served("server4")
+    finally:
+        c.duet("server1", "resource meta haproxy ready-test=")
+        for name in c.nodes:
+            c.sh(name, f"sed -i '/^test own/d' {LIST}")
+
+
+def test_doctor_compares_the_configuration(c):
+    """Also of a resource that lists no file."""
+    c.ready("server1")
+    c.pair()
+    c.duet("server1", "resource meta haproxy ready-files=")
+    c.sh("server4", f"echo '# only here' >>{CONFIG}")
+    try:
+        said = c.duet("server1", "doctor", check=False).stdout
+        expect("the configuration of haproxy differs between the nodes" in said, said)
+    finally:
+        c.sh("server4", f"sed -i '/^# only here/d' {CONFIG}")
+        c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg")
+
+
+def test_restart_outlives_its_command(c):
+    """The command is killed during the stop."""
+    c.ready("server1")
+    drop_in = "/run/systemd/system/haproxy.service.d/slow.conf"
+    c.server1.write(drop_in, "[Service]\nExecStop=/bin/sleep 4\n")
+    try:
+        before = c.unit_start("server1")
+        c.sh("server1", "systemctl daemon-reload; timeout -s KILL 2 duet resource restart haproxy; true")
+        c.wait(lambda: c.unit_start("server1") != before, 20, "haproxy starts again", 0.3)
+        c.wait_served("server1")
+        c.wait_settled()
+    finally:
+        c.sh("server1", f"rm {drop_in}; systemctl daemon-reload")

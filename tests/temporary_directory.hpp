@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// A directory for the files of one test.
+#pragma once
+
+#include <cstdlib>
+#include <filesystem>
+#include <string>
+
+#include "tests/catch.hpp"
+
+namespace duet::test {
+
+/// 0700, removed at the end. In memory: a killed process loses nothing there either, and syncs cost nothing.
+class TemporaryDirectory {
+ public:
+  explicit TemporaryDirectory(const std::string& parent = "/dev/shm") {
+    path_ = parent + "/duet-store-XXXXXX";
+    REQUIRE(mkdtemp(path_.data()) != nullptr);
+  }
+  ~TemporaryDirectory() { std::filesystem::remove_all(path_); }
+  TemporaryDirectory(const TemporaryDirectory&) = delete;
+  TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
+  [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] std::string file(const std::string& name) const { return path_ + "/" + name; }
+
+ private:
+  std::string path_;
+};
+
+}  // namespace duet::test

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// "Health: OK" needs evidence, and planned steps and the other commands go by the same evidence.
+#include "tests/catch.hpp"
+#include "tests/unit/cli/fixture.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+/// Both nodes report on their services, and answer each renewal.
+struct ExaminedCluster : FakeDaemon {
+  ExaminedCluster() {
+    view = tutorial_view();
+    view.state.level = stream_minor;
+    for (const NodeId id : {server1, server4}) fitness(id) = {.checks = std::vector<ServiceNote>{}, .readiness = {{1}}};
+    later = [](ClusterView& now) {
+      for (auto& [id, node] : now.state.nodes) ++node.fitness.readiness->round;
+    };
+  }
+  Fitness& fitness(NodeId id) { return view.state.nodes[id].fitness; }
+  Attributes& meta() { return view.effective.primitives.back().meta; }
+  ResourceOnNode& haproxy() { return view.state.resources["haproxy"].on[server1]; }
+  void mask_haproxy() { fitness(server4).readiness->faults = {{"haproxy", "haproxy.service is masked"}}; }
+  Printed run(const std::string& line, const Call& call = {}) { return duet(*this, line, call); }
+  int health() { return run("status --check").code; }
+  [[nodiscard]] bool has_changed() const {
+    return std::ranges::any_of(requests, [](const AdminRequest& request) {
+      const auto* action = std::get_if<ClusterAction>(&request.body);
+      return !request.dry_run && (action == nullptr || !std::holds_alternative<RenewReadiness>(*action));
+    });
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(ExaminedCluster, "health: a service with a check serves only when that has passed", "[cli][status]") {
+  REQUIRE(health() == 0);
+  meta()["check-url"] = "http://localhost/";
+  CHECK(health() == 1);
+  fitness(server1).checks = {{{"haproxy", "connection refused"}}};
+  CHECK(health() == 1);
+  haproxy().unanswered_starts = 1;
+  CHECK(health() == 2);
+  CHECK_THAT(run("status").out, Catch::Contains("haproxy does not answer on server1: connection refused"));
+  haproxy().unanswered_starts = 0;
+  fitness(server1).checks = {{{"haproxy", ""}}};
+  CHECK(health() == 0);
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: an unmanaged service warns, and is down if it has failed", "[cli][status]") {
+  meta()["is-managed"] = "false";
+  CHECK(health() == 1);
+  haproxy().activity = Activity::failed;
+  haproxy().failures = {failure(Action::monitor, 10s, 1, 1, "hung")};
+  CHECK(health() == 2);
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: status, JSON, why and simulate name a fault of readiness", "[cli][status]") {
+  REQUIRE(run("simulate --down server1").code == 0);
+  mask_haproxy();
+  CHECK(health() == 1);
+  for (const char* command : {"status", "status --output-format=json", "why server4", "simulate --down server1"}) {
+    CAPTURE(command);
+    CHECK_THAT(run(command).out, Catch::Contains("server4 is not ready for haproxy: haproxy.service is masked"));
+  }
+  CHECK(run("simulate --down server1").code != 0);
+  CHECK(run("simulate --down server4").code == 0);
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: two services that exclude each other are not covered", "[cli][status]") {
+  view.effective.groups.clear();
+  run_on(view, "VIP", server4);
+  REQUIRE(health() == 0);
+  REQUIRE(run("constraint colocation add haproxy with VIP -INFINITY").code == 0);
+  CHECK_THAT(run("status").out, Catch::Contains("failed, haproxy would stop"));
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "planned steps: a node that is not ready is named first", "[cli][safe]") {
+  const std::string step = GENERATE("node standby server1", "resource move hagroup", "resource ban hagroup");
+  const auto names_it = Catch::Contains("hagroup would move, but server4 is not ready for haproxy");
+  mask_haproxy();
+  const Printed refused = run(step + " --safe --no-strict");
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, names_it);
+  CHECK_THAT(run(step + " --dry-run").err, names_it);
+  CHECK(run(step, {.input_terminal = true, .err_terminal = true, .input = {"no"}}).code == 107);
+  CHECK_FALSE(has_changed());
+  const Printed scripted = run(step);
+  CHECK(scripted.code == 0);
+  CHECK_THAT(scripted.err, names_it);
+  CHECK(has_changed());
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs a fresh report and a node to go to", "[cli][safe]") {
+  const std::string step = "node standby server1 --safe --no-strict";
+  SECTION("a node does not answer") {
+    later = nullptr;
+    CHECK(run(step).code == 107);
+  }
+  SECTION("a listed file has just been changed on one node") {
+    fitness(server1).readiness->files = {{"haproxy", "cfg", "new"}};
+    fitness(server4).readiness->files = {{"haproxy", "cfg", "old"}};
+    CHECK(run(step).code == 107);
+  }
+  SECTION("a step that moves nothing asks nobody") {
+    later = nullptr;
+    CHECK(run("node standby server4 --safe").code == 0);
+  }
+  SECTION("a change that waits to be confirmed") {
+    CHECK(run(step + " --confirm-within=5min").code == 0);
+  }
+  SECTION("the other node is in standby") {
+    view.effective.nodes.back().attributes["standby"] = "on";
+    CHECK(run(step).code == 107);
+  }
+  SECTION("a fault of the node that is left is no objection") {
+    fitness(server1).readiness->faults = {{"haproxy", "it starts at boot"}};
+    CHECK(run(step).code == 0);
+  }
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "status query: each word counts", "[cli][status]") {
+  stop_everywhere(view, "haproxy");
+  for (const auto& [words, code] : std::map<std::string, int>{{"is-state started", 1},
+                                                              {"is-state stopped", 1},
+                                                              {"is-state stopped members any", 0},
+                                                              {"is-state started members none", 1},
+                                                              {"is-state started members none on-node server4", 0},
+                                                              {"is-state started members some", 64},
+                                                              {"is-state started instances all", 64},
+                                                              {"is-state started on-node", 64},
+                                                              {"is-state startet", 64},
+                                                              {"is-type group promotable", 64},
+                                                              {"exists really", 64}}) {
+    CAPTURE(words);
+    CHECK(run("status query resource hagroup " + words).code == code);
+  }
+}
+
+}  // namespace duet::cli::test

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a node has its executor examine, and what the peer learns of it.
+#include "tests/unit/core/node/pair.hpp"
+
+namespace duet::test {
+
+namespace {
+
+struct ExaminedPair : Pair {
+  explicit ExaminedPair(std::uint16_t minor = duet::stream_minor) {
+    stream_minor = minor;
+    for (const NodeId id : {n1, n4}) restart(id, {1, BootId{node(id).boot}, node(id).starts + 1, {}, "", true});
+    separate();
+    meet();
+    tutorial();
+    advance(2s);
+    active = runs_on("VIP").value();
+    idle = active == n1 ? n4 : n1;
+  }
+  void report(NodeId id, Readiness found) {
+    step(id, ExecReplied{Fitness{.readiness = std::move(found)}});
+    advance(2s);
+  }
+  std::vector<ServiceNote> faults_of(NodeId id) { return state(n1).node(id).fitness.readiness.value().faults; }
+  NodeId active;
+  NodeId idle;
+};
+
+}  // namespace
+
+TEST_CASE("readiness: each node says what it runs, and the idle one learns the ports", "[node]") {
+  ExaminedPair pair;
+  pair.report(pair.active, {.round = 1, .listeners = {{"haproxy", "0.0.0.0:80"}}});
+  CHECK(pair.node(pair.active).examinations.back().subjects.at(1).active);
+  const ReadinessSubject there = pair.node(pair.idle).examinations.back().subjects.at(1);
+  CHECK_FALSE(there.active);
+  CHECK(there.listeners == std::vector<std::string>{"0.0.0.0:80"});
+  const std::size_t asked = pair.node(pair.idle).examinations.size();
+  pair.advance(60s);
+  CHECK(pair.node(pair.idle).examinations.size() == asked);
+  REQUIRE_FALSE(pair.act(n4, RenewReadiness{}).error);
+  for (const NodeId id : {n1, n4}) CHECK(pair.node(id).examinations.back().round == 2);
+}
+
+TEST_CASE("readiness: a fault holds back neither a move nor a failover", "[node]") {
+  ExaminedPair pair;
+  pair.report(pair.idle, {1, {{"haproxy", "haproxy.service is masked"}}});
+  REQUIRE(pair.faults_of(pair.idle).size() == 1);
+  if (GENERATE(true, false)) {
+    pair.lose(pair.active);
+  } else {
+    REQUIRE_FALSE(pair.act(n1, MoveResource{"hagroup", pair.idle}).error);
+  }
+  pair.advance(10s);
+  CHECK(pair.node(pair.idle).running["haproxy"]);
+}
+
+TEST_CASE("readiness: a listed file that differs is a fault of the idle node after two minutes", "[node]") {
+  ExaminedPair pair;
+  const auto has = [&](NodeId id, char listed, char unlisted) {
+    pair.report(id,
+                {.round = 1,
+                 .files = {{"haproxy", "cfg", std::string(64, listed)}, {"haproxy", "", std::string(64, unlisted)}}});
+  };
+  has(pair.active, 'a', 'a');
+  has(pair.idle, 'b', 'b');
+  pair.advance(110s);
+  CHECK(pair.faults_of(pair.idle).empty());
+  pair.advance(15s);
+  CHECK(pair.faults_of(pair.idle).size() == 1);
+  CHECK(pair.faults_of(pair.active).empty());
+  has(pair.idle, 'a', 'b');
+  CHECK(pair.faults_of(pair.idle).empty());
+}
+
+TEST_CASE("readiness: a node of version 0.3.0 is sent none", "[node][S17]") {
+  ExaminedPair pair{3};
+  int ticks = 0;
+  pair.spy = [&](const StreamMessage& message) {
+    const auto* tick = std::get_if<Tick>(&message.body);
+    if (tick == nullptr) return;
+    ++ticks;
+    CHECK(tick->fitness == tick->fitness.without_services());
+  };
+  pair.report(pair.idle, {1, {{"haproxy", "haproxy.service is masked"}}});
+  CHECK(ticks > 0);
+  CHECK(pair.act(n1, RenewReadiness{}).error);
+}
+
+}  // namespace duet::test

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each kind of drift that an examination finds, and its harmless neighbours.
+#include <fstream>
+
+#include "daemon/execd/readiness/examination.hpp"
+#include "daemon/execd/readiness/software.hpp"
+#include "tests/catch.hpp"
+#include "tests/temporary_directory.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+struct IdleNode {
+  IdleNode() {
+    units::UnitDescription& unit = units["haproxy.service"];
+    unit.load_state = "loaded";
+    unit.programs = {"/usr/sbin/haproxy"};
+    unit.arguments = {"-Ws", "-f", "${CONFIG}", "$EXTRA"};
+    unit.environment = {"CONFIG=/etc/a.cfg", "EXTRA=-S /run/master -f /etc/b.cfg"};
+    machine.etc_directory = std::filesystem::canonical(folder.path());
+    machine.root_directory = machine.etc_directory;
+    write("usr/sbin/haproxy", "");
+    machine.unit = [this](const std::string& name) {
+      return units.contains(name) ? std::optional{units.at(name)} : std::nullopt;
+    };
+    machine.test = [this](const ServiceTest& test, const Excuse& excuse) -> Result<void> {
+      tested.push_back(test.command);
+      if (complaint.empty() || excuse(complaint)) return {};
+      return fail(Errc::invalid_config, complaint);
+    };
+  }
+  std::string fault_of(const std::vector<ReadinessSubject>& subjects) const {
+    const Readiness found = examine_readiness(subjects, machine);
+    return found.faults.empty() ? "" : found.faults.front().text;
+  }
+  void write(const std::string& name, const std::string& content) const {
+    const std::filesystem::path path = machine.etc_directory + "/" + name;
+    std::filesystem::create_directories(path.parent_path());
+    std::ofstream{path} << content;
+    for (const auto& made : {path, path.parent_path()})
+      std::filesystem::permissions(made, std::filesystem::perms{0755});
+  }
+
+  test::TemporaryDirectory folder;
+  std::map<std::string, units::UnitDescription> units;
+  std::string complaint;
+  std::vector<std::vector<std::string>> tested;
+  ReadinessMachine machine;
+  ReadinessSubject proxy{"proxy", {"systemd", "", "haproxy"}};
+  ReadinessSubject data{"data", {"ocf", "heartbeat", "Filesystem"}, {{"device", "tmpfs"}, {"directory", "/srv/d/"}}};
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(IdleNode, "readiness: the service tests the files that its unit names", "[execd]") {
+  complaint = "no file '/srv/d/site.pem'";
+  CHECK(fault_of({proxy}) == complaint);
+  CHECK(tested.back() == std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-f", "/etc/a.cfg", "-f", "/etc/b.cfg"});
+  CHECK(fault_of({data, proxy}).empty());
+  proxy.settings = {{readiness_name, "false"}};
+  CHECK(fault_of({proxy}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a masked unit, and one that starts at boot unless it is cloned", "[execd]") {
+  units["haproxy.service"].file_state = "enabled";
+  CHECK_THAT(fault_of({proxy}), Catch::Contains("starts at boot"));
+  proxy.on_both = true;
+  CHECK(fault_of({proxy}).empty());
+  units["haproxy.service"].load_state = "masked";
+  CHECK_THAT(fault_of({proxy}), Catch::Contains("is masked"));
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: only floating addresses and systemd's own directories may be missing",
+                 "[execd]") {
+  const ReadinessSubject address{"ip", {"ocf", "heartbeat", "IPaddr2"}, {{"ip", "192.0.2.7"}}, {{readiness_name, "0"}}};
+  complaint = "bind() to 192.0.2.7:80 failed (99: Cannot assign requested address)";
+  CHECK(fault_of({address, proxy}).empty());
+  complaint = "bind() to 192.0.2.71:80 failed (99: Cannot assign requested address)";
+  CHECK(fault_of({address, proxy}) == complaint);
+  complaint = "mkdir() \"/var/cache/proxy/c\" failed";
+  CHECK(fault_of({proxy}) == complaint);
+  units["haproxy.service"].own_directories = {"/var/cache/proxy"};
+  CHECK(fault_of({proxy}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: files and units without which systemd refuses the start", "[execd]") {
+  units["haproxy.service"].environment_files = {"-/etc/optional", "/etc/needed"};
+  units["haproxy.service"].required = {"log.service"};
+  units["log.service"].load_state = "masked";
+  CHECK(fault_of({proxy}) == "its EnvironmentFile /etc/needed does not exist");
+  write("etc/needed", "");
+  CHECK(fault_of({proxy}) == "it requires log.service, which is masked");
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: software that has been removed since the probe", "[execd]") {
+  std::filesystem::remove(folder.file("usr/sbin/haproxy"));
+  CHECK(fault_of({proxy}) == "/usr/sbin/haproxy is not installed");
+  units["haproxy.service"] = {};
+  units["haproxy.service"].load_state = "not-found";
+  CHECK(fault_of({proxy}) == "haproxy.service is not installed");
+  CHECK(fault_of({data, proxy}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a packaged unit counts only for the instance that it starts", "[execd]") {
+  units["postgresql@15-main.service"].load_state = "loaded";
+  units["postgresql@15-main.service"].wanted_by = {"multi-user.target"};
+  ReadinessSubject database{"db", {"ocf", "heartbeat", "pgsql"}, {{"pgdata", "/var/lib/postgresql/15/main/"}}};
+  CHECK_THAT(fault_of({database}), Catch::StartsWith("postgresql@15-main.service"));
+  database.parameters["pgdata"] = "/etc/postgresql/15/main";
+  CHECK_FALSE(fault_of({database}).empty());
+  database.parameters["pgdata"] = "/srv/d/pg";
+  CHECK(fault_of({database}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: fstab counts unless nothing mounts its line", "[execd]") {
+  const auto is_found = [this](const std::string& line) {
+    write("fstab", line + " 0 0\n");
+    return !fault_of({data}).empty();
+  };
+  CHECK(is_found("tmpfs /srv/d tmpfs defaults"));
+  CHECK(is_found("tmpfs /srv/d tmpfs noauto,x-systemd.automount"));
+  CHECK_FALSE(is_found("tmpfs /srv/d tmpfs noauto"));
+  CHECK_FALSE(is_found("#tmpfs /srv/d tmpfs defaults"));
+  CHECK_FALSE(is_found("tmpfs /srv/d2 tmpfs defaults"));
+  data.parameters["device"] = "/dev/null";
+  CHECK(is_found("/dev/null /mnt ext4 defaults"));
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a missing device counts unless an earlier resource may provide it", "[execd]") {
+  data.parameters["device"] = "/dev/no-such-disk";
+  CHECK(fault_of({data}) == "the device /dev/no-such-disk does not exist");
+  data.follows = true;
+  CHECK(fault_of({data}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: an address needs its interface, with a carrier", "[execd]") {
+  ReadinessSubject address{"ip", {"ocf", "heartbeat", "IPaddr2"}, {{"ip", "192.0.2.7"}}};
+  CHECK(fault_of({address}) == "no interface that is up has the network of 192.0.2.7");
+  address.parameters["nic"] = "svc0:1";
+  CHECK(fault_of({address}) == "the interface svc0 does not exist");
+  address.follows = true;
+  CHECK(fault_of({address}).empty());
+  machine.network->links = {{.index = 2, .name = "svc0", .up = true}};
+  CHECK(fault_of({address}) == "the interface svc0 has no carrier");
+  machine.network->links.front().carrier = true;
+  CHECK(fault_of({address}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a port is taken only where the resource does not run", "[execd]") {
+  proxy.listeners = {"0.0.0.0:80"};
+  machine.listeners = {{"127.0.0.1:8080", 8080}};
+  CHECK(fault_of({proxy}).empty());
+  machine.listeners.push_back({"127.0.0.1:80", 80});
+  CHECK_THAT(fault_of({proxy}), Catch::StartsWith("its TCP port 80 is taken"));
+  proxy.active = true;
+  CHECK(fault_of({proxy}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: names stand for what the node's list says, and for nothing else", "[execd]") {
+  if (geteuid() != 0) return;  // only root's list counts
+  data.settings = {{ready_test_name, "licence"}, {ready_files_name, "key,stored"}};
+  CHECK(fault_of({data}) == "/etc/duet/readiness.conf has no line 'test licence PROGRAM'");
+  write("duet/readiness.conf",
+        "test licence /opt/check -q\nfile stored /srv/d/a\nfile key " + machine.etc_directory + "/key\n");
+  CHECK_THAT(fault_of({data}), Catch::EndsWith("/key: No such file or directory"));
+  CHECK(tested.back() == std::vector<std::string>{"/opt/check", "-q"});
+  write("key", "1");
+  CHECK(fault_of({data}).empty());
+  CHECK(examine_readiness({data}, machine).files.size() == 1);
+  complaint = "expired";
+  CHECK(fault_of({data}) == "the test licence fails: expired");
+}
+
+}  // namespace duet::execd
