@@ -36,6 +36,22 @@ struct Attempt {
   std::vector<std::size_t> lost;  ///< others have reckoned with them, and in the end they have no node
 };
 
+/// An instance for one node draws nothing to that node, but it runs only if all its leaders are on one node.
+void bind_leaders_of_instance(Board& board, std::size_t i) {
+  const Resource& instance = board.resource(i);
+  if (!instance.home || !instance.options.critical || board.cannot_run[i] || board.is_immobile(i)) return;
+  std::vector<std::size_t> leaders;
+  for (const std::size_t index : instance.colocations) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    if (!edge.score.is_infinity() || edge.on || board.resource(edge.with).home) continue;
+    for (const std::size_t other : leaders) {
+      board.bound[other].push_back(edge.with);
+      board.bound[edge.with].push_back(other);
+    }
+    leaders.push_back(edge.with);
+  }
+}
+
 Board new_board(const Assessment& facts, const Lessons& lessons) {
   const Picture& picture = facts.picture;
   const std::size_t count = picture.resources.size();
@@ -68,6 +84,7 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
   for (const Unit& unit : picture.units) {
     for (std::size_t k = 1; k < unit.members.size(); ++k) bind(unit.members[k - 1], unit.members[k]);
   }
+  for (std::size_t i = 0; i < count; ++i) bind_leaders_of_instance(board, i);
   return board;
 }
 
