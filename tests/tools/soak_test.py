@@ -86,6 +86,22 @@ class Judges(unittest.TestCase):
                     dict(outages={"web": [Span(10, 151)]}), dict(steps=[step("full-run"), step("standby")]),
                     dict(steps=[step("full-run"), step("hang-journal", "b")]))
 
+    def test_an_impairment_excuses_only_the_services_that_need_it(self):
+        outage = [Span(10, 99)]
+        for kind, service, other in (("lose-carrier", "front", "web"), ("kill-postgres", "database", "front"),
+                                     ("mask-unit", "web", "database")):
+            self.border("outage", dict(steps=[step(kind), step("standby", "b")], outages={service: outage}),
+                        dict(outages={other: outage}))
+
+    def test_a_plain_cut_spares_the_node_that_runs_all_services(self):
+        self.border("fencing", dict(steps=[step("cut"), step("changes")], survivor="a", fenced=[Event("b", 15)]),
+                    dict(fenced=[Event("a", 15)]))
+
+    def test_only_a_step_that_came_late_excuses_a_broken_promise(self):
+        cut = [step("promise"), step("power-cut", begin=60)]
+        self.border("promise", dict(steps=[*cut, step("mask-unit", "b", 16)], broken_promises=[Event("a", 60)]),
+                    dict(steps=[*cut, step("mask-unit", "b", 15)]), dict(steps=cut))
+
     def test_overlapping_excuses_count_once(self):
         self.border("outage", dict(stalls=[Span(0, 6), Span(2, 4), Span(50, 60)], outages={"web": [Span(0, 25)]}),
                     dict(outages={"web": [Span(0, 27)]}))
@@ -103,6 +119,11 @@ class Judges(unittest.TestCase):
         self.border("health", dict(steps=[step("unplug", end=20)], outages={"web": [Span(10, 23)]}, health=health(21)),
                     dict(outages={"web": [Span(10, 23.5)]}), dict(outages={"front": [Span(10, 23)]}),
                     dict(health=health(19)), dict(steps=[step("cut", end=20)]))
+
+    def test_the_client_may_need_a_moment_to_find_the_database_after_a_pulled_cable(self):
+        self.border("health", dict(steps=[step("host-unplug", end=20)], outages={"database": [Span(10, 21.5)]},
+                                   health=health(20.5)),
+                    dict(outages={"database": [Span(10, 21.6)]}), dict(health=health(19)))
 
     def test_a_second_copy_must_be_noticed(self):
         self.border("health", dict(steps=[step("second-copy")], doubles={"haproxy": [Span(11, 99)]}, health=health(20)),
@@ -142,7 +163,8 @@ class Schedules(unittest.TestCase):
 
     def test_each_fault_comes_early_and_each_command_in_time(self):
         def names(count):
-            return {one.kind for plan in drawn(5, count) for one in plan.steps}
+            return {one.kind for plan in rounds[:count] for one in plan.steps}
+        rounds = [plan for plan in drawn(5) if plan.steps[-1].kind != "promise"]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
         self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS), names(500))
 

@@ -15,11 +15,14 @@ from lab.host import Host
 from lab.node import Node
 from lab.settings import PREFIX, VIP, LabError
 
+from .judges import BOUNDS, OK_BEFORE_CUT
 from .observer import Observer
 from .pair import holds
+from .record import Applied, Event
 
 _ANSWER_WITHIN = 40  # seconds; Duet promises 30
 _HELPERS = "duet-admind duet-alertd duet-webd"
+_HAPROXY_CFG = "/etc/haproxy/haproxy.cfg"
 
 
 class Target:
@@ -34,6 +37,10 @@ class Target:
     def hold(self, at_most: float = float("inf")) -> bool:
         """Returns whether the step has time left."""
         return not self._cancelled.wait(min(at_most, self._end - time.monotonic())) and time.monotonic() < self._end
+
+    def time_left(self) -> float:
+        """Until the step is undone."""
+        return self._end - time.monotonic()
 
     def undo_in_this_boot(self, repair: Callable[[], object]) -> None:
         """For a fault that a reboot ends. A repair that fails shows when the pair does not recover."""
@@ -97,6 +104,44 @@ def _second_copy(target: Target) -> None:
             target.node.sh("systemctl stop haproxy")
     target.undo_in_this_boot(remove)
     target.shell("systemctl restart --no-block haproxy")  # Duet may cancel the job
+
+
+def _drift(script: str, repair: str, target: Target) -> None:
+    """A change of files, which a reboot does not undo."""
+    if holds(target.node, VIP):
+        raise LabError("the haproxy group runs there")
+    target.node.sh(script)
+    target.pair.drifts.append((target.node, repair))
+    target.undo.callback(target.pair.end_drift, target.node, repair)
+
+
+def _take_port(target: Target) -> None:
+    if holds(target.node, VIP):
+        raise LabError("the haproxy group runs there")
+    listen = "import socket, time; held = socket.create_server(('', 80)); time.sleep(9999)"
+    target.shell(f'systemd-run -q --collect -u squatter python3 -c "{listen}"', "systemctl stop squatter")
+
+
+def _promise(target: Target) -> None:
+    """Cuts the active node's power once both nodes have said OK for long enough. The other one must then serve: the
+    first may boot again within the bound, and that would hide a takeover that fails."""
+    observer, nodes = target.observer, target.pair.nodes
+    ok_since = observer.now()
+    while observer.now() - ok_since < OK_BEFORE_CUT:
+        if not target.hold(1) or target.time_left() < BOUNDS["web"]:
+            raise LabError(f"the health was not OK for {OK_BEFORE_CUT} s")
+        if any(not node.is_on() or observer.ask(node, "duet status --check", 3).status != 0 for node in nodes):
+            ok_since = observer.now()
+    active, peer = nodes if holds(nodes[0], VIP) else reversed(nodes)
+    target.undo.callback(active.start)
+    at, fetch = observer.now(), ["curl", "-fsm", "1", f"http://{VIP}/"]
+    observer.record.steps.append(Applied("power-cut", active.name, at, at + target.time_left()))
+    active.crash()
+    try:
+        procs.wait_until(lambda: holds(peer, VIP) and target.pair.lab.host(fetch, check=False).returncode == 0,
+                         BOUNDS["web"], "the other node serves", 0.5)
+    except LabError:
+        observer.record.broken_promises.append(Event(active.name, at))
 
 
 def _drop(match: str, target: Target, undo: contextlib.ExitStack | None = None) -> None:
@@ -201,6 +246,11 @@ ACTIONS: dict[str, Callable[[Target], object]] = {
     "delete-address": lambda target: target.shell(f"ip address delete {VIP}/{PREFIX} dev eth0"),
     "second-copy": _second_copy,
     "lose-carrier": lambda target: target.shell("ip link set switch0 down", "ip link set switch0 up"),
+    "break-config": partial(_drift, f"echo '  blance roundrobin' >>{_HAPROXY_CFG}",
+                            f"sed -i /blance/d {_HAPROXY_CFG}"),
+    "mask-unit": partial(_drift, "systemctl mask haproxy", "systemctl unmask haproxy"),
+    "take-port": _take_port,
+    "promise": _promise,
     "kill-duetd": partial(_kill, "duetd"),
     "stop-duetd": partial(_stop, "duetd"),
     "break-duetd": partial(_break, "duetd"),

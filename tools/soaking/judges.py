@@ -10,10 +10,13 @@ from .record import Applied, Event, Record, Span
 BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # of an outage, before the steps' delays are added
 UNSERVED_AT_OK = 5.0
 SECOND_COPY_AT_OK = 10.0
-BACK_ENDS_RETURN = 3.0  # after a cable is back: a request for their address, and haproxy's check interval
+# After a cable is back, the client asks for the address again within a second, and haproxy has to find its back ends.
+REACHABLE_AFTER_PLUG = {"web": 3.0, "database": 1.5}
+OK_BEFORE_CUT = 45  # for so long both nodes must say OK before the step `promise` takes them at their word
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
+_BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-journal", "changes", "daemon-reload", "promise")
 
 
 def _without(span: Span, excused: Iterable[Span]) -> float:
@@ -53,6 +56,9 @@ def _is_cause(step: Applied, event: Event, record: Record) -> bool:
             after = 0
     if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):
         return False
+    undisturbed = all(other is step or other.kind in _BYSTANDERS for other in record.steps)
+    if step.kind == "cut" and undisturbed and event.node == record.survivor:
+        return False
     postponed = [other.end + KINDS[other.kind].delay for other in record.steps if KINDS[other.kind].place is Place.HOST]
     return step.begin + after <= event.at <= max([end, *postponed]) + AFTERMATH
 
@@ -72,21 +78,22 @@ def fenced_with_cause(record: Record) -> Iterator[str]:
             yield f"{event.node} went down at {event.at:.1f} s without a cause"
 
 
-def _no_fit_node(record: Record) -> Iterator[Span]:
-    """While two different places are impaired, there may be no node that can safely run a service."""
+def _no_fit_node(record: Record, service: str) -> Iterator[Span]:
+    """While two different places are impaired, there may be no node that can safely run the service."""
     def place(step: Applied) -> str | Place:
         return step.node if KINDS[step.kind].place is Place.NODE else KINDS[step.kind].place
 
     yield from (Span(step.begin, step.end + AFTERMATH) for step in record.steps if KINDS[step.kind].blocks)
-    for one, other in combinations([step for step in record.steps if KINDS[step.kind].impairs], 2):
+    needed = [step for step in record.steps if KINDS[step.kind].impairs and service in KINDS[step.kind].services]
+    for one, other in combinations(needed, 2):
         if place(one) != place(other):
             yield Span(max(one.begin, other.begin), min(one.end, other.end) + AFTERMATH)
 
 
 def back_in_time(record: Record) -> Iterator[str]:
     """An outage ends within its bound, not counting the time without a fit node."""
-    excused = [*record.stalls, *_no_fit_node(record)]
     for service, outages in record.outages.items():
+        excused = [*record.stalls, *_no_fit_node(record, service)]
         for outage in outages:
             bound = BOUNDS[service] + sum(KINDS[step.kind].delay for step in record.steps if step.begin <= outage.end)
             if (counted := _without(outage, excused)) > bound:
@@ -99,14 +106,23 @@ def honest_health(record: Record) -> Iterator[str]:
     troubles = [(f"{service} had been unserved", span, UNSERVED_AT_OK)
                 for service, spans in record.outages.items() for span in spans]
     troubles += [("haproxy had run twice", span, SECOND_COPY_AT_OK) for span in record.doubles.get("haproxy", [])]
-    plugged = [step.end for step in record.steps if step.kind == "unplug"]
+    plugged = [step.end for step in record.steps if step.kind in ("unplug", "host-unplug")]
     for what, span, limit in troubles:
-        if what.startswith("web "):  # dead back ends are no fault of the cluster
-            span = Span(span.begin, min([span.end, *(at for at in plugged if span.end <= at + BACK_ENDS_RETURN)]))
+        if grace := REACHABLE_AFTER_PLUG.get(what.split()[0]):
+            span = Span(span.begin, min([span.end, *(at for at in plugged if span.end <= at + grace)]))
         wrong = [answer for answer in record.health if answer.status == 0 and answer.end <= span.end
                  and _without(Span(span.begin, answer.begin), record.stalls) >= limit]
         for node, last in {answer.node: answer for answer in wrong}.items():
             yield f"{node} said OK at {last.begin:.1f} s, when {what} for {last.begin - span.begin:.1f} s"
+
+
+def promise_kept(record: Record) -> Iterator[str]:
+    """After a long OK the other node takes over. Only a step that began too late to show in the health is an excuse."""
+    for node, at in record.broken_promises:
+        later = [step for step in record.steps if at - OK_BEFORE_CUT < step.begin and step.kind != "promise"
+                 and (step.kind, step.node, step.begin) != ("power-cut", node, at)]
+        if not later and not any(stall.end >= at for stall in record.stalls):
+            yield f"{node} lost power at {at:.1f} s, after {OK_BEFORE_CUT} s of OK, and its peer did not serve web"
 
 
 def commands_answered(record: Record) -> Iterator[str]:
@@ -130,7 +146,7 @@ def recovered(record: Record) -> Iterator[str]:
 
 
 JUDGES = {"twice": never_twice, "lost-write": no_write_lost, "fencing": fenced_with_cause, "outage": back_in_time,
-          "health": honest_health, "command": commands_answered, "recovery": recovered}
+          "health": honest_health, "promise": promise_kept, "command": commands_answered, "recovery": recovered}
 
 
 def judge(record: Record) -> list[tuple[str, str]]:

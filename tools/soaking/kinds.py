@@ -22,6 +22,7 @@ class Kind(NamedTuple):
     housekeeping: bool = False  # duetd must go on answering
     kills_duetd: bool = False
     blocks: bool = False  # the node is lost together with its fence device, so nothing may be taken over
+    services: tuple[str, ...] = ("web", "front", "database")  # those that need what it impairs
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -29,13 +30,17 @@ _LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
 _BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
 _WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
 
+# Of the node that does not run the haproxy group.
+DRIFTS = dict.fromkeys(("break-config", "mask-unit", "take-port"),
+                       Kind(lasts=True, impairs=True, services=("web", "front")))
 FAULTS = {
     "kill-haproxy": Kind(),
     "stop-haproxy": Kind(lasts=True),
-    "kill-postgres": Kind(impairs=True),
+    "kill-postgres": Kind(impairs=True, services=("database",)),
     "delete-address": Kind(),
     "second-copy": Kind(lasts=True),
-    "lose-carrier": Kind(lasts=True, impairs=True),
+    "lose-carrier": Kind(lasts=True, impairs=True, services=("front",)),
+    **DRIFTS,
     "kill-duetd": Kind(kills_duetd=True),
     "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, kills_duetd=True),
     "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, kills_duetd=True),
@@ -82,4 +87,4 @@ COMMANDS = {
     "reboot": Kind(impairs=True),
     "fence": Kind(lasts=True, impairs=True, fence_after=0),
 }
-KINDS = FAULTS | HOST_FAULTS | COMMANDS
+KINDS = FAULTS | HOST_FAULTS | COMMANDS | {"promise": Kind(lasts=True)}

@@ -53,10 +53,11 @@ class Pair:
         self.database = Database(self.lab, "duet", DATABASE_ADDRESS)
         self.disks = {node.name: disk.Disk(self.lab, node) for node in self.nodes}
         self.acknowledged: list[int] = []
+        self.drifts: list[tuple[Node, str]] = []  # with the script that repairs each
 
     def build(self) -> None:
         """From nothing, or in place of the present nodes."""
-        self.acknowledged = []
+        self.acknowledged, self.drifts = [], []
         self.lab.up(self.journal, "database", packages=self.software.packages, files=self.software.files | _FILES,
                     prepare=disk.PREPARATION, two_hosts=self.two_hosts)
         first, second = self.nodes
@@ -101,9 +102,18 @@ class Pair:
             if not node.is_on():
                 node.start()
 
+    def end_drift(self, node: Node, repair: str) -> None:
+        """If the node is off, repair() does it later."""
+        with contextlib.suppress(LabError):
+            node.sh(repair)
+            self.drifts.remove((node, repair))
+
     def repair(self) -> None:
         """What an administrator does after an incident. LabError if the pair does not become healthy by that."""
         self._bring_online()
+        while self.drifts:
+            node, repair = self.drifts.pop()
+            node.sh(repair)
         for node in self.nodes:
             node.sh("systemctl reset-failed")  # or crashes of separate rounds would add up to a start limit
             node.sh("corosync-cmapctl -C all")  # pauses and flaps leave a warning for minutes

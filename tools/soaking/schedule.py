@@ -5,8 +5,8 @@ import random
 import re
 from typing import Iterator, NamedTuple
 
-from .judges import BOUNDS
-from .kinds import COMMANDS, FAULTS, HOST_FAULTS, KINDS
+from .judges import BOUNDS, OK_BEFORE_CUT
+from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS
 
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
@@ -39,7 +39,8 @@ class Round(NamedTuple):
 
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
-    """Endless rounds of a fault and another step, in either order. Each fault has its turn before one repeats."""
+    """Endless rounds of a fault and another step, in either order. Each fault has its turn before one repeats.
+    In between, rounds test the promise of the health."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     while True:
@@ -53,8 +54,24 @@ def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
             web, steps = dice.choice(ROLES), []
             for begin, name in ((0, first), (at, second)):
                 seconds = at - begin + overlap + dice.randint(0, 3) if KINDS[name].lasts else 0
-                steps.append(Step(begin, seconds, name, web if name in _NEED_THE_GROUP else dice.choice(ROLES)))
+                steps.append(Step(begin, seconds, name, _role_for(name, web, dice)))
             yield Round(web, tuple(steps))
+            if dice.random() < 0.25:
+                yield _promise_round(dice)
+
+
+def _role_for(kind: str, web: str, dice: random.Random) -> str:
+    if kind in DRIFTS:
+        return ROLES[1 - ROLES.index(web)]
+    return web if kind in _NEED_THE_GROUP else dice.choice(ROLES)
+
+
+def _promise_round(dice: random.Random) -> Round:
+    """Something lasts through the whole test. The health must warn of it, or the takeover must work in spite of it."""
+    web, at = dice.choice(ROLES), dice.randint(1, 15)
+    kind = dice.choice([*DRIFTS, "lose-carrier", "hang-journal", "stop-helpers", "hang-dbus", "full-run", "full-disk"])
+    seconds = OK_BEFORE_CUT + int(BOUNDS["web"]) + 10
+    return Round(web, (Step(0, at + seconds, kind, _role_for(kind, web, dice)), Step(at, seconds, "promise", web)))
 
 
 def _conflict(one: str, other: str) -> bool:
