@@ -368,6 +368,17 @@ class Bench:
                   + ") cut -d' ' -f14,15 $p/stat 2>/dev/null;; esac; done")
         return sum(int(word) for word in node.sh(script).split())
 
+    def idle_executor(self, seconds: int = 120) -> None:
+        """The executor on the node without the group, with the programs that it runs; Duet's examines readiness."""
+        active = self.settled()
+        node = next(one for one in self.lab.nodes.values() if one is not active)
+
+        def ticks() -> int:
+            return sum(map(int, node.sh("cut -d' ' -f14-17 /proc/$(pidof -s duet-execd pacemaker-execd)/stat").split()))
+        before = ticks()
+        time.sleep(seconds)
+        self.note("idle node's executor, % of a core", (ticks() - before) / seconds)
+
     def many_resources(self, settle=20, seconds=60):
         """50 resources added one by one, and with 100 of them the daemons' processor time at idle, in % of a core."""
         node = self.settled()
@@ -424,7 +435,7 @@ class Bench:
         self.outage(f"haproxy hung (continued by hand after {HANG_LIMIT} s)", hang)
         self.tool("server1", "resource", "meta", "haproxy", *(f"{name}=" for name in CHECK))
 
-    ONCE = ("memory", "status_time", "questions_and_changes")  # while the history still has its first commit
+    ONCE = ("memory", "status_time", "questions_and_changes", "idle_executor")  # while the history has commit 1
     EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "service_hung", "standby", "standby_own_agent",
                   "power_cut", "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
     LAST = ("many_resources", "forming")
