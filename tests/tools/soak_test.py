@@ -89,9 +89,13 @@ class Judges(unittest.TestCase):
     def test_an_impairment_excuses_only_the_services_that_need_it(self):
         outage = [Span(10, 99)]
         for kind, service, other in (("lose-carrier", "front", "web"), ("kill-postgres", "database", "front"),
-                                     ("mask-unit", "web", "database")):
+                                     ("mask-unit", "web", "database"), ("full-disk", "database", "web")):
             self.border("outage", dict(steps=[step(kind), step("standby", "b")], outages={service: outage}),
                         dict(outages={other: outage}))
+
+    def test_a_dead_fence_host_excuses_only_what_waits_for_a_fencing(self):
+        self.border("outage", dict(steps=[step("kill-virtd"), step("power-cut")], outages={"web": [Span(10, 99)]}),
+                    dict(steps=[step("kill-virtd"), step("standby")]))
 
     def test_a_plain_cut_spares_the_node_that_runs_all_services(self):
         self.border("fencing", dict(steps=[step("cut"), step("changes")], survivor="a", fenced=[Event("b", 15)]),

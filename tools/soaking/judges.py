@@ -86,7 +86,8 @@ def _no_fit_node(record: Record, service: str) -> Iterator[Span]:
     yield from (Span(step.begin, step.end + AFTERMATH) for step in record.steps if KINDS[step.kind].blocks)
     needed = [step for step in record.steps if KINDS[step.kind].impairs and service in KINDS[step.kind].services]
     for one, other in combinations(needed, 2):
-        if place(one) != place(other):
+        needs_fencing = any(KINDS[step.kind].fence_after is not None for step in (one, other))
+        if place(one) != place(other) and (needs_fencing or Place.HOST not in (place(one), place(other))):
             yield Span(max(one.begin, other.begin), min(one.end, other.end) + AFTERMATH)
 
 

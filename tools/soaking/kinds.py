@@ -26,6 +26,7 @@ class Kind(NamedTuple):
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
+_SICK_DISK = _SICK._replace(services=("database",))  # its agent stores promotion scores
 _LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
 _BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
 _WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
@@ -56,9 +57,9 @@ FAULTS = {
     "hang-journal": Kind(lasts=True, housekeeping=True),
     "hang-dbus": _SICK,
     "full-run": _SICK,
-    "full-disk": _SICK,
-    "read-only-disk": _SICK,
-    "hang-disk": _SICK,
+    "full-disk": _SICK_DISK,
+    "read-only-disk": _SICK_DISK,
+    "hang-disk": _SICK_DISK,
     "cut": _BAD_LINK,
     "one-way-cut": _BAD_LINK,
     "loss": _BAD_LINK,
