@@ -55,12 +55,17 @@ class OneFencingPerResource final : public Checker {
   void follow_ability(const TraceEvent& event, const Place& place) {
     const bool has_ended = event.kind == TraceKind::op_end;
     const bool is_good = event.get("status") == "done" && (event.get("rc") == "0" || event.get("rc") == "8");
-    if (has_ended && is_good && event.get("action") == "start") able_.insert(place);
+    if (has_ended && is_good && event.get("action") == "start" && !failed_on_.contains(event.node)) able_.insert(place);
+    const bool is_recurring = event.kind == TraceKind::exec_end && event.get("action") == "monitor";
+    const bool has_failed = (has_ended || is_recurring) && !is_good && !says_stopped(event);
+    const bool is_leaving = event.kind == TraceKind::msg_send && event.get("body") == "leave_wanted";
+    if (has_failed) failed_on_.insert(event.node);
+    if (event.kind == TraceKind::admin_req && event.get("what") == "action") failed_on_.clear();
     const auto befalls = [this](NodeNumber node) {
       std::erase_if(able_, [node](const Place& one) { return one.second == node; });
     };
-    if ((has_ended && !is_good && !says_stopped(event)) || event.kind == TraceKind::proc_exit ||
-        event.kind == TraceKind::power_off || event.kind == TraceKind::clean_leave)
+    if (has_failed || is_leaving || event.kind == TraceKind::proc_exit || event.kind == TraceKind::power_off ||
+        event.kind == TraceKind::clean_leave)
       befalls(event.node);
     if (event.kind == TraceKind::fence_cause) befalls(3 - event.node);
     if (event.kind == TraceKind::fault) able_.clear();
@@ -122,6 +127,7 @@ class OneFencingPerResource final : public Checker {
   std::map<std::string, std::set<std::string>> failed_stops_;  ///< by boot
   std::map<Place, Charge> charged_;
   std::set<Place> able_;
+  std::set<NodeNumber> failed_on_;  ///< since the last cleanup
   std::set<NodeNumber> informed_;
   Duration forgiven_until_{-1};
 };

@@ -49,7 +49,11 @@ TEST_CASE("S23: the fenced node is the last resort only when something has befal
         event + "\n12 n2/c op_begin resource=r1 action=start mode=normal\n");
   };
   CHECK_FALSE(breaks_after("n1/a op_end resource=r1 action=monitor status=done rc=7"));
+  CHECK_FALSE(breaks_after("n1/a exec_end resource=r2 action=monitor interval_ms=9000 status=done rc=7"));
+  CHECK(breaks_after("n1/a exec_end resource=r2 action=monitor interval_ms=9000 status=done rc=0"));
   CHECK_FALSE(breaks_after("n1/a power_off"));
+  CHECK_FALSE(breaks_after("n1/a msg_send body=leave_wanted"));
+  CHECK(breaks_after("n2/c msg_send body=leave_wanted"));
   CHECK(breaks_after("n1/a op_end resource=r1 action=stop status=done rc=0"));
   CHECK(breaks_after("n1/a op_end resource=r2 action=probe status=done rc=7"));
   CHECK(breaks_after("n2/c op_end resource=r2 action=monitor status=done rc=7"));
