@@ -70,7 +70,7 @@ void add_silent_services(const ClusterView& view, std::vector<HealthReason>& rea
   }
 }
 
-/// A resource that the cluster does not try to run. The maintenance of a node or the cluster is a reason of its own.
+/// Adds the reasons for a resource that is unmanaged, in maintenance, or disabled and failed.
 void add_left_alone(const ClusterView& view, const GroupStatus& group, const ItemStatus& item,
                     std::vector<HealthReason>& reasons) {
   const Primitive* primitive = view.effective.primitive(item.id);
@@ -112,7 +112,7 @@ std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) 
   return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);
 }
 
-/// Empty if nothing speaks against a start of the resource there.
+/// Why a start of the resource on that node may fail; empty if no reason is known.
 std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node) {
   const Fitness& fitness = view.state.node(node).fitness;
   const std::string name = view.effective.node_name(node);

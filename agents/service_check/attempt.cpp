@@ -93,7 +93,7 @@ long Attempt::status() const {
   return status;
 }
 
-/// A body without a declared length may be a stream, which never ends. Of a large one, the beginning is enough.
+/// Whether the body is short of its Content-Length, or of 1 MiB. A body without that header may be an endless stream.
 bool Attempt::lacks_body() const {
   curl_off_t declared = -1;
   curl_easy_getinfo(handle_, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &declared);

@@ -34,7 +34,7 @@ struct Change {
   /// For --dry-run of a command whose `body` only stops resources: the configuration that it commits afterwards.
   std::optional<ClusterConfig> then = {};
   bool reviewed = false;  ///< the caller has run review_change() itself
-  /// It moves services on purpose: see guard_planned_step(). `all_nodes`: it leaves them no node on purpose, too.
+  /// Whether the change is a standby, move or ban for guard_planned_step(). `all_nodes`: the standby of both nodes.
   enum class Planned : std::uint8_t { no, yes, all_nodes } planned = Planned::no;
 };
 

@@ -35,7 +35,7 @@ bool has_effect_on_services(const ClusterView& view, const PlannedStep& step) {
   return !make_plan({config, state, view.quorate, {}, false}).operations.empty();
 }
 
-/// The health gives time to copy a file. A step within that time would start the service with the other one.
+/// The health warns of a differing file only after two minutes, but a move would use the target's copy at once.
 void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
   const std::vector<NodeId> nodes = view.state.joined();
   const auto report = [&](std::size_t n) { return view.state.node(nodes[n]).fitness.readiness.value_or(Readiness{}); };

@@ -27,7 +27,7 @@ std::optional<std::string> own_target_role(const ClusterConfig& config, const Ob
   return meta->contains("target-role") ? meta->at("target-role") : "";
 }
 
-/// If another command has stopped it already, what that one has found is what must come back.
+/// If another command has already stopped the resource, the role to restore is the one in that command's record.
 StopOwner stop_owner(const ClusterView& view, const ObjectId& id, std::uint32_t pid) {
   StopOwner owner{view.self, RecordAuthor::of(view.self, view.state.node(view.self).incarnation.boot).boot, pid,
                   own_target_role(view.effective, id).value_or("")};
@@ -37,7 +37,7 @@ StopOwner stop_owner(const ClusterView& view, const ObjectId& id, std::uint32_t 
   return owner;
 }
 
-/// Its lifetime ends it where a node of an older version takes no stop back.
+/// The ban has a lifetime, because a node before 0.4.0 does not remove it when the command dies.
 LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
   return {ban_id(id, config.node_name(node)) + temporary_ban_suffix, id, node, Score::minus_infinity(), 61min};
 }

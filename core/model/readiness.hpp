@@ -19,11 +19,11 @@ inline constexpr const char* ready_files_name = "ready-files";
 /// On each node, the tests and files that those names stand for. Only root writes it.
 inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 
-/// The meta attributes.
+/// The meta attributes that configure readiness.
 [[nodiscard]] std::span<const AttributeInfo> readiness_options();
 /// The names in a value of ready-test or ready-files.
 [[nodiscard]] std::vector<std::string> listed_names(std::string_view value);
-/// It can be a name in the list: never a path.
+/// Whether the text can name an entry of readiness.conf. A path cannot.
 [[nodiscard]] bool is_list_name(std::string_view name);
 [[nodiscard]] bool has_readiness_settings(const ClusterConfig& config);
 

@@ -16,7 +16,7 @@ namespace duet {
 inline constexpr const char* temporary_stop_name = "temporary-stop";
 /// `resource disable` writes "Stopped", so somebody else's disable meanwhile is a change, which is then left in place.
 inline constexpr const char* temporarily_stopped = "stopped";
-/// Of the id of a ban that stops one instance of a clone. It leaves room for a ban of the promoted role.
+/// Ends the id of the ban that stops one instance of a clone, so that a ban of the promoted role can exist too.
 inline constexpr const char* temporary_ban_suffix = "-restart";
 
 struct StopOwner {
@@ -30,7 +30,7 @@ struct StopOwner {
   friend bool operator==(const StopOwner&, const StopOwner&) = default;
 };
 
-/// Of a primitive, group or clone; null if there is none with that id.
+/// The meta attributes set on a primitive, group or clone itself; null if no such object has that id.
 [[nodiscard]] const Attributes* own_meta(const ClusterConfig& config, const ObjectId& id);
 /// The primitives, groups and clones with a readable record.
 [[nodiscard]] std::vector<std::pair<ObjectId, StopOwner>> temporary_stops(const ClusterConfig& config);

@@ -132,7 +132,7 @@ struct FollowNotices {
 };
 /// Ask corosync for quorum although it has not seen the peer. If that works, a QuorumChanged follows.
 struct CancelWaitForAll {};
-/// Of a command on this node that has stopped resources for a while.
+/// Asks whether the process of a command that holds a temporary stop on this node still exists.
 struct LookForProcess {
   std::uint32_t pid = 0;
 };

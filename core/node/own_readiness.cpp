@@ -26,7 +26,7 @@ void OwnReadiness::reported(const std::optional<Readiness>& readiness) {
   if (readiness) of_executor_ = readiness;
 }
 
-/// The last report stays until the new process has made one.
+/// The last report stays until the new duet-execd has made one.
 void OwnReadiness::on_executor_connected(const ExecWelcome& welcome) {
   is_examined_ = welcome.examines_readiness;
   asked_.reset();

@@ -18,7 +18,7 @@ class CheckTally {
       : url_{check.url}, limit_{check.failures}, counts_from_{now + check.start_period} {}
 
   void take(const CheckReport& report);
-  /// Since the tally began; it may have failed again.
+  /// Whether any attempt has passed, even if later ones have failed.
   [[nodiscard]] bool has_passed() const { return has_passed_; }
   /// Why the service counts as failed; empty if it does not.
   [[nodiscard]] const std::string& failure() const { return failure_; }

@@ -22,7 +22,7 @@ class FitnessWatch {
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   /// An empty fault restores the ability.
   void set(Ability ability, const std::string& fault);
-  /// The verdicts and the impairments of the service checks.
+  /// Replaces the verdicts and impairments that come from the service checks.
   void set_checks(const Fitness& checks);
   void set_readiness(const std::optional<Readiness>& readiness);
   void set_sbd(const std::optional<SbdReport>& report);

@@ -14,7 +14,7 @@
 
 namespace duet::execd {
 
-/// It decides which lines of the output are complaints.
+/// The program under test, which decides which lines of its output are complaints.
 enum class Software : std::uint8_t { haproxy, nginx, apache, samba, other };
 
 struct ServiceTest {

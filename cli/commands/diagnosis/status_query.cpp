@@ -61,7 +61,7 @@ Outcome<const QueriedState*> find_state(const std::string& name) {
                        guess.empty() ? "one of: " + join(names, ", ") : guess);
 }
 
-/// The words after the state, by their keyword.
+/// Parses the words after `is-state STATE` into the values of on-node, members and instances.
 Outcome<Attributes> read_qualifiers(const ClusterConfig& config, const std::string& id, QueryWords words) {
   constexpr const char* form = "is-state STATE [on-node NODE] [members all|any|none] [instances all|any|none]";
   const Clone* clone = config.clone(id);

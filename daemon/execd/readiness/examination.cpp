@@ -207,7 +207,7 @@ class Examiner {
     return !later_.contain(path) && !std::filesystem::exists(machine_.root_directory + path, error) && !error;
   }
 
-  /// Also on the active node, which will boot after its next failure while the other one runs the resource.
+  /// Finds a start at boot. That matters on the active node too, which may next boot while its peer runs the resource.
   void examine_boot(const ReadinessSubject& subject) {
     if (subject.agent.type == "Filesystem") fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
     std::vector<std::string> names = twin_units(subject);
@@ -259,7 +259,7 @@ class Examiner {
     }
   }
 
-  /// Null after it has noted why there is no such entry.
+  /// The entry of that name in readiness.conf. If there is none, it records a fault and returns null.
   template <class Entry>
   const Entry* listed(const ReadinessSubject& subject, std::map<std::string, Entry> ReadinessList::*kind,
                       std::string_view word, const std::string& name) {

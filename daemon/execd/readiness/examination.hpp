@@ -29,7 +29,7 @@ struct ReadinessMachine {
   std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< names a resource on which it hangs
 };
 
-/// Without a round.
+/// Finds the faults, listeners and file digests. The caller sets `round`.
 [[nodiscard]] Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects,
                                           const ReadinessMachine& machine);
 

@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t listed_file_max = 16UL * 1024 * 1024;
 
-/// Blanks separate them, quotes keep them together, and a word that begins with # ends the line.
+/// Splits a line into words at blanks outside quotes, up to a comment. Absent if a quote is not closed.
 std::optional<std::vector<std::string>> words_of_entry(std::string_view line) {
   std::vector<std::string> words;
   char quote = '\0';

@@ -42,7 +42,7 @@ Attributes variables_of(const units::UnitDescription& unit) {
   return variables;
 }
 
-/// As systemd: $NAME alone becomes any number of words, and ${NAME} is replaced in place.
+/// Expands variables in a unit's arguments as systemd does: $NAME is split into words, and ${NAME} is not.
 Words expanded(const Words& words, Attributes variables) {
   Words result;
   for (std::string word : words) {

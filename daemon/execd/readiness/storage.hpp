@@ -15,7 +15,7 @@ namespace duet::execd {
 class LaterPaths {
  public:
   void add(const std::string& path);
-  /// Also through symbolic links whose targets do not exist.
+  /// Whether the path is at or below one of these, also through symbolic links whose targets do not exist.
   [[nodiscard]] bool contain(const std::filesystem::path& path) const;
   [[nodiscard]] bool are_named_in(std::string_view text) const;
 
@@ -23,9 +23,9 @@ class LaterPaths {
   std::vector<std::filesystem::path> paths_;
 };
 
-/// Of a Filesystem resource that a boot would mount too; empty if there is none.
+/// The fault if fstab also mounts a Filesystem resource's device or directory; otherwise empty.
 [[nodiscard]] std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab);
-/// Of one whose device this node does not have; empty if it has, or if that is no path, label or UUID.
+/// The fault if this node lacks the device; empty if it exists, or is no path, label or UUID.
 [[nodiscard]] std::string device_fault(const std::string& device, const LaterPaths& later);
 
 }  // namespace duet::execd

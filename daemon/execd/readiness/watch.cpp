@@ -19,7 +19,7 @@ namespace {
 constexpr Duration examination_interval = 30s;
 /// systemd needs about a millisecond to describe a unit, so each further 50 units add an interval.
 constexpr std::ptrdiff_t units_per_interval = 50;
-/// On one resource; a test is killed after 10 s.
+/// An examination that stays on one resource this long is reported as hung; a test is killed after 10 s.
 constexpr Duration examination_hang = 25s;
 constexpr Duration repair_interval = 3s;
 constexpr Duration examination_retry = 1s;

@@ -16,7 +16,7 @@ namespace duet::execd {
 class ReadinessWatch {
  public:
   using Report = std::function<void(const std::optional<Readiness>&)>;
-  /// All that is given must outlive the object.
+  /// `loop`, `settings` and `starts` must outlive the watch.
   ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report);
 
   void set(ExamineReadiness order);
