@@ -112,6 +112,10 @@ std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) 
   return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);
 }
 
+std::string unanswered_probe_text(const ObjectId& id, const std::string& node) {
+  return fmt::format("the probe of {} on {} has not shown yet that it is stopped there", id, node);
+}
+
 /// Why a start of the resource on that node may fail; empty if no reason is known.
 std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node) {
   const Fitness& fitness = view.state.node(node).fitness;
@@ -123,6 +127,7 @@ std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node)
     if (fault.resource == id) return unready_text(name, fault);
   }
   const ResourceOnNode* on = view.state.find(id, node);
+  if (on != nullptr && on->inconclusive_probes > 0) return unanswered_probe_text(id, name);
   if (on == nullptr || on->unanswered_starts == 0) return {};
   return fmt::format("{} did not answer after its last start on {}", id, name);
 }
@@ -169,6 +174,10 @@ std::vector<HealthReason> unready_reasons(const ClusterView& view) {
   for (const NodeId node : view.state.joined()) {
     const auto& readiness = view.state.node(node).fitness.readiness;
     const std::string name = view.effective.node_name(node);
+    for (const auto& [id, resource] : view.state.resources) {
+      if (const auto on = resource.on.find(node); on != resource.on.end() && on->second.inconclusive_probes > 0)
+        reasons.push_back({Health::warning, unanswered_probe_text(id, name), "duet events"});
+    }
     if (!readiness) continue;
     if (readiness->round == 0 && !view.effective.primitives.empty())
       reasons.push_back({Health::warning, fmt::format("{} has not examined its readiness yet", name), ""});

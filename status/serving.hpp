@@ -12,7 +12,7 @@ namespace duet::cli {
 
 /// Services that run without answering, and those that are not in the cluster's hands.
 [[nodiscard]] std::vector<HealthReason> unserved_reasons(const ClusterView& view, const StatusModel& model);
-/// What the members have found when they examined their readiness.
+/// What the members have found when they examined their readiness, and probes that have no answer yet.
 [[nodiscard]] std::vector<HealthReason> unready_reasons(const ClusterView& view);
 /// Services that would stop if one node failed, although no node is closed to them: two that exclude each other.
 [[nodiscard]] std::vector<HealthReason> uncovered_reasons(const ClusterView& view);

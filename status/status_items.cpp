@@ -9,6 +9,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
+#include "core/policy/failure.hpp"
 #include "status/join.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
@@ -69,6 +70,16 @@ bool node_in_maintenance(const ClusterView& view, const std::vector<std::string>
   });
 }
 
+/// A copy that is only suspected must not hide the one that serves, unless it blocks the resource.
+bool is_being_settled(const ClusterView& view, const ObjectId& id, NodeId node) {
+  const ResourceState& resource = view.state.resources.at(id);
+  const ResourceOnNode& on = resource.on.at(node);
+  if (on.inconclusive_probes == 0 || on.stop_failed || on.caused_fencing) return false;
+  const Primitive* primitive = view.effective.primitive(id);
+  return primitive != nullptr &&
+         is_suspected_copy(resource, node, resource_options(view.effective, *primitive).multiple_active);
+}
+
 void set_places(const ClusterView& view, ItemStatus& item, const Node* only) {
   std::vector<Place> places;
   const auto found = view.state.resources.find(item.id);
@@ -78,7 +89,7 @@ void set_places(const ClusterView& view, ItemStatus& item, const Node* only) {
     if (on == found->second.on.end() || (only != nullptr && only->id != node.id)) continue;
     if (const auto count = on->second.fail_count(); count > 0) item.fail_counts[node.name] = count;
     auto place = place_on(view, on->second, node);
-    if (place.role.empty()) continue;
+    if (place.role.empty() || (only == nullptr && is_being_settled(view, item.id, node.id))) continue;
     item.promoted = item.promoted || (on->second.promotion != Promotion::none && place.role != "UNKNOWN");
     const Action pending = on->second.pending ? on->second.pending->action : Action::probe;
     if (pending == Action::promote || pending == Action::demote) item.changing_role = pending;

@@ -45,6 +45,7 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_transit(static_cast<std::uint32_t>(value.transit));
   wire.set_reload_refused(value.reload_refused);
   wire.set_unanswered_starts(value.unanswered_starts);
+  wire.set_inconclusive_probes(value.inconclusive_probes);
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -74,6 +75,7 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   take_choice(check, "transit", wire.transit(), Transit::arrived, value.transit);
   value.reload_refused = wire.reload_refused();
   value.unanswered_starts = wire.unanswered_starts();
+  value.inconclusive_probes = wire.inconclusive_probes();
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {

@@ -56,6 +56,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::lasting_moves, "the newer rules for the end of a move", 3},
     {Feature::forgotten_deletions, "the removal of deleted attributes", 3},
     {Feature::successors, "the successor of a lost promoted instance", 3},
+    {Feature::inconclusive_probes, "the newer rules for a failed probe", 4},
     {Feature::service_reports, "the readiness of nodes", 4},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},

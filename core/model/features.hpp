@@ -27,6 +27,7 @@ enum class Feature : std::uint8_t {
   lasting_moves,
   forgotten_deletions,
   successors,
+  inconclusive_probes,
   service_reports,  ///< readiness, the verdicts of checks, and `unanswered_starts`
   // Parts of a configuration.
   alerts,

@@ -110,6 +110,7 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     if (place.transit != Transit::none) add_enum(digest, place.transit);
     if (place.reload_refused) add_enum(digest, Action::reload);
     if (place.unanswered_starts != 0) digest.add(place.unanswered_starts);
+    if (place.inconclusive_probes != 0) digest.add(place.inconclusive_probes);
   }
   digest.add(std::uint64_t{resource.unproven});
   if (resource.cloned) add_roles(digest, resource);
@@ -244,8 +245,10 @@ void ClusterState::set_level(std::uint16_t wanted) {
     if (!allows(Feature::refined_results)) forget_refined_results(resource);
     if (!allows(Feature::live_changes)) forget_live_changes(resource);
     if (!allows(Feature::successors)) resource.successor.reset();
-    if (allows(Feature::service_reports)) continue;
-    for (auto& [node, place] : resource.on) place.unanswered_starts = 0;
+    for (auto& [node, place] : resource.on) {
+      if (!allows(Feature::service_reports)) place.unanswered_starts = 0;
+      if (!allows(Feature::inconclusive_probes)) place.inconclusive_probes = 0;
+    }
   }
 }
 

@@ -148,6 +148,8 @@ struct ResourceOnNode {
   bool reload_refused = false;  ///< the agent cannot reload what `needs_stop` is about
   /// Starts in a row after which its service check has failed without ever passing. They are no quick failures.
   std::uint32_t unanswered_starts = 0;
+  /// Probes in a row that failed on a node where the resource was not known to run. They have found no second copy.
+  std::uint32_t inconclusive_probes = 0;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
   void forget_failed_starts() { quick_failures = unanswered_starts = 0; }

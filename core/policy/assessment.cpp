@@ -3,6 +3,7 @@
 #include "core/policy/assessment.hpp"
 
 #include "core/base/mutant.hpp"
+#include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 #include "core/policy/trouble.hpp"
 #include "core/policy/unfit_nodes.hpp"
@@ -35,6 +36,7 @@ void observe(const Resource& resource, const NodeInfo& node, const ResourceOnNod
   if (state.pending) copy.in_progress = local_effect(state.pending->action);
   if (state.transit >= Transit::expected && !state.needs_stop) copy.in_progress = Action::start;
   copy.needs_probe = !state.probed || state.activity == Activity::unknown;
+  copy.is_suspected = is_suspected_copy(*resource.state, node.id, resource.options.multiple_active);
   const bool left_alone = copy.is_unmanaged() && !state.stop_failed && !state.pending;
   copy.serves = copy.presence == Presence::running || (copy.presence == Presence::degraded && left_alone);
 }
@@ -47,7 +49,7 @@ void locate(Assessment& facts, std::size_t i) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     Copy& copy = facts.at(i, n);
     const bool moves_out = copy.state->transit == Transit::leaving;
-    copy.is_current = (copy.occupies() && !moves_out) || copy.in_progress == Action::start;
+    copy.is_current = (copy.occupies() && !moves_out && !copy.is_suspected) || copy.in_progress == Action::start;
     anywhere = anywhere || copy.is_current;
     on_member = on_member || (copy.is_current && picture.nodes[n].joined);
     status.is_active = status.is_active || copy.is_active();
@@ -68,7 +70,7 @@ std::optional<std::size_t> pinned_node(const Assessment& facts, std::size_t i) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const Copy& copy = facts.at(i, n);
     if (!copy.is_manual() || !copy.is_active() || facts.nodes[n].to_be_fenced) continue;
-    if (!copy.state->caused_fencing) return n;
+    if (!copy.state->caused_fencing && !copy.is_suspected) return n;
     if (!banned) banned = n;
   }
   if (banned) return banned;

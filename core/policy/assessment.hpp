@@ -70,6 +70,7 @@ struct Copy {
   bool serves = false;
   /// It is active or starting here, or was here last and is nowhere else. For stickiness and ties.
   bool is_current = false;
+  bool is_suspected = false;  ///< is_suspected_copy(): the copy is stopped without effect on the other node
   Claim claim = Claim::none;
   std::bitset<start_blocker_count> start_blockers;
 

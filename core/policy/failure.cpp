@@ -259,7 +259,7 @@ void note_running(ResourceState& resource, NodeId node, const FailureEffect& eff
   if (!effect.stop_only) return;
   for (const auto& [other, place] : resource.on) {
     const bool active = place.activity == Activity::running || place.activity == Activity::failed;
-    if (other != node && active && place.probed) resource.fatal = true;
+    if (other != node && active && place.probed && place.inconclusive_probes == 0) resource.fatal = true;
   }
 }
 
@@ -340,6 +340,18 @@ bool is_misconfigured(const ResourceState& resource, const ResourceOnNode& place
   };
   // A stop that has failed on one node blocks the resource, so the other node never gets its own.
   return resource.unproven && failed_before_running(place) && std::ranges::any_of(resource.on, cannot_stop);
+}
+
+bool runs_elsewhere(const ResourceState& resource, NodeId node) {
+  return std::ranges::any_of(resource.on, [&](const auto& place) {
+    return place.first != node && place.second.activity == Activity::running;
+  });
+}
+
+bool is_suspected_copy(const ResourceState& resource, NodeId node, MultipleActive rule) {
+  const auto place = resource.on.find(node);
+  return place != resource.on.end() && place->second.inconclusive_probes > 0 &&
+         place->second.activity == Activity::failed && rule != MultipleActive::block && runs_elsewhere(resource, node);
 }
 
 bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place) {

@@ -61,6 +61,13 @@ void forget_changed(ResourceState& resource);
 /// waiting for a takeover, so no node is fenced for it.
 [[nodiscard]] bool is_misconfigured(const ResourceState& resource, const ResourceOnNode& place);
 
+/// Whether the resource was last found running on another node than `node`.
+[[nodiscard]] bool runs_elsewhere(const ResourceState& resource, NodeId node);
+
+/// The resource runs on the other node, and only a failed probe suggests a copy on `node`. A stop there settles that.
+/// With multiple-active=block the administrator decides, so the suspicion counts as a second copy.
+[[nodiscard]] bool is_suspected_copy(const ResourceState& resource, NodeId node, MultipleActive rule);
+
 /// It may be running there, and nobody could stop it once it is deleted. A misconfigured resource that its agent can
 /// neither stop nor probe may go: otherwise a mistyped command could never be taken back.
 [[nodiscard]] bool prevents_deletion(const ResourceState& resource, const ResourceOnNode& place);

@@ -67,7 +67,7 @@ Duration stopping_time(const ClusterConfig& config, const ClusterState& state, N
     for (const auto& [id, on] : resource->second.on) {
       if (on.pending) {
         sum += timeout(on.pending->action);
-      } else if (id == node && !on.probed) {
+      } else if (id == node && (!on.probed || on.activity == Activity::unknown)) {
         sum += timeout(Action::probe);
       }
     }

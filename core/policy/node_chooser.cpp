@@ -383,7 +383,8 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
   // A move that nothing forces happens only if the start could begin at once. Otherwise the service would wait,
   // stopped.
   for (const std::size_t i : chain) {
-    if (!board.facts.at(i, *current).occupies() || board.facts.at(i, choice.node).is_active()) continue;
+    const Copy& target = board.facts.at(i, choice.node);
+    if (!board.facts.at(i, *current).occupies() || (target.is_active() && !target.is_suspected)) continue;
     auto obstacles = start_obstacles(board.facts, i, choice.node, *current);
     for (const std::size_t instance : board.resource(i).instances) {
       if (board.resource(instance).home != choice.node || board.facts.at(instance, choice.node).serves) continue;

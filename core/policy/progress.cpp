@@ -85,7 +85,7 @@ std::vector<Dependant> Progress::dependants(std::size_t resource, std::size_t no
     for (std::size_t m = 0; binds_stops(order) && m < facts_.nodes.size(); ++m) {
       const std::optional<Spot> up = first_up_after(order, m);
       if (!up || (order.group && m != node)) continue;
-      const bool is_surplus = needs_[resource].clone_stays && placed_[resource].node != node;
+      const bool is_surplus = needs_[resource].keeps_serving && placed_[resource].node != node;
       if (is_surplus && (up->node != node || (up->resource != order.then && needs_[order.then].founded))) continue;
       if (order.kind == OrderKind::mandatory || is_up(order.then, m)) found.push_back({order, up->resource, up->node});
     }

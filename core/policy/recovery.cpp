@@ -28,7 +28,7 @@ class Finder {
       stops_by_order(i);
       start(i);
       needs_[i].founded = is_founded(i);
-      needs_[i].clone_stays = resource(i).clone && needs_[i].founded;
+      needs_[i].keeps_serving = (resource(i).clone || has_suspected_copy(i)) && needs_[i].founded;
     }
     return std::move(needs_);
   }
@@ -39,6 +39,13 @@ class Finder {
 
   /// Stops there are ours to order. On a node that will be fenced they are implied, and never attempted.
   [[nodiscard]] bool ours(std::size_t i, std::size_t n) const { return facts_.at(i, n).control == Control::managed; }
+
+  [[nodiscard]] bool has_suspected_copy(std::size_t i) const {
+    for (std::size_t n = 0; n < nodes(); ++n) {
+      if (facts_.at(i, n).is_suspected) return true;
+    }
+    return false;
+  }
 
   /// One copy cannot be stopped, and is left; another one can, and does not wait for it.
   [[nodiscard]] bool one_is_held(std::size_t i) const {
@@ -93,7 +100,7 @@ class Finder {
     for (std::size_t n = 0; n < nodes(); ++n) {
       // A crashed primary is found as "promoted and failed" when its node returns. That must not demote its successor.
       const bool has_crashed = resource(i).is_role && resource(i).on[n]->activity == Activity::failed;
-      if (!facts_.at(i, n).is_active() || has_crashed) continue;
+      if (!facts_.at(i, n).is_active() || has_crashed || facts_.at(i, n).is_suspected) continue;
       ++copies;
       all_ours = all_ours && ours(i, n);
     }
@@ -106,7 +113,7 @@ class Finder {
       if (need.all_at_once) {
         need.stop[n] = Why{Reason::multiple_active,
                            fmt::format("it is {} on more than one node", resource(i).is_role ? "promoted" : "active")};
-      } else if (placed_[i].node != n) {
+      } else if (placed_[i].node != n && !facts_.at(i, n).is_suspected) {
         need.stop[n] = misplaced_why(i, n);
       } else if (place.activity == Activity::failed || (place.needs_stop && !facts_.at(i, n).needs_reload)) {
         need.stop[n] = failure_why(i, n);
@@ -120,8 +127,8 @@ class Finder {
       const OrderEdge& edge = picture_.orders[index];
       const bool goes_down = needs_[edge.first].goes_down() || facts_.is_in_progress(edge.first, Action::stop);
       if (!edge.pulls_down() || !goes_down) continue;
-      // The surplus instance of a clone takes down only what runs on its own node.
-      const bool is_surplus = needs_[edge.first].clone_stays;
+      // A surplus copy takes down only what runs on its own node.
+      const bool is_surplus = needs_[edge.first].keeps_serving;
       const bool applies = !is_surplus && edge.binds(placed_[i].node);
       need.below_goes_down = need.below_goes_down || (applies && !facts_.resources[i].is_active);
       for (std::size_t n = 0; n < nodes(); ++n) {

@@ -13,8 +13,9 @@ namespace duet::policy {
 /// What is to be done with one resource.
 struct Need {
   std::vector<std::optional<Why>> stop;  ///< per node: the copy there must be stopped, and why
-  /// An instance or a promoted role that stays where it is. Its dependants ignore that a surplus copy goes.
-  bool clone_stays = false;
+  /// The resource stays where it is, and any other copy is a surplus instance of a clone or only suspected. The stop
+  /// of that copy concerns only the dependants on its own node.
+  bool keeps_serving = false;
   bool all_at_once = false;        ///< active twice: all copies are stopped together
   bool starts = false;             ///< will be started at its place
   bool comes = false;              ///< `starts`, and nothing but other steps of this plan is in the way

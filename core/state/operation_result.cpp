@@ -3,6 +3,7 @@
 #include "core/state/operation_result.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/mutant.hpp"
@@ -18,6 +19,9 @@
 namespace duet {
 
 namespace {
+
+/// With the default timeout, a node that is busy booting has 100 s to answer a probe.
+constexpr std::uint32_t probe_attempts = 5;
 
 /// A result that counts, with the state that it concerns.
 struct Applied {
@@ -93,6 +97,44 @@ bool is_premature(ResourceOnNode& on, const OpResult& result) {
   on.probed = true;
   if (on.activity == Activity::unknown) on.activity = Activity::stopped;
   return true;
+}
+
+/// A monitor of a stopped resource asks the same question as a probe.
+void count_inconclusive_probe(Applied& at, const Circumstances& circumstances) {
+  FailureEffect& meaning = at.effects.meaning;
+  if (!at.state.allows(Feature::inconclusive_probes) || meaning.keeps_activity) return;
+  const bool searched =
+      at.result.action == Action::probe || (at.result.action == Action::monitor && circumstances.idle);
+  if (!at.found(Activity::failed)) {
+    at.on.inconclusive_probes = 0;
+  } else if (searched && (!circumstances.ran || at.on.inconclusive_probes > 0)) {
+    at.on.inconclusive_probes = std::min(at.on.inconclusive_probes + 1, probe_attempts);
+    // The parameters work on the other node, so "not configured" describes this node.
+    if (runs_elsewhere(at.resource, at.node) && std::exchange(meaning.fatal, false)) meaning.hard_ban = true;
+  }
+}
+
+/// Where a probe times out, a stop would probably time out too, and have the node fenced. That risk is taken only if a
+/// recovery or the node's leave is waiting for the answer. An unproven resource has no node fenced.
+bool should_probe_again(const Applied& at) {
+  const ResourceOnNode& on = at.on;
+  if (at.result.action != Action::probe || at.outcome.status != OpStatus::timed_out) return false;
+  if (on.inconclusive_probes == 0 || on.inconclusive_probes >= probe_attempts) return false;
+  if (on.needs_stop || on.stop_failed || on.transit != Transit::none || on.promotion != Promotion::none) return false;
+  const auto is_troubled = [&](const auto& place) {
+    const auto& [node, there] = place;
+    const bool lost_role = at.resource.last_promoted == node && there.promotion != Promotion::promoted;
+    const bool went_down = at.resource.last_node == node && there.activity != Activity::running;
+    return node != at.node && (lost_role || went_down);
+  };
+  return !at.resource.unproven && !at.state.node(at.node).leaving && std::ranges::none_of(at.resource.on, is_troubled);
+}
+
+/// The node's join can end meanwhile. An unknown activity makes the policy probe, and start the resource nowhere.
+void leave_unknown(Applied& at) {
+  at.on.probed = true;
+  at.on.activity = Activity::unknown;
+  if (!at.on.may_run) at.on.may_run = MayRun{at.state.nodes[at.node].incarnation.boot, at.on.highest_op};
 }
 
 void count_quick_failure(Applied& at) {
@@ -216,14 +258,20 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   if (result.id.valid()) on.pending.reset();
   if (is_premature(on, result)) return std::nullopt;
   const OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
-  const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome,
-                                         circumstances_of(state, config, found->second, node));
+  const Circumstances circumstances = circumstances_of(state, config, found->second, node);
+  const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome, circumstances);
   if (result.action == Action::start) settle_unfinished_start(on, result);
   if (result.id.valid()) settle_role_change(found->second, node, result);
   settle_live_change(state, found->second, node, result.action, meaning);
   if (!meaning.applies) return std::nullopt;
-  apply_effect(found->second, node, result.action, result.interval, outcome, meaning);
   Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
+  count_inconclusive_probe(at, circumstances);
+  if (should_probe_again(at)) {
+    leave_unknown(at);
+    after_probe(at);
+    return at.effects;
+  }
+  apply_effect(found->second, node, result.action, result.interval, outcome, at.effects.meaning);
   count_quick_failure(at);
   switch (result.action) {
     case Action::start:

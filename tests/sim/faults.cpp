@@ -236,6 +236,7 @@ void World::apply_agent_fault(const Fault& fault, SimNode& one, Rng& rng) {
     DUET_INVARIANT(kind == "probe-fail");
     agent.kind = AgentFault::Kind::fails;
     agent.exit_code = rng.chance(1, 2) ? 1 : 4;  // 2 and 5 would be a lie: they mean "not running"
+    if (rng.chance(1, 2)) agent.kind = AgentFault::Kind::hangs;
     agent.action = Action::probe;
   }
   std::erase_if(one.agent_faults, [&](const AgentFault& old) { return old.until <= scheduler.now(); });

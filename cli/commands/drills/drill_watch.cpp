@@ -73,6 +73,10 @@ DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, Nod
              std::ranges::count(surviving, id) > 0;
     });
   }
+  for (const Node& node : before.effective.nodes) {
+    if (node.id == target && method.fenced) continue;
+    for (const ObjectId& id : running_there(before, node.id)) copies_.emplace(id, node.id);
+  }
   down_.insert(report_.stopped.begin(), report_.stopped.end());
   for (const FenceEvent& event : before.state.fencing) old_fencings_.insert(event.id);
 }
@@ -81,11 +85,14 @@ void DrillWatch::take(const ClusterEvent& event) {
   report_.events.push_back(event);
   const EventStep step = step_of(event);
   if (step == EventStep::joined && event.node == target_) back_ = true;
+  if (step == EventStep::started && event.node) copies_.emplace(event.subject, *event.node);
   if (step == EventStep::stopped) {
+    if (event.node && !copies_.contains({event.subject, *event.node})) return;  // the stop after a failed probe
     if (down_.empty()) ++more_interruptions_;
     down_.insert(event.subject);
   } else if (report_.serves_after(event) && down_.erase(event.subject) > 0) {
     if (event.subject == report_.resource) back_ = true;
+    if (method_.fenced && event.node == target_ && more_interruptions_ > 0) moved_back_ = true;
     if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
   }
 }
@@ -134,10 +141,10 @@ void DrillWatch::judge_service() {
   for (const ObjectId& id : report_.twice) report_.complaints.push_back(fmt::format("{} ran on both nodes", id));
   for (const ObjectId& id : down_) report_.complaints.push_back(fmt::format("{} has not started again", id));
   if (more_interruptions_ > 0) {
-    report_.complaints.emplace_back(
-        report_.stopped.empty()
-            ? "a resource that should have kept running was interrupted"
-            : "a resource was interrupted again after its recovery; if it moved back, raise its resource-stickiness");
+    report_.complaints.emplace_back(report_.stopped.empty() ? "a resource that should have kept running was interrupted"
+                                    : moved_back_
+                                        ? "a resource moved back after its recovery; raise its resource-stickiness"
+                                        : "a resource was interrupted again after its recovery; duet events shows why");
   }
   if (report_.probed.empty()) return;
   if (report_.probe.silent_ms > pause_max_ms) {

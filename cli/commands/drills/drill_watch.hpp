@@ -85,6 +85,8 @@ class DrillWatch {
   std::map<std::string, NodeId> fenced_;  ///< by id
   bool back_ = false;                     ///< the node, or the resource
   bool whole_ = false;
+  bool moved_back_ = false;
+  std::set<std::pair<ObjectId, NodeId>> copies_;  ///< where each resource has run since the fault
   int more_interruptions_ = 0;
   std::string trouble_;  ///< why it is not whole, as the status says
 };

@@ -299,4 +299,20 @@ TEST_CASE("drill: what only duetd is to notice may interrupt nothing and fence n
   CHECK(complaints({joined}, {100, 4000, 4000}).size() == 1);
 }
 
+TEST_CASE("crash-test: only the stop of a running copy interrupts, and only a move needs stickiness", "[cli][drill]") {
+  Pair pair;
+  DrillWatch watch{*find_drill_method("sysrq"), pair.daemon.view, server1, {}};
+  pair.react(pair.daemon.view);
+  pair.tell(EventKind::resource, server1, "haproxy", "stopped", 9100);
+  const NodeId restarted_on = GENERATE(NodeId{}, NodeId{server1}, NodeId{server4});
+  if (restarted_on != NodeId{}) {
+    pair.tell(EventKind::resource, server4, "haproxy", "stopped", 9200);
+    pair.tell(EventKind::resource, restarted_on, "haproxy", "started", 9300);
+  }
+  watch.see(pair.daemon.view, pair.daemon.events.items);
+  const std::vector<std::string> complaints = watch.end({}, {}).complaints;
+  REQUIRE(complaints.size() == (restarted_on == NodeId{} ? 0U : 1U));
+  for (const std::string& text : complaints) CHECK(text.ends_with("stickiness") == (restarted_on == server1));
+}
+
 }  // namespace duet::cli::test

@@ -137,4 +137,13 @@ TEST_CASE_METHOD(ExaminedCluster, "status query: each word counts", "[cli][statu
   }
 }
 
+TEST_CASE_METHOD(ExaminedCluster, "health: a probe without an answer warns, and is no outage", "[cli][status]") {
+  ResourceOnNode& idle = view.state.resources["haproxy"].on[server4];
+  idle.activity = GENERATE(Activity::unknown, Activity::failed);
+  idle.may_run = haproxy().may_run;
+  idle.inconclusive_probes = 1;
+  CHECK(health() == 1);
+  CHECK_THAT(run("status").out, Catch::Contains("the probe of haproxy on server4 has not shown"));
+}
+
 }  // namespace duet::cli::test

@@ -47,7 +47,7 @@ DUET_FIELDS(OpOutcome, 6);
 DUET_FIELDS(PendingOp, 3);
 DUET_FIELDS(FailureRecord, 4);
 DUET_FIELDS(MayRun, 2);
-DUET_FIELDS(ResourceOnNode, 18);
+DUET_FIELDS(ResourceOnNode, 19);
 DUET_FIELDS(ResourceState, 9);
 DUET_FIELDS(Evidence, 7);
 DUET_FIELDS(Impairment, 3);
@@ -247,7 +247,7 @@ DUET_FIELDS(SetupReply, 2);
 template <class T>
 auto fields(const T& value) {
   constexpr std::size_t n = field_count<T>;
-  static_assert((n >= 1 && n <= 18) || n == 20, "not in the list above");
+  static_assert(n >= 1 && n <= 20, "not in the list above");
   if constexpr (n == 1) {
     const auto& [a] = value;
     return std::tie(a);
@@ -302,6 +302,9 @@ auto fields(const T& value) {
   } else if constexpr (n == 18) {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s);
+  } else if constexpr (n == 19) {
+    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t] = value;
+    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t);
   } else {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u);

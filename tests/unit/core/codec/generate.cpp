@@ -199,6 +199,7 @@ ResourceOnNode Generator::on_node() {
   out.transit = static_cast<Transit>(below(4));
   out.reload_refused = flip();
   out.unanswered_starts = u32();
+  out.inconclusive_probes = u32();
   return out;
 }
 

@@ -271,6 +271,8 @@ class Reader {
         item.caused_fencing = true;
       } else if (word.starts_with("quick=")) {
         item.quick_failures = static_cast<std::uint32_t>(score(word.substr(6)).value());
+      } else if (word == "inconclusive") {
+        item.inconclusive_probes = 1;
       } else if (word == "unanswered") {
         item.unanswered_starts = 1;
       } else if (word == "hard-ban") {

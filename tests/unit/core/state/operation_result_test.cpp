@@ -27,6 +27,28 @@ OpResult result_on(Joined& pair, Action action, OpStatus status, std::int32_t ex
   return result;
 }
 
+/// R serves on n4, and n1 is probed.
+struct ProbedBesideService : Joined {
+  ProbedBesideService() {
+    state.level = stream_minor;
+    on(n4).activity = Activity::running;
+    on(n4).may_run = MayRun{BootId{"b4"}, {1, 1, n1}};
+    resource().last_node = n4;
+    resource().unproven = false;
+  }
+  ResourceState& resource() { return state.resources.at("R"); }
+  Activity probe(OpStatus status, std::int32_t exit_code = 0) {
+    const OpId id{1, ++orders, n1};
+    on(n1).pending = PendingOp{id, Action::probe, ""};
+    REQUIRE(apply_result(state, config, n1, {id, "R", Action::probe, 0s, id, {status, exit_code, "", 0, 0}}));
+    REQUIRE(state.contradiction().empty());
+    return on(n1).activity;
+  }
+  bool is_suspected() { return is_suspected_copy(resource(), n1, MultipleActive::stop_start); }
+
+  std::uint32_t orders = 1;
+};
+
 }  // namespace
 
 TEST_CASE("operation result: only a stop or a probe that was ordered proves a stop", "[state][S1][S2]") {
@@ -70,6 +92,45 @@ TEST_CASE("operation result: an outdated one changes nothing", "[state][S9][PM2]
   const ClusterState before = pair.state;
   CHECK_FALSE(apply_result(pair.state, pair.config, n1, result));
   CHECK(pair.state == before);
+}
+
+TEST_CASE_METHOD(ProbedBesideService, "operation result: a probe that times out is repeated four times", "[state]") {
+  for (int attempt = 0; attempt < 4; ++attempt) REQUIRE(probe(OpStatus::timed_out) == Activity::unknown);
+  CHECK(on(n1).may_run);
+  SECTION("an answer leaves no failure") {
+    CHECK(probe(OpStatus::done, 7) == Activity::stopped);
+    CHECK(on(n1).failures.empty());
+    CHECK_FALSE(on(n1).may_run);
+  }
+  SECTION("a copy that is found is a second copy") {
+    CHECK(probe(OpStatus::done, 0) == Activity::running);
+    CHECK(probe(OpStatus::timed_out) == Activity::failed);
+    CHECK_FALSE(is_suspected());
+  }
+  SECTION("a stop follows the last attempt") {
+    CHECK(probe(OpStatus::timed_out) == Activity::failed);
+    CHECK(is_suspected());
+  }
+}
+
+TEST_CASE_METHOD(ProbedBesideService, "operation result: when a probe is not repeated", "[state]") {
+  SECTION("the service waits for its recovery") {
+    on(n4).activity = Activity::failed;
+  }
+  SECTION("the node leaves") {
+    state.nodes[n1].leaving = true;
+  }
+  SECTION("an older node applies the same result") {
+    state.level = 3;
+  }
+  CHECK(probe(OpStatus::timed_out) == Activity::failed);
+}
+
+TEST_CASE_METHOD(ProbedBesideService, "operation result: code 6 of a probe bans only from its node", "[state]") {
+  CHECK(probe(OpStatus::done, 6) == Activity::failed);
+  CHECK(is_suspected());
+  CHECK(on(n1).hard_ban);
+  CHECK_FALSE(resource().fatal);
 }
 
 }  // namespace duet::state_test
