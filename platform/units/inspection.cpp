@@ -36,6 +36,21 @@ int read_environment_files(sd_bus_message* message, std::vector<std::string>& ou
   return rc < 0 ? rc : sd_bus_message_exit_container(message);
 }
 
+int read_conditions(sd_bus_message* message, std::vector<UnitCondition>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(sbbsi)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sbbsi)");
+  const char* name = nullptr;
+  const char* value = nullptr;
+  int is_alternative = 0;
+  int is_negated = 0;
+  while (rc >= 0 &&
+         (rc = sd_bus_message_read(message, "(sbbsi)", &name, &is_alternative, &is_negated, &value, nullptr)) > 0) {
+    if (is_alternative == 0) out.push_back({name, value, is_negated != 0});
+  }
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
 int read_directories(sd_bus_message* message, const std::string& parent, std::vector<std::string>& out) {
   std::vector<std::string> names;
   const int rc = read_names(message, names);
@@ -64,7 +79,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "UnitFileState") return read_text(message, into.file_state);
   if (name == "SourcePath") return read_text(message, into.source_path);
   if (name == "WantedBy" || name == "RequiredBy") return read_names(message, into.wanted_by);
-  if (name == "Wants" || name == "Requires") return read_names(message, into.wants);
+  if (name == "Wants") return read_names(message, into.wants);
   if (names_parts(name)) return read_names(message, into.parts);
   if (name == "Triggers") return read_names(message, into.triggers);
   if (name == "TriggeredBy") return read_names(message, into.triggered_by);
@@ -72,6 +87,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "Environment") return read_names(message, into.environment);
   if (name == "EnvironmentFiles") return read_environment_files(message, into.environment_files);
   if (name == "Requires") return read_names(message, into.required);
+  if (name == "Conditions" || name == "Asserts") return read_conditions(message, into.conditions);
   if (name == "CacheDirectory") return read_directories(message, "/var/cache/", into.own_directories);
   if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
   if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);
@@ -118,6 +134,7 @@ std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) 
     return read_description(message, name, description);
   };
   if (rc < 0 || !read_dictionary(answer.get(), take)) return std::nullopt;
+  description.wants.insert(description.wants.end(), description.required.begin(), description.required.end());
   return description;
 }
 

@@ -12,6 +12,12 @@ struct sd_bus;
 
 namespace duet::units {
 
+struct UnitCondition {
+  std::string name;  ///< such as ConditionPathExists or AssertFileNotEmpty
+  std::string value;
+  bool is_negated = false;
+};
+
 struct UnitDescription {
   std::string load_state = "not-found";  ///< loaded, masked, bad-setting, ...
   std::string active_state = "inactive";
@@ -34,6 +40,7 @@ struct UnitDescription {
   std::string cgroup = {};  ///< below the mount of cgroups; empty while it has no process
   std::string mount_point = {};
   std::string mounted_device = {};
+  std::vector<UnitCondition> conditions = {};  ///< without the alternatives, which begin with "|"
 };
 
 class UnitInspector {

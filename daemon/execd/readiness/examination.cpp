@@ -193,6 +193,10 @@ class Examiner {
       if (file.starts_with("/etc/") && file.find('*') == std::string::npos && is_missing(file))
         return fmt::format("its EnvironmentFile {} does not exist", file);
     }
+    for (const units::UnitCondition& condition : unit.conditions) {
+      if (is_unmet(condition))
+        return fmt::format("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
+    }
     for (const std::string& name : unit.required) {
       const auto& other = describe(name);
       if (other && (other->load_state == "masked" || (other->load_state == "not-found" && !has_storage_elsewhere_)))
@@ -200,6 +204,14 @@ class Examiner {
                            other->load_state == "masked" ? "masked" : "not installed");
     }
     return {};
+  }
+
+  /// Only software and configuration are judged: the units that start with this one may make or remove other paths.
+  [[nodiscard]] bool is_unmet(const units::UnitCondition& condition) const {
+    const std::string& path = condition.value;
+    if (!path.starts_with("/etc/") && !path.starts_with("/usr/") && !path.starts_with("/opt/")) return false;
+    if (!condition.is_negated) return !condition.name.ends_with("Glob") && is_missing(path);
+    return condition.name.ends_with("PathExists") && !later_.contain(path) && !is_missing(path);
   }
 
   [[nodiscard]] bool is_missing(const std::string& path) const {
