@@ -196,7 +196,8 @@ std::vector<HealthReason> uncovered_reasons(const ClusterView& view) {
   for (const NodeId node : view.state.joined()) {
     ClusterState without = view.state;
     if (!lose_node(view.effective, without, node)) continue;
-    for (const ServiceRisk& risk : service_risks(view, view.effective, without)) {
+    const Plan plan = make_plan({view.effective, without, view.quorate, {}, false});
+    for (const ServiceRisk& risk : service_risks(view, view.effective, plan)) {
       const std::string name = view.effective.node_name(node);
       reasons.push_back(
           {Health::warning, fmt::format("if {} failed, {}", name, risk.text), "duet simulate --down " + name});
@@ -205,9 +206,7 @@ std::vector<HealthReason> uncovered_reasons(const ClusterView& view) {
   return reasons;
 }
 
-std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
-                                       const ClusterState& state) {
-  const Plan plan = make_plan({config, state, view.quorate, {}, false});
+std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config, const Plan& plan) {
   const std::set<ObjectId> unknown = unforeseeable(config, plan);
   const std::vector<NodeId> members = view.state.joined();
   std::vector<ServiceRisk> risks;

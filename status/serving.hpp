@@ -22,9 +22,9 @@ struct ServiceRisk {
   bool stops = false;  ///< false: it goes to a node that is not ready for it
   std::string text;
 };
-/// For each service that runs now, what speaks against its serving with that configuration and state. A service that
+/// For each service that runs now, what speaks against its serving with that configuration and plan. A service that
 /// the configuration disables has no risk.
 [[nodiscard]] std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
-                                                     const ClusterState& state);
+                                                     const Plan& plan);
 
 }  // namespace duet::cli

@@ -330,6 +330,7 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   if (!tell_at_end) tell();
   if (!waits) return Exit::ok;
   auto reached = wait_for(shell, change.goal, limit);
+  if (reached && change.planned == Change::Planned::yes) warn_of_failed_services(shell);
   if (reached && tell_at_end) tell();
   return reached;
 }

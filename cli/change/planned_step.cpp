@@ -10,6 +10,7 @@
 #include "core/model/readiness.hpp"
 #include "core/policy/plan.hpp"
 #include "status/serving.hpp"
+#include "status/status_parts.hpp"
 
 namespace duet::cli {
 
@@ -52,16 +53,18 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
                                        bool means_to_stop, bool is_safe) {
   ClusterConfig config = view.effective;
   ClusterState state = view.state;
-  const std::vector<ServiceRisk> anyway = service_risks(view, config, state);
+  const std::vector<ServiceRisk> anyway =
+      service_risks(view, config, make_plan({config, state, view.quorate, {}, false}));
   step(config, state);
+  const Plan plan = make_plan({config, state, view.quorate, {}, false});
   std::vector<std::string> objections;
-  for (const ServiceRisk& risk : service_risks(view, config, state)) {
+  for (const ServiceRisk& risk : service_risks(view, config, plan)) {
     if ((risk.stops && means_to_stop && !is_safe) ||
         std::ranges::count(anyway, risk.service, &ServiceRisk::service) > 0)
       continue;
     objections.push_back(risk.stops && means_to_stop ? risk.service + " would stop" : escape_line(risk.text, 400));
   }
-  add_differing_files(view, make_plan({config, state, view.quorate, {}, false}), objections);
+  add_differing_files(view, plan, objections);
   if (!is_renewed)
     objections.emplace_back("a node has not finished examining its readiness; one of its tests may be slow");
   return objections;
@@ -114,6 +117,19 @@ Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const Pla
   shell.note("Continue (yes/no)? ");
   if (shell.machine().read_line(false) == "yes") return {};
   return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});
+}
+
+void warn_of_failed_services(Shell& shell) {
+  const auto view = shell.view();
+  if (!view) return;
+  const Plan plan = plan_of(**view);
+  for (const auto& [id, resource] : (*view)->state.resources) {
+    const auto placed = plan.placement.find(id);
+    if (placed == plan.placement.end() || placed->second.node || placed->second.why.reason == Reason::disabled)
+      continue;
+    if (std::ranges::any_of(resource.on, [](const auto& place) { return !place.second.failures.empty(); }))
+      shell.warn(id + " has failed and runs on no node: " + stopped_reason(**view, plan, id));
+  }
 }
 
 }  // namespace duet::cli

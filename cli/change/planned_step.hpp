@@ -21,4 +21,7 @@ using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 [[nodiscard]] Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step,
                                                bool means_to_stop = false);
 
+/// For the end of --wait. A standby or ban has reached its goal even if the service could not start on the other node.
+void warn_of_failed_services(Shell& shell);
+
 }  // namespace duet::cli

@@ -8,10 +8,16 @@ LIST = "/etc/duet/readiness.conf"
 BREAK, MEND = f"echo '  blance roundrobin' >>{CONFIG}", f"sed -i /blance/d {CONFIG}"
 SQUATTER = ("systemd-run -u squatter python3 -c \"import socket, time; held = socket.create_server(('', 80)); "
             "time.sleep(99)\"; until ss -Hltn | grep -q ':80 '; do sleep 0.1; done")
+DROP_IN = "/run/systemd/system/haproxy.service.d/drift.conf"
+UNIT_LINE = f"printf '[Unit]\\n%s\\n' '{{}}' >{DROP_IN}; systemctl daemon-reload"
 DRIFTS = [  # what somebody does on server4, what the health says, what mends it
     (BREAK, "unknown keyword 'blance'", MEND),
     ("systemctl mask haproxy", "haproxy.service is masked", "systemctl unmask haproxy"),
     ("systemctl enable haproxy", "haproxy.service starts at boot", "systemctl disable haproxy"),
+    *((UNIT_LINE.format(line), words, UNIT_LINE.format("ConditionPathExists=/etc/hosts")) for line, words in (
+        ("Requires=hwclock.service", "it requires hwclock.service, which is masked"),
+        ("ConditionFileNotEmpty=/etc/licence", "ConditionFileNotEmpty=/etc/licence is not met"),
+        ("AssertPathExists=!/etc/hosts", "AssertPathExists=!/etc/hosts is not met"))),
     (SQUATTER, "its TCP port 80 is taken", "systemctl stop squatter"),
     (f"mv {LIST} /root/list", "has no line 'file haproxy.cfg PATH'", f"mv /root/list {LIST}"),
     ("echo 'tmpfs /srv/data tmpfs defaults 0 0' >>/etc/fstab", "/etc/fstab mounts /srv/data",
@@ -59,6 +65,17 @@ def test_drift_is_found_unasked_and_holds_back_no_failover(c):
         c.duet("server1", "resource meta haproxy ready-test=")
         for name in c.nodes:
             c.sh(name, f"sed -i '/^test own/d' {LIST}")
+
+
+def test_wait_tells_of_a_start_that_fails_unforeseen(c):
+    """The standby has taken effect, so the exit code stays 0."""
+    c.ready("server1")
+    c.sh("server4", UNIT_LINE.format("[Service]\nExecStartPre=/bin/false"))
+    try:
+        said = c.duet("server1", "node standby server1 --wait=30").stderr
+        expect("haproxy has failed and runs on no node" in said, said)
+    finally:
+        c.sh("server4", f"rm {DROP_IN}; systemctl daemon-reload")
 
 
 def test_doctor_compares_the_configuration(c):

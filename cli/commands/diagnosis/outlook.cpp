@@ -87,7 +87,7 @@ void add_outlook(const ClusterView& view, const ClusterConfig& config, const Clu
   simulation.settled = result.settled;
   add_steps(config, result, not_fenced, simulation);
   add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe, false}), simulation);
-  for (const ServiceRisk& risk : service_risks(view, config, state)) {
+  for (const ServiceRisk& risk : service_risks(view, config, make_plan({config, state, view.quorate, {}, false}))) {
     if (risk.stops) continue;  // its place shows that
     simulation.unready = true;
     simulation.notes.push_back(risk.text);
