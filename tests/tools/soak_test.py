@@ -97,9 +97,25 @@ class Judges(unittest.TestCase):
         self.border("outage", dict(steps=[step("kill-virtd"), step("power-cut")], outages={"web": [Span(10, 99)]}),
                     dict(steps=[step("kill-virtd"), step("standby")]))
 
-    def test_a_plain_cut_spares_the_node_that_runs_all_services(self):
-        self.border("fencing", dict(steps=[step("cut"), step("changes")], survivor="a", fenced=[Event("b", 15)]),
-                    dict(fenced=[Event("a", 15)]))
+    def test_a_bad_link_spares_the_preferred_survivor(self):
+        for link, other in itertools.product(("cut", "one-way-cut", "loss", "flap", "small-mtu"),
+                                             (step("changes"), step("full-run"), step("standby", "b"), step("loss"))):
+            self.border("fencing", dict(steps=[step(link), other], homes={"web": "a"}, fenced=[Event("b", 15)]),
+                        dict(fenced=[Event("a", 15)]))
+
+    def test_the_preferred_survivor_may_lose_once_it_is_hindered(self):
+        for other in (step("stop-duetd"), step("move", "b"), step("kill-virtd", "b")):
+            self.border("fencing", dict(steps=[step("cut"), other], homes={"web": "a"}, fenced=[Event("a", 15)]),
+                        dict(steps=[step("cut"), step("stop-duetd", "b")]))
+
+    def test_no_routine_step_is_a_cause_for_fencing(self):
+        for kind in kinds.ROUTINE:
+            self.border("fencing", dict(steps=[step(kind)]), dict(fenced=[Event("a", 15)]))
+
+    def test_a_full_run_excuses_only_a_start_and_a_hung_bus_nothing(self):
+        self.border("outage", dict(steps=[step("full-run"), step("standby", "b")], homes={"web": "b"},
+                                   outages={"web": [Span(10, 99)]}),
+                    dict(homes={"web": "a"}), dict(steps=[step("hang-dbus"), step("standby", "b")]))
 
     def test_only_a_step_that_came_late_excuses_a_broken_promise(self):
         cut = [step("promise"), step("power-cut", begin=60)]
@@ -170,7 +186,7 @@ class Schedules(unittest.TestCase):
             return {one.kind for plan in rounds[:count] for one in plan.steps}
         rounds = [plan for plan in drawn(5) if plan.steps[-1].kind != "promise"]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
-        self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS), names(500))
+        self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS | kinds.ROUTINE), names(500))
 
     def test_a_host_fails_only_where_there_are_two(self):
         drawn = {step.kind for one in itertools.islice(schedule.draw(1, True), 500) for step in one.steps}

@@ -17,7 +17,7 @@ from lab.settings import PREFIX, VIP, LabError
 
 from .judges import BOUNDS, OK_BEFORE_CUT
 from .observer import Observer
-from .pair import holds
+from .pair import PACKAGE, holds
 from .record import Applied, Event
 
 _ANSWER_WITHIN = 40  # seconds; Duet promises 30
@@ -234,6 +234,21 @@ def _cluster_stop(target: Target) -> None:
     target.command("duet cluster stop")
 
 
+def _routine(script: str, target: Target) -> None:
+    """The answer is not judged, because the other step may keep systemd or dpkg waiting."""
+    target.observer.ask(target.node, script, _ANSWER_WITHIN)
+
+
+def _upgrade(target: Target) -> None:
+    target.pair.drifts.append((target.node, f"dpkg -s duet | grep -q 'install ok installed' || dpkg -i {PACKAGE}"))
+    _routine(f"dpkg -i {PACKAGE}", target)
+
+
+def _stop_units(target: Target) -> None:
+    target.undo_in_this_boot(partial(target.node.sh, f"systemctl start --no-block duetd {_HELPERS}"))
+    _routine("systemctl stop 'duet*'", target)
+
+
 def _fence(target: Target) -> None:
     target.undo.callback(target.start_node)
     target.command(f"duet stonith fence {target.node.name} --off --yes", target.peer)
@@ -291,4 +306,11 @@ ACTIONS: dict[str, Callable[[Target], object]] = {
     "cluster-stop": _cluster_stop,
     "reboot": lambda target: target.command("systemctl start --no-block --job-mode=replace-irreversibly reboot.target"),
     "fence": _fence,
+    "restart-haproxy": partial(_routine, "systemctl try-restart haproxy"),
+    "reload-haproxy": partial(_routine, "systemctl try-reload-or-restart haproxy"),
+    "upgrade": _upgrade,
+    "rename-host": lambda target: target.shell("hostname renamed.lab.example", f"hostname {target.node.name}"),
+    "restart-corosync": partial(_routine, "systemctl try-restart corosync"),
+    "restart-units": partial(_routine, "systemctl try-restart 'duet*'"),
+    "stop-units": _stop_units,
 }

@@ -16,7 +16,11 @@ OK_BEFORE_CUT = 45  # for so long both nodes must say OK before the step `promis
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
-_BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-journal", "changes", "daemon-reload", "promise")
+# These steps neither stop a resource nor delay a fencing.
+_BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-journal", "hang-dbus", "full-run", "full-disk", "changes",
+               "daemon-reload", "promise", "reload-haproxy", "rename-host")
+# These steps stop resources of the haproxy group, on whichever node they are applied.
+_STOP_THE_GROUP = ("move", "restart", "secret", "second-copy")
 
 
 def _without(span: Span, excused: Iterable[Span]) -> float:
@@ -43,6 +47,18 @@ def no_write_lost(record: Record) -> Iterator[str]:
         yield f"{len(lost)} of {len(record.acknowledged)} acknowledged rows are missing, first row {min(lost)}"
 
 
+def _preferred_survivor(record: Record) -> str | None:
+    """The node of the haproxy group runs the most resources, and so fences first. None if a step can change that, or
+    make it miss its slot."""
+    home = record.homes.get("web")
+    for step in record.steps:
+        kind = KINDS[step.kind]
+        hinders = kind.place is Place.NODE and step.node == home and step.kind not in _BYSTANDERS
+        if hinders or kind.place is Place.HOST or kind.blocks or step.kind in _STOP_THE_GROUP:
+            return None
+    return home
+
+
 def _is_cause(step: Applied, event: Event, record: Record) -> bool:
     kind = KINDS[step.kind]
     after, end = kind.fence_after, step.end
@@ -50,14 +66,13 @@ def _is_cause(step: Applied, event: Event, record: Record) -> bool:
         if kind.kills_duetd and other.kind in ("hang-disk", "read-only-disk") and other.node == step.node:
             # duetd cannot start without its store, so it stays away.
             after, end = KINDS["break-duetd"].fence_after, max(end, other.end)
-        leaving = other.kind == "cluster-stop" and other.begin <= step.end and step.begin <= other.begin + LEAVE
+        leaving = KINDS[other.kind].leaves and other.begin <= step.end and step.begin <= other.begin + LEAVE
         if kind.kills_duetd and leaving and other.node == step.node:
             # systemd does not restart a unit that it is stopping, so corosync ends while the resources run.
             after = 0
     if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):
         return False
-    undisturbed = all(other is step or other.kind in _BYSTANDERS for other in record.steps)
-    if step.kind == "cut" and undisturbed and event.node == record.survivor:
+    if kind.place is Place.LINK and event.node == _preferred_survivor(record):
         return False
     postponed = [other.end + KINDS[other.kind].delay for other in record.steps if KINDS[other.kind].place is Place.HOST]
     return step.begin + after <= event.at <= max([end, *postponed]) + AFTERMATH
@@ -84,7 +99,8 @@ def _no_fit_node(record: Record, service: str) -> Iterator[Span]:
         return step.node if KINDS[step.kind].place is Place.NODE else KINDS[step.kind].place
 
     yield from (Span(step.begin, step.end + AFTERMATH) for step in record.steps if KINDS[step.kind].blocks)
-    needed = [step for step in record.steps if KINDS[step.kind].impairs and service in KINDS[step.kind].services]
+    needed = [step for step in record.steps if KINDS[step.kind].impairs and service in KINDS[step.kind].services
+              and not (KINDS[step.kind].only_starts and step.node == record.homes.get(service))]
     for one, other in combinations(needed, 2):
         needs_fencing = any(KINDS[step.kind].fence_after is not None for step in (one, other))
         if place(one) != place(other) and (needs_fencing or Place.HOST not in (place(one), place(other))):

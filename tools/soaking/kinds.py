@@ -8,7 +8,7 @@ from typing import NamedTuple
 class Place(Enum):
     """What a step affects."""
     NODE = "node"
-    LINK = "link"  # between the nodes, so either of them may be fenced
+    LINK = "link"  # between the nodes
     HOST = "host"
 
 
@@ -23,6 +23,8 @@ class Kind(NamedTuple):
     kills_duetd: bool = False
     blocks: bool = False  # the node is lost together with its fence device, so nothing may be taken over
     services: tuple[str, ...] = ("web", "front", "database")  # those that need what it impairs
+    only_starts: bool = False  # it does not impair a service that runs on its node already
+    leaves: bool = False  # its node leaves the cluster
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -55,8 +57,8 @@ FAULTS = {
     "kill-virtd": Kind(lasts=True, impairs=True, delay=30, place=Place.HOST),
     "stop-virtd": Kind(lasts=True, impairs=True, delay=30, place=Place.HOST),
     "hang-journal": Kind(lasts=True, housekeeping=True),
-    "hang-dbus": _SICK,
-    "full-run": _SICK,
+    "hang-dbus": Kind(lasts=True, housekeeping=True),
+    "full-run": _SICK._replace(only_starts=True),
     "full-disk": _SICK_DISK,
     "read-only-disk": _SICK_DISK,
     "hang-disk": _SICK_DISK,
@@ -84,8 +86,18 @@ COMMANDS = {
     "secret": Kind(),
     "reloads": Kind(delay=10),
     "daemon-reload": Kind(),
-    "cluster-stop": Kind(lasts=True, impairs=True),
+    "cluster-stop": Kind(lasts=True, impairs=True, leaves=True),
     "reboot": Kind(impairs=True),
     "fence": Kind(lasts=True, impairs=True, fence_after=0),
 }
-KINDS = FAULTS | HOST_FAULTS | COMMANDS | {"promise": Kind(lasts=True)}
+# What administrators and packages do without asking Duet.
+ROUTINE = {
+    "restart-haproxy": Kind(),
+    "reload-haproxy": Kind(),
+    "upgrade": Kind(delay=10),
+    "rename-host": Kind(lasts=True),
+    "restart-corosync": Kind(impairs=True, leaves=True),
+    "restart-units": Kind(impairs=True, leaves=True),
+    "stop-units": Kind(lasts=True, impairs=True, leaves=True),
+}
+KINDS = FAULTS | HOST_FAULTS | COMMANDS | ROUTINE | {"promise": Kind(lasts=True)}

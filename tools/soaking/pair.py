@@ -17,6 +17,7 @@ from .software import Software
 
 DATABASE_ADDRESS = "10.77.0.101"
 FRONT_ADDRESS = "10.88.0.100"  # on an interface that can lose its carrier while corosync's link lives
+PACKAGE = "/root/duet.deb"  # in the nodes
 _HEALTHY_WITHIN = 60  # seconds
 _STREAMS_WITHIN = 15
 _HERE = Path(__file__).resolve().parent
@@ -58,7 +59,8 @@ class Pair:
     def build(self) -> None:
         """From nothing, or in place of the present nodes."""
         self.acknowledged, self.drifts = [], []
-        self.lab.up(self.journal, "database", packages=self.software.packages, files=self.software.files | _FILES,
+        files = self.software.files | _FILES | {PACKAGE: (self.software.packages.files["duet"], 0o644)}
+        self.lab.up(self.journal, "database", packages=self.software.packages, files=files,
                     prepare=disk.PREPARATION, two_hosts=self.two_hosts)
         first, second = self.nodes
         for node in self.nodes:

@@ -28,7 +28,7 @@ def play(pair: Pair, plan: Round) -> tuple[Record, dict[str, str]]:
         try:
             roles = pair.roles()
             pair.move_web(roles[plan.web])
-            record.survivor = roles["primary"].name if plan.web == "primary" else None
+            record.homes = dict.fromkeys(("web", "front"), roles[plan.web].name) | {"database": roles["primary"].name}
             procs.wait_until(lambda: not observer.troubled_for(), 20, "all is served before the first step", 0.2)
             statuses["during-faults"] = _apply_all(observer, plan, roles)
             _wait_served(observer)

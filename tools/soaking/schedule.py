@@ -6,11 +6,11 @@ import re
 from typing import Iterator, NamedTuple
 
 from .judges import BOUNDS, OK_BEFORE_CUT
-from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS
+from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, ROUTINE
 
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
-_NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address")
+_NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address", "restart-haproxy", "reload-haproxy")
 _STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
 
 
@@ -45,7 +45,8 @@ def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     while True:
         for fault in dice.sample(sorted(faults), len(faults)):
-            other = dice.choice([name for name in sorted(faults | COMMANDS) if not _conflict(name, fault)])
+            others = ROUTINE if dice.random() < 0.25 else faults | COMMANDS
+            other = dice.choice([name for name in sorted(others) if not _conflict(name, fault)])
             first, second = sorted(dice.sample([fault, other], 2), key=lambda name: not KINDS[name].lasts)
             at = dice.randint(0, 6 if KINDS[first].lasts else 1)
             # Only a fault that outlasts the bound shows whether the service returns without its repair.
