@@ -70,7 +70,7 @@ std::optional<std::size_t> pinned_node(const Assessment& facts, std::size_t i) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const Copy& copy = facts.at(i, n);
     if (!copy.is_manual() || !copy.is_active() || facts.nodes[n].to_be_fenced) continue;
-    if (!copy.state->caused_fencing && !copy.is_suspected) return n;
+    if (!copy.state->caused_fencing && copy.state->inconclusive_probes == 0) return n;
     if (!banned) banned = n;
   }
   if (banned) return banned;
