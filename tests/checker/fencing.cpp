@@ -33,7 +33,12 @@ class TrueCause final : public Checker {
         if (event.get("status") != "voided" && event.get("status") != "cancelled") ended(now, event);
         return;
       case TraceKind::op_end:  // a probe that has outlived its duetd tells nobody anything: the next one probes anew
-        if (event.get("action") == "probe") end_failed_stop(now, event);
+        if (event.get("action") == "probe" && !outlived_[event.boot].contains(std::string{event.get("op")}))
+          end_failed_stop(now, event);
+        probing_[event.boot].erase(std::string{event.get("op")});
+        return;
+      case TraceKind::op_begin:
+        if (event.get("action") == "probe") probing_[event.boot].emplace(event.get("op"));
         return;
       case TraceKind::dev_result:
         if (event.get("action") == "status")
@@ -49,6 +54,7 @@ class TrueCause final : public Checker {
         return;
       case TraceKind::proc_exit:
         if (event.get("process") != "duetd") return;
+        outlived_[event.boot].merge(probing_[event.boot]);
         gone_[event.node] = silent_from(now, event.node);
         outside_.erase(event.node);
         return;
@@ -178,7 +184,9 @@ class TrueCause final : public Checker {
   }
 
   const ClusterModel& model_;
-  Duration startup_wait_{120s};  ///< S4(e), unless the configuration has another one
+  std::map<std::string, std::set<std::string>> probing_;   ///< by boot: the ids of probes in progress
+  std::map<std::string, std::set<std::string>> outlived_;  ///< those of them that an earlier duetd began
+  Duration startup_wait_{120s};                            ///< S4(e), unless the configuration has another one
   std::map<std::string, std::string> causes_;
   std::map<std::string, std::map<std::string, std::optional<Duration>>> failed_stops_;  ///< boot, resource: until when
   std::map<std::string, std::pair<Duration, bool>> says_off_;  ///< asker's boot: the last answer about the power state

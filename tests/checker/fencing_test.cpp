@@ -97,6 +97,11 @@ TEST_CASE("fencing: a failed stop that has succeeded since is no reason any more
   };
   CHECK(run("action=stop rc=0").contains("S4"));
   CHECK(run("action=probe rc=7").empty());  // no duetd has taken that result
+  const std::string begun = "4.5 n2/b op_begin resource=r action=probe op=1.2.1\n";
+  const std::string restart = "4.5 n2/b proc_exit process=duetd\n4.5 n2/b proc_start process=duetd\n";
+  const std::string rest = stopped + dispatch_of("stop_failed", "16");
+  CHECK_FALSE(violated_by(both_up + failed + begun + restart + rest).contains("S4"));
+  CHECK(violated_by(both_up + failed + restart + begun + rest).contains("S4"));
 }
 
 TEST_CASE("fencing: the word of a host is none without that of the device", "[checker][S4]") {
