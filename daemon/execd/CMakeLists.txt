@@ -7,10 +7,11 @@ duet_library(execd LAYER 7
           agent_command.cpp agent_log.cpp boot.cpp cluster_control.cpp drill_faults.cpp file_check.cpp last_starts.cpp
           machine_service.cpp node_files.cpp notice_key.cpp operations.cpp password_check.cpp places.cpp
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
-          unit_parts.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
+          unit_family.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
           network_returns.cpp reloads.cpp stray_addresses.cpp
           sbd_calls.cpp sbd_disk_reader.cpp sbd_process.cpp sbd_reliance.cpp sbd_setup.cpp sbd_watch.cpp
           readiness/examination.cpp readiness/list.cpp readiness/software.cpp readiness/storage.cpp readiness/watch.cpp
+          paused_triggers.cpp unit_stop.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process sbd service setup trace units xvm
   LINKS fmt::fmt)
 

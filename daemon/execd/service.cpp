@@ -13,6 +13,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "daemon/execd/notice_key.hpp"
 #include "daemon/execd/own_space.hpp"
+#include "daemon/execd/paused_triggers.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
@@ -251,6 +252,7 @@ void Service::take(const ForgetResource& order) {
   const auto carrier = carrier_of(order.agent, settings_);
   const auto unit = unit_name(order.agent.type);
   if (!carrier || *carrier != Carrier::unit || !unit) return;
+  PausedTriggers{settings_}.resume(*units_, *unit);
   if (remove_drop_in(settings_, *unit)) units_->reload([](const Result<void>&) {});
 }
 

@@ -39,11 +39,19 @@ void ServiceChecks::set(const ObjectId& resource, const Attributes& settings, st
 void ServiceChecks::clear() {
   checkers_.clear();
   wanted_.clear();
+  interrupted_.clear();
+  report_warnings();
+}
+
+void ServiceChecks::set_interrupted(const ObjectId& resource, bool interrupted) {
+  if (interrupted ? !interrupted_.insert(resource).second : interrupted_.erase(resource) == 0) return;
+  checkers_.erase(resource);
+  begin_checker(resource);
   report_warnings();
 }
 
 void ServiceChecks::begin_checker(const ObjectId& resource, std::uint32_t unanswered_starts) {
-  if (!wanted_.contains(resource) || changing_.contains(resource)) return;
+  if (!wanted_.contains(resource) || changing_.contains(resource) || interrupted_.contains(resource)) return;
   Attributes settings = wanted_.at(resource);
   if (const auto check = parse_check(settings); check && unanswered_starts > 0) {
     settings["check-start-period"] = format_duration(lengthened_start_period(check->start_period, unanswered_starts));
@@ -90,6 +98,7 @@ void ServiceChecks::report_warnings() {
 void ServiceChecks::operation_began(const RunAgent& order) {
   if (!may_interrupt_service(order.action)) return;
   changing_.insert(order.resource);
+  interrupted_.erase(order.resource);
   checkers_.erase(order.resource);
   report_warnings();
   if (order.action == Action::stop || order.action == Action::demote) help_to_stop(order);

@@ -27,6 +27,8 @@ class ServiceChecks {
   /// period of a check that begins now.
   void set(const ObjectId& resource, const Attributes& settings, std::uint32_t unanswered_starts = 0);
   void clear();
+  /// A service is not checked while somebody else restarts it, and gets a new start period afterwards.
+  void set_interrupted(const ObjectId& resource, bool interrupted);
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
   /// Why this operation fails although its agent is content; empty if it does not.
@@ -44,6 +46,7 @@ class ServiceChecks {
   Hooks hooks_;
   std::map<ObjectId, Attributes> wanted_;
   std::set<ObjectId> changing_;
+  std::set<ObjectId> interrupted_;
   std::set<ObjectId> failed_;  ///< outlasts the watch, which ends before the stop begins
   std::map<ObjectId, Timer> kills_;
   Fitness reported_{.checks = std::vector<ServiceNote>{}};

@@ -6,14 +6,13 @@ namespace duet::execd {
 
 StrayUnits::StrayUnits(units::UnitManager* units, Hint hint) : units_{units}, hint_{std::move(hint)} {
   if (units_ == nullptr) return;
-  observer_ = units_->observe(
-      {.job_removed = [](const std::string&, const std::string&) {},
-       .unit_changed = [this](const units::UnitChange& change) { take_change(change.path, change.active_state); },
-       .connected =
-           [this] {
-             for (const auto& [resource, unit] : watched_) query(resource, unit.name);
-           },
-       .lost = [] {}});
+  observer_ = units_->observe({.job_removed = [](const std::string&, const std::string&) {},
+                               .unit_changed = [this](const units::UnitChange& change) { take_change(change); },
+                               .connected =
+                                   [this] {
+                                     for (const auto& [resource, unit] : watched_) query(resource, unit.name);
+                                   },
+                               .lost = [] {}});
 }
 
 void StrayUnits::watch(const ObjectId& resource, const std::string& unit) {
@@ -28,15 +27,14 @@ void StrayUnits::query(const ObjectId& resource, const std::string& name) {
     const auto found = watched_.find(resource);
     if (found == watched_.end() || found->second.name != name) return;
     found->second.path = state->path;
-    take_change(state->path, state->active_state);
+    take_change(*state);
   });
 }
 
-void StrayUnits::take_change(const std::string& path, const std::string& active_state) {
-  if (active_state.empty()) return;
+void StrayUnits::take_change(const units::UnitChange& change) {
   for (auto& [resource, unit] : watched_) {
-    if (unit.path != path) continue;
-    const bool was_active = std::exchange(unit.active, active_state == "active");
+    if (unit.path != change.path) continue;
+    const bool was_active = std::exchange(unit.active, change.is_up());
     if (unit.active && !was_active) hint_({resource, "unit " + unit.name + " was started outside the cluster"});
   }
 }

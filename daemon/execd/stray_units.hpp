@@ -31,7 +31,7 @@ class StrayUnits {
     bool active = false;
   };
   void query(const ObjectId& resource, const std::string& name);
-  void take_change(const std::string& path, const std::string& active_state);
+  void take_change(const units::UnitChange& change);
 
   units::UnitManager* units_;
   Hint hint_;

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <utility>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
@@ -31,6 +32,9 @@ namespace {
 constexpr const char* drop_in_name = "/50-duet.conf";
 constexpr Duration retry_pause{100ms};
 constexpr Duration journal_wait{300ms};  ///< a slow disk must not hold up the recovery
+/// `systemctl stop X; systemctl start X` is a restart too. The recovery from a mere stop is later by this time.
+constexpr Duration manual_start_wait{250ms};
+constexpr Duration restart_loop_wait{5s};  ///< of a probe, for a start that Restart= has caused
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
@@ -39,21 +43,15 @@ std::string drop_in_directory(const Settings& settings, const std::string& unit)
 /// `Before=` makes systemd stop us, and with us the resources, before it touches the unit at shutdown. The start limit
 /// would refuse our restarts; how often is the business of migration-threshold.
 std::string drop_in_text(const std::string& unit) {
-  std::string text = "[Unit]\nDescription=Cluster Controlled " + unit.substr(0, unit.rfind('.')) +
+  const std::string stem = unit.substr(0, unit.rfind('.'));
+  // A backslash at the end of a line would join the next line to it.
+  std::string text = "[Unit]\nDescription=Cluster Controlled " + (stem.ends_with('\\') ? unit : stem) +
                      "\nBefore=" + duetd_unit + "\nStartLimitIntervalSec=0\n";
   if (unit.ends_with(".service")) text += "\n[Service]\nRestart=no\n";
   return text;
 }
 
 enum class DropIn { present, written };
-
-bool is_up(const units::UnitState& state) {
-  return state.active_state == "active" || state.active_state == "reloading" || state.active_state == "refreshing";
-}
-
-bool is_on_its_way(const units::UnitState& state) {
-  return state.active_state == "activating" || state.active_state == "deactivating";
-}
 
 /// What a unit logged long before it failed does not explain the failure.
 WallTime shortly_before_failure(const units::UnitState& state) {
@@ -110,8 +108,10 @@ std::unique_ptr<UnitOperation> UnitOperation::begin(Loop& loop, units::UnitManag
 
 UnitOperation::UnitOperation(Loop& loop, units::UnitManager& units, const Settings& settings, const RunAgent& order,
                              Done done)
-    : units_{units},
+    : loop_{loop},
+      units_{units},
       settings_{settings},
+      paused_{settings},
       order_{order},
       done_{std::move(done)},
       began_{boot_now()},
@@ -145,17 +145,22 @@ void UnitOperation::step() {
     auto name = unit_name(order_.agent.type);
     if (!name) return finish(OpStatus::not_installed, code(OcfExit::args), name.error().what);
     unit_ = std::move(*name);
+    // A trigger's own start or stop decides from now on whether it runs.
+    if (order_.action == Action::start || order_.action == Action::stop) paused_.remove(unit_);
+  }
+  if (order_.action == Action::stop) {
+    stop_ = std::make_unique<UnitStop>(loop_, units_, paused_, unit_, [this] {
+      paused_.remove(unit_);  // the stop of its service may have paused it meanwhile
+      finish(OpStatus::done, code(OcfExit::success), "");
+    });
+    return;
   }
   units_.query(unit_, guarded([this](const Result<units::UnitState>& state) { take_state(state); }));
 }
 
 void UnitOperation::take_error(const Error& error) {
-  // A stop that fails has the node fenced: whatever systemd says, it is asked for again until the time-out.
-  const bool stop = order_.action == Action::stop;
-  if (error.code == Errc::try_again || (stop && error.code != Errc::not_found)) return again_.arm_in(retry_pause);
+  if (error.code == Errc::try_again) return again_.arm_in(retry_pause);
   if (error.code == Errc::not_found) {
-    // What is unknown does not run.
-    if (stop) return finish(OpStatus::done, code(OcfExit::success), "");
     return finish(OpStatus::not_installed, code(OcfExit::installed), unit_ + " does not exist: " + error.what);
   }
   finish(OpStatus::done, code(OcfExit::generic), unit_ + ": " + error.what);
@@ -163,16 +168,14 @@ void UnitOperation::take_error(const Error& error) {
 
 void UnitOperation::take_state(const Result<units::UnitState>& state) {
   if (!state) return take_error(state.error());
-  path_ = state->path;
-  parts_ = state->parts;
   switch (order_.action) {
     case Action::probe:
     case Action::monitor:
-      return take_state_for_monitor(*state);
+      return take_state_for_look(*state);
     case Action::start:
       return take_state_for_start(*state);
     case Action::stop:
-      return begin_stop();
+      return;  // UnitStop reads the states itself
     case Action::promote:
     case Action::demote:
     case Action::notify:
@@ -184,24 +187,72 @@ void UnitOperation::take_state(const Result<units::UnitState>& state) {
   }
 }
 
-void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
+void UnitOperation::take_state_for_look(const units::UnitState& state) {
   // A monitor makes up for a start that found no space for it.
-  if ((order_.action == Action::probe || is_up(state)) && !reloaded_) {
+  if ((order_.action == Action::probe || state.is_up()) && !reloaded_) {
     reloaded_ = true;
     const auto drop_in = write_drop_in(settings_, unit_);
     owes_reload_ = drop_in && *drop_in == DropIn::written;
   }
-  if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
-  // To a probe what has a job is not down: the start of an executor that was killed may be waiting for its turn.
-  if (is_on_its_way(state) || (order_.action == Action::probe && state.has_job)) return look_again_later(state);
-  if (order_.action == Action::probe) {
-    const bool masked = state.load_state == "masked";
-    if (masked) return finish_when_gone(OpStatus::not_installed, code(OcfExit::installed), unit_ + " is masked");
-    return finish_when_gone(OpStatus::done, code(OcfExit::not_running), state.active_state);
+  // Triggers are still paused if somebody else has started the unit.
+  if (state.is_up()) paused_.resume(units_, unit_);
+  if (state.is_up() || paused_.contains(unit_)) return finish(OpStatus::done, code(OcfExit::success), "");
+  if (order_.action == Action::probe) return take_state_for_probe(state);
+  take_state_for_monitor(state);
+}
+
+void UnitOperation::take_state_for_probe(const units::UnitState& state) {
+  if (state.is_down()) {
+    return read_family(units_, unit_, {},
+                       guarded([this](const Result<UnitFamily>& family) { take_family_for_probe(family); }));
   }
-  if (state.active_state == "failed") {
-    return finish_with_journal(code(OcfExit::not_running), shortly_before_failure(state), state.active_state, "");
+  look_again_later(state);
+  if (state.phase() == units::Phase::awaits_restart) {
+    // Restart=no does not cancel a restart that is already scheduled. This job does, and there is no process to end.
+    log::write(log::Level::notice, unit_ + " is in a restart loop: cancelling its next restart");
+    return units_.begin_job(units::JobKind::stop_now, unit_, [](const Result<std::string>&) {});
   }
+  // Without Restart=no in force, the unit might never stop changing.
+  if (std::exchange(owes_reload_, false)) units_.reload([](const Result<void>&) {});
+  if (state.active_state != "activating" || boot_now() - began_ < restart_loop_wait) return;
+  units_.service_end(state.path, guarded([this](const Result<units::ServiceEnd>& end) {
+                       if (!end || end->restarts == 0) return;
+                       finish(OpStatus::done, code(OcfExit::generic),
+                              unit_ + " is in a restart loop; see journalctl -u " + unit_);
+                     }));
+}
+
+/// "Not running" lets the unit start elsewhere, so a probe waits for the end of a stop that is under way. A dependent
+/// that simply runs may do so for its own sake, as a socket or as another resource.
+void UnitOperation::take_family_for_probe(const Result<UnitFamily>& family) {
+  if (!family || family->empty() || !family->front().state.is_down()) return again_.arm_in(retry_pause);
+  const units::UnitState& own = family->front().state;
+  for (const FamilyMember& member : *family) {
+    if (member.has_remains || member.state.is_stopping()) {
+      obstacle_ = why_not_gone(member);
+      return again_.arm_in(retry_pause);
+    }
+    if (!member.is_gone() && std::ranges::count(own.triggers, member.name) > 0) {
+      return finish(OpStatus::done, code(OcfExit::generic),
+                    fmt::format("{} is {}, but {} still runs", unit_, own.active_state, member.name));
+    }
+  }
+  if (own.load_state == "masked")
+    return finish(OpStatus::not_installed, code(OcfExit::installed), unit_ + " is masked");
+  finish(OpStatus::done, code(OcfExit::not_running), own.active_state);
+}
+
+void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
+  if (state.phase() == units::Phase::changing) {
+    stopped_since_.reset();
+    return look_again_later(state);
+  }
+  if (state.phase() != units::Phase::stopped) {
+    return finish_with_journal(code(OcfExit::not_running), shortly_before_failure(state), "failed", "");
+  }
+  if (!stopped_since_) stopped_since_ = boot_now();
+  const Instant due = *stopped_since_ + manual_start_wait;
+  if (boot_now() < due && due + manual_start_wait < began_ + order_.timeout) return again_.arm(due);
   finish(OpStatus::done, code(OcfExit::not_running), state.active_state);
 }
 
@@ -218,56 +269,47 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
   // Safe without it: systemd restarts the unit only here, and not after a stop.
   if (!drop_in) log::write(log::Level::warning, unit_ + " starts without its drop-in: " + drop_in.error().what);
   const bool due = drop_in == DropIn::written || state.needs_reload;
-  if (!due || reloaded_) return begin_job(units::JobKind::start);
+  if (!due || reloaded_) return begin_start();
   reloaded_ = true;  // once: a unit whose file somebody else has changed again must not keep us here
   units_.reload(guarded([this](const Result<void>& done) {
     if (!done && done.error().code != Errc::storage) return take_error(done.error());
     if (!done) log::write(log::Level::warning, unit_ + " starts as systemd last read it: " + done.error().what);
-    begin_job(units::JobKind::start);
+    begin_start();
   }));
 }
 
 /// A job that is done does not mean that the service runs: a condition of the unit may have failed, or the process has
 /// ended at once.
 void UnitOperation::take_state_after_start(const units::UnitState& state) {
-  if (is_up(state)) return finish(OpStatus::done, code(OcfExit::success), "");
-  if (is_on_its_way(state)) return look_again_later(state);
-  if (state.active_state == "failed") {
+  if (state.is_up()) return finish(OpStatus::done, code(OcfExit::success), "");
+  if (state.phase() == units::Phase::changing) return look_again_later(state);
+  if (state.phase() != units::Phase::stopped) {
     return finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " is failed right after starting",
                                "; see journalctl -u " + unit_);
   }
   finish(OpStatus::done, code(OcfExit::generic), why_down_after_start(unit_, state));
 }
 
-/// While duetd itself is being stopped, as at shutdown, the drop-in's Before= has systemd hold back the unit's stop
-/// until duetd has ended, and duetd waits for this very stop. Only then the order is set aside.
-void UnitOperation::begin_stop() {
-  units_.query(duetd_unit, guarded([this](const Result<units::UnitState>& manager) {
-                 stop_kind_ = manager && manager->has_job ? units::JobKind::stop_now : units::JobKind::stop;
-                 begin_job(stop_kind_);
-               }));
-}
-
-void UnitOperation::begin_job(units::JobKind kind) {
-  units_.begin_job(kind, unit_, guarded([this](const Result<std::string>& job) { take_job(job); }));
+/// The triggers come first, because systemd refuses to start the socket of a service that runs.
+void UnitOperation::begin_start() {
+  paused_.resume(units_, unit_, guarded([this](const Result<void>& resumed) {
+                   if (!resumed) return take_error(resumed.error());
+                   units_.begin_job(units::JobKind::start, unit_,
+                                    guarded([this](const Result<std::string>& job) { take_job(job); }));
+                 }));
 }
 
 void UnitOperation::take_job(const Result<std::string>& job) {
-  // That a unit which was there a moment ago is not found proves nothing yet: its state does.
-  if (!job && order_.action == Action::stop) return again_.arm_in(retry_pause);
   if (!job) return take_error(job.error());
   job_ = *job;
 }
 
 void UnitOperation::take_end_of_job(const std::string& result) {
   job_.clear();
-  if (result == "done" && order_.action == Action::start) {
+  if (result == "done") {
     started_ = true;
     return step();
   }
-  if (result == "done") return finish_when_gone(OpStatus::done, code(OcfExit::success), "");
-  // Somebody else's job took its place: the stop is asked for again until the time-out.
-  if (order_.action == Action::stop && result != "timeout") return again_.arm_in(retry_pause);
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
   finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " failed to start",
                       fmt::format(" (systemd: {}); see journalctl -u {}", result, unit_));
@@ -291,47 +333,15 @@ void UnitOperation::finish_with_journal(int exit_code, WallTime since, const std
 void UnitOperation::time_out() {
   if (finish_unexplained_) return finish_unexplained_();
   if (!job_.empty()) units_.cancel_job(job_);
+  const std::string obstacle = stop_ ? stop_->obstacle() : obstacle_;
   finish(OpStatus::timed_out, code(OcfExit::generic),
          fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(order_.timeout),
-                     remains_ ? "; some of its processes cannot be killed" : "",
-                     live_part_.empty() ? "" : "; its part " + live_part_ + " has not stopped"));
+                     obstacle.empty() ? "" : "; ", obstacle));
 }
 
 void UnitOperation::cancel() {
   if (!job_.empty()) units_.cancel_job(job_);
   finish(OpStatus::cancelled, code(OcfExit::generic), "");
-}
-
-/// What a stop and a probe say of a unit that is down lets it start elsewhere: a process that hangs in a system call
-/// may still write.
-void UnitOperation::finish_when_gone(OpStatus status, int exit_code, const std::string& reason) {
-  const auto take_remains = guarded([this, status, exit_code, reason](const Result<bool>& remains) {
-    remains_ = remains.value_or(false);
-    const bool passing = !remains && remains.error().code == Errc::try_again;
-    if (remains_ || passing) return again_.arm_in(retry_pause);
-    finish(status, exit_code, reason);
-  });
-  find_live_parts(units_, parts_, guarded([this, take_remains](const Result<UnitParts>& live) {
-                    if (waits_for_parts(live)) return again_.arm_in(retry_pause);
-                    units_.has_remains(unit_, path_, take_remains);
-                  }));
-}
-
-/// A stop that sets the order aside does not reach the parts, so they get jobs of their own. A probe waits only for
-/// those that are stopping: a part may run for its own sake, as a socket or as another resource.
-bool UnitOperation::waits_for_parts(const Result<UnitParts>& live) {
-  if (!live) return true;
-  const bool stop = order_.action == Action::stop;
-  const auto awaited = std::find_if(live->begin(), live->end(), [stop](const UnitPart& part) {
-    return stop || part.state.active_state == "deactivating";
-  });
-  live_part_ = awaited == live->end() ? std::string{} : awaited->name;
-  if (stop) {
-    for (const std::string& part : parts_to_stop(*live)) {
-      units_.begin_job(stop_kind_, part, [](const Result<std::string>&) {});
-    }
-  }
-  return !live_part_.empty();
 }
 
 void UnitOperation::finish(OpStatus status, int exit_code, const std::string& reason) {
@@ -341,6 +351,7 @@ void UnitOperation::finish(OpStatus status, int exit_code, const std::string& re
   deadline_.cancel();
   observer_.reset();
   life_.reset();
+  stop_.reset();
   // Not before: systemd answers nothing while it reloads. A later start looks whether one is due.
   if (owes_reload_) units_.reload([](const Result<void>&) {});
   OpOutcome outcome;

@@ -4,11 +4,12 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/settings.hpp"
-#include "daemon/execd/unit_parts.hpp"
+#include "daemon/execd/unit_stop.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/units/unit_manager.hpp"
 
@@ -29,27 +30,27 @@ class UnitOperation {
                                               const RunAgent& order, Done done, Journal journal = {});
   UnitOperation(const UnitOperation&) = delete;
   UnitOperation& operator=(const UnitOperation&) = delete;
-  /// The wait ends, the job is cancelled.
+  /// The wait ends, and the job of a start is cancelled.
   void cancel();
 
  private:
   UnitOperation(Loop& loop, units::UnitManager& units, const Settings& settings, const RunAgent& order, Done done);
   void step();
   void take_state(const Result<units::UnitState>& state);
+  void take_state_for_look(const units::UnitState& state);
+  void take_state_for_probe(const units::UnitState& state);
+  void take_family_for_probe(const Result<UnitFamily>& family);
   void take_state_for_monitor(const units::UnitState& state);
   void take_state_for_start(const units::UnitState& state);
   void take_state_after_start(const units::UnitState& state);
   void look_again_later(const units::UnitState& state);
-  void begin_stop();
-  void begin_job(units::JobKind kind);
+  void begin_start();
   void take_job(const Result<std::string>& job);
   void take_end_of_job(const std::string& result);
   void take_error(const Error& error);
   void time_out();
   void finish(OpStatus status, int code, const std::string& reason);
   void finish_with_journal(int code, WallTime since, const std::string& failure, const std::string& advice);
-  void finish_when_gone(OpStatus status, int code, const std::string& reason);
-  [[nodiscard]] bool waits_for_parts(const Result<UnitParts>& live);
   /// Wraps a callback so that it does nothing once this operation has ended.
   template <class Function>
   auto guarded(Function function) {
@@ -58,24 +59,24 @@ class UnitOperation {
     };
   }
 
+  Loop& loop_;
   units::UnitManager& units_;
   const Settings& settings_;
+  PausedTriggers paused_;
   RunAgent order_;
   Done done_;
   Journal journal_;
   std::function<void()> finish_unexplained_;  ///< set while the journal is read
   std::string unit_;
-  std::string path_;          ///< of the unit, once known
   std::string job_;           ///< path of the job that is waited for
   std::string pending_path_;  ///< path of the unit whose next change is waited for
-  std::vector<std::string> parts_;
-  std::string live_part_;  ///< the unit is down, and this part of it is not
-  units::JobKind stop_kind_ = units::JobKind::stop;
+  std::string obstacle_;      ///< why a probe waits although the unit is down
+  std::unique_ptr<UnitStop> stop_;
+  std::optional<Instant> stopped_since_;  ///< as a monitor has seen it
   bool ended_ = false;
   bool reloaded_ = false;
   bool owes_reload_ = false;  ///< a probe has written the drop-in
   bool started_ = false;      ///< the start's job is done; what is left is to see whether it runs
-  bool remains_ = false;      ///< it is down, and processes of it go on
   Instant began_;
   WallTime began_wall_;
   Timer again_;

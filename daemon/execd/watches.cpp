@@ -3,10 +3,13 @@
 #include "daemon/execd/watches.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "daemon/execd/agent_command.hpp"
+#include "daemon/execd/paused_triggers.hpp"
+#include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/cgroup.hpp"
@@ -16,14 +19,8 @@ namespace duet::execd {
 namespace {
 
 constexpr Duration open_pause{1s};
-
-bool is_gone(const std::string& active_state) {
-  return active_state == "inactive" || active_state == "failed";
-}
-
-bool is_active(const std::string& active_state) {
-  return active_state == "active" || active_state == "reloading" || active_state == "refreshing";
-}
+/// The start timeout of a unit that Duet has not started itself; the one that is proposed for units.
+constexpr Duration adopted_start_timeout{100s};
 
 /// A database is restarted by its demote.
 bool may_replace_processes(Action action) {
@@ -118,7 +115,22 @@ void Watches::signal_service(const RunAgent& order, int signal) {
   }
 }
 
+/// A restart may take as long as a start, which is often longer than the timeout of a monitor.
+bool Watches::may_still_restart(const ObjectId& resource) const {
+  const auto found = entries_.find(resource);
+  const auto* unit = found == entries_.end() ? nullptr : std::get_if<UnitWatch>(&found->second.target);
+  if (unit == nullptr || !unit->changing_since) return false;
+  const LastStarts::Start* const start = starts_.find(resource);
+  const bool is_ours = start != nullptr && start->order.action == Action::start;
+  return boot_now() - *unit->changing_since < (is_ours ? start->order.timeout : adopted_start_timeout);
+}
+
 bool Watches::overrule(const RunAgent& order, OpOutcome& outcome) {
+  if (order.action == Action::monitor && outcome.status == OpStatus::timed_out && may_still_restart(order.resource)) {
+    outcome.status = OpStatus::cancelled;
+    hint_(ResourceHint{order.resource, "its unit is still being restarted"});
+    return true;
+  }
   const auto said = static_cast<OcfExit>(outcome.exit_code);
   const bool promoted = said == OcfExit::running_promoted || said == OcfExit::degraded_promoted;
   const bool runs = promoted || said == OcfExit::success || said == OcfExit::degraded;
@@ -154,6 +166,7 @@ void Watches::unwatch(const ObjectId& resource) {
   entries_.erase(resource);
   carriers_.set(resource, std::nullopt);
   checks_.set(resource, {});
+  checks_.set_interrupted(resource, false);
   strays_.unwatch(resource);
   stray_addresses_.unwatch(resource);
 }
@@ -261,19 +274,41 @@ void Watches::refresh_unit(const ObjectId& resource) {
 void Watches::take_unit_state(const ObjectId& resource, const Result<units::UnitState>& state) {
   Entry& entry = entries_.at(resource);
   if (!state || changing_.count(resource) != 0) return;
+  std::get<UnitWatch>(entry.target).path = state->path;
+  follow_unit(resource, entry, *state);
+  if (!state->is_up()) return;
+  entry.present = true;
+  watch_main_process(resource, state->path);
+}
+
+/// Whether a change is a failure is for the monitor to say, which waits for the end of the unit's job.
+void Watches::follow_unit(const ObjectId& resource, Entry& entry, const units::UnitChange& now) {
   auto& unit = std::get<UnitWatch>(entry.target);
-  unit.path = state->path;
-  const bool changed = !unit.invocation.empty() && state->invocation != unit.invocation;
-  unit.invocation = state->invocation;
-  if (is_active(state->active_state)) {
-    if (entry.present && changed) {
-      return gone(resource, entry, "unit " + unit.unit + " was restarted outside the cluster");
-    }
-    entry.present = true;
-    watch_main_process(resource, unit.path);
-  } else if (entry.present && is_gone(state->active_state)) {
-    gone(resource, entry, "unit " + unit.unit + " is " + state->active_state);
-  }
+  const bool restarted = !unit.invocation.empty() && !now.invocation.empty() && now.invocation != unit.invocation;
+  if (!now.invocation.empty()) unit.invocation = now.invocation;
+  const bool has_new_job = std::exchange(unit.job, now.job) != now.job && now.has_job;
+  const bool in_job = now.has_job && !now.is_up();
+  unit.changing_since = in_job ? std::optional{unit.changing_since.value_or(boot_now())} : std::nullopt;
+  const bool paused = !now.is_up() && PausedTriggers{settings_}.contains(unit.unit);
+
+  if (restarted || in_job || paused) checks_.set_interrupted(resource, true);
+  if (now.is_up() && !now.has_job) checks_.set_interrupted(resource, false);
+  if (now.is_up() && has_new_job) interrupt_check_if_restart(resource, now.job);
+
+  if (paused) return unit.invocation.clear();
+  if (!entry.present) return;
+  if (!now.is_up()) return gone(resource, entry, "unit " + unit.unit + " is " + now.active_state);
+  if (restarted) gone(resource, entry, "unit " + unit.unit + " was restarted outside the cluster");
+}
+
+/// A unit stays active while its restart waits for its dependents to stop, and one of those may be what is checked.
+void Watches::interrupt_check_if_restart(const ObjectId& resource, const std::string& job) {
+  units_->job_type(job, [this, resource, job, life = std::weak_ptr{observer_}](const Result<std::string>& type) {
+    if (life.expired() || !type || *type != "restart" || changing_.contains(resource)) return;
+    const auto found = entries_.find(resource);
+    const auto* unit = found == entries_.end() ? nullptr : std::get_if<UnitWatch>(&found->second.target);
+    if (unit != nullptr && unit->job == job) checks_.set_interrupted(resource, true);
+  });
 }
 
 /// systemd tells about a unit when it has dealt with the end of its process; under load that is a while later.
@@ -298,16 +333,9 @@ void Watches::watch_main_process(const ObjectId& resource, const std::string& pa
 
 void Watches::take_unit_change(const units::UnitChange& change) {
   for (auto& [resource, entry] : entries_) {
-    auto* unit = std::get_if<UnitWatch>(&entry.target);
-    if (unit == nullptr || unit->path != change.path) continue;
-    const bool restarted = !change.invocation.empty() && change.invocation != unit->invocation;
-    if (restarted) unit->invocation = change.invocation;
-    if (!entry.present || changing_.count(resource) != 0) continue;
-    if (is_gone(change.active_state)) {
-      gone(resource, entry, "unit " + unit->unit + " is " + change.active_state);
-    } else if (restarted) {
-      gone(resource, entry, "unit " + unit->unit + " was restarted outside the cluster");
-    }
+    const auto* unit = std::get_if<UnitWatch>(&entry.target);
+    if (unit != nullptr && unit->path == change.path && !changing_.contains(resource))
+      follow_unit(resource, entry, change);
   }
 }
 

@@ -46,7 +46,8 @@ class Watches {
   /// Also for resources that are not watched (yet).
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
-  /// Turns "it runs" into a failure if its check fails or its carrier is lost. Before operation_ended().
+  /// Turns "it runs" into a failure if its check fails or its carrier is lost, and withdraws a monitor that has
+  /// timed out during a restart from outside. Before operation_ended().
   bool overrule(const RunAgent& order, OpOutcome& outcome);
 
   /// By what a resource that runs here lives: one of the three. For drills, which take it away.
@@ -64,6 +65,8 @@ class Watches {
     std::string path;  ///< object path, once known
     std::string invocation;
     std::unique_ptr<ProcessWatch> main_process;
+    std::string job = {};                        ///< object path of the unit's pending job
+    std::optional<Instant> changing_since = {};  ///< while a job that is not ours keeps the unit from running
   };
   struct AddressOfResource {
     net::IpAddress address;
@@ -89,6 +92,9 @@ class Watches {
   void refresh_address(const ObjectId& resource);
   void take_unit_state(const ObjectId& resource, const Result<units::UnitState>& state);
   void take_unit_change(const units::UnitChange& change);
+  void follow_unit(const ObjectId& resource, Entry& entry, const units::UnitChange& now);
+  void interrupt_check_if_restart(const ObjectId& resource, const std::string& job);
+  [[nodiscard]] bool may_still_restart(const ObjectId& resource) const;
   void watch_main_process(const ObjectId& resource, const std::string& path);
   void refresh_service(const ObjectId& resource);
   void service_ended(const ObjectId& resource, const char* what);

@@ -189,7 +189,7 @@ _/usr/libexec/duet/duet-checkpw_, _/usr/lib/pam.d/duet_
 	On RHEL it is the only one.
 
 _/run/duet/ops_, _/run/duet/services_
-	Requests and results that must survive a restart; cgroups of the processes that agents started.
+	Requests and results that must survive a restart; cgroups of the processes that agents started; paused triggers.
 
 # SEE ALSO
 

@@ -10,10 +10,6 @@ namespace {
 
 constexpr Duration retry_pause{100ms};
 
-bool is_up(const UnitState& state) {
-  return state.active_state == "active" || state.active_state == "reloading" || state.active_state == "refreshing";
-}
-
 /// Why a job did not do what it should: systemd's word for its end, the unit's state, and how the service ended.
 std::string in_words(const std::string& result, const std::string& state, const ServiceEnd& end) {
   std::string why = "systemd: " + result + ", the unit is " + state;
@@ -82,7 +78,7 @@ void UnitJob::take_end(const std::string& result) {
 void UnitJob::take_state(const Result<UnitState>& state) {
   if (!state && state.error().code == Errc::try_again) return again_.arm_in(retry_pause);
   if (!state) return finish(failed(Errc::backend, state.error().what));
-  if (kind_ == JobKind::start && is_up(*state)) return finish({});
+  if (kind_ == JobKind::start && state->is_up()) return finish({});
   const std::string path = state->path;
   units_.service_end(path, guarded([this, active = state->active_state](const Result<ServiceEnd>& end) {
                        finish(failed(result_ == "timeout" ? Errc::timeout : Errc::backend,

@@ -55,7 +55,12 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
   if (name == "ActiveState") return read_text(message, into.state.active_state);
   if (name == "SubState") return read_text(message, into.state.sub_state);
   if (name == "Description") return read_text(message, into.state.description);
-  if (names_parts(name)) return read_names(message, into.state.parts);
+  if (name == "Id") return read_text(message, into.state.name);
+  if (names_parts(name) || name == "RequiredBy" || name == "RequisiteOf") {
+    return read_names(message, into.state.dependents);
+  }
+  if (name == "Triggers") return read_names(message, into.state.triggers);
+  if (name == "TriggeredBy" || name == "UpheldBy") return read_names(message, into.state.triggered_by);
   if (name == "After") return read_names(message, into.state.after);
   if (name == "InactiveExitTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.started_us);
   if (name == "StateChangeTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.changed_us);
@@ -68,6 +73,7 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
     const char* path = nullptr;
     const int rc = sd_bus_message_read(message, "v", "(uo)", &id, &path);
     into.state.has_job = id != 0;
+    if (rc >= 0 && id != 0) into.state.job = path;
     return rc;
   }
   if (name == "NeedDaemonReload") {
@@ -82,6 +88,19 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
 bool read_properties(sd_bus_message* message, Properties& into) {
   return read_dictionary(
       message, [&into](sd_bus_message* value, std::string_view name) { return read_property(value, name, into); });
+}
+
+/// Appends the names in an answer to ListUnitsByPatterns.
+int read_unit_list(sd_bus_message* message, std::vector<std::string>& out) {
+  int rc = sd_bus_message_enter_container(message, 'a', "(ssssssouso)");
+  while (rc >= 0 && (rc = sd_bus_message_enter_container(message, 'r', "ssssssouso")) > 0) {
+    const char* name = nullptr;
+    rc = sd_bus_message_read(message, "s", &name);
+    if (rc > 0) out.emplace_back(name);
+    if (rc >= 0) rc = sd_bus_message_skip(message, "sssssouso");
+    if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  }
+  return rc;
 }
 
 Call manager_call(const char* member) {
@@ -162,7 +181,7 @@ void UnitManager::query(const std::string& unit, std::function<void(const Result
 void UnitManager::get_state(const std::string& path, std::function<void(const Result<UnitState>&)> done) {
   Call call{path, properties_interface, "GetAll"};
   call.append = [](sd_bus_message* message) { return sd_bus_message_append(message, "s", unit_interface); };
-  bus_.call(call, [path, done = std::move(done)](Result<sd_bus_message*> answer) {
+  bus_.call(call, [this, path, done = std::move(done)](Result<sd_bus_message*> answer) {
     if (!answer) return done(tl::unexpected{answer.error()});
     Properties properties;
     if (!read_properties(*answer, properties)) {
@@ -173,7 +192,38 @@ void UnitManager::get_state(const std::string& path, std::function<void(const Re
     // What runs while its file was removed or broken is there all the same: it can be stopped, and must be.
     const bool down = state.active_state == "inactive" || state.active_state == "failed";
     if (!state.has_file() && down) return done(fail(Errc::not_found, "the unit is " + state.load_state));
+    // The instances of a socket template share the names of their services, which thus cannot be told apart.
+    if (state.name.ends_with(".socket") && state.name.find('@') == std::string::npos)
+      return add_connections(state, done);
     done(state);
+  });
+}
+
+/// A socket with Accept=yes starts a service for each connection. A reload of systemd drops these from the socket's
+/// Triggers, so they are found by their names.
+void UnitManager::add_connections(const UnitState& socket, const std::function<void(const Result<UnitState>&)>& done) {
+  const auto take_list = [socket, done](Result<sd_bus_message*> answer) {
+    if (!answer) return done(tl::unexpected{answer.error()});
+    UnitState state = socket;
+    if (read_unit_list(*answer, state.triggers) < 0) return done(fail(Errc::backend, "cannot parse the list of units"));
+    done(state);
+  };
+  Call call{socket.path, properties_interface, "Get"};
+  call.append = [](sd_bus_message* message) {
+    return sd_bus_message_append(message, "ss", "org.freedesktop.systemd1.Socket", "Accept");
+  };
+  bus_.call(call, [this, socket, done, take_list](Result<sd_bus_message*> answer) {
+    if (!answer) return done(tl::unexpected{answer.error()});
+    int accepts = 0;
+    if (sd_bus_message_read(*answer, "v", "b", &accepts) < 0) return done(fail(Errc::backend, "cannot parse Accept"));
+    if (accepts == 0) return done(socket);
+    const std::string pattern = socket.name.substr(0, socket.name.rfind('.')) + "@*.service";
+    Call list = manager_call("ListUnitsByPatterns");
+    list.append = [&pattern](sd_bus_message* message) {
+      return sd_bus_message_append(message, "asas", 4, "activating", "active", "reloading", "deactivating", 1,
+                                   pattern.c_str());
+    };
+    bus_.call(list, take_list);
   });
 }
 
@@ -199,6 +249,7 @@ void UnitManager::service_end(const std::string& path, std::function<void(const 
     const auto take = [&end](sd_bus_message* message, std::string_view name) {
       if (name == "Result") return read_text(message, end.result);
       if (name == "StatusText") return read_text(message, end.text);
+      if (name == "NRestarts") return sd_bus_message_read(message, "v", "u", &end.restarts);
       if (name == "ExecMainStatus") return sd_bus_message_read(message, "v", "i", &end.status);
       return sd_bus_message_skip(message, "v");
     };
@@ -243,6 +294,19 @@ void UnitManager::begin_job(JobKind kind, const std::string& unit,
       return done(fail(Errc::backend, "cannot parse systemd's answer to StartUnit"));
     }
     done(std::string{job});
+  });
+}
+
+void UnitManager::job_type(const std::string& job, std::function<void(const Result<std::string>&)> done) {
+  Call call{job, properties_interface, "Get"};
+  call.append = [](sd_bus_message* message) {
+    return sd_bus_message_append(message, "ss", "org.freedesktop.systemd1.Job", "JobType");
+  };
+  bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
+    if (!answer) return done(tl::unexpected{answer.error()});
+    std::string type;
+    if (read_text(*answer, type) < 0) return done(fail(Errc::backend, "cannot parse the type of the job"));
+    done(type);
   });
 }
 
@@ -345,9 +409,9 @@ void UnitManager::take_change(sd_bus_message* message) {
   Properties properties;
   const char* const path = sd_bus_message_get_path(message);
   if (path == nullptr || !read_properties(message, properties)) return;
-  const UnitChange change{path, properties.state.active_state, properties.state.sub_state, properties.state.invocation};
-  if (change.active_state.empty() && change.sub_state.empty() && change.invocation.empty()) return;
-  each_observer([&](const Observers& observer) { observer.unit_changed(change); });
+  if (properties.state.active_state.empty()) return;
+  properties.state.path = path;
+  each_observer([&](const Observers& observer) { observer.unit_changed(properties.state); });
 }
 
 }  // namespace duet::units

@@ -14,38 +14,16 @@
 #include "core/base/result.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/units/bus.hpp"
+#include "platform/units/unit_state.hpp"
 
 namespace duet::units {
 
-struct UnitState {
-  std::string path;          ///< object path
-  std::string load_state;    ///< loaded, masked, not-found, ...
-  std::string active_state;  ///< active, reloading, activating, deactivating, inactive, failed, ...
-  std::string sub_state;
-  std::string description;
-  std::string invocation;  ///< hexadecimal; empty: never started
-  bool needs_reload = false;
-  bool has_job = false;                 ///< a job for it is waiting or runs
-  std::vector<std::string> parts = {};  ///< units that are stopped together with it (PartOf=, BindsTo=)
-  std::vector<std::string> after = {};  ///< units that start before it and stop after it
-  std::uint64_t started_us = 0;         ///< wall clock: when it was last started
-  std::uint64_t changed_us = 0;         ///< when it reached its present state
-  [[nodiscard]] bool has_file() const { return load_state == "loaded" || load_state == "masked"; }
-};
-
 /// Of a service's last run.
 struct ServiceEnd {
-  std::string result;       ///< success, exit-code, signal, timeout, watchdog, ...
-  std::int32_t status = 0;  ///< exit code, or number of the signal
-  std::string text;         ///< what it told systemd last; may be empty
-};
-
-/// What a PropertiesChanged brought; empty fields did not change.
-struct UnitChange {
-  std::string path;
-  std::string active_state;
-  std::string sub_state;
-  std::string invocation;
+  std::string result;          ///< success, exit-code, signal, timeout, watchdog, ...
+  std::int32_t status = 0;     ///< exit code, or number of the signal
+  std::string text;            ///< what it told systemd last; may be empty
+  std::uint32_t restarts = 0;  ///< by Restart=, since somebody last started the service
 };
 
 /// `stop_now`: as stop, but neither waits for what the unit is ordered behind nor stops what needs it.
@@ -75,6 +53,8 @@ class UnitManager {
   void has_remains(const std::string& unit, const std::string& path, std::function<void(const Result<bool>&)> done);
   /// Begins a job, or joins the one that waits; `done` gets the job's path. Its end is told to the observers.
   void begin_job(JobKind kind, const std::string& unit, std::function<void(const Result<std::string>&)> done);
+  /// What a job does, by its object path: start, stop, restart, reload, ... An error if the job has ended.
+  void job_type(const std::string& job, std::function<void(const Result<std::string>&)> done);
   /// Errors are not told: the job may have ended.
   void cancel_job(const std::string& job);
   /// Forgets that the unit failed and how often it was started: a start is then no longer refused because of that.
@@ -100,6 +80,7 @@ class UnitManager {
   void take_change(sd_bus_message* message);
   void take_owner(sd_bus_message* message);
   void get_state(const std::string& path, std::function<void(const Result<UnitState>&)> done);
+  void add_connections(const UnitState& socket, const std::function<void(const Result<UnitState>&)>& done);
   void run_reload();
   void change_files(Call call, std::function<void(const Result<void>&)> done);
   void subscribe();

@@ -153,6 +153,7 @@ void FakeSystemd::answer_properties(sd_bus_message* call) {
   append_text(reply, "ActiveState", unit.active_state);
   append_names(reply, "ConsistsOf", unit.parts);
   append_names(reply, "After", unit.after);
+  for (const auto& [name, values] : unit.lists) append_names(reply, name.c_str(), values);
   append_text(reply, "Result", unit.end);
   append_text(reply, "StatusText", unit.status_text);
   REQUIRE(sd_bus_message_append(reply, "{sv}", "Job", "(uo)", unit.has_job ? 7U : 0U, "/") >= 0);

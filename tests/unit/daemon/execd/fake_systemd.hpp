@@ -29,6 +29,7 @@ class FakeSystemd {
     std::string kill_mode = "control-group";
     std::vector<std::string> parts = {};
     std::vector<std::string> after = {};
+    std::map<std::string, std::vector<std::string>> lists = {};  ///< further properties, such as Triggers
   };
   /// Makes itself the system bus of this process.
   explicit FakeSystemd(Loop& loop);

@@ -2,6 +2,7 @@
 // Orders for units, against a systemd that says what the test wants: what counts as stopped, and as started.
 #include "daemon/execd/unit_operation.hpp"
 
+#include <filesystem>
 #include <optional>
 
 #include "tests/catch.hpp"
@@ -13,7 +14,11 @@ namespace duet::execd {
 namespace {
 
 struct UnitBench {
-  UnitBench() { settings.drop_in_directory = systemd.directory() + "/system"; }
+  UnitBench() {
+    settings.drop_in_directory = systemd.directory() + "/system";
+    settings.run_directory = systemd.directory();
+    std::filesystem::create_directory(settings.services());
+  }
 
   OpOutcome run(Action action, Duration timeout = test::patience) {
     RunAgent order;
@@ -185,18 +190,19 @@ TEST_CASE("unit operation: to a probe a unit whose start waits is not down", "[e
 TEST_CASE("unit operation: the end of a job is heard although systemd refused to send signals at first", "[execd]") {
   UnitBench bench;
   bench.systemd.errors["Subscribe"] = {"org.freedesktop.DBus.Error.NoMemory"};
-  bench.unit().active_state = "active";
-  CHECK(is_success(bench.run(Action::stop)));
+  bench.unit();
+  CHECK(is_success(bench.run(Action::start)));
   CHECK(bench.systemd.calls_of("Subscribe") == 2);
 }
 
-TEST_CASE("unit operation: a stop is heard of after systemd alone has lost its connection to the bus", "[execd][S2]") {
+TEST_CASE("unit operation: a job is heard of after systemd alone has lost its connection to the bus", "[execd][S2]") {
+  const auto action = GENERATE(Action::start, Action::stop);
   UnitBench bench;
   bench.unit().active_state = "active";
   CHECK(is_success(bench.run(Action::monitor)));
   SECTION("before") {
     bench.systemd.reconnect();
-    CHECK(is_success(bench.run(Action::stop)));
+    CHECK(is_success(bench.run(action)));
   }
   SECTION("while the job ran") {
     bench.unit().job_result = "";
@@ -205,7 +211,7 @@ TEST_CASE("unit operation: a stop is heard of after systemd alone has lost its c
                     bench.systemd.reconnect();
                   }};
     returns.arm_in(50ms);
-    CHECK(is_success(bench.run(Action::stop)));
+    CHECK(is_success(bench.run(action)));
   }
 }
 
@@ -269,6 +275,49 @@ TEST_CASE("unit operation: a probe waits for a part that is stopping, and stops 
   bench.systemd.units["db.service"].active_state = "active";
   CHECK(bench.run(Action::probe).exit_code == 7);
   CHECK(bench.systemd.jobs.empty());
+}
+
+TEST_CASE("unit operation: a stop ends dependents whose order is a cycle, and waits for their processes",
+          "[execd][S1]") {
+  UnitBench bench;
+  bench.unit() = {.active_state = "active", .lists = {{"RequiredBy", {"a.service", "b.service", "duetd.service"}}}};
+  auto& units = bench.systemd.units;
+  units["a.service"] = {.active_state = "active", .after = {"b.service"}};
+  units["b.service"] = {.active_state = "active", .after = {"a.service"}};
+  units["duetd.service"].active_state = "deactivating";
+  CHECK(is_success(bench.run(Action::stop)));
+  CHECK(units["a.service"].active_state == "inactive");
+  units["b.service"] = {.active_state = "failed", .processes = {4711}};
+  CHECK_THAT(bench.run(Action::stop, 500ms).reason, Catch::Contains("processes of b.service cannot be killed"));
+}
+
+TEST_CASE("unit operation: an automount stops only after its mount, and starts with it again", "[execd][S1]") {
+  UnitBench bench;
+  auto& units = bench.systemd.units;
+  bench.unit() = {.active_state = "active", .job_result = "failed", .lists = {{"TriggeredBy", {"web.automount"}}}};
+  units["web.automount"] = {.active_state = "active", .lists = {{"Triggers", {"web.service"}}}};
+  CHECK(bench.run(Action::stop, 500ms).status == OpStatus::timed_out);
+  CHECK(units["web.automount"].active_state == "active");
+  bench.unit().job_result = "done";
+  CHECK(is_success(bench.run(Action::stop)));
+  CHECK(units["web.automount"].active_state == "inactive");
+  CHECK(is_success(bench.run(Action::start)));
+  CHECK(units["web.automount"].active_state == "active");
+}
+
+TEST_CASE("unit operation: a trigger is not stopped while its service runs", "[execd][S1]") {
+  UnitBench bench;
+  auto& units = bench.systemd.units;
+  bench.unit().lists["Triggers"] = {"job.service"};
+  units["job.service"].active_state = "activating";
+  CHECK(bench.run(Action::probe).exit_code == 1);
+  CHECK(is_success(bench.run(Action::stop)));
+  CHECK(bench.run(Action::probe).exit_code == 7);
+  // A service that has done its work gets no stop, so what requires it keeps running.
+  units["job.service"].lists["RequiredBy"] = {"other.service"};
+  units["other.service"].active_state = "active";
+  CHECK(is_success(bench.run(Action::stop)));
+  CHECK(units["other.service"].active_state == "active");
 }
 
 TEST_CASE("unit operation: to a probe a masked unit is not installed, unless it runs", "[execd]") {
