@@ -55,7 +55,9 @@ void add_members(const units::UnitDescription& unit, const UnitLookup& lookup, U
 
 void add_activation(const units::UnitDescription& unit, const UnitLookup& lookup, UnitFact& fact) {
   for (const std::string& service : unit.triggers) {
-    if (fact.name.ends_with(".socket") && !names_unit(unit.parts, service)) add_related(fact.activates, service);
+    // The stop of a trigger waits for its service.
+    if (const auto other = lookup(service))
+      fact.stop_timeout_ms = std::max(fact.stop_timeout_ms, stop_timeout_of(*other));
   }
   for (const std::string& trigger : unit.triggered_by) {
     const auto other = lookup(trigger);

@@ -95,7 +95,7 @@ def test_a_target_moves_after_its_services_have_stopped(c):
     _units(c, {"app.target": "[Unit]\nWants=app-db.service\n",
                "app-db.service": "[Unit]\nPartOf=app.target\n" + SLEEPER + "ExecStop=/bin/sleep 2\n"})
     c.duet("server1", "resource create app systemd:app.target --group hagroup --wait=20")
-    # The second way stops duetd, when systemd is told to ignore the order of units.
+    # The second way stops duetd, whose own job holds back those of the units.
     for source, command in (("server1", "duet resource move hagroup server4"), ("server4", "systemctl stop duetd")):
         target = c.other(source)
         c.sh(source, command)
@@ -156,16 +156,17 @@ def test_a_failed_unit_is_explained_by_its_journal(c):
 
 
 def test_doctor_warns_of_units_that_mislead(c):
-    """A wrapper, a socket that is managed or that activates a managed service, and a stop timeout below systemd's."""
+    """A wrapper, a socket that activates a managed service, and a stop timeout below that of a (socket's) service."""
     c.ready("server1")
     c.pair()
     _units(c, {"wrap.service": "[Service]\nType=oneshot\nExecStart=/bin/true\nRemainAfterExit=yes\n",
                "knock.socket": "[Socket]\nListenStream=/run/knock.sock\n", "knock.service": SLEEPER,
+               "slow.socket": "[Socket]\nListenStream=/run/slow.sock\n",
                "slow.service": SLEEPER + "TimeoutStopSec=300\n"})
     c.sh("server4", "systemctl start knock.socket")
     for unit, finding in (("wrap", "wrap.service is only a wrapper"),
                           ("knock", "knock.socket can start knock.service outside the cluster"),
-                          ("knock.socket", "stopping it does not stop knock.service"),
+                          ("slow.socket", "duet resource update odd op stop timeout=310s"),
                           ("slow", "duet resource update odd op stop timeout=310s")):
         created = c.duet("server1", f"resource create odd systemd:{unit} --disabled")
         done = c.duet("server1", "doctor service", check=False)

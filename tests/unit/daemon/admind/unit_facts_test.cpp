@@ -78,7 +78,9 @@ TEST_CASE("unit facts: a socket counts if it can start its service behind the cl
   KnownUnits units;
   units.add("web.socket").triggers = {"web.service"};
   units.add("web.service").triggered_by = {"web.socket"};
-  CHECK(units.fact("web.socket").activates == std::vector<std::string>{"web.service"});
+  units.add("web.service").stop_timeout_us = 300'000'000;
+  CHECK(units.fact("web.socket").activates.empty());
+  CHECK(units.fact("web.socket").stop_timeout_ms == 300'000);
   CHECK(units.fact("web.service").activators.empty());
   units.add("web.socket").active_state = "active";
   CHECK(units.fact("web.service").activators == std::vector<std::string>{"web.socket"});
