@@ -12,7 +12,9 @@ std::vector<NodeAnswer> ask_all(Nodes& nodes, const std::vector<std::string>& na
   std::vector<std::future<NodeAnswer>> asked;
   asked.reserve(names.size());
   for (const std::string& name : names) {
-    asked.push_back(std::async(std::launch::async, [&] { return nodes.ask(name, request, limit); }));
+    // If no thread can be made, get() asks the nodes in turn.
+    asked.push_back(
+        std::async(std::launch::async | std::launch::deferred, [&] { return nodes.ask(name, request, limit); }));
   }
   std::vector<NodeAnswer> answers;
   answers.reserve(names.size());

@@ -8,10 +8,10 @@
 #include <future>
 #include <memory>
 #include <optional>
-#include <thread>
 #include <utility>
 
 #include "core/base/time.hpp"
+#include "platform/loop/start_thread.hpp"
 
 namespace duet::admind {
 
@@ -28,11 +28,12 @@ template <class Call>
   }
   const auto promise = std::make_shared<std::promise<decltype(call())>>();
   auto answer = promise->get_future();
-  std::thread{[promise, call = std::move(call)] {
+  const bool started = start_detached([promise, call = std::move(call)] {
     promise->set_value(call());
     --waiting;
-  }}.detach();
-  if (answer.wait_for(limit) != std::future_status::ready) return std::nullopt;
+  });
+  if (!started) --waiting;
+  if (!started || answer.wait_for(limit) != std::future_status::ready) return std::nullopt;
   return answer.get();
 }
 

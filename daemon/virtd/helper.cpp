@@ -56,6 +56,8 @@ class Helper {
 
   int serve() {
     std::thread{[this] { watch_pauses(); }}.detach();
+    // Each pool gets its first thread now, so that a host that runs out of processes can still fence.
+    for (WorkerPool* pool : {&workers_, &lookups_, &questions_}) static_cast<void>(pool->run([] {}));
     for (;;) {
       auto packet = receive_packet(socket_.get(), true);
       if (!packet || !*packet) break;
@@ -92,7 +94,8 @@ class Helper {
     auto shared = std::make_shared<UniqueFd>(std::move(requester));
     const auto work = [this, order = std::move(order), shared] { carry_out(order, *shared); };
     if (!pool.run(work)) {
-      send(Outcome{id, OutcomeCode::unreachable, 0, 0, "too many requests are waiting for the hypervisor"});
+      send(Outcome{id, OutcomeCode::unreachable, 0, 0,
+                   "too many requests are waiting for the hypervisor, or no thread can be started"});
     }
   }
 

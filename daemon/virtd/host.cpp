@@ -254,9 +254,22 @@ void Host::finish_if_idle() {
   if (service_.idle()) shutdown(parts_.helper.get(), SHUT_WR);
 }
 
+/// A listener stays readable while its caller cannot be accepted, so the loop would spin.
+void Host::pause_if_short(int error) {
+  if (error != EMFILE && error != ENFILE && error != ENOMEM && error != ENOBUFS) return;
+  watch_listeners(false);
+  accept_again_.arm_in(100ms);
+}
+
+void Host::watch_listeners(bool wanted) {
+  const short events = wanted ? POLLIN : 0;
+  if (parts_.status) status_requests_.set_events(events);
+  if (parts_.listener.tcp && !stopping_) requests_.set_events(events);
+}
+
 void Host::give_status() {
   const UniqueFd client{accept4(parts_.status.get(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK)};
-  if (!client) return;
+  if (!client) return pause_if_short(errno);
   const std::string text = status();
   // It fits into an empty socket; a client that does not read gets what fits.
   static_cast<void>(send(client.get(), text.data(), text.size(), MSG_NOSIGNAL | MSG_DONTWAIT));

@@ -89,6 +89,8 @@ class Host {
   void perform(const fencehost::TellRunning& command);
   void perform(const fencehost::Say& command);
   void peer_ready(fencehost::CallId call, short events);
+  void pause_if_short(int error);
+  void watch_listeners(bool wanted);
   void write_rest(fencehost::CallId call);
 
   Loop& loop_;
@@ -103,6 +105,7 @@ class Host {
   FdWatch status_requests_;
   Timer wakeup_;
   Timer rejoin_;
+  Timer accept_again_{loop_, [this] { watch_listeners(true); }};
   bool settling_ = false;  ///< rejoin_ is for link events
   std::string joined_ = "nothing";
   Instant started_{};

@@ -95,7 +95,7 @@ void Host::perform(const fencehost::ConnectTo& command) {
 void Host::accept_callers() {
   for (std::size_t count = 0; count < callers_at_once; ++count) {
     auto caller = parts_.listener.tcp->accept();
-    if (!caller) return;
+    if (!caller) return pause_if_short(errno);
     if (!make_room_for_peer()) continue;
     tune(caller->fd.get());
     Peer peer;

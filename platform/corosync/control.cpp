@@ -7,9 +7,9 @@
 
 #include <atomic>
 #include <string>
-#include <thread>
 
 #include "platform/corosync/cs_error.hpp"
+#include "platform/loop/start_thread.hpp"
 
 namespace duet::corosync {
 namespace {
@@ -50,10 +50,11 @@ Result<void> cancel_wait_for_all() {
 void cancel_wait_for_all_in_background() {
   static std::atomic<bool> asking{false};
   if (asking.exchange(true)) return;
-  std::thread{[] {
+  const bool started = start_detached([] {
     static_cast<void>(cancel_wait_for_all());
     asking = false;
-  }}.detach();
+  });
+  if (!started) asking = false;
 }
 
 }  // namespace duet::corosync

@@ -7,7 +7,6 @@
 #include <cmath>
 #include <map>
 #include <mutex>
-#include <thread>
 #include <utility>
 
 #include "platform/clock/clock.hpp"
@@ -15,6 +14,7 @@
 #include "platform/corosync/cmap.hpp"
 #include "platform/corosync/cs_error.hpp"
 #include "platform/corosync/quorum.hpp"
+#include "platform/loop/start_thread.hpp"
 
 namespace duet::corosync {
 
@@ -133,15 +133,16 @@ void HealthWatch::stop() {
 }
 
 void HealthWatch::ask() {
-  asking_ = true;
-  std::thread{[this, &loop = loop_, inquiry = inquiry_, peers = peers_, round = round_, membership = membership_] {
-    Health health = inquiry->ask(peers, membership);
-    const std::lock_guard lock{inquiry->mutex};
-    if (!inquiry->wanted) return;
-    loop.post([this, inquiry, health = std::move(health), round] {
-      if (inquiry->wanted) answered(health, round);
-    });
-  }}.detach();
+  asking_ = start_detached(
+      [this, &loop = loop_, inquiry = inquiry_, peers = peers_, round = round_, membership = membership_] {
+        Health health = inquiry->ask(peers, membership);
+        const std::lock_guard lock{inquiry->mutex};
+        if (!inquiry->wanted) return;
+        loop.post([this, inquiry, health = std::move(health), round] {
+          if (inquiry->wanted) answered(health, round);
+        });
+      });
+  if (!asking_) again_.arm_in(interval_);
 }
 
 void HealthWatch::answered(const Health& health, std::uint64_t round) {

@@ -11,6 +11,7 @@
 
 #include "platform/corosync/cmap.hpp"
 #include "platform/log/log.hpp"
+#include "platform/loop/start_thread.hpp"
 
 namespace duet::corosync {
 namespace {
@@ -66,13 +67,17 @@ void Session::connect() {
   if (connector_.joinable()) connector_.join();
   // The old handles are closed there, too: that call also waits for corosync.
   auto dead = std::make_shared<std::optional<Links>>(std::exchange(dead_, std::nullopt));
-  connector_ = std::thread{[this, group = group_, alive = alive_, dead] {
+  connector_ = start_thread([this, group = group_, alive = alive_, dead] {
     dead->reset();
     auto links = std::make_shared<Result<Links>>(open_links(group));
     loop_.post([this, alive, links] {
       if (*alive) connected_to(std::move(*links));
     });
-  }};
+  });
+  if (connector_.joinable()) return;
+  dead_ = std::move(*dead);
+  callbacks_.refused("no thread can be started: processes or memory are used up");
+  retry_later();
 }
 
 void Session::connected_to(Result<Links> links) {

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "platform/corosync/cs_error.hpp"
+#include "platform/loop/start_thread.hpp"
 #include "platform/loop/unique_fd.hpp"
 
 namespace duet::corosync {
@@ -49,7 +50,8 @@ struct ShutdownVeto::Connection {
   void serve() {
     for (;;) {
       std::array<pollfd, 2> events{{{ended.get(), POLLIN, 0}, {fd, POLLIN, 0}}};
-      if (poll(events.data(), events.size(), -1) < 0 && errno != EINTR) return;
+      if (poll(events.data(), events.size(), -1) < 0 && errno != EINTR)
+        std::this_thread::sleep_for(std::chrono::milliseconds{100});
       if (events[0].revents != 0 || (events[1].revents & (POLLHUP | POLLERR | POLLNVAL)) != 0) return;
       const cs_error_t code = corosync_cfg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING);
       if (code != CS_OK && code != CS_ERR_TRY_AGAIN) return;
@@ -70,7 +72,9 @@ Result<std::unique_ptr<ShutdownVeto>> ShutdownVeto::open() {
   done = check(corosync_cfg_fd_get(handle, &connection->fd), "corosync_cfg_fd_get");
   if (done) done = check(corosync_cfg_trackstart(handle, 0), "corosync_cfg_trackstart");
   if (!done) return tl::unexpected{done.error()};
-  std::thread{[connection] { connection->serve(); }}.detach();
+  if (!start_detached([connection] { connection->serve(); })) {
+    return fail(Errc::backend, "no thread can be started", "processes or memory are used up");
+  }
   return std::unique_ptr<ShutdownVeto>{new ShutdownVeto{std::move(connection)}};
 }
 

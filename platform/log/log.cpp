@@ -9,6 +9,8 @@
 #include <cstdlib>
 #include <new>
 #include <optional>
+#include <thread>
+#include <utility>
 
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
@@ -71,10 +73,19 @@ void put(Level level, std::string_view text, const std::string& suffix) {
                               line.c_str());
 }
 
-/// No exception: on its way up it would destroy what is half made, and Protobuf's messages do not survive that.
-[[noreturn]] void out_of_memory() {
-  static_cast<void>(std::fputs("out of memory\n", stderr));
-  std::abort();
+/// `new` tries again when this returns, so a shortage is like a pause of the thread. An exception would destroy what is
+/// half made, and Protobuf's messages do not survive that.
+void out_of_memory() {
+  constexpr Duration patience = 10s;  // as the watchdog of duetd; a new process may need less
+  thread_local Instant began;
+  thread_local Instant last;
+  const Instant now = boot_now();
+  if (now - std::exchange(last, now) > 1s) {
+    began = now;
+    static_cast<void>(std::fputs("out of memory: waiting for some\n", stderr));
+  }
+  if (now - began >= patience) std::abort();
+  std::this_thread::sleep_for(20ms);
 }
 
 }  // namespace

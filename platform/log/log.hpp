@@ -21,7 +21,7 @@ struct Options {
   std::string blackbox_directory;  ///< empty: no blackbox
 };
 
-/// Once, at the start, before other threads. Sets the hook of DUET_INVARIANT; a `new` that fails aborts from here on.
+/// Once, at the start, before other threads. Sets the hook of DUET_INVARIANT; a `new` that fails waits from here on.
 void open(const Options& options);
 /// Writes what is waiting.
 void close();

@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "core/base/time.hpp"
+#include "platform/loop/start_thread.hpp"
 
 namespace duet {
 
@@ -21,15 +22,13 @@ class WorkerPool {
   WorkerPool(const WorkerPool&) = delete;
   WorkerPool& operator=(const WorkerPool&) = delete;
 
-  /// False: everything is taken.
+  /// False: everything is taken, or there is no thread and the machine can make none.
   [[nodiscard]] bool run(std::function<void()> work) {
     const std::lock_guard lock{mutex_};
     if (queue_.size() >= queue_max_) return false;
+    if (idle_ <= queue_.size() && threads_ < threads_max_ && start_detached([this] { serve(); })) ++threads_;
+    if (threads_ == 0) return false;
     queue_.push_back(std::move(work));
-    if (idle_ < queue_.size() && threads_ < threads_max_) {
-      ++threads_;
-      std::thread{[this] { serve(); }}.detach();
-    }
     wake_.notify_one();
     return true;
   }

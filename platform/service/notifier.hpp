@@ -18,6 +18,8 @@ class Notifier {
   /// Told only when it changes.
   void status(const std::string& text);
   void stopping();
+  /// Asks for more time to stop.
+  void extend_timeout(Duration from_now);
 
  private:
   void feed();

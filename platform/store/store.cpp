@@ -4,6 +4,8 @@
 
 #include <chrono>
 
+#include "platform/loop/start_thread.hpp"
+
 namespace duet {
 namespace {
 
@@ -17,7 +19,9 @@ Result<std::unique_ptr<Store>> Store::open(Loop& loop, const std::string& direct
   if (!state) return tl::unexpected{state.error()};
   auto file = StoreFile::open(std::move(*state));
   if (!file) return tl::unexpected{file.error()};
-  return std::unique_ptr<Store>{new Store{loop, std::move(*file), std::move(answered)}};
+  std::unique_ptr<Store> store{new Store{loop, std::move(*file), std::move(answered)}};
+  if (store->worker_.joinable()) return store;
+  return fail(Errc::backend, "no thread can be started", "processes or memory are used up");
 }
 
 Store::Store(Loop& loop, StoreFile file, Answered answered)
@@ -25,7 +29,7 @@ Store::Store(Loop& loop, StoreFile file, Answered answered)
       file_{std::move(file)},
       image_{file_.take_image()},
       answered_{std::make_shared<Answered>(std::move(answered))},
-      worker_{[this] { work(); }} {}
+      worker_{start_thread([this] { work(); })} {}
 
 Store::~Store() {
   {
@@ -33,7 +37,7 @@ Store::~Store() {
     ending_ = true;
   }
   wanted_.notify_one();
-  worker_.join();
+  if (worker_.joinable()) worker_.join();
   *answered_ = nullptr;
 }
 

@@ -378,14 +378,26 @@ TEST_CASE("duetd: makes way for the next one without leaving the cluster", "[due
   CHECK(view_when(client, is_up).state.nodes.at(NodeId{7}).incarnation.start == 2);
 }
 
-TEST_CASE("duetd: wherever memory is refused it ends at once, and the next one finds a sound store", "[duetd][F64]") {
+TEST_CASE("duetd: memory that is refused for a moment costs only that moment", "[duetd][F64]") {
+  if (!enter_sandbox()) return;
+  Node node;
+  for (std::int64_t number = 1; number < 2'000; number *= 2) {
+    node.restart_duetd([number] { fail_allocation(number, false); });
+    ipc::Client client = connect();
+    CHECK(is_joined(view_when(client, is_joined)));
+    REQUIRE(node.duetd->stop(SIGHUP) == 0);
+  }
+  CHECK(logged().find("out of memory") != std::string::npos);
+}
+
+TEST_CASE("duetd: wherever a lack of memory ends it, the next one finds a sound store", "[duetd][F64]") {
   if (!enter_sandbox()) return;
   Node node;
   for (std::int64_t number = 1; number < 10'000; number += number / 8 + 1) {
     node.restart_duetd([number] {
       const rlimit no_core{0, 0};
       setrlimit(RLIMIT_CORE, &no_core);
-      fail_allocation(number);
+      fail_allocation(number, true);
     });
     // When it has started and joined, questions make it go on allocating.
     for (const Instant end = boot_now() + patience; !node.duetd->has_ended() && boot_now() < end; usleep(20'000)) {

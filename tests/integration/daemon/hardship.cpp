@@ -9,6 +9,7 @@
 #include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <new>
 
 namespace duet::test {
@@ -16,6 +17,7 @@ namespace duet::test {
 namespace {
 
 std::atomic<std::int64_t> allocations_left{0};  // goes on below 0, where it never comes back from
+std::atomic<bool> failure_is_fatal{false};
 std::atomic<bool> interrupting{false};
 
 /// Of `size` so many bytes are moved; 0: the call is interrupted.
@@ -28,7 +30,8 @@ std::size_t moved(std::size_t size) {
 
 }  // namespace
 
-void fail_allocation(std::int64_t number) {
+void fail_allocation(std::int64_t number, bool fatal) {
+  failure_is_fatal = fatal;
   allocations_left = number;
 }
 
@@ -51,7 +54,8 @@ ssize_t __real_recv(int socket, void* data, std::size_t size, int flags);
 void* __wrap__Znwm(std::size_t size) {
   if (--allocations_left != 0) return __real__Znwm(size);
   if (const std::new_handler handler = std::get_new_handler(); handler != nullptr) handler();  // as the real one does
-  throw std::bad_alloc{};
+  if (failure_is_fatal) std::abort();
+  return __real__Znwm(size);
 }
 
 ssize_t __wrap_send(int socket, const void* data, std::size_t size, int flags) {
