@@ -78,6 +78,8 @@ class Executor {
   void report_delivered();
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
   [[nodiscard]] bool is_connected() const { return connected_; }
+  /// An order or a monitor has been given to duet-execd and has no result yet.
+  [[nodiscard]] bool awaits_result() const;
   /// Resources of which something is remembered.
   [[nodiscard]] std::size_t lanes() const { return lanes_.size(); }
   /// Results that duet-execd or the stream has yet to hear of.

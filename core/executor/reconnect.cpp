@@ -23,6 +23,10 @@ void Executor::lost() {
   connected_ = false;
 }
 
+bool Executor::awaits_result() const {
+  return std::ranges::any_of(lanes_, [](const auto& item) { return item.second.running.has_value(); });
+}
+
 void Executor::adopt(const ExecWelcome& welcome) {
   for (const KeptRun& kept : welcome.runs) {
     const bool monitor = !kept.op.valid();

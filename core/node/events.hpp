@@ -152,6 +152,7 @@ struct Trace {
 /// The clean leave is complete, or was given up (`reason` then not empty): the process may end.
 struct Stopped {
   std::string reason;
+  bool stays_out = false;  ///< the next duetd must not join before the peer has had the time to fence this node
 };
 
 using Command = std::variant<Multicast, DiscardUnsent, Persist, Execute, FollowNotices, Answer, LogLine, Trace, Stopped,

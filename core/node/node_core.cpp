@@ -3,6 +3,8 @@
 // be with what is, until none has anything to do.
 #include "core/node/node_core.hpp"
 
+#include <algorithm>
+
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
@@ -20,7 +22,7 @@ using node::Observer;
 /// One round settles almost everything; each further one means that a message was applied locally (solo). The bound is
 /// a guard against a loop of our own making.
 constexpr int settle_rounds = 1000;
-/// More changes of membership than one duetd sees before systemd gives it up.
+/// More changes of membership than one duetd sees, as a rule.
 constexpr std::uint32_t epochs_per_start = 1U << 12;
 
 template <class... Handlers>
@@ -36,6 +38,8 @@ class NodeCore::Impl : public node::Parts {
  public:
   Impl(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events);
   std::vector<Command> step(Instant now, WallTime wall, const Event& event);
+
+  std::optional<Handover> inherited;  ///< until the own boot is known
 
  private:
   void handle(const Event& event);
@@ -212,6 +216,7 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
   for (const KeptRun& kept : welcome.runs) writer.raise_epoch_to(kept.op.epoch + 1);
   services.step.log(Level::info, "duet-execd is connected; boot " + welcome.boot.get().substr(0, 12));
   services.observers.notify(&Observer::on_boot_known);
+  if (const auto handover = std::exchange(inherited, std::nullopt)) members.succession.inherit(writer, *handover);
 }
 
 void NodeCore::Impl::executor_replied(const ExecReply& reply) {
@@ -314,6 +319,19 @@ std::vector<Command> NodeCore::step(Instant now, WallTime wall, const Event& eve
 std::optional<Instant> NodeCore::next_wakeup() const {
   const bool ended = impl_->services.step.is_stopped() && !impl_->base.self_fence.has_begun();
   return ended ? std::nullopt : impl_->services.step.wakeup();
+}
+void NodeCore::inherit(Handover handover) {
+  impl_->inherited = std::move(handover);
+}
+std::optional<Handover> NodeCore::handover() {
+  if (impl_->services.step.knows_boot()) return impl_->members.succession.handover();
+  return impl_->services.step.is_shutting_down() ? std::nullopt : impl_->inherited;
+}
+bool NodeCore::is_idle() {
+  for (const auto& [id, resource] : state().resources) {
+    if (std::ranges::any_of(resource.on, [](const auto& on) { return on.second.pending.has_value(); })) return false;
+  }
+  return std::ranges::none_of(impl_->base.planner.plan().operations, &PlannedOp::ready);
 }
 ClusterView NodeCore::view(Instant now, WallTime wall) const {
   return node::cluster_view(*impl_, now, wall);

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/message/handover.hpp"
 #include "core/node/events.hpp"
 
 namespace duet {
@@ -41,6 +42,14 @@ class NodeCore {
   [[nodiscard]] std::vector<Command> step(Instant now, WallTime wall, const Event& event);
   /// When TimePassed is wanted next; nullopt = only on events. The driver arms exactly one timer.
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
+
+  /// Gives the core what the last duetd has left. Only before the first step.
+  void inherit(Handover handover);
+  /// What the next duetd may inherit. After each step the driver must replace the stored handover by this one before it
+  /// performs a command: an older one could deny that a resource has moved.
+  [[nodiscard]] std::optional<Handover> handover();
+  /// No operation is under way or ready on any node, so nothing waits for this process.
+  [[nodiscard]] bool is_idle();
 
   /// For the local IPC and for status; `generation` grows with each change.
   [[nodiscard]] ClusterView view(Instant now, WallTime wall) const;

@@ -17,6 +17,8 @@ namespace {
 constexpr Duration executor_restart = 3s;  ///< far more than systemd needs for one
 constexpr Duration executor_silence = 3500ms;
 constexpr Duration executor_deadline = 15s;
+constexpr int executor_loop_ends = 10;
+constexpr Duration executor_loop_time = 30s;
 constexpr Duration join_deadline = 10s;
 constexpr Duration report_deadline = 30s;
 
@@ -43,6 +45,12 @@ void OwnFitness::poll() {
   // The next duetd stays out of the group until duet-execd is back, and a peer of any version fences it for that (S4).
   if (executor_lost_ && now() - *executor_lost_ >= executor_deadline && holds_up_peer()) {
     step_.end_process("duet-execd has not returned: leaving the group, so that the other node can take over");
+  }
+  const bool loops =
+      interruptions_.count >= executor_loop_ends && interruptions_.last - interruptions_.first >= executor_loop_time;
+  if (executor_lost_ && loops && !step_.is_stopped() && holds_up_peer()) {
+    step_.end_process(
+        "duet-execd keeps ending during operations: leaving the group, so that the other node can take over", true);
   }
   // A member that has not reported blocks every start. One that is absent blocks only what it may run.
   const bool overdue =
@@ -126,6 +134,14 @@ void OwnFitness::on_executor_connected(const ExecWelcome& welcome) {
   executor_heard_.reset();
   of_executor_ = {};
   if (welcome.examines_readiness) of_executor_.checks.emplace();  // it lists them too, and none has passed yet
+}
+
+void OwnFitness::on_executor_lost() {
+  executor_lost_ = now();
+  const bool interrupts = executor_.awaits_result();
+  if (!interrupts || now() - interruptions_.last >= executor_deadline) interruptions_.count = 0;
+  if (interrupts && interruptions_.count++ == 0) interruptions_.first = now();
+  interruptions_.last = now();
 }
 
 /// The whole machine may have been paused, and duet-execd with it.

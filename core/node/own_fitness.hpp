@@ -16,6 +16,7 @@ class OwnFitness : public Component {
   OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices, SbdGuard& sbd,
              OwnReadiness& readiness)
       : Component{services},
+        executor_{services.executor},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         heartbeat_{heartbeat},
@@ -29,7 +30,7 @@ class OwnFitness : public Component {
   void poll();
 
   void on_executor_connected(const ExecWelcome& welcome) override;
-  void on_executor_lost() override { executor_lost_ = now(); }
+  void on_executor_lost() override;
   void on_pause() override;
 
  private:
@@ -39,6 +40,7 @@ class OwnFitness : public Component {
   void log_changes(const Fitness& before, const Fitness& after);
   [[nodiscard]] bool holds_up_peer() const;
 
+  const Executor& executor_;
   const Fencer& fencer_;
   const Unfencer& unfencer_;
   Heartbeat& heartbeat_;
@@ -50,6 +52,12 @@ class OwnFitness : public Component {
   std::optional<Instant> executor_lost_;
   std::optional<Instant> executor_heard_;  ///< empty if it sends no signs of life
   std::optional<Instant> joining_since_;
+  struct Interruptions {
+    int count = 0;
+    Instant first;
+    Instant last;
+  };
+  Interruptions interruptions_;  ///< the ends of duet-execd in a row at which a result was outstanding
 };
 
 }  // namespace duet::node

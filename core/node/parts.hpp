@@ -19,6 +19,7 @@
 #include "core/node/requests.hpp"
 #include "core/node/role_flaps.hpp"
 #include "core/node/stream.hpp"
+#include "core/node/succession.hpp"
 #include "core/node/unconfirmed.hpp"
 
 namespace duet::node {
@@ -108,6 +109,7 @@ struct MemberParts {
                          base.turns, fencing.manual, fencing.evidence, fencing.power, join};
   FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, fencing.common_host,
                                    fencing.sbd, fence_facts};
+  Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};
   LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};
 };
@@ -117,7 +119,7 @@ struct MemberParts {
 /// NodeCore passes the writer along with
 ///   - a delivered message, which includes the snapshot of a join;
 ///   - a change of view, which includes a lost connection to corosync and a blocked peer;
-///   - the start of the process: the store is loaded, and the own boot becomes known.
+///   - the start of the process: the store is loaded, the own boot becomes known, and the handover is taken.
 ///
 /// Three components keep the writer, for what a node learns while it has no peer to agree with:
 ///   - EvidenceLog: evidence has become durable, or the disk has taken too long;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // PeerTracker: what this process has observed of the other node, on its own clock. None of it is in the shared state.
+// Succession adds what earlier processes of this boot have observed.
 #pragma once
 
 #include <cstdint>
@@ -58,7 +59,7 @@ class PeerTracker : public Observer {
   const StepContext& step_;
   std::map<NodeId, Instant> heard_;      ///< the last message of each node, readable or not
   std::optional<Instant> absent_since_;  ///< the peer's duetd has left, and could have returned since this time
-  bool machine_lost_ = false;            ///< this process saw corosync lose the peer; false if it never saw the peer
+  bool machine_lost_ = false;            ///< corosync was seen to lose the peer; false if the peer was never seen
   /// This process has joined with the peer, so the peer cannot commit alone without evidence against this node. An
   /// administrator's confirmation counts as well. Never reset.
   bool had_common_join_ = false;

@@ -27,6 +27,7 @@ class SbdGuard : public Component {
   [[nodiscard]] std::string obstacle(NodeId target) const;
   /// Why one that was sent has proved nothing: the target has reported a flaw meanwhile.
   [[nodiscard]] std::string reported_flaw(NodeId target) const;
+  [[nodiscard]] bool saw_daemon_leave() const { return peer_left_group_; }
 
   void on_boot_known() override { waits_since_ = now(); }
   void on_executor_connected(const ExecWelcome& /*welcome*/) override { told_.reset(); }

@@ -31,8 +31,8 @@ void StepContext::wake_at(Instant at) {
   if (at > now_ && (!wakeup_ || at < *wakeup_)) wakeup_ = at;
 }
 
-void StepContext::end_process(std::string reason) {
-  if (!std::exchange(stopped_, true)) emit(Stopped{std::move(reason)});
+void StepContext::end_process(std::string reason, bool stays_out) {
+  if (!std::exchange(stopped_, true)) emit(Stopped{std::move(reason), stays_out});
 }
 
 }  // namespace duet::node

@@ -47,7 +47,7 @@ class StepContext {
   void begin_shutdown() { shutting_down_ = true; }
   [[nodiscard]] bool is_shutting_down() const { return shutting_down_; }
   /// Resources keep running, and the next duetd finds them. `reason` is empty after a clean leave.
-  void end_process(std::string reason);
+  void end_process(std::string reason, bool stays_out = false);
   /// Stops all decisions, but keeps the process.
   void halt() { stopped_ = true; }
   [[nodiscard]] bool is_stopped() const { return stopped_; }

@@ -13,7 +13,7 @@ namespace duet::node {
 
 namespace {
 
-constexpr std::size_t incarnations_remembered = 8;  ///< more than systemd starts in five minutes (StartLimitBurst)
+constexpr std::size_t incarnations_remembered = 8;  ///< more than can start while a message is on its way
 
 }  // namespace
 

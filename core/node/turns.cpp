@@ -63,6 +63,27 @@ void FenceTurns::machine_seen() {
   seen_since_loss_ = true;
 }
 
+Handover::Turn FenceTurns::handover() const {
+  const PeerLoss loss = loss_.value_or(PeerLoss{});
+  return {.favoured = favoured_,
+          .peer_was_favoured = peer_was_favoured_,
+          .ring_stalled = ring_stalled_,
+          .lost_at = loss_ ? std::optional{loss.reported} : std::nullopt,
+          .in_time_until = loss.in_time_until,
+          .after_timeout = loss.after_timeout,
+          .seen_since_loss = seen_since_loss_};
+}
+
+void FenceTurns::inherit(const Handover::Turn& turn) {
+  favoured_ = turn.favoured;
+  peer_was_favoured_ = turn.peer_was_favoured;
+  ring_stalled_ = turn.ring_stalled;
+  // corosync may have reported to this process already, and that is newer.
+  if (loss_ || !turn.lost_at) return;
+  loss_ = PeerLoss{*turn.lost_at, turn.in_time_until, turn.after_timeout};
+  seen_since_loss_ = seen_since_loss_ || turn.seen_since_loss;
+}
+
 FenceRace FenceTurns::race_against(NodeId other) {
   return {.has_lower_id = self() < other,
           .favoured = favoured_,

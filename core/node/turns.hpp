@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/fencing/race.hpp"
+#include "core/message/handover.hpp"
 #include "core/node/heartbeat.hpp"
 
 namespace duet::node {
@@ -31,6 +32,9 @@ class FenceTurns : public Component {
   void peer_ticked();
 
   [[nodiscard]] FenceRace race_against(NodeId other);
+
+  [[nodiscard]] Handover::Turn handover() const;
+  void inherit(const Handover::Turn& turn);
 
  private:
   Planner& planner_;

@@ -143,6 +143,13 @@ void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const 
   }
 }
 
+/// Not if nobody has looked there since a maintenance: somebody may have moved it by hand (S11).
+bool stays_down_if_lost(const ClusterState& state, const ResourceState& resource, NodeId node) {
+  const auto there = resource.on.find(node);
+  const bool known_down = there != resource.on.end() && there->second.probed && !there->second.may_run;
+  return known_down && held_elsewhere(state, resource, node);
+}
+
 void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why) {
   NodeState& lost = state.nodes[node];
   lost.membership = Membership::absent;
@@ -170,12 +177,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
     ResourceOnNode& on = resource.on[node];
     resource.note_departure(node);
     on.activity = Activity::unknown;
-    const ResourceState& known = before.resources.at(id);
-    const ResourceOnNode* was = before.find(id, node);
-    // It may be restarted where it runs while the lost node cannot be fenced. Not if nobody has looked there since a
-    // maintenance: somebody may have moved it by hand (S11).
-    const bool known_down = was != nullptr && was->probed && !was->may_run;
-    if (known_down && held_elsewhere(before, known, node)) on.may_run.reset();
+    if (stays_down_if_lost(before, before.resources.at(id), node)) on.may_run.reset();
   }
 }
 

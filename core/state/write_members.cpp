@@ -48,6 +48,19 @@ void StateWriter::doubt_unknown_boot(NodeId id) {
   mark_lost(id, true, not_seen_since_start);
 }
 
+void StateWriter::recall_peer(NodeId id, const Handover& handover) {
+  ClusterState& state = edit();
+  NodeState& node = state.nodes[id];
+  node.unclean = handover.machine_lost;
+  node.in_corosync = !handover.machine_lost;
+  node.why = handover.machine_lost ? "peer is no longer part of the cluster" : "not heard since duetd restarted here";
+  node.fitness.sbd = handover.peer_sbd;
+  for (const ObjectId& name : handover.not_on_peer) {
+    const auto resource = state.resources.find(name);
+    if (resource != state.resources.end()) resource->second.on[id].may_run.reset();
+  }
+}
+
 void StateWriter::next_epoch() {
   ++edit().stream_epoch;
 }

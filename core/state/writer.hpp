@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/message/handover.hpp"
 #include "core/message/ledger.hpp"
 #include "core/message/stream.hpp"
 #include "core/state/operation_result.hpp"
@@ -32,6 +33,8 @@ class StateWriter {
   [[nodiscard]] std::optional<Evidence> doubt_old_evidence(NodeId self, const BootId& boot);
   /// A node of which no boot has ever joined here counts as lost.
   void doubt_unknown_boot(NodeId id);
+  /// Replaces what load_members() has assumed of the peer by what the last duetd knew.
+  void recall_peer(NodeId id, const Handover& handover);
 
   void next_epoch();
   void raise_epoch_to(std::uint32_t epoch);

@@ -224,7 +224,7 @@ class Timely final : public Checker {
 
 /// L5: a fencing that fails is tried again after 1, 2, 4 ... 60 s, not at once: a device that is not well is not helped
 /// by more questions. A few more are allowed for what makes a try worth it at once: a device that is healthy again.
-/// The back-off is in the memory of duetd; how often that one is restarted is bounded by its unit (F16).
+/// The back-off is in the memory of duetd; one that keeps crashing waits before it connects (F16).
 class BackOff final : public Checker {
  public:
   BackOff() : Checker{"L5"} {}

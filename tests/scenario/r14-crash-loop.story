@@ -1,4 +1,4 @@
-# R14, R11: duetd ends again and again until systemd gives up. Nobody watches over the service then: the other node waits
+# R14, R11: duetd ends again and again and then stays out. Nobody watches over the service then: the other node waits
 # for as long as a restart may take, fences this one and takes over.
 seed 21
 small

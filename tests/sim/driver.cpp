@@ -9,6 +9,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/codec/exec_codec.hpp"
+#include "core/codec/handover_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "tests/plancheck/check_plan.hpp"
@@ -75,6 +76,8 @@ void Driver::start() {
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
   core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor), image);
+  handover_ = decode_handover(node_.handover);
+  if (handover_) core_->inherit(*handover_);
   core_->watch_plans([this](const PolicyInput& input, const ::duet::Plan& plan) { judge(input, plan); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_corosync(); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_exec(); });
@@ -194,6 +197,7 @@ void Driver::feed(const Event& event) {
   const WallTime wall = node_.world().wall(node_.index());
   std::vector<Command> commands = core_->step(node_.clock(), wall, event);
   core_->check();
+  store_handover();
   check_known_to(node_.minor, event, *core_);
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
@@ -210,6 +214,15 @@ void Driver::feed(const Event& event) {
   if (auto digest = digest_event(event, *core_)) emit(std::move(*digest));
   if (steps_ % use_traced_every == 0) trace_use(false);
   arm_timer();
+}
+
+/// Earlier releases keep no handover.
+void Driver::store_handover() {
+  auto next = node_.minor == stream_minor ? core_->handover() : std::nullopt;
+  if (next == handover_) return;
+  handover_ = std::move(next);
+  node_.handover = handover_ ? encode(*handover_) : Bytes{};
+  DUET_INVARIANT(decode_handover(node_.handover) == handover_);
 }
 
 void Driver::arm_timer() {

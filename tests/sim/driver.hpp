@@ -68,6 +68,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void perform_one(const Stopped& command);
   void make_durable(const Persist& command);
   void flush();
+  void store_handover();
   void arm_timer();
   void connect_corosync();
   void connect_exec();
@@ -85,7 +86,8 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   bool follows_notices_ = false;
   std::deque<Scheduler::Task> waiting_;  ///< while it is stalled
   std::unique_ptr<NodeCore> core_;
-  std::uint32_t start_ = 0;  ///< start counter, once execd has told it
+  std::optional<Handover> handover_;  ///< as stored
+  std::uint32_t start_ = 0;           ///< start counter, once execd has told it
   StoreTrace store_trace_;
   Fingerprint::Cursor fingerprinted_;
   std::deque<std::shared_ptr<const StreamMessage>> outgoing_;

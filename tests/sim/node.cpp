@@ -79,6 +79,7 @@ void SimNode::power_off(const std::string& why) {
   stopping_ = false;
   start_wanted_ = false;
   frozen_.clear();
+  handover.clear();
   if (driver_ != nullptr) driver_->die();
   world_.corosync.kill(index_);
   exec_.reset();

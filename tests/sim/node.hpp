@@ -76,6 +76,7 @@ class SimNode final : public Machine {
   [[nodiscard]] Duration world_time(Instant at) const;
 
   StoreReducer disk;
+  Bytes handover;  ///< duetd's file in /run
   Duration disk_slow_until{0};
   Duration disk_full_until{0};
   Duration disk_broken_until{0};  ///< nothing can be written, not even what has its place already

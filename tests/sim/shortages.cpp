@@ -41,7 +41,7 @@ bool World::apply_shortage(const Fault& fault, SimNode& one, Rng& rng) {
   return true;
 }
 
-/// After the fifth time systemd does not start it again (StartLimitBurst) until somebody does.
+/// After the fifth crash duetd stays out of the group for the length of the fault, as CrashLoop makes it do.
 void World::crash_again(const Fault& fault, int index, int times) {
   constexpr int limit = 5;
   if (times == limit) return node(index).kill_duetd(fault.length);

@@ -62,6 +62,22 @@ TEST_CASE("fitness: a node without an executor leaves only if it may run somethi
   CHECK(pair.node(sick).stopped.has_value() == (sick == pair.active));
 }
 
+TEST_CASE("fitness: an executor that keeps ending makes the node leave only if it blocks an operation", "[node]") {
+  SickPair pair;
+  const bool blocks = GENERATE(true, false);
+  if (blocks) {
+    pair.node(pair.active).hanging.insert("haproxy stop");
+    pair.kill_haproxy();
+  }
+  for (int second = 0; second <= 30; ++second) {
+    pair.advance(1s);
+    REQUIRE_FALSE(pair.node(pair.active).stopped);
+    pair.step(pair.active, ExecLost{});
+    pair.step(pair.active, ExecConnected{{1, BootId{pair.node(pair.active).boot}, 2, {}}});
+  }
+  CHECK(pair.node(pair.active).stopped.has_value() == blocks);
+}
+
 TEST_CASE("fitness: the peer names the missing executor as the cause of a leave", "[node]") {
   SickPair pair;
   pair.step(pair.active, ExecLost{});

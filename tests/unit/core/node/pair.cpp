@@ -34,11 +34,17 @@ void Pair::restart(NodeId id, const ExecWelcome& welcome) {
   PairNode& node = nodes_[id];
   NodeIdentity identity{id, id == n1 ? "server1" : "server4", "test", {{n1, "server1", {}}, {n4, "server4", {}}}, "1"};
   node.core = std::make_unique<NodeCore>(identity, node.disk);
+  if (const auto handover = std::exchange(inherited_, std::nullopt)) node.core->inherit(*handover);
   node.stopped.reset();
   node.up = true;
   node.starts = welcome.duetd_start;
   step(id, ExecConnected{welcome});
   step(id, StreamOpened{transport});
+}
+
+void Pair::replace(NodeId id, const std::optional<Handover>& handover) {
+  inherited_ = handover;
+  restart(id);
 }
 
 void Pair::meet() {

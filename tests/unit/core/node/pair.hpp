@@ -62,6 +62,8 @@ class Pair {
   void restart(NodeId node);
   /// The same, with what its duet-execd has kept.
   void restart(NodeId node, const ExecWelcome& welcome);
+  /// A new duetd that inherits the handover.
+  void replace(NodeId node, const std::optional<Handover>& handover);
   /// Both nodes in one view, quorate.
   void meet();
   /// What corosync's configuration says at the next StreamOpened.
@@ -117,6 +119,7 @@ class Pair {
   std::vector<std::pair<NodeId, RunFenceAgent>> slow_fencing_;
   std::deque<std::pair<NodeId, Event>> events_;
   std::set<NodeId> view_;
+  std::optional<Handover> inherited_;  ///< by the next duetd
   std::uint64_t ring_ = 0;
   std::uint64_t clients_ = 0;
 };

@@ -46,6 +46,16 @@ TEST_CASE_METHOD(SbdPair, "sbd: a node that has said that it would reset is fenc
   CHECK(node(other).running["haproxy"]);
 }
 
+TEST_CASE_METHOD(SbdPair, "sbd: a new duetd relies on the peer's report only if its predecessor could", "[node][S7]") {
+  const bool daemon_went_first = GENERATE(false, true);
+  lose(active, daemon_went_first ? LeaveReason::process_down : LeaveReason::node_down);
+  if (daemon_went_first) alone(other);
+  replace(other, node(other).core->handover());
+  alone(other);
+  pass(40s);
+  CHECK(sent_message() != daemon_went_first);
+}
+
 TEST_CASE_METHOD(SbdPair, "sbd: no message is sent that might not reset the node", "[node][S7]") {
   const char* expected = "";
   SECTION("its daemon has ended") {

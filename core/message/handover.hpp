@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// What one duetd leaves for the next one of the same boot: its observations of the peer, which the ledger lacks.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "core/model/state.hpp"
+
+namespace duet {
+
+struct Handover {
+  /// The members of FenceTurns, which decide this node's slot in a fencing race.
+  struct Turn {
+    std::optional<bool> favoured;
+    bool peer_was_favoured = false;
+    bool ring_stalled = false;
+    std::optional<Instant> lost_at;  ///< the next three members apply only if this one is set
+    Instant in_time_until;
+    bool after_timeout = false;
+    bool seen_since_loss = false;
+    friend bool operator==(const Turn&, const Turn&) = default;
+  };
+
+  Incarnation author;
+  Instant written;  ///< rounded down, so that the handover changes seldom
+  BootId peer_boot;
+  bool machine_lost = false;  ///< false: corosync still saw the peer's machine
+  bool had_common_join = false;
+  Turn turn;
+  std::vector<ObjectId> not_on_peer;  ///< resources that the peer neither runs nor can have been told to start
+  std::optional<SbdReport> peer_sbd;  ///< the last report of a lost peer, if a fencing may rely on it
+  friend bool operator==(const Handover&, const Handover&) = default;
+};
+
+}  // namespace duet
