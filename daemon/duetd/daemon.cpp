@@ -17,7 +17,10 @@ namespace duet {
 
 namespace {
 
-/// An exit would use up systemd's start limit within a second, and the node would stay away after the repair.
+constexpr Duration entry_limit = 10s;
+constexpr Duration entry_poll = 20ms;
+
+/// One line in the log says more than a failed start every few seconds.
 void wait_while_read_only(const std::string& directory) {
   for (bool logged = false; access(directory.c_str(), W_OK) != 0 && (errno == EROFS || errno == EPERM); logged = true) {
     if (!logged) log::write(log::Level::error, directory + " is read-only: waiting until it can be written");
@@ -66,7 +69,12 @@ Result<void> Daemon::open(const DuetdOptions& options) {
   if (const auto done = admit_readers(options); !done) {
     log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
   }
-  driver_->start(std::move(*store));
+  auto handover = RunRecord::open(options.run_directory, "handover");
+  if (!handover) return tl::unexpected{handover.error()};
+  auto attempts = RunRecord::open(options.run_directory, "attempts");
+  if (!attempts) return tl::unexpected{attempts.error()};
+  if (options.socket.empty()) entry_patience_ = entry_limit;  // only systemd is known to start duet-execd and corosync
+  driver_->start(std::move(*store), std::move(*handover), std::move(*attempts));
   return {};
 }
 
@@ -103,6 +111,16 @@ int Daemon::run() {
 
 void Daemon::terminate() {
   if (std::exchange(terminating_, true)) return;
+  driver_->end_on_request();
+  leave();
+}
+
+void Daemon::leave() {
+  // The last duetd may have left resources running, and the peer would fence this node for them.
+  if (driver_->is_entering() && entry_patience_ > Duration{0}) {
+    entry_patience_ -= entry_poll;
+    return postponed_leave_.arm_in(entry_poll);
+  }
   // Nobody would take over, and without the other node nothing could be started here again (F19).
   if (driver_->alone() && units::is_being_restarted()) {
     log::write(log::Level::notice, "restarting while the other node is offline: resources keep running");
@@ -124,6 +142,7 @@ void Daemon::make_way() {
   }
   log::write(log::Level::notice,
              "asked to make way for a new duetd: resources keep running and this node stays in the cluster");
+  driver_->end_on_request();
   loop_->stop();
 }
 

@@ -34,6 +34,7 @@ class Daemon {
   Result<void> admit_readers(const DuetdOptions& options);
   Result<void> watch_signals();
   void terminate();
+  void leave();
   /// Ends at once, like a crash in good order: the next duetd takes up what runs. An upgrade needs that.
   void make_way();
   void ended(const std::string& reason, int status);
@@ -45,6 +46,8 @@ class Daemon {
   std::unique_ptr<IpcService> readers_;  ///< null without a socket for them
   std::vector<SignalWatch> signals_;
   Timer postponed_reload_{*loop_, [this] { make_way(); }};
+  Timer postponed_leave_{*loop_, [this] { leave(); }};
+  Duration entry_patience_{0};  ///< how much longer a stop waits for this process to enter the group
   bool reload_is_postponed_ = false;
   bool terminating_ = false;
   int status_ = 0;

@@ -12,8 +12,11 @@
 #include <utility>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/limits.hpp"
 #include "core/codec/exec_codec.hpp"
+#include "core/codec/handover_codec.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "core/fencing/race.hpp"
 #include "core/message/alert.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"
@@ -27,6 +30,8 @@ namespace duet {
 namespace {
 
 constexpr const char* group_name = "duet";
+/// After its join, a duetd has begun what was due within this time.
+constexpr Duration first_orders = 1s;
 
 LeaveReason reason_of(corosync::Departure departure) {
   switch (departure) {
@@ -104,7 +109,11 @@ struct Driver::Performer {
   void operator()(const Answer& command) const { driver.handlers_.answer(command.client, command.reply); }
   void operator()(const LogLine& command) const { log::write(level_of(command.level), command.text); }
   void operator()(const Trace&) const {}  // the tracer has it
-  void operator()(const Stopped& command) const { driver.handlers_.ended(command.reason, EXIT_SUCCESS); }
+  void operator()(const Stopped& command) const {
+    if (command.stays_out) driver.crashes_->stay_out_until(boot_now() + driver.time_to_fence());
+    driver.attempt_ends_.reset();
+    driver.handlers_.ended(command.reason, EXIT_SUCCESS);
+  }
 };
 
 Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> trace, Handlers handlers)
@@ -145,10 +154,23 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       disks_{loop, options.state_directory, [this](const Fitness& fitness) { feed(DisksChecked{fitness}); }},
       node_name_{host_name()} {}
 
-void Driver::start(std::unique_ptr<Store> store) {
+void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts) {
   store_ = std::move(store);
   stored_ = store_->take_image();
   stored_events_ = Timeline{event_file_.load()};
+  handover_file_ = std::move(handover);
+  handover_ = decode_handover(handover_file_.load());
+  if (!handover_) handover_file_.store({});  // a handover of a later version must not outlast this process
+  crashes_ = std::make_unique<CrashLoop>(std::move(attempts));
+  const Duration wait = crashes_->wait(boot_now());
+  if (wait == Duration{0}) return connect();
+  log::write(log::Level::error, fmt::format("{} ({}s)", waits_for(), wait / 1s));
+  connect_.arm_in(wait);
+}
+
+void Driver::connect() {
+  crashes_->begin_attempt(boot_now());
+  attempt_ends_ = boot_now() + limits::peer_silence;
   exec_ = std::make_unique<ipc::Channel>(
       loop_, ipc::ChannelOptions{.path = options_.exec_socket},
       ipc::ChannelHandlers{[this] {
@@ -171,6 +193,7 @@ void Driver::feed(Event event) {
     const Instant now = boot_now();
     if (trace_) trace_->input(now, next);
     std::vector<Command> commands = core_->step(now, wall_now(), next);
+    store_handover();
     for (Command& command : commands) {
       if (trace_) trace_->output(command);
       std::visit(Performer{*this}, command);
@@ -178,6 +201,7 @@ void Driver::feed(Event event) {
     if (trace_) trace_->taken(next, *core_);
   }
   busy_ = false;
+  follow_attempt();
   const auto wakeup = core_->next_wakeup();
   if (wakeup) {
     wakeup_.arm(*wakeup);
@@ -189,6 +213,29 @@ void Driver::feed(Event event) {
   event_file_.changed();
   alerts_.follow(!core_->committed().config.alerts.empty(), node_name_);
   handlers_.changed();
+}
+
+void Driver::store_handover() {
+  std::optional<Handover> next = core_->handover();
+  if (next == handover_) return;
+  handover_ = std::move(next);
+  handover_file_.store(handover_ ? encode(*handover_) : Bytes{});
+}
+
+void Driver::follow_attempt() {
+  if (!attempt_ends_) return;
+  const Instant now = boot_now();
+  if (core_->state().node(info_.self).membership == Membership::joined && !std::exchange(has_joined_, true)) {
+    attempt_ends_ = core_->is_idle() ? now : now + first_orders;
+  }
+  if (now < *attempt_ends_) return;
+  attempt_ends_.reset();
+  crashes_->clear();
+}
+
+/// The silence that the peer waits for, the last of its first slots, and as much again as the silence for the device.
+Duration Driver::time_to_fence() const {
+  return 2 * limits::peer_silence + 3 * fence_delay(cluster_options(core_->committed().config));
 }
 
 void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes) {
@@ -233,6 +280,7 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   if (!image.damaged.empty()) log::write(log::Level::error, "the store was corrupt: " + image.damaged);
   if (trace_) trace_->begin(boot_now(), info.self, image);
   core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image), std::exchange(stored_events_, {}).after(0));
+  if (handover_) core_->inherit(*handover_);
   for (Event& event : std::exchange(before_core_, {})) feed(std::move(event));
   disks_.start();
 }
@@ -242,6 +290,7 @@ bool Driver::same_cluster(const corosync::ClusterInfo& info) const {
 }
 
 void Driver::view_changed(const corosync::View& view) {
+  if (core_ && attempt_ends_ && view.members.size() > 1) crashes_->met_peer(boot_now(), time_to_fence());
   ViewChanged event;
   event.ring = view.ring;
   event.members = view.members;
@@ -332,6 +381,10 @@ void Driver::feed_of_exec(Event event) {
 }
 
 std::string Driver::waits_for() const {
+  if (!exec_) {
+    return "staying out of the cluster after repeated crashes; see journalctl -u duetd -u duet-execd; to join now: "
+           "systemctl reload duetd";
+  }
   return session_started_ ? "waiting for corosync: " + refused_ : "waiting for duet-execd: systemctl status duet-execd";
 }
 
@@ -347,8 +400,29 @@ bool Driver::ask(std::uint64_t client, AdminRequest request) {
 }
 
 void Driver::stop() {
-  if (!core_) return handlers_.ended("", EXIT_SUCCESS);
-  feed(StopWanted{});
+  if (core_) return feed(StopWanted{});
+  handover_file_.store({});  // a stopped node may be confirmed as down
+  handlers_.ended("", EXIT_SUCCESS);
+}
+
+void Driver::end_on_request() {
+  connect_.cancel();
+  if (!exec_) connect();  // the node can leave cleanly only from within the group
+  attempt_ends_.reset();
+  crashes_->clear();
+}
+
+bool Driver::alone() const {
+  return core_ && std::ranges::none_of(core_->state().nodes, [this](const auto& item) {
+           const NodeState& node = item.second;
+           return item.first != info_.self && node.membership != Membership::absent &&
+                  !node.fitness.lacks(Ability::join);
+         });
+}
+
+bool Driver::is_entering() const {
+  if (!core_) return refused_.empty();
+  return session_.connected() && core_->state().node(info_.self).membership == Membership::absent;
 }
 
 void Driver::warn(std::string key, std::string text) {

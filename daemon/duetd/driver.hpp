@@ -15,6 +15,7 @@
 #include "core/node/node_core.hpp"
 #include "core/node/timeline.hpp"
 #include "daemon/duetd/alert_watch.hpp"
+#include "daemon/duetd/crash_loop.hpp"
 #include "daemon/duetd/disk_watch.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
@@ -43,12 +44,14 @@ class Driver {
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
 
-  void start(std::unique_ptr<Store> store);
+  void start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts);
   void persisted(std::uint64_t token, const std::string& error);
   /// Asks the core for a change; false: there is no core yet.
   [[nodiscard]] bool ask(std::uint64_t client, AdminRequest request);
   /// Leaves cleanly; `ended` follows.
   void stop();
+  /// An administrator ends this process, so its end is no crash.
+  void end_on_request();
 
   /// What the core knows, and what only the driver sees (crypto, waiting for corosync).
   [[nodiscard]] ClusterView view() const;
@@ -57,13 +60,19 @@ class Driver {
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;
   [[nodiscard]] const std::string& node_name() const { return node_name_; }
   /// No other node is in the cluster with this one: nobody could take over what runs here.
-  [[nodiscard]] bool alone() const { return core_ && core_->state().joined().size() <= 1; }
+  [[nodiscard]] bool alone() const;
+  /// This process is on its way into the group, and could not leave cleanly yet.
+  [[nodiscard]] bool is_entering() const;
   /// One line for people.
   [[nodiscard]] std::string status() const;
 
  private:
   struct Performer;
+  void connect();
   void feed(Event event);
+  void store_handover();
+  void follow_attempt();
+  [[nodiscard]] Duration time_to_fence() const;
   void opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes);
   void make_core(const corosync::ClusterInfo& info, StoreImage image);
   [[nodiscard]] bool same_cluster(const corosync::ClusterInfo& info) const;
@@ -90,6 +99,12 @@ class Driver {
   std::deque<Event> pending_;
   bool busy_ = false;
   Timer wakeup_;
+  RunRecord handover_file_;
+  std::optional<Handover> handover_;  ///< as stored
+  std::unique_ptr<CrashLoop> crashes_;
+  Timer connect_{loop_, [this] { connect(); }};
+  std::optional<Instant> attempt_ends_;  ///< if this process still runs then, it is not in a crash loop
+  bool has_joined_ = false;
   corosync::Session session_;
   corosync::HealthWatch health_;
   std::unique_ptr<ipc::Channel> exec_;

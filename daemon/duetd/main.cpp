@@ -7,6 +7,7 @@
 
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 
 #include "daemon/duetd/daemon.hpp"
 #include "daemon/duetd/end_limit.hpp"
@@ -21,11 +22,17 @@ void bound_memory() {
   mallopt(M_TRIM_THRESHOLD, 128 * 1024);
 }
 
+/// systemd restarts duetd after 200 ms and for ever, so a fault that lasts would flood the journal.
+int after_pause(int status) {
+  if (std::getenv("LISTEN_PID") != nullptr) sleep(2);
+  return status;
+}
+
 int complain(const duet::Error& error) {
   duet::log::write(duet::log::Level::error,
                    error.what + ": " + error.why + (error.fix.empty() ? "" : " (" + error.fix + ")"));
   duet::log::close();
-  return 1;
+  return after_pause(1);
 }
 
 }  // namespace
@@ -37,7 +44,7 @@ int main(int argc, char** argv) {
   if (!options) {
     std::fprintf(stderr, "duetd: %s: %s (%s)\n", options.error().what.c_str(), options.error().why.c_str(),
                  options.error().fix.c_str());
-    return 64;
+    return after_pause(64);
   }
   if (options->show == duet::DuetdOptions::Show::help) return std::puts(duet::duetd_help()) < 0 ? 1 : 0;
   if (options->show == duet::DuetdOptions::Show::version) return std::printf("duetd %s\n", duet::version_text) < 0;

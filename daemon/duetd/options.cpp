@@ -5,6 +5,7 @@
 #include <getopt.h>
 
 #include <array>
+#include <cstdlib>
 
 namespace duet {
 namespace {
@@ -26,6 +27,7 @@ constexpr std::array<option, 10> long_options{{{"foreground", no_argument, nullp
 
 Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
   DuetdOptions options;
+  if (const char* const directory = std::getenv("RUNTIME_DIRECTORY")) options.run_directory = directory;
   optind = 0;
   opterr = 0;
   for (;;) {
@@ -64,6 +66,7 @@ Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
                     "is not a valid option, or its value is missing", "duetd --help");
     }
   }
+  if (!options.socket.empty()) options.run_directory.clear();  // the variable is that of another unit
   if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duetd --help");
   return options;
 }

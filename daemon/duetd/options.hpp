@@ -12,9 +12,10 @@ struct DuetdOptions {
   bool foreground = false;  ///< log to stderr
   bool debug = false;       ///< log what is otherwise kept in the blackbox only
   std::string state_directory = "/var/lib/duet";
-  std::string trace_file;   ///< empty: none
-  std::string socket;       ///< empty: the descriptor of the socket unit
-  std::string read_socket;  ///< for readers; empty: the descriptor of their socket unit, if there is one
+  std::string run_directory;  ///< for what the next duetd of this boot inherits; empty: it inherits nothing
+  std::string trace_file;     ///< empty: none
+  std::string socket;         ///< empty: the descriptor of the socket unit
+  std::string read_socket;    ///< for readers; empty: the descriptor of their socket unit, if there is one
   std::string exec_socket = "/run/duet/execd.sock";
   enum class Show { nothing, help, version } show = Show::nothing;
 };

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "daemon/execd/late_exit.hpp"
 #include "daemon/execd/machine_service.hpp"
 #include "daemon/execd/service.hpp"
 #include "daemon/execd/settings.hpp"
@@ -90,7 +91,8 @@ int serve(const Settings& settings) {
     duet::log::write(duet::log::Level::error, loop.error().what);
     return 1;
   }
-  const auto stop = [&loop] { (*loop)->stop(); };
+  std::optional<duet::execd::LateExit> late_exit;
+  const auto stop = [&] { late_exit ? late_exit->begin() : (*loop)->stop(); };
   const auto on_term = (*loop)->watch_signal(SIGTERM, stop);
   const auto on_int = (*loop)->watch_signal(SIGINT, stop);
   auto service = duet::execd::Service::create(**loop, settings);
@@ -106,6 +108,7 @@ int serve(const Settings& settings) {
     duet::log::write(duet::log::Level::warning, "cannot accept administration requests: " + machine.error().what);
   }
   duet::Notifier notifier{**loop};
+  if (settings.is_service) late_exit.emplace(**loop, (*service)->units(), notifier);
   notifier.ready();
   (*loop)->run();
   notifier.stopping();

@@ -7,6 +7,7 @@
 
 #include <utility>
 
+#include "daemon/execd/descriptor_wait.hpp"
 #include "daemon/execd/sbd_process.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/read_file.hpp"
@@ -33,6 +34,7 @@ void SbdReliance::look() {
   next_look_.arm_in(1s);
   const auto running = find_sbd(settings_);
   if (running && running->identity == daemon_) return;
+  if (!running && lacks_descriptors() && access(settings_.sbd_pid_file.c_str(), F_OK) == 0) return;  // unreadable only
   if (hooks_.has_duetd()) {
     if (running) remember(running->identity);
   } else if (hooks_.runs_resources()) {

@@ -175,6 +175,7 @@ void Service::disconnected(const std::string& why) {
   log::write(log::Level::notice, "duetd disconnected" + (why.empty() ? "" : ": " + escape_line(why, 500)));
   client_.reset();
   greeted_ = false;
+  waiting_.clear();
   watches_->clear();
   readiness_->clear();
   sbd_calls_->end_all();
@@ -222,11 +223,16 @@ void Service::take(const ExecHello& hello) {
 }
 
 void Service::take(const RunAgent& order) {
+  waiting_.add(order);
+}
+
+void Service::run(const RunAgent& order) {
   if (order.action == Action::reload) return reloads_->run(order);
   operations_->run(order);
 }
 
 void Service::take(const CancelRun& order) {
+  if (waiting_.drop(order.run)) return reply(RunEnded{order.run, cancelled_outcome(), {}});
   if (!operations_->cancel(order.run) && !sbd_calls_->cancel(order.run)) transient_->cancel(order.run);
 }
 

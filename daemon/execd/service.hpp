@@ -7,6 +7,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/boot.hpp"
+#include "daemon/execd/descriptor_wait.hpp"
 #include "daemon/execd/fitness_watch.hpp"
 #include "daemon/execd/last_starts.hpp"
 #include "daemon/execd/operations.hpp"
@@ -42,6 +43,7 @@ class Service {
   Result<void> open_trace();
   Result<void> listen();
   void adopt();
+  void run(const RunAgent& order);
   std::size_t admit(ipc::ConnectionId id, const ipc::PeerCredentials& peer);
   void take_frame(const Bytes& frame);
   void disconnected(const std::string& why);
@@ -79,6 +81,7 @@ class Service {
   std::unique_ptr<SbdReliance> sbd_reliance_;  ///< only in a service, so that no test can reset its machine
   std::unique_ptr<TransientRuns> transient_;
   std::unique_ptr<Reloads> reloads_;
+  DescriptorWait waiting_{loop_, [this](const RunAgent& order) { run(order); }};
   std::unique_ptr<ipc::Server> server_;
   std::optional<uid_t> client_user_;
   std::optional<ipc::ConnectionId> client_;

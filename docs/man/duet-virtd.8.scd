@@ -32,7 +32,8 @@ The daemon consists of several processes. The _parser_ handles network input; it
 capabilities. The _helper_ talks to libvirt; it accepts input only from the parser and has no network access. For each
 hypervisor, an event listener with the helper's privileges reports stopped domains to the parser. A supervisor restarts
 the listener if it dies, and a standby process replaces the supervisor. Start the daemon as root; it sets up these
-processes and their privileges itself, with or without systemd.
+processes and their privileges itself, with or without systemd. Its unit starts before _libvirt-guests.service_ and stops
+after it, so the guests can be fenced until they have shut down.
 
 # SETUP
 

@@ -85,8 +85,8 @@ _/etc/sysconfig/duetd_.
 *97*
 	The node left the cluster on an administrator's command (*duet cluster stop*). systemd does not restart the daemon.
 
-Any other exit is an error; systemd restarts the daemon, at most 5 times in 5 minutes. If duetd stays down, the other
-node detects that.
+Any other exit is an error; systemd restarts the daemon, without a limit. A duetd that has crashed for 30 s without
+getting to its work stays out of the cluster, so that the other node fences this one and takes over.
 
 # FILES
 
@@ -96,6 +96,12 @@ _/var/lib/duet_
 
 _/var/lib/duet/events_
 	The history that *duet events* shows. No decision depends on it; it may be deleted while duetd is stopped.
+
+_/run/duetd_
+	What the next duetd of this boot inherits: knowledge of the other node, and the count of crashes.
+
+_/usr/libexec/duet/duet-unit-hook_
+	Run by the units at a stop or reload. It keeps *duet-execd*(8) running until duetd has left the cluster.
 
 _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.

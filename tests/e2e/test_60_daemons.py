@@ -44,7 +44,6 @@ def test_idle_kills(c):
 def test_killed_again_and_again(c):
     """duetd of the active node killed five times in quick succession: still no restart and no fencing."""
     c.ready("server1")
-    c.sh("server1", "systemctl reset-failed duetd")  # the limit is 5 starts in 300 s; earlier tests count
     boots, served = c.boots(), c.unit_start("server1")
     for _ in range(5):
         _kill(c, "server1", "duetd")

@@ -34,6 +34,12 @@ def _serves(c):
     c.wait(lambda: _agent(c, "server1", "-t", "2", "-o", "status", "-H", "test").returncode == 0, 15, "status served")
 
 
+def test_outlasts_the_guests(c):
+    """systemd starts the unit before libvirt-guests, and so stops it after the guests have shut down."""
+    before = c.sh("server4", "systemctl show -P Before duet-virtd").split()
+    expect("libvirt-guests.service" in before, f"it is ordered before {before}")
+
+
 def test_service_serves(c):
     """The unit starts, its start is told by the daemon itself, and both nodes can use it: status, off, on, reboot."""
     _install(c)

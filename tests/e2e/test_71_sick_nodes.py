@@ -31,7 +31,7 @@ def test_unit_after_multi_user_target(c):
 
 
 def test_reloads_are_no_crashes(c):
-    """duetd returns after more reloads than its start limit allows crashes."""
+    """duetd returns after each of many reloads."""
     c.ready("server1")
     served = c.unit_start("server1")
     for _ in range(7):

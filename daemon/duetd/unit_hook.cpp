@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// duet-unit-hook: what the units of duetd need from systemd and cannot declare. They run it as root.
+#include <poll.h>
+#include <sys/syscall.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <vector>
+
+#include "core/base/number_text.hpp"
+#include "core/base/time.hpp"
+#include "platform/loop/unique_fd.hpp"
+#include "platform/units/direct_manager.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr const char* main_unit = "duetd.service";
+constexpr const char* executor_unit = "duet-execd.service";
+constexpr const char* executor_socket = "duet-execd.socket";
+
+/// Returns the process, or nothing if it has ended. systemd sets MAINPID only while it runs.
+UniqueFd signal_duetd(int signal) {
+  const char* const text = std::getenv("MAINPID");
+  const auto pid = parse_number<unsigned>(text == nullptr ? "" : text);
+  UniqueFd process{pid ? static_cast<int>(syscall(SYS_pidfd_open, *pid, 0)) : -1};
+  if (!process) return process;
+  for (const int number : {signal, SIGCONT}) syscall(SYS_pidfd_send_signal, process.get(), number, nullptr, 0);
+  return process;
+}
+
+bool ends_within(const UniqueFd& process, Duration limit) {
+  pollfd end{process.get(), POLLIN, 0};
+  return !process || poll(&end, 1, static_cast<int>(limit / 1ms)) > 0;
+}
+
+/// duetd needs duet-execd to stop its resources. But systemd holds back every start of that unit until duetd has
+/// stopped, and refuses it during a shutdown, unless the start ignores dependencies.
+void stop_duetd() {
+  const UniqueFd process = signal_duetd(SIGTERM);
+  bool stop_again = false;
+  while (!ends_within(process, 500ms)) {
+    const units::DirectManager systemd;
+    const std::string state = systemd.sub_state(executor_unit);
+    if (!state.starts_with("dead") && !state.starts_with("failed") && !state.starts_with("auto-restart")) continue;
+    const std::string socket_job = systemd.job_type(executor_socket);
+    const bool listens = systemd.active_state(executor_socket) == "active";
+    stop_again = stop_again || socket_job == "stop" || (!listens && socket_job.empty());
+    systemd.queue("StartUnit", listens ? executor_unit : executor_socket, "ignore-dependencies");
+  }
+  if (!stop_again) return;
+  // The executor's units were being stopped too. A restart of duetd needs them again.
+  const units::DirectManager systemd;
+  if (systemd.job_type(main_unit) == "stop") systemd.queue("StopUnit", executor_socket, "replace");
+}
+
+/// The restart merges with the reload job, so `systemctl reload` returns when the new duetd runs. A stop that followed
+/// earlier would find no duetd, and the node would be fenced.
+void reload_duetd() {
+  // A duetd that takes longer has postponed the reload, and Restart= replaces it later.
+  if (!ends_within(signal_duetd(SIGHUP), 6s)) return;
+  static_cast<void>(std::signal(SIGTERM, SIG_IGN));  // the restart ends what is left in the unit
+  units::DirectManager{}.queue("RestartUnit", main_unit, "fail");
+}
+
+/// A running duetd goes on serving the socket, and would be unreachable without the file.
+void stop_socket(const char* path) {
+  const std::string state = units::DirectManager{}.active_state(main_unit);
+  if (state == "active") {
+    // The same command may restart duetd next. Its job must be queued by then, or systemd refuses to start the socket.
+    std::this_thread::sleep_for(250ms);
+  } else if (!state.empty()) {
+    unlink(path);
+  }
+}
+
+}  // namespace
+
+}  // namespace duet
+
+int main(int argc, char** argv) {
+  const std::vector<std::string_view> words{argv + 1, argv + argc};
+  if (words.size() == 1 && words[0] == "stop") {
+    duet::stop_duetd();
+  } else if (words.size() == 1 && words[0] == "reload") {
+    duet::reload_duetd();
+  } else if (words.size() == 2 && words[0] == "stop-socket") {
+    duet::stop_socket(argv[2]);
+  } else {
+    static_cast<void>(
+        std::fputs("Usage: duet-unit-hook stop | reload | stop-socket PATH\n"
+                   "Run by the units of duetd. Use systemctl stop duetd or systemctl reload duetd instead.\n",
+                   stderr));
+    return EX_USAGE;
+  }
+  return 0;
+}

@@ -1,0 +1,107 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Stopping and restarting Duet's units and corosync, in any order, is a clean leave or a harmless restart."""
+
+import itertools
+
+from harness.runner import expect
+from harness.watch import Watch
+from lab import debs
+
+MAIN = ("duet-execd", "duetd", "corosync")
+SOCKETS = ("duet-execd.socket", "duet-execd-admin.socket", "duetd.socket", "duetd-read.socket")
+KILL_EXECUTOR = "systemctl kill --kill-whom=main -s KILL duet-execd"
+COROSYNC_UPGRADE = "DPKG_MAINTSCRIPT_PACKAGE=corosync /var/lib/dpkg/info/corosync.postinst configure 3.1.0"
+
+
+def _serving(c):
+    return [node for node in c.nodes if c.sh(node, "systemctl is-active haproxy", check=False) == "active"]
+
+
+def _play(c, scripts):
+    """Runs each script on the serving node. Afterwards that node is a member, or the other one serves."""
+    c.ready("server1")
+    boots, fencings = c.boots(), c.fencings()
+    with Watch(c) as watch:
+        for script in scripts:
+            node, = _serving(c)
+            other = c.other(node)
+            c.sh(node, "systemctl reset-failed corosync; set -e; " + script, timeout=90)  # corosync has a start limit
+            if c.sh(node, "systemctl is-active duetd", check=False) == "inactive" and "stop" in script:
+                c.wait(lambda: _serving(c) == [other], 15, f"{script}: only {other} serves")
+                c.sh(node, "systemctl start duetd")
+            c.wait(lambda: c.sh(node, "pidof duet-execd", check=False), 10, f"{script}: the executor runs")
+            c.wait_online(20)
+            c.wait(lambda: c.where("haproxy"), 15, f"{script}: haproxy runs")
+            expect(c.boots() == boots and c.fencings() == fencings, f"{script}: a node was fenced")
+        watch.stop(0.5).check_exclusive()
+    expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
+    c.wait_settled()
+
+
+def _orders(units, sizes):
+    return [order for size in sizes for order in itertools.permutations(units, size)]
+
+
+def _one_by_one(verb, order):
+    return "; ".join(f"systemctl {verb} {unit}" for unit in order)
+
+
+def test_every_order_in_one_command(c):
+    """Each selection of duetd, duet-execd and corosync, in each order."""
+    _play(c, [f"systemctl {verb} {' '.join(order)}" for verb in ("stop", "restart")
+              for order in _orders(MAIN, (1, 2, 3))])
+
+
+def test_every_order_one_by_one(c):
+    """The same with a command for each unit, and with a reload or restart just before a stop."""
+    _play(c, [_one_by_one(verb, order) for verb in ("stop", "restart") for order in _orders(MAIN, (3,))]
+          + [f"systemctl {first} duetd; systemctl {second}" for first in ("reload", "restart")
+             for second in ("stop duetd", "stop corosync", "restart corosync")])
+
+
+def test_sockets_and_patterns(c):
+    """The sockets alone and before their daemons, and all units at once; a stop of all leaves no daemon running."""
+    # systemd reports a stop as cancelled if duetd has asked for its executor again meanwhile.
+    _play(c, [f"systemctl stop {socket} || true" for socket in SOCKETS]
+          + ["systemctl restart duet-execd.socket", "systemctl restart duetd.socket || true"]
+          + [f"systemctl {verb} {' '.join(SOCKETS + MAIN)}" for verb in ("restart", "stop")]
+          + ["set +e; " + _one_by_one("stop", SOCKETS + MAIN),
+             "systemctl restart 'duet*'", "systemctl restart 'duet*' corosync",
+             "systemctl stop 'duet*'; ! pidof duetd duet-execd duet-admind"])
+
+
+def test_every_order_with_sockets(c):
+    """Each order of three among the daemons, corosync and the two main sockets that names a socket."""
+    orders = [order for order in _orders(MAIN + SOCKETS[::2], (3,)) if set(order) != set(MAIN)]
+    _play(c, [f"systemctl {verb} {' '.join(order)} || true" for verb in ("stop", "restart") for order in orders])
+
+
+test_every_order_with_sockets.long = True
+
+
+def test_package_upgrades(c):
+    """Duet's package is installed again and corosync's runs its upgrade script, one right after the other."""
+    with open(debs.make(c.build_dir).files["duet"], "rb") as package:
+        content = package.read()
+    for node in c.nodes.values():
+        node.write("/root/duet.deb", content)
+    _play(c, [f"dpkg -i /root/duet.deb; {COROSYNC_UPGRADE}", f"{COROSYNC_UPGRADE}; dpkg -i /root/duet.deb"])
+
+
+def test_executor_crashes_during_the_leave(c):
+    """duet-execd is killed while duetd stops, also with all other units and at a shutdown: the leave is clean."""
+    for command in ("stop duetd", "stop 'duet*'", "poweroff"):
+        c.ready("server1")
+        c.duet("server1", "resource create slow ocf:labtest:Puppet --group hagroup")
+        c.wait_started("slow", "server1")
+        fencings = c.fencings()
+        with Watch(c) as watch:
+            c.sh("server1", "mkdir -p /run/puppet/slow; echo 2 >/run/puppet/slow/stop.delay; : >/var/log/puppet.log;"
+                            f"systemctl --no-block {command};"
+                            f"until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.1; done; {KILL_EXECUTOR}")
+            c.wait_served("server4", 14)
+            c.wait(lambda: c.node_state("server1", "server4").get("state") == "offline", 10, "server1 has left")
+            watch.stop(0.5).check_exclusive()
+        expect(c.fencings() == fencings, f"{command}: a node was fenced")
+        c.duet("server4", "resource delete slow")
+    c.wait(lambda: not c.server1.is_on(), 30, "server1 has shut down")
