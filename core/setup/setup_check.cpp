@@ -25,17 +25,6 @@ std::string version_of(const NodeFacts& facts) {
   return facts.version.empty() ? "an unknown version" : facts.version;
 }
 
-/// Letters, digits, dots and dashes, as host names have them; "localhost" is every machine's own.
-Result<void> check_node_name(std::string_view name) {
-  const bool good = std::all_of(name.begin(), name.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '-' ||
-           c == '_';
-  });
-  if (good && !name.empty() && name.size() <= limits::node_name_length && name != "localhost") return {};
-  return fail(Errc::invalid_argument, fmt::format("'{}' cannot be the name of a node", escape_line(name, 80)),
-              "letters, digits, '.', '-' and '_' are allowed, and it must not be localhost");
-}
-
 class Checks {
  public:
   Checks(const SetUpCluster& wanted, const std::vector<AskedNode>& nodes) : wanted_{wanted}, nodes_{nodes} {}
@@ -298,6 +287,19 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
               fmt::format("duet host auth {} addr=ADDRESS", node)};
   }
   invariant_failed("NoAnswer out of range", __FILE__, __LINE__);
+}
+
+Result<void> check_node_name(std::string_view name) {
+  const bool good = std::all_of(name.begin(), name.end(), [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '-' ||
+           c == '_';
+  });
+  if (good && !name.empty() && name.find_first_of("._-") != 0 && name.size() <= limits::node_name_length &&
+      name != "localhost")
+    return {};
+  return fail(
+      Errc::invalid_argument, fmt::format("'{}' cannot be the name of a node", escape_line(name, 80)),
+      "letters, digits, '.', '-' and '_' are allowed after a first letter or digit, and it must not be localhost");
 }
 
 }  // namespace duet::setup

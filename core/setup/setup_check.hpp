@@ -57,4 +57,7 @@ enum class NoAnswer : std::uint8_t { refused, timed_out, unreachable, unknown_na
 /// Why a machine cannot be asked and what to do about it (messages E08 and E09 of the command line).
 [[nodiscard]] Error no_answer(std::string_view node, std::string_view address, std::uint16_t port, NoAnswer reason);
 
+/// Letters, digits, dots and dashes, as host names have them; "localhost" is every machine's own.
+[[nodiscard]] Result<void> check_node_name(std::string_view name);
+
 }  // namespace duet::setup
