@@ -2,5 +2,5 @@
 # core/admin: one function per request: configuration edits.
 duet_library(admin LAYER 5
   SOURCES attributes.cpp between.cpp common.cpp constraints.cpp devices.cpp edit.cpp groups.cpp preview.cpp
-          move_obstacle.cpp move_outcome.cpp resources.cpp alerts.cpp clones.cpp temporary_stops.cpp
+          move_obstacle.cpp move_outcome.cpp resources.cpp alerts.cpp clones.cpp temporary_stops.cpp node_names.cpp
   DEPENDS policy message model base)

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/admin/common.hpp"
+#include "core/admin/node_names.hpp"
 #include "core/base/escape.hpp"
 
 namespace duet::admin {
@@ -17,6 +18,15 @@ std::string canonical(const std::string& name) {
     if (!info.alias.empty() && info.alias == name) return std::string{info.name};
   }
   return name;
+}
+
+Outcome take_node_names(ClusterConfig& config, const std::vector<Node>& nodes) {
+  for (const Node& node : nodes) {
+    auto renamed = with_node_name(config, node.id, node.name);
+    if (!renamed) return renamed.error();
+    config = std::move(*renamed);
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -60,10 +70,12 @@ Outcome apply(ClusterConfig& config, const InitCluster& request) {
         Errc::invalid_argument, fmt::format("a cluster has exactly two nodes; {} given", request.nodes.size()), {}, {}};
   }
   if (!config.nodes.empty()) {
-    const bool same = config.name == request.name &&
-                      std::equal(config.nodes.begin(), config.nodes.end(), request.nodes.begin(), request.nodes.end(),
-                                 [](const Node& a, const Node& b) { return a.id == b.id && a.name == b.name; });
-    if (same) return unchanged();
+    // A rename does not compare the cluster's name, because the committed one is outdated after `cluster rename`.
+    if (std::ranges::equal(config.nodes, request.nodes, {}, &Node::id, &Node::id)) {
+      const bool renames = !std::ranges::equal(config.nodes, request.nodes, {}, &Node::name, &Node::name);
+      if (renames) return take_node_names(config, request.nodes);
+      if (config.name == request.name) return unchanged();
+    }
     return Error{Errc::exists, fmt::format("this node is in cluster {} already", escape_line(config.name, 80)), {}, {}};
   }
   config.name = request.name;

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "core/admin/admin.hpp"
+#include "core/admin/node_names.hpp"
 #include "core/admin/steps.hpp"
 #include "core/model/fence_cover.hpp"
 
@@ -68,6 +69,10 @@ Result<ClusterConfig> apply_edit(const ClusterConfig& config, const ConfigEdit& 
 Result<ClusterConfig> changed_by(const AdminRequest& request, const ClusterConfig& config,
                                  const std::optional<Unconfirmed>& unconfirmed) {
   const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
+  const auto names_nodes = [](const ConfigEdit& edit) { return std::holds_alternative<InitCluster>(edit); };
+  if ((unconfirmed || request.confirm_within) && std::ranges::any_of(edits, names_nodes)) {
+    return tl::unexpected{rename_on_trial()};
+  }
   if (request.verdict == Verdict::none) return apply_edits(config, edits, request.confirmed);
   if (!unconfirmed) {
     return fail(Errc::not_found, "no change is waiting for confirmation",

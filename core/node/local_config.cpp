@@ -53,6 +53,7 @@ void LocalConfig::refresh() {
   effective_ = committed();
   // The cluster may have been renamed in corosync.conf.
   if (const std::string& name = step_.identity().cluster_name; !name.empty()) effective_.name = name;
+  if (const Node* own = effective_.node(step_.identity().id)) step_.set_node_name(own->name);
   for (Node& node : effective_.nodes) {
     const auto& standby = state_.node(node.id).provisional_standby;
     if (standby) node.attributes.erase("standby");

@@ -14,6 +14,7 @@ std::optional<Feature> feature_of(const ConfigEdit& edit) {
   if (std::holds_alternative<SetAlert>(edit) || std::holds_alternative<DeleteAlerts>(edit)) return Feature::alerts;
   if (std::holds_alternative<CreateClone>(edit) || std::holds_alternative<RemoveClone>(edit)) return Feature::clones;
   if (std::holds_alternative<AddLocationRule>(edit)) return Feature::location_rules;
+  if (std::holds_alternative<InitCluster>(edit)) return Feature::service_reports;
   return std::nullopt;
 }
 

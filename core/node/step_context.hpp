@@ -21,6 +21,7 @@ class StepContext {
   [[nodiscard]] const NodeIdentity& identity() const { return identity_; }
   [[nodiscard]] const Incarnation& incarnation() const { return incarnation_; }
   [[nodiscard]] bool knows_boot() const { return !incarnation_.boot.get().empty(); }
+  void set_node_name(const std::string& name) { identity_.name = name; }
   void set_incarnation(Incarnation incarnation);
 
   void begin(Instant now, WallTime wall);

@@ -14,4 +14,6 @@ duet_test(setup_test LABEL unit
     pairing_test.cpp
     set_up_addresses_test.cpp
     setup_check_test.cpp
+    node_entries_test.cpp
+    corosync_reload_test.cpp
   DEPENDS setup)
