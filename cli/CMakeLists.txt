@@ -15,6 +15,6 @@ install(FILES completion/duet.bash DESTINATION share/bash-completion/completions
 
 # The digest of the fence key from the archive, as in agents/fence_xvm: loading libcrypto for each command takes longer
 # than most commands.
-duet_program(duet DESTINATION bin SOURCES main.cpp DEPENDS cli xvm LINKS ${DUET_CRYPTO_ARCHIVE})
+duet_program(duet DESTINATION bin SOURCES main.cpp DEPENDS cli nodename xvm LINKS ${DUET_CRYPTO_ARCHIVE})
 target_link_options(duet PRIVATE -Wl,--as-needed,--gc-sections)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/schema/" DESTINATION share/duet/schema)

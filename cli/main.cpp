@@ -29,6 +29,7 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
+#include "platform/nodename/node_name.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
 
@@ -102,11 +103,6 @@ int columns() {
   return ::ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
 }
 
-std::string host_name() {
-  std::array<char, HOST_NAME_MAX + 1> name{};
-  return ::gethostname(name.data(), HOST_NAME_MAX) == 0 ? name.data() : "";
-}
-
 Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   Machine machine;
   machine.as_pcs = program_name == "pcs";
@@ -119,7 +115,7 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   machine.classic_status = layout != nullptr && std::string_view{layout} == "classic";
   machine.pid = static_cast<std::uint32_t>(::getpid());
   machine.root = ::geteuid() == 0;
-  machine.host_name = host_name();
+  machine.host_name = local_node_name();
   machine.corosync_conf = []() -> Outcome<std::string> {
     const std::string path = "/etc/corosync/corosync.conf";
     if (::access(path.c_str(), F_OK) == 0) return read_small_file(path);

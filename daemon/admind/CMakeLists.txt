@@ -7,8 +7,9 @@ duet_library(admind_parts LAYER 7
           command_parts.cpp command_service.cpp commands.cpp connected_nodes.cpp control_nodes.cpp daemon.cpp
           duetd_questions.cpp examination.cpp exchange.cpp facts.cpp key_desk.cpp listening.cpp local_node.cpp
           lookup.cpp machine.cpp memory.cpp neighbours.cpp nodes.cpp options.cpp pair_hosts.cpp pairing_desk.cpp
-          peer_service.cpp peer_supply.cpp set_up_cluster.cpp tls_introducer.cpp unit_facts.cpp
-  DEPENDS agentapi base clock codec corosync follow ipc log loop message model net process service setup tls units
+          peer_service.cpp peer_supply.cpp set_up_cluster.cpp tls_introducer.cpp unit_facts.cpp corosync_transition.cpp
+  DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
+          units
   LINKS fmt::fmt Threads::Threads)
 target_include_directories(duet_admind_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duet-admind DESTINATION sbin SOURCES main.cpp DEPENDS admind_parts log)

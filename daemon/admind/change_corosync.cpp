@@ -5,10 +5,9 @@
 #include <sstream>
 
 #include "daemon/admind/commands.hpp"
-#include "daemon/admind/patience.hpp"
+#include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
-#include "platform/corosync/control.hpp"
 
 namespace duet::admind {
 namespace {
@@ -35,21 +34,13 @@ bool needs_fence_key(Nodes& nodes, const std::string& name) {
          digest_on(nodes, nodes.self(), FileKind::corosync_key) != std::string{};
 }
 
-/// A corosync that runs reads the new file at once, and tells that of the other node to do so. Otherwise a node that is
-/// started again would speak with the new key to one that knows only the old one.
-void put_into_use(const Tools& tools) {
-  const auto done = call_within(question_limit, corosync::reload_configuration);
-  if (done && !*done && done->error().code == Errc::not_running) return;
-  const bool used = done && *done;
-  tools.progress.say({"",
-                      used ? "Corosync configuration reloaded"
-                           : "corosync has not reloaded the configuration: duet cluster reload corosync",
-                      !used});
-}
-
 }  // namespace
 
 SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
+  // A change may have several steps, and no other one may come between them.
+  static Turn changing;
+  const Turn::Holder turn{changing, question_limit};
+  if (!turn) return failed({Errc::busy, "another change to corosync.conf is in progress", "", "try again in a minute"});
   const auto file = own_corosync_conf(tools.nodes);
   if (!file) return failed(file.error());
   if (!wanted.based_on.empty() && wanted.based_on != file->sha256) {
@@ -57,8 +48,9 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
         {Errc::refused, "corosync.conf was modified while this command was running", "", "run the command again"});
   }
   const std::string_view conf = wanted.conf.empty() ? file->content.view() : wanted.conf;
-  const auto names = names_in(tools.nodes, conf);
+  const auto names = names_in(tools.nodes, file->content.view());
   if (!names) return failed(names.error());
+  expect_addresses(tools, conf);
   // The key goes along each time: a node that is new, or was installed anew, has none yet.
   auto key =
       wanted.new_key ? Result<NodeFile>{new_key(FileKind::corosync_key)} : own_key(tools, FileKind::corosync_key);
@@ -71,15 +63,9 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
     if (!fence_key && fence_key.error().code != Errc::not_found) return failed(fence_key.error());
     if (fence_key) change.files.push_back(std::move(*fence_key));
   }
-  tools.progress.say({"", "Sending updated corosync.conf to nodes..."});
-  SetupResult result = change_files(tools, *names, std::move(change));
-  if (!result.error) {
-    put_into_use(tools);
-  } else if (result.error->code == Errc::unknown_result) {  // the files follow by themselves, corosync does not
-    tools.progress.say(
-        {"", "corosync has not reloaded the configuration; once all nodes have it: duet cluster reload corosync",
-         true});
-  }
+  std::vector<NodeFile> present{{FileKind::corosync_conf, file->content}};
+  if (auto former_key = own_key(tools, FileKind::corosync_key)) present.push_back(std::move(*former_key));
+  SetupResult result = change_and_reload(tools, *names, present, change.files);
   share_secrets(tools, *names);
   return result;
 }

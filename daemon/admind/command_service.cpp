@@ -81,7 +81,7 @@ void CommandService::frame(ipc::ConnectionId connection, Bytes bytes) {
   if (!request) return reply(caller, failed(request.error()));
   const ipc::PeerCredentials* const peer = server_->peer(connection);
   if (peer == nullptr) return;
-  const std::string author = user_name(peer->uid) + "@" + host_name();
+  const std::string author = user_name(peer->uid) + "@" + local_node_name();
   if (std::holds_alternative<ListHosts>(request->body)) {
     return reply(caller, {.error = {}, .more = {}, .text = {}, .nodes = {}, .hosts = parts_.memory.nodes()});
   }
@@ -102,9 +102,11 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
   const auto work = [this, caller, author, what, told, life = std::weak_ptr{life_},
                      request = std::move(request)]() mutable {
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, author};
+    if (told) nodes.follow_cluster();
     Lines lines{*this, caller};
     SetupResult result = admind::carry_out(
         {nodes, lines, parts_.introducer, parts_.machine, parts_.memory, parts_.changes, parts_.keys}, request);
+    if (std::holds_alternative<ChangeCorosync>(request)) nodes.follow_cluster();
     if (std::holds_alternative<KeepSecret>(request) || std::holds_alternative<PairHosts>(request)) {
       parts_.local.exchange_secrets();
     }

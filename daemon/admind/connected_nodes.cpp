@@ -6,6 +6,7 @@
 
 #include "daemon/admind/exchange.hpp"
 #include "daemon/admind/facts.hpp"
+#include "daemon/admind/lookup.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/corosync/cluster_info.hpp"
 #include "platform/tls/client.hpp"
@@ -13,12 +14,31 @@
 namespace duet::admind {
 
 std::string ConnectedNodes::self() const {
+  const auto nodes = listed_nodes();
+  if (const auto own = own_entry(nodes)) return nodes[*own].named ? nodes[*own].name : name_at(nodes[*own].name);
+  // Neither the host name nor an address fits, as after a move of the machine. The pairing may still tell.
+  for (const setup::CorosyncNode& node : nodes) {
+    const auto known = memory_.find(node.name);
+    if (known && known->fingerprint == identity_.fingerprint()) return node.name;
+  }
   return host_name();
+}
+
+void ConnectedNodes::follow_cluster() {
+  const std::string own = self();
+  std::vector<KnownNode> entries;
+  for (const setup::CorosyncNode& node : listed_nodes()) {
+    KnownNode& entry = entries.emplace_back();
+    entry.name = node.named ? node.name : name_at(node.name);
+    entry.addresses = link_addresses(node);
+    if (entry.name == own) entry.fingerprint = identity_.fingerprint();
+  }
+  memory_.follow(entries);
 }
 
 bool ConnectedNodes::is_self(const std::string& name) const {
   const auto node = memory_.find(name);
-  return node ? node->fingerprint == identity_.fingerprint() : same_host(name, self());
+  return node ? node->fingerprint == identity_.fingerprint() : same_host(name, self()) || same_host(name, host_name());
 }
 
 std::string ConnectedNodes::name_at(const std::string& address) const {

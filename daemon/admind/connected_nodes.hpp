@@ -22,6 +22,9 @@ class ConnectedNodes final : public Nodes {
   [[nodiscard]] bool is_self(const std::string& node) const override;
   [[nodiscard]] std::string name_at(const std::string& address) const override;
 
+  /// Gives the paired machines the names and addresses that corosync.conf has now, whoever has changed that file.
+  void follow_cluster();
+
  private:
   NodeAnswer ask_other(const KnownNode& node, const NodeRequestBody& request, Duration limit) const;
 

@@ -60,8 +60,8 @@ Daemon::Daemon(std::unique_ptr<Loop> loop, const Options& options, tls::Identity
               .state_directory = options.state_directory,
               .cluster_changed = [this] { loop_->post([this] { listen_again(); }); },
               .supply_due = [this](bool announce) { loop_->post([this, announce] { supply_in(0s, announce); }); }}},
-      desk_{machine_, *memory_, host_name()},
-      keys_{host_name()},
+      desk_{machine_, *memory_, local_node_name()},
+      keys_{local_node_name()},
       introducer_{identity_, options.listen.port},
       notifier_{*loop_},
       catch_up_again_{*loop_, [this] { catch_up(); }},
@@ -141,7 +141,8 @@ void Daemon::supply() {
   const bool announce = std::exchange(announce_, false);
   if (memory_->nodes().empty()) return;
   const bool taken = supplier().run([this, announce] {
-    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + host_name()};
+    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + local_node_name()};
+    nodes.follow_cluster();
     loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, announce)] {
       if (done) return supply_fault_.clear();
       const Error& error = done.error();
@@ -161,7 +162,8 @@ void Daemon::catch_up() {
   const AdmindState state = memory_->state();
   if (!state.record.staged && state.decision.change.empty()) return;
   static_cast<void>(upkeep().run([this] {
-    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + host_name()};
+    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + local_node_name()};
+    nodes.follow_cluster();
     changes_.catch_up(nodes);
     loop_->post([this] { listen_again(); });
   }));

@@ -9,11 +9,10 @@
 #include "core/base/result.hpp"
 #include "core/message/node_request.hpp"
 #include "platform/net/network.hpp"
+#include "platform/nodename/node_name.hpp"
 
 namespace duet::admind {
 
-/// As hostname(1) says.
-[[nodiscard]] std::string host_name();
 /// Equal, or one is the other without its domain: "server1" and "server1.example.org".
 [[nodiscard]] bool same_host(std::string_view a, std::string_view b);
 

@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "core/base/same_word.hpp"
+#include "core/xvm/address.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/process/read_file.hpp"
@@ -101,6 +102,16 @@ std::vector<NameFact> look_up(const std::vector<std::string>& names, Duration li
     facts.push_back(describe(names[i], answered ? asked[i].get() : Addresses{}));
   }
   return facts;
+}
+
+std::vector<std::string> link_addresses(const setup::CorosyncNode& node) {
+  std::vector<std::string> numeric;
+  std::vector<std::string> names;
+  for (const auto& link : node.addresses) (xvm::parse_address(link.second) ? numeric : names).push_back(link.second);
+  for (const NameFact& fact : look_up(names, 1s)) {
+    numeric.insert(numeric.end(), fact.addresses.begin(), fact.addresses.end());
+  }
+  return numeric;
 }
 
 NameFact look_up(const std::string& name, Duration limit) {

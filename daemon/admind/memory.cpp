@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/node_codec.hpp"
+#include "core/setup/node_entries.hpp"
 
 namespace duet::admind {
 namespace {
@@ -97,7 +98,29 @@ std::optional<KnownNode> Memory::find(const std::string& name) const {
   for (const KnownNode& node : state_.nodes) {
     if (node.name == name) return node;
   }
-  return std::nullopt;
+  const auto former = former_names_.find(name);
+  if (former == former_names_.end()) return std::nullopt;
+  const auto node = std::ranges::find(state_.nodes, former->second, &KnownNode::fingerprint);
+  return node == state_.nodes.end() ? std::nullopt : std::optional{*node};
+}
+
+void Memory::follow(const std::vector<KnownNode>& entries) {
+  const std::lock_guard writing{writing_};
+  const AdmindState before = state();
+  AdmindState next = before;
+  next.nodes = setup::follow_entries(before.nodes, entries);
+  if (encode(next) == encode(before)) return;
+  // An unfinished change must still find its members after a restart.
+  for (std::size_t i = 0; i < next.nodes.size(); ++i) {
+    std::ranges::replace(next.decision.waiting, before.nodes[i].name, next.nodes[i].name);
+    if (next.record.staged) std::ranges::replace(next.record.staged->members, before.nodes[i].name, next.nodes[i].name);
+  }
+  static_cast<void>(save(directory_, next));
+  const std::lock_guard lock{mutex_};
+  for (std::size_t i = 0; i < next.nodes.size(); ++i) {
+    if (next.nodes[i].name != before.nodes[i].name) former_names_[before.nodes[i].name] = before.nodes[i].fingerprint;
+  }
+  state_ = std::move(next);
 }
 
 std::optional<KnownNode> Memory::owner_of(const std::string& fingerprint) const {

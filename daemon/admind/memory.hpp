@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -32,6 +33,9 @@ class Memory {
   [[nodiscard]] std::optional<KnownNode> owner_of(const std::string& fingerprint) const;
   /// It takes the place of the one that had its name.
   Result<void> trust(const KnownNode& node);
+  /// Applies setup::follow_entries(). find() still knows a former name until the daemon ends, for the commands that
+  /// use it. If the disk refuses, the result holds all the same, because the next daemon can derive it again.
+  void follow(const std::vector<KnownNode>& entries);
   /// All names of this key go.
   Result<void> forget(const std::string& fingerprint);
 
@@ -47,6 +51,7 @@ class Memory {
   mutable std::mutex mutex_;  ///< of state_; never held for long, since the main loop asks who is known
   DurableDirectory directory_;
   AdmindState state_;
+  std::map<std::string, std::string> former_names_;  ///< to fingerprints; under mutex_
   std::function<void(const std::string&)> distrusted_;
 };
 

@@ -20,7 +20,7 @@ class Nodes {
   /// Blocks until the node has answered, or `limit` has passed. Errors: what the node says; not_found (nobody of this
   /// name is paired with us); not_running, timeout, not_permitted, disconnected: of the way there.
   virtual Result<NodeReplyBody> ask(const std::string& node, const NodeRequestBody& request, Duration limit) = 0;
-  /// The name of this machine, as hostname(1) says; an administrator may have given it another one.
+  /// The name of this machine, as its entry in corosync.conf says; outside a cluster, its host name.
   [[nodiscard]] virtual std::string self() const = 0;
   [[nodiscard]] virtual bool is_self(const std::string& node) const = 0;
   /// What to call a node that corosync.conf gives only this address.

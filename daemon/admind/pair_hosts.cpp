@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/setup/corosync_conf.hpp"
+#include "core/setup/node_entries.hpp"
 #include "daemon/admind/commands.hpp"
 
 namespace duet::admind {
@@ -56,7 +57,16 @@ class Pairing {
       return fail(Errc::refused, host.name + " has the same key as this machine: one is a clone of the other", "",
                   "on one of them: remove /var/lib/duet-admind and restart duet-admind");
     }
-    if (known(host.name, session.answerer) && other.trusts_us()) return already(host);
+    if (known(host.name, session.answerer) && other.trusts_us()) {
+      const auto stored = tools_.memory.update([&](AdmindState& state) {
+        for (KnownNode& node : state.nodes) {
+          if (node.fingerprint != session.answerer) continue;
+          node.addresses = setup::merged_addresses({other.address()}, node.addresses);
+          node.port = other.port();
+        }
+      });
+      return stored ? already(host) : stored;
+    }
     auto node = key_ ? by_code(other, session) : by_password(host, other, session);
     if (!node) return tl::unexpected{node.error()};
     if (node->fingerprint != session.answerer) {

@@ -71,7 +71,7 @@ Result<void> PairingDesk::remember(KnownNode node, const setup::PairingSession& 
   // Names are how people say which machine they mean: what is said of this one must not reach the other.
   if (node.name == self.name) {
     return fail(Errc::refused, "pairing", "both machines are called '" + self.name + "'",
-                "on one of them: hostnamectl hostname NAME, then restart duet-admind");
+                "on one of them: hostnamectl hostname NAME");
   }
   if (std::find(node.addresses.begin(), node.addresses.end(), source) == node.addresses.end()) {
     node.addresses.insert(node.addresses.begin(), source);

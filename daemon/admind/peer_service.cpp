@@ -103,6 +103,7 @@ void PeerService::serve(const Caller& caller, NodeRequest request) {
   const auto work = [this, caller, author, request = std::move(request)]() mutable {
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, request.author};
     NodeAnswer answer = carry_out(caller, nodes, request.body);
+    if (std::holds_alternative<SwitchChange>(request.body)) nodes.follow_cluster();
     std::string line = changes_something(request.body)
                            ? fmt::format("{}: {}: {}", author, name_of(request.body), text_of(answer))
                            : std::string{};
@@ -118,7 +119,7 @@ NodeAnswer PeerService::carry_out(const Caller& caller, Nodes& nodes, const Node
   // It may have waited for minutes, and its node may have been removed meanwhile (F57).
   if (!parts_.memory.owner_of(caller.peer.fingerprint)) return unknown_to_us();
   if (const auto* change = std::get_if<StageChange>(&request)) {
-    const auto allowed = check_own_place(*change, host_name(), parts_.identity.fingerprint());
+    const auto allowed = check_own_place(*change, local_node_name(), parts_.identity.fingerprint());
     if (!allowed) return tl::unexpected{allowed.error()};
   }
   return parts_.local.answer(nodes, request);

@@ -55,7 +55,7 @@ Result<std::unique_ptr<Introduction>> TlsIntroducer::meet(const HostAddress& hos
 }
 
 KnownNode TlsIntroducer::self() const {
-  KnownNode self{host_name(), {}, port_, identity_.fingerprint()};
+  KnownNode self{local_node_name(), {}, port_, identity_.fingerprint()};
   if (const auto network = net::read_network()) {
     for (const AddressFact& fact : usable_addresses(*network)) {
       self.addresses.push_back(fact.address.substr(0, fact.address.find('/')));
@@ -65,7 +65,7 @@ KnownNode TlsIntroducer::self() const {
 }
 
 bool TlsIntroducer::is_self(const HostAddress& host) const {
-  if (same_host(host.name, host_name())) return true;
+  if (same_host(host.name, local_node_name()) || same_host(host.name, host_name())) return true;
   // A port of its own may belong to a second daemon on this machine, as in tests.
   if (host.port != 0 && host.port != port_) return false;
   const auto network = net::read_network();

@@ -45,14 +45,13 @@ std::string cluster_mismatch(const corosync::ClusterInfo& info, const StoreImage
                      fmt::join(ours, ", "), fmt::join(theirs, ", "));
 }
 
-std::string names_differ(const corosync::ClusterInfo& info, const StoreImage& image) {
-  const ClusterConfig* const config = committed(image);
-  if (config == nullptr) return {};
-  for (const Node& node : config->nodes) {
+std::string names_differ(const corosync::ClusterInfo& info, const std::vector<Node>& configured) {
+  for (const Node& node : configured) {
     const auto* const other = info.node(node.id);
     if (other == nullptr || other->name == node.name) continue;
-    return fmt::format("node {} is called {} in the configuration and {} in corosync's node list", node.id.get(),
-                       node.name, other->name);
+    return fmt::format(
+        "node {0} is called {1} in the configuration and {2} in corosync's node list: duet cluster node rename {1} {2}",
+        node.id.get(), node.name, other->name);
   }
   return {};
 }

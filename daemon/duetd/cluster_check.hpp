@@ -16,12 +16,12 @@ namespace duet {
 /// they are shown by names_differ().
 [[nodiscard]] std::string cluster_mismatch(const corosync::ClusterInfo& info, const StoreImage& image);
 /// Empty, or a sentence for people.
-[[nodiscard]] std::string names_differ(const corosync::ClusterInfo& info, const StoreImage& image);
+[[nodiscard]] std::string names_differ(const corosync::ClusterInfo& info, const std::vector<Node>& configured);
 
 /// The nodes of the newest committed configuration; none for a new store.
 [[nodiscard]] std::vector<Node> stored_nodes(const StoreImage& image);
 
-/// Names the nodes that corosync.conf leaves without one. A name is for life, because host maps use it: the one in
+/// Names the nodes that corosync.conf leaves without one. A name must stay, because host maps use it: the one in
 /// `known`, else the host name at the node's address, else that address (IPv6: "node" and the id).
 [[nodiscard]] corosync::ClusterInfo with_node_names(corosync::ClusterInfo info, const std::vector<Node>& known,
                                                     const std::function<std::string(const std::string&)>& host_name_at);

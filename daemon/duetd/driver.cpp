@@ -24,6 +24,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/corosync/control.hpp"
 #include "platform/log/log.hpp"
+#include "platform/nodename/node_name.hpp"
 #include "platform/process/child.hpp"
 
 namespace duet {
@@ -80,12 +81,6 @@ std::string unstable_links_text(const std::vector<corosync::UnstableLink>& links
                               format_duration(LinkHistory::lossy_within));
   }
   return text.empty() ? text : text + "check the cables and switches";
-}
-
-std::string host_name() {
-  std::array<char, 256> name{};
-  if (gethostname(name.data(), name.size() - 1) != 0) return "localhost";
-  return name.data();
 }
 
 }  // namespace
@@ -152,7 +147,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       alerts_{loop, alertd_socket_path,
               [this](std::vector<std::string> problems) { feed(AlertsReported{std::move(problems)}); }},
       disks_{loop, options.state_directory, [this](const Fitness& fitness) { feed(DisksChecked{fitness}); }},
-      node_name_{host_name()} {}
+      node_name_{local_node_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts) {
   store_ = std::move(store);
@@ -211,6 +206,7 @@ void Driver::feed(Event event) {
   if (core_->generation() == reported_) return;
   reported_ = core_->generation();
   event_file_.changed();
+  follow_names();
   alerts_.follow(!core_->committed().config.alerts.empty(), node_name_);
   handlers_.changed();
 }
@@ -276,7 +272,6 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
   identity.version = version_text;
   for (const auto& node : info.nodes) identity.nodes.push_back({node.id, node.name, {}});
   identity.name = node_name_ = info.node(info.self)->name;
-  warn("names", names_differ(info, image));
   if (!image.damaged.empty()) log::write(log::Level::error, "the store was corrupt: " + image.damaged);
   if (trace_) trace_->begin(boot_now(), info.self, image);
   core_ = std::make_unique<NodeCore>(std::move(identity), std::move(image), std::exchange(stored_events_, {}).after(0));
@@ -286,7 +281,20 @@ void Driver::make_core(const corosync::ClusterInfo& info, StoreImage image) {
 }
 
 bool Driver::same_cluster(const corosync::ClusterInfo& info) const {
-  return info.self == info_.self && info.name == info_.name && info.nodes == info_.nodes;
+  const auto id = &corosync::ClusterInfo::Node::id;
+  return info.self == info_.self && info.name == info_.name && std::ranges::equal(info.nodes, info_.nodes, {}, id, id);
+}
+
+/// A rename changes corosync.conf before the configuration, so a new name there need not wait for the health watch.
+void Driver::follow_names() {
+  const ClusterConfig& config = core_->committed().config;
+  for (auto& node : info_.nodes) {
+    const std::string name = config.node_name(node.id);
+    const std::string before = std::exchange(configured_names_[node.id], name);
+    if (!before.empty() && before != name && before == node.name) node.name = name;
+  }
+  if (const Node* own = config.node(info_.self)) node_name_ = own->name;
+  warn("names", names_differ(info_, config.nodes));
 }
 
 void Driver::view_changed(const corosync::View& view) {
@@ -320,6 +328,10 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
 void Driver::health_changed(const corosync::Health& health) {
   if (health.gives_up_after != Duration{0}) feed(DetectionChanged{health.gives_up_after});
   if (health.token != Duration{0}) info_.token = health.token;
+  for (auto& node : info_.nodes) {
+    if (health.node_names.contains(node.id)) node.name = health.node_names.at(node.id);
+  }
+  if (core_) follow_names();
   tell_links(health.links_down);
   warn("unstable links", unstable_links_text(health.unstable_links, info_));
   const std::string stall = fmt::format(

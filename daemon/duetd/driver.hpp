@@ -76,6 +76,7 @@ class Driver {
   void opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes);
   void make_core(const corosync::ClusterInfo& info, StoreImage image);
   [[nodiscard]] bool same_cluster(const corosync::ClusterInfo& info) const;
+  void follow_names();
   void view_changed(const corosync::View& view);
   void quorum_changed(const corosync::QuorumState& state);
   void message(NodeId sender, const Bytes& bytes);
@@ -118,7 +119,8 @@ class Driver {
   corosync::ClusterInfo info_;
   std::size_t machines_ = 0;  ///< in corosync's last membership
   std::string node_name_;
-  std::string refused_;  ///< why corosync cannot be reached
+  std::map<NodeId, std::string> configured_names_;  ///< as follow_names() saw them last
+  std::string refused_;                             ///< why corosync cannot be reached
   std::vector<LinkFault> links_down_;
   std::map<std::string, std::string> warnings_;
   std::uint64_t reported_ = 0;  ///< generation that `changed` was called for

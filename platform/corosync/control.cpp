@@ -38,6 +38,22 @@ Result<void> reload_configuration() {
   return reloaded;
 }
 
+Result<std::set<unsigned>> connected_links(std::uint32_t node) {
+  corosync_cfg_handle_t handle = 0;
+  if (const auto done = check(corosync_cfg_initialize(&handle, nullptr), "corosync_cfg_initialize"); !done) {
+    return not_running(done.error());
+  }
+  corosync_cfg_node_status_v1 status{};
+  const auto asked = check(corosync_cfg_node_status_get(handle, node, CFG_NODE_STATUS_V1, &status), "node_status");
+  static_cast<void>(corosync_cfg_finalize(handle));
+  if (!asked) return tl::unexpected{asked.error()};
+  std::set<unsigned> links;
+  for (unsigned link = 0; link < CFG_MAX_LINKS; ++link) {
+    if (status.link_status[link].enabled != 0 && status.link_status[link].connected != 0) links.insert(link);
+  }
+  return links;
+}
+
 Result<void> cancel_wait_for_all() {
   cmap_handle_t handle = 0;
   if (const auto done = check(cmap_initialize(&handle), "cmap_initialize"); !done) return not_running(done.error());

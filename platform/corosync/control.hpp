@@ -3,6 +3,9 @@
 // loop's thread.
 #pragma once
 
+#include <cstdint>
+#include <set>
+
 #include "core/base/result.hpp"
 
 namespace duet::corosync {
@@ -11,6 +14,9 @@ namespace duet::corosync {
 
 /// corosync of every node of the cluster reads its file again. Errors: not_running; backend (the file is not valid).
 [[nodiscard]] Result<void> reload_configuration();
+
+/// The numbers of the links on which that node answers now. Errors: not_running, backend, try_again.
+[[nodiscard]] Result<std::set<unsigned>> connected_links(std::uint32_t node);
 
 /// This node no longer waits for all others, until corosync starts again. Errors: not_running, backend.
 [[nodiscard]] Result<void> cancel_wait_for_all();

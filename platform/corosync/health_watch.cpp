@@ -39,6 +39,17 @@ Duration gives_up_after(const Cmap& settings) {
   return std::chrono::milliseconds{token && consensus ? *token + *consensus : 0};
 }
 
+std::map<NodeId, std::string> listed_names(const Cmap& settings, std::size_t nodes) {
+  std::map<NodeId, std::string> names;
+  for (std::size_t position = 0; position < nodes; ++position) {
+    const std::string prefix = "nodelist.node." + std::to_string(position);
+    const auto id = settings.number(prefix + ".nodeid");
+    const auto name = settings.text(prefix + ".name");
+    if (id && name) names[NodeId{*id}] = *name;
+  }
+  return names;
+}
+
 LinkCounters link_counters(const Cmap& statistics, NodeId peer, unsigned link, bool connected) {
   const std::string prefix = "stats.knet.node" + std::to_string(peer.get()) + ".link" + std::to_string(link);
   return {connected, statistics.number(prefix + ".down_count").value_or(0),
@@ -57,6 +68,8 @@ struct HealthWatch::Inquiry {
   std::unique_ptr<Cmap> settings;
   std::map<std::pair<NodeId, unsigned>, LinkHistory> links;
   std::uint64_t links_of = 0;  ///< the membership in which they were observed
+  std::map<NodeId, std::string> names;
+  bool renamed = false;
 
   Inquiry() = default;
   Inquiry(const Inquiry&) = delete;
@@ -101,6 +114,11 @@ struct HealthWatch::Inquiry {
     if (settings == nullptr) settings = Cmap::connect().value_or(nullptr);
     if (settings != nullptr) health.gives_up_after = gives_up_after(*settings);
     if (settings != nullptr) health.token = settings->number("runtime.config.totem.token").value_or(0) * 1ms;
+    if (settings != nullptr) {
+      const auto before = std::exchange(names, listed_names(*settings, peers.size() + 1));
+      renamed = renamed || (!before.empty() && !names.empty() && before != names);
+      if (renamed) health.node_names = names;
+    }
     health.quorum_device_silent = settings != nullptr && has_quorum_device(*settings) && !quorum_device_votes();
     return health;
   }

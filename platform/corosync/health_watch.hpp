@@ -8,6 +8,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -46,6 +47,7 @@ struct Health {
   bool quorum_device_silent = false;  ///< one is configured and does not vote for this node
   Duration token{0};                  ///< as it is now; 0: not known
   std::vector<UnstableLink> unstable_links;
+  std::map<NodeId, std::string> node_names = {};  ///< empty until a reload has renamed a node
   friend bool operator==(const Health&, const Health&) = default;
 };
 

@@ -9,6 +9,7 @@
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/digest.hpp"
+#include "core/setup/corosync_reload.hpp"
 
 namespace duet::cli {
 
@@ -31,11 +32,11 @@ Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
   auto conf = load_conf(shell, call);
   if (!conf) return tl::unexpected(conf.error());
   setup::ConfEntry changed = conf->tree;
-  if (auto done = edit(changed); !done) {
-    if (done.error().code == Errc::unchanged) return unchanged(shell);
+  setup::drop_spare_link(changed);
+  if (auto done = edit(changed); !done && done.error().code != Errc::unchanged)
     return failure(to_failure(done.error()));
-  }
   if (changed == conf->tree) return unchanged(shell);
+  if (auto good = setup::check_startable(changed); !good) return failure(to_failure(good.error()));
   auto text = setup::write_conf(changed);
   if (!text) return failure(to_failure(text.error()));
   if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));

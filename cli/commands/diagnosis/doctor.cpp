@@ -128,7 +128,7 @@ void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& repo
 
 void check_own_firewall(Shell& shell, const doctor::Facts& facts, doctor::Report& report) {
   for (const doctor::Machine& machine : facts.machines) {
-    if (!machine.facts || machine.facts->name != shell.machine().host_name) continue;
+    if (!machine.facts || machine.name != shell.machine().host_name) continue;
     if (const auto firewall = read_firewalld(shell)) check_firewall(facts, machine, *firewall, report);
     return;
   }

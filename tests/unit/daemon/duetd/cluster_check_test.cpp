@@ -32,7 +32,7 @@ StoreImage stored() {
 
 TEST_CASE("cluster check: the newest committed configuration is what counts", "[duetd][A10]") {
   CHECK(cluster_mismatch(running(), stored()).empty());
-  CHECK(names_differ(running(), stored()).empty());
+  CHECK(names_differ(running(), stored_nodes(stored())).empty());
 }
 
 TEST_CASE("cluster check: a new store fits every cluster", "[duetd][A10]") {
@@ -85,7 +85,7 @@ TEST_CASE("cluster check: a node with another name is shown, and may join", "[du
   corosync::ClusterInfo info = running();
   info.nodes[1].name = "renamed";
   CHECK(cluster_mismatch(info, stored()).empty());
-  CHECK(names_differ(info, stored()).find("renamed") != std::string::npos);
+  CHECK(names_differ(info, stored_nodes(stored())).find("renamed") != std::string::npos);
 }
 
 }  // namespace

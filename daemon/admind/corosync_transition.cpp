@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+// See corosync_transition.hpp.
+#include "daemon/admind/corosync_transition.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <thread>
+
+#include "core/setup/corosync_links.hpp"
+#include "core/setup/corosync_reload.hpp"
+#include "core/setup/node_entries.hpp"
+#include "daemon/admind/lookup.hpp"
+#include "daemon/admind/patience.hpp"
+#include "daemon/admind/time_limits.hpp"
+#include "platform/clock/clock.hpp"
+#include "platform/corosync/cmap.hpp"
+#include "platform/corosync/control.hpp"
+
+namespace duet::admind {
+namespace {
+
+using setup::ConfEntry;
+using LinkSet = std::set<unsigned>;
+
+constexpr Duration link_up_limit{15s};  // knet needs up to three pings, by default a quarter of the token apart
+constexpr Duration corosync_poll{100ms};
+
+/// A running corosync reads the file at once, and tells that of the other node to do so.
+Result<void> reload_corosync() {
+  const Instant deadline = boot_now() + question_limit;
+  while (true) {
+    const auto done = call_within(question_limit, corosync::reload_configuration);
+    if (!done) return fail(Errc::timeout, "corosync does not answer", "", "journalctl -u corosync");
+    if (*done || done->error().code != Errc::try_again || boot_now() > deadline) return *done;
+    std::this_thread::sleep_for(corosync_poll);
+  }
+}
+
+/// Refuses a file in which an address was edited while corosync runs. A rollback could come too late for that, because
+/// the other node listens only on the addresses of its file.
+Result<void> check_running_addresses(const std::vector<setup::CorosyncNode>& nodes) {
+  const auto running = corosync::Cmap::connect();
+  for (std::size_t i = 0; running && i < nodes.size(); ++i) {
+    if ((*running)->number(fmt::format("nodelist.node.{}.nodeid", i)) != nodes[i].id) continue;
+    for (const auto& [link, address] : nodes[i].addresses) {
+      const auto used = (*running)->text(fmt::format("nodelist.node.{}.ring{}_addr", i, link)).value_or(address);
+      if (used == address || std::ranges::is_permutation(look_up(used, 1s).addresses, look_up(address, 1s).addresses)) {
+        continue;
+      }
+      return fail(Errc::refused, fmt::format("corosync.conf has {} where the running corosync uses {}", address, used),
+                  "corosync refuses to reload a link with another address",
+                  fmt::format("put {} back into the file, then: duet cluster link update {} {}={}", used, link,
+                              nodes[i].name, address));
+    }
+  }
+  return {};
+}
+
+/// Releases before 0.4.0 know their peer only by the name and the addresses that it had when they were paired.
+bool follows_its_entry(const NodeFacts& node) {
+  return !node.version.starts_with("0.1.") && !node.version.starts_with("0.2.") && !node.version.starts_with("0.3.");
+}
+
+struct QuietProgress final : Progress {
+  void say(const SetupProgress& /*line*/) override {}
+};
+
+class Transition {
+ public:
+  Transition(const Tools& tools, const std::vector<std::string>& names, ConfEntry before, const ConfEntry& after)
+      : tools_{tools}, names_{names}, confs_{std::move(before), after}, moved_{setup::moved_links(confs_[0], after)} {}
+
+  /// Decides on the steps, and refuses what is known to fail. Changes nothing.
+  Result<void> plan() {
+    const auto name = &setup::CorosyncNode::name;
+    const bool renames = !std::ranges::equal(nodes_of(confs_.front()), nodes_of(confs_.back()), {}, name, name);
+    const bool deletes = !std::ranges::includes(links_of(confs_.back()), links_of(confs_.front()));
+    if (!renames && !deletes && moved_.empty()) return {};
+    if (auto asked = ask_machines(); !asked) return asked;
+    const auto older = std::ranges::find_if_not(machines_, follows_its_entry);
+    if (older != machines_.end() && (renames || !moved_.empty())) {
+      return fail(Errc::refused, "the other node cannot handle new node names or a moved link",
+                  "it runs duet " + older->version, "upgrade the other node first");
+    }
+    live_ = std::ranges::all_of(machines_, &NodeFacts::cluster_runs);
+    if (!moved_.empty() && !live_ && std::ranges::any_of(machines_, &NodeFacts::cluster_runs)) {
+      return fail(Errc::refused, "the link cannot be changed while the cluster runs on only one node",
+                  "the new link could not be tested", "duet cluster start --all, or: duet cluster stop --all");
+    }
+    if (auto good = check_addresses(); !good) return good;
+    if (live_) {
+      const auto steps = setup::reload_steps(confs_.front(), confs_.back());
+      if (!steps) return tl::unexpected{steps.error()};
+      confs_.resize(1);
+      confs_.insert(confs_.end(), steps->begin(), steps->end());
+    }
+    return live_ || moved_.empty() ? check_own_entries() : Result<void>{};
+  }
+
+  /// `former`: the files to go back to.
+  SetupResult run(const std::vector<NodeFile>& former, const std::vector<NodeFile>& wanted) {
+    files_ = {former};
+    for (std::size_t step = 1; step + 1 < confs_.size(); ++step) {
+      const auto text = setup::write_conf(confs_[step]);
+      if (!text) return failed(text.error());
+      files_.push_back({{FileKind::corosync_conf, *text}});
+    }
+    files_.push_back(wanted);
+    SetupResult result;
+    for (std::size_t step = 1; step < confs_.size(); ++step) {
+      const bool last = step + 1 == confs_.size();
+      if (auto up = await_links(step - 1, step); !up) return go_back(step - 1, up.error());
+      tools_.progress.say({"", last ? "Sending updated corosync.conf to nodes..." : step_text(step)});
+      result = install(step, last);
+      if (result.error && result.error->code == Errc::unknown_result) {  // the files follow, corosync does not
+        warn("corosync has not reloaded the configuration; once all nodes have it: duet cluster reload corosync");
+        if (!last) warn("the change is unfinished: repeat the command after that");
+        return result;
+      }
+      if (result.error) return go_back(step - 1, *result.error);
+      const auto loaded = reload_corosync();
+      if (!loaded && loaded.error().code == Errc::backend) {
+        return go_back(step, {Errc::refused, "corosync has refused the new configuration", loaded.error().why,
+                              "journalctl -u corosync names the reason"});
+      }
+      if (!loaded && !last) return go_back(step, loaded.error());
+      if (loaded) loaded_ = step;
+      if (loaded && last) tools_.progress.say({"", "Corosync configuration reloaded"});
+      if (!loaded && loaded.error().code != Errc::not_running) {
+        warn("corosync has not reloaded the configuration: duet cluster reload corosync");
+      }
+    }
+    return result;
+  }
+
+ private:
+  void warn(const std::string& text) const { tools_.progress.say({"", text, true}); }
+
+  Result<void> ask_machines() {
+    std::set<std::string> words;
+    for (const ConfEntry& conf : confs_) {
+      for (const setup::CorosyncNode& node : nodes_of(conf)) {
+        words.insert(node.name);
+        for (const auto& link : node.addresses) words.insert(link.second);
+      }
+    }
+    const auto answers = ask_all(tools_.nodes, names_, DescribeNode{{words.begin(), words.end()}}, question_limit);
+    for (std::size_t i = 0; i < names_.size(); ++i) {
+      auto facts = part_of<NodeFacts>(answers[i], names_[i]);
+      if (!facts) return tl::unexpected{facts.error()};
+      machines_.push_back(std::move(*facts));
+    }
+    return {};
+  }
+
+  /// A stopped pair may get its addresses later, as when the machines are carried to another site.
+  [[nodiscard]] Result<void> check_addresses() const {
+    const auto nodes = nodes_of(confs_.back());
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      for (const auto& [link, address] : nodes[i].addresses) {
+        if (!moved_.contains(link) || setup::has_address(machines_[i], address)) continue;
+        const std::string what = fmt::format("{} does not have the address {}", names_[i], address);
+        if (live_) {
+          return fail(Errc::refused, what, "a running pair needs its old and its new addresses during the move",
+                      "add the address there, or first: duet cluster stop --all");
+        }
+        warn(what + " yet; add it before the cluster starts");
+      }
+    }
+    return {};
+  }
+
+  /// Each file must let corosync start, because a node may reboot at any step.
+  [[nodiscard]] Result<void> check_own_entries() const {
+    for (std::size_t i = 0; i < machines_.size(); ++i) {
+      const auto fits = [&](const ConfEntry& conf) { return entry_for_corosync(nodes_of(conf), machines_[i]) == i; };
+      if (!fits(confs_.front()) || std::ranges::all_of(confs_, fits)) continue;
+      return fail(Errc::refused, fmt::format("corosync on {} would not find its own entry in corosync.conf", names_[i]),
+                  fmt::format("it goes by the host name ({}), then by the address of the node's name or of link 0",
+                              machines_[i].name),
+                  fmt::format("on {}: hostnamectl hostname {}", names_[i], nodes_of(confs_.back())[i].name));
+    }
+    return {};
+  }
+
+  [[nodiscard]] LinkSet links_added(std::size_t from, std::size_t to) const {
+    LinkSet added = links_of(confs_[to]);
+    for (const unsigned link : links_of(confs_[from])) added.erase(link);
+    return added;
+  }
+
+  [[nodiscard]] std::string step_text(std::size_t step) const {
+    const LinkSet added = links_added(step - 1, step);
+    if (added.empty()) return fmt::format("Deleting the old link {}...", fmt::join(links_added(step, step - 1), ", "));
+    return fmt::format("Adding the {} link {}...", links_of(confs_.back()).contains(*added.begin()) ? "new" : "spare",
+                       *added.begin());
+  }
+
+  /// A step that deletes a link waits until the link that was just added works, or else any link that remains.
+  [[nodiscard]] Result<void> await_links(std::size_t from, std::size_t to) const {
+    const auto peer = std::ranges::find_if_not(names_, [&](const auto& name) { return tools_.nodes.is_self(name); });
+    if (!live_ || peer == names_.end() || links_added(to, from).empty()) return {};
+    const std::uint32_t id = nodes_of(confs_[from])[static_cast<std::size_t>(peer - names_.begin())].id;
+    LinkSet needed = from > 0 && to > from ? links_added(from - 1, from) : LinkSet{};
+    if (needed.empty()) needed = links_of(confs_[to]);
+    const Instant began = boot_now();
+    for (Instant down = began; down - began < link_up_limit; std::this_thread::sleep_for(corosync_poll)) {
+      const auto up = call_within(question_limit, [id] { return corosync::connected_links(id); });
+      if (!up || !*up || std::ranges::find_first_of(needed, **up) == needed.end()) down = boot_now();
+      // The other node judges the link by its own pings, so it gets as long again as this node has needed.
+      if (boot_now() - down > std::max<Duration>(down - began, 500ms)) return {};
+    }
+    return fail(Errc::refused, fmt::format("{} does not answer on link {}", *peer, fmt::join(needed, " or ")),
+                "without a working link, one node would fence the other",
+                "check the addresses, and that the firewalls allow UDP 5405 to 5412 between them");
+  }
+
+  [[nodiscard]] SetupResult install(std::size_t step, bool with_lines) const {
+    QuietProgress quiet;
+    StageChange change;
+    change.files = files_[step];
+    return change_files({tools_.nodes, with_lines ? tools_.progress : quiet, tools_.introducer, tools_.machine,
+                         tools_.memory, tools_.changes, tools_.keys},
+                        names_, std::move(change));
+  }
+
+  /// Takes the steps up to `installed` back, the last one first.
+  [[nodiscard]] SetupResult go_back(std::size_t installed, Error cause) const {
+    for (std::size_t step = installed; step > 0; --step) {
+      const bool safe = step > loaded_ || await_links(step, step - 1);
+      if (safe && !install(step - 1, false).error && reload_corosync()) continue;
+      warn("the change could not be rolled back: see 'duet cluster config', remove the cause and repeat the command");
+      return failed(std::move(cause));
+    }
+    if (installed > 0) cause.what += "; the change was rolled back";
+    return failed(std::move(cause));
+  }
+
+  const Tools& tools_;
+  const std::vector<std::string>& names_;     ///< in the order of the node list
+  std::vector<ConfEntry> confs_;              ///< the present file, then one for each step
+  std::vector<std::vector<NodeFile>> files_;  ///< for each of `confs_`
+  LinkSet moved_;
+  std::vector<NodeFacts> machines_;  ///< for each of `names_`, if names or links change
+  bool live_ = false;                ///< names or links change while both nodes run
+  std::size_t loaded_ = 0;           ///< the last step that corosync has loaded
+};
+
+/// `cluster sync` spreads a file that was edited here, so only the other node still has the one to go back to.
+std::vector<NodeFile> files_before_sync(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& own,
+                                        std::vector<NodeFile> files) {
+  for (const std::string& name : names) {
+    if (nodes.is_self(name)) continue;
+    const auto file = part_of<FileState>(nodes.ask(name, ReadFile{FileKind::corosync_conf}, question_limit), name);
+    if (!file) continue;
+    const auto conf = setup::read_conf(file->content.view());
+    if (conf && cluster_of(*conf) == cluster_of(own)) files.front().content = file->content;
+  }
+  return files;
+}
+
+}  // namespace
+
+void expect_addresses(const Tools& tools, std::string_view conf) {
+  std::vector<KnownNode> entries;
+  for (const setup::CorosyncNode& node : nodes_of(setup::read_conf(conf).value_or(ConfEntry{}))) {
+    auto known = tools.memory.find(node.named ? node.name : tools.nodes.name_at(node.name));
+    if (!known) continue;
+    known->addresses = setup::merged_addresses(known->addresses, link_addresses(node));
+    entries.push_back(std::move(*known));
+  }
+  tools.memory.follow(entries);
+}
+
+SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
+                              const std::vector<NodeFile>& present, const std::vector<NodeFile>& wanted) {
+  const auto before = setup::read_conf(present.front().content.view());
+  const auto after = setup::read_conf(wanted.front().content.view());
+  if (!before || !after) return failed(before ? after.error() : before.error());
+  const auto id = &setup::CorosyncNode::id;
+  if (!std::ranges::equal(nodes_of(*before), nodes_of(*after), {}, id, id)) {
+    return failed({Errc::refused, "the node ids of a cluster cannot be changed", "", "duet cluster setup --overwrite"});
+  }
+  if (const auto good = setup::check_startable(*after); !good) return failed(good.error());
+  const auto fits = call_within(question_limit, [nodes = nodes_of(*before)] { return check_running_addresses(nodes); });
+  if (fits && !*fits) return failed(fits->error());
+  Transition transition{tools, names, *before, *after};
+  if (const auto planned = transition.plan(); !planned) return failed(planned.error());
+  return transition.run(*before == *after ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
+}
+
+}  // namespace duet::admind

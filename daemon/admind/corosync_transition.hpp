@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The way from one corosync.conf to another on both nodes, and back if corosync or the network does not follow.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "daemon/admind/commands.hpp"
+
+namespace duet::admind {
+
+/// Lets the nodes be reached at the addresses of `conf` too, because the machines may have moved already.
+void expect_addresses(const Tools& tools, std::string_view conf);
+
+/// Installs `wanted` on the nodes `names` and has a running corosync load it. `present` is what this node has now. Both
+/// lists begin with corosync.conf.
+[[nodiscard]] SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
+                                            const std::vector<NodeFile>& present, const std::vector<NodeFile>& wanted);
+
+}  // namespace duet::admind
