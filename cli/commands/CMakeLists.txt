@@ -22,5 +22,5 @@ duet_library(cli LAYER 11
           pacemaker/handover.cpp pacemaker/inheritance.cpp pacemaker/inherited_sbd.cpp
           constraints/location.cpp resources/tag.cpp resources/restart.cpp diagnosis/hosts.cpp
           fencing/sbd.cpp fencing/sbd_device.cpp fencing/sbd_show.cpp fencing/sbd_watchdog.cpp
-          diagnosis/doctor_health.cpp diagnosis/status_query.cpp
+          diagnosis/doctor_health.cpp diagnosis/status_query.cpp cluster/node_rename.cpp
   DEPENDS cli_change)

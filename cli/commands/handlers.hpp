@@ -80,6 +80,8 @@ HandlerType simulate;
 // cluster.cpp, cluster_setup.cpp, cluster_node.cpp
 HandlerType cluster_stop, cluster_start, cluster_kill, cluster_enable, cluster_disable, cluster_destroy,
     cluster_take_over, cluster_hand_back, cluster_setup, node_remove, node_add, node_clear;
+// node_rename.cpp
+HandlerType node_rename, node_rename_corosync;
 // pairing.cpp
 HandlerType cluster_auth, host_deauth, token, pcsd_status, not_needed;
 // corosync.cpp

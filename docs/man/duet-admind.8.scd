@@ -42,7 +42,8 @@ pairing on both sides.
 # LISTENING ADDRESSES
 
 The daemon listens on TCP port 2224. Before the machine is in a cluster, it listens on every address that other machines
-can reach. In a cluster, it listens only on the node's addresses in _/etc/corosync/corosync.conf_.
+can reach. In a cluster, it listens only on the node's addresses in _/etc/corosync/corosync.conf_. It calls the
+other node at its addresses in that file, and at those that it had earlier.
 
 # OPTIONS
 

@@ -703,6 +703,13 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster rename* _NAME_
 	Rename the cluster.
 
+*duet cluster node rename* _NODE_ _NAME_ [*--no-proof*]
+	Rename a node of the running pair, and test its fence devices again. Its plugs and sbd slots stay.
+	*cluster node rename-cib* is the same command.
+
+*duet cluster node rename-corosync* _NODE_ _NAME_
+	Rename a node only in corosync.conf, also while the cluster is stopped. *cluster node rename* does the rest.
+
 *duet cluster link add* _NODE_=_ADDRESS_ _NODE_=_ADDRESS_ [options name=value...]
 	Add a corosync link (at most 8) without interrupting the cluster.
 
@@ -710,7 +717,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Remove corosync links. At least one must remain.
 
 *duet cluster link update* _NUMBER_ [_NODE_=_ADDRESS_]... [options name=value...]
-	Change the addresses or options of a corosync link.
+	Move a corosync link to new addresses, or change its options. A running pair needs the old and the new
+	addresses during a move.
 
 *duet cluster corosync* [_NODE_]
 	Print corosync.conf.

@@ -149,6 +149,9 @@ def _while_mixed(c, has_clones):
     if not has_clones:
         refused = c.duet("server4", "resource clone extra", check=False)
         expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"a clone beside the old node: {refused}")
+    for command in ("node rename server4 lb4", "node rename-corosync server4 lb4", "link update 0 server4=10.77.0.24"):
+        refused = c.duet("server4", f"cluster {command}", check=False)
+        expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"{command} beside the old node: {refused}")
     _fail_over(c, "server1", has_clones)
     _fail_over(c, "server4", has_clones)
     expect(_version(c, "server1") != _version(c, "server4"), "the pair did not stay mixed")

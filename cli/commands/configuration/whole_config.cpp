@@ -18,6 +18,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/admin/node_names.hpp"
 
 namespace duet::cli {
 
@@ -117,7 +118,15 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
   if (!reply) return tl::unexpected(reply.error());
   auto commit = find_commit(*reply, call.args[0]);
   if (!commit) return tl::unexpected(commit.error());
-  return change_to(shell, call, (*commit)->config, false);
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  // corosync.conf has the node names too, so going back does not undo a rename.
+  Result<ClusterConfig> wanted = (*commit)->config;
+  for (const Node& node : (*view)->effective.nodes) {
+    if (wanted) wanted = with_node_name(*wanted, node.id, node.name);
+  }
+  if (!wanted) return failure(to_failure(wanted.error()));
+  return change_to(shell, call, *wanted, false);
 }
 
 Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {

@@ -12,6 +12,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/preparation.hpp"
 #include "core/sbd/settings.hpp"
@@ -50,7 +51,23 @@ Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode
   return wish;
 }
 
-Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node) {
+/// The slot that the fence device writes to. A renamed node has kept the slot of its old name.
+std::string sbd_slot_of(Shell& shell, const std::string& name) {
+  const auto view = shell.view();
+  if (!view) {  // on a stopped cluster, only the present settings tell
+    const auto options = sbd::parse_variables(ask_sbd(shell, name, {SbdVerb::read}).value_or(""))["SBD_OPTS"];
+    return options.starts_with("-n ") ? options.substr(3, options.find(' ', 3) - 3) : name;
+  }
+  const Node* node = (*view)->effective.node(name);
+  for (const FenceDevice& device : (*view)->effective.devices) {
+    if (node != nullptr && device.agent == sbd_agent && device_names(device, *node)) {
+      return device_plugs(device, *node).front();
+    }
+  }
+  return name;
+}
+
+Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node, const std::string& slot) {
   const auto& disks = wish.disks[wish.disks.contains(node) ? node : ""];
   const auto& watchdogs = wish.watchdogs[wish.watchdogs.contains(node) ? node : ""];
   if (watchdogs.size() > 1) return usage_failure(fmt::format("{} is given more than one watchdog", node));
@@ -58,7 +75,7 @@ Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node) {
   Attributes variables = wish.options;
   variables["SBD_DEVICE"] = join(disks, ";");
   variables["SBD_WATCHDOG_DEV"] = watchdogs.empty() ? "/dev/watchdog" : watchdogs.front();
-  variables["SBD_OPTS"] = "-n " + node;  // the fence device knows it by this name, whatever its host name is
+  variables["SBD_OPTS"] = "-n " + slot;  // the fence device knows it by this name, whatever its host name is
   if (auto good = sbd::check_variables(variables); !good) return failure(to_failure(good.error()));
   return variables;
 }
@@ -144,7 +161,7 @@ Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
   std::map<std::string, ControlSbd> orders;
   std::optional<std::string> disks_of_first;
   for (const SbdNode& node : *nodes) {
-    const auto variables = sbd_variables_for(*wish, node.name);
+    const auto variables = sbd_variables_for(*wish, node.name, sbd_slot_of(shell, node.name));
     if (!variables) return tl::unexpected(variables.error());
     const bool check_watchdog = !call.has("no-watchdog-validation");
     const auto disks = ask_sbd(shell, node.name, {SbdVerb::check, *variables, check_watchdog});

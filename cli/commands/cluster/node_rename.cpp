@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// cluster node rename: corosync.conf first, then one commit, then the proof of fencing. A failure undoes what was done.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/change.hpp"
+#include "cli/change/device_trial.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/corosync_change.hpp"
+#include "cli/commands/fencing/sbd.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/render/corosync_text.hpp"
+#include "cli/render/plan_text.hpp"
+#include "cli/shell/interrupt.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
+#include "core/admin/node_names.hpp"
+#include "core/base/digest.hpp"
+#include "core/base/same_word.hpp"
+#include "core/model/fence_cover.hpp"
+#include "core/sbd/judgement.hpp"
+#include "core/sbd/settings.hpp"
+#include "core/setup/setup_check.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The node that has this name in the configuration, or else in corosync.conf.
+Result<NodeId> node_to_rename(const ClusterConfig& config, const setup::ConfEntry& conf, const std::string& name) {
+  if (const Node* node = config.node(name)) return node->id;
+  std::vector<std::string> names;
+  for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
+    if (node.name == name) return NodeId{node.id};
+    names.push_back(node.name);
+  }
+  return fail(Errc::not_found, fmt::format("{} is not a node of this cluster", cited(name)),
+              "its nodes are " + join(names, " and "), did_you_mean(name, names));
+}
+
+Result<void> rename_entry(setup::ConfEntry& conf, NodeId node, const std::string& name) {
+  if (auto good = setup::check_node_name(name); !good) return good;
+  const auto nodes = setup::nodes_of(conf);
+  const auto sections = setup::find_sections(conf, "nodelist.node");
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (nodes[i].id == node.get()) {
+      setup::set_option(*sections[i], "name", name);
+    } else if (same_word(nodes[i].name, name)) {
+      return fail(Errc::exists, "the other node is called " + nodes[i].name, "", "choose another name");
+    }
+  }
+  return {};
+}
+
+std::vector<ConfigEdit> naming_edits(const ClusterConfig& config) {
+  InitCluster names{config.name, {}};
+  for (const Node& node : config.nodes) names.nodes.push_back({node.id, node.name, {}});
+  return {names};
+}
+
+class NodeRename {
+ public:
+  NodeRename(Shell& shell, const Invocation& call, ClusterView view, LoadedConf conf)
+      : shell_{shell}, call_{call}, view_{std::move(view)}, conf_{std::move(conf)} {}
+
+  Outcome<Exit> run() {
+    if (const auto planned = plan(); !planned) return failure(to_failure(planned.error()));
+    if (new_conf_.empty() && after_ == view_.effective) return unchanged(shell_);
+    if (auto good = check_nodes(); !good) return tl::unexpected(good.error());
+    const auto tried = send_change(shell_, call_, naming_edits(after_), true);
+    if (!tried) return tl::unexpected(tried.error());
+    warn_of_old_name();
+    if (call_.has("dry-run")) return only_shown(shell_, changes_text() + tried->preview);
+    if (auto good = prove_fencing(view_.effective); !good) return tl::unexpected(good.error());
+    const HeldInterrupt held;
+    if (auto done = apply(); !done) {
+      const bool undone = done.error().code != Exit::unknown_result && undo();
+      done.error().detail.emplace_back(undone ? "The node keeps its name."
+                                              : "The rename may be incomplete: repeat the command to finish it.");
+      return tl::unexpected(done.error());
+    }
+    shell_.note(fmt::format("{} is now called {}\n", call_.args[0], call_.args[1]));
+    return ordered(shell_, {});
+  }
+
+ private:
+  Result<void> plan() {
+    const auto node = node_to_rename(view_.effective, conf_.tree, call_.args[0]);
+    if (!node) return tl::unexpected{node.error()};
+    node_ = *node;
+    setup::ConfEntry tree = conf_.tree;
+    if (auto done = rename_entry(tree, node_, call_.args[1]); !done) return done;
+    const auto text = setup::write_conf(tree);
+    if (!text) return tl::unexpected{text.error()};
+    if (tree != conf_.tree) new_conf_ = *text;
+    auto after = with_node_name(view_.effective, node_, call_.args[1]);
+    if (!after) return tl::unexpected{after.error()};
+    after_ = std::move(*after);
+    return {};
+  }
+
+  Outcome<void> check_nodes() {
+    if (view_.committed.unconfirmed || shell_.confirm_within) return failure(to_failure(rename_on_trial()));
+    for (const Node& node : view_.effective.nodes) {
+      if (view_.state.node(node.id).membership == Membership::joined) continue;
+      return failure({.what = node.name + " is not online",
+                      .why = "a rename changes both nodes, and tests fencing from both",
+                      .fix = "duet cluster start --all --wait"});
+    }
+    if (!sbd::is_configured(view_.effective)) return {};
+    const auto file = ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read});
+    if (!file) return tl::unexpected(file.error());
+    if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).find(" -n") != std::string::npos) return {};
+    return failure({.what = fmt::format("sbd on {} takes the name of its slot from the host name", call_.args[0]),
+                    .why = "under another host name it would no longer read the slot that fences it",
+                    .fix = "fix the slot's name first: duet stonith sbd enable device=DISK..."});
+  }
+
+  /// Only the agents know what their parameters and attributes mean.
+  void warn_of_old_name() {
+    const std::string& name = call_.args[0];
+    for (const Primitive& resource : after_.primitives) {
+      for (const auto& [parameter, value] : resource.parameters) {
+        if (!mentions_node(value, name)) continue;
+        shell_.warn(fmt::format("the parameter {} of {} still names {}", parameter, resource.id, name),
+                    fmt::format("if it means the node: duet resource update {} {}=...", resource.id, parameter));
+      }
+    }
+    for (const auto& [key, attribute] : view_.state.attributes) {
+      if (!mentions_node(attribute.newest.value.value_or(""), name)) continue;
+      shell_.warn(fmt::format("the attribute {}, which an agent wrote, still names {}", cited(key.name), name));
+    }
+  }
+
+  [[nodiscard]] std::string changes_text() const {
+    std::string text = fmt::format("Rename {} to {}\n", call_.args[0], call_.args[1]);
+    if (!new_conf_.empty()) text += changed_lines(conf_.text, new_conf_);
+    for (const std::string& line : plan_lines(view_.effective, after_)) text += line + '\n';
+    return text;
+  }
+
+  Outcome<void> prove_fencing(const ClusterConfig& config) {
+    if (call_.has("no-proof")) return {};
+    for (const FenceDevice& device : config.devices) {
+      if (!device_covers(device, *config.node(node_))) continue;
+      auto proven = try_device(shell_, call_, config, device, false);
+      if (proven) continue;
+      proven.error().detail.emplace_back("To rename the node without a test of its fence devices: --no-proof");
+      return proven;
+    }
+    return {};
+  }
+
+  Outcome<void> apply() {
+    if (!new_conf_.empty()) {
+      const auto sent = order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest});
+      if (!sent) return tl::unexpected(sent.error());
+      conf_changed_ = true;
+    }
+    if (after_ == view_.effective) return {};
+    const auto reply = send_change(shell_, call_, naming_edits(after_), false, {}, view_.committed.position);
+    if (!reply) return tl::unexpected(reply.error());
+    committed_ = !reply->error;
+    shell_.forget_view();
+    return prove_fencing(after_);
+  }
+
+  bool undo() {
+    if (committed_) {
+      // The old name alone would leave the host maps that the rename has added.
+      std::vector<ConfigEdit> edits = naming_edits(view_.effective);
+      const auto rest = edits_between(apply_edits(after_, edits, true).value_or(after_), view_.effective);
+      if (rest) edits.insert(edits.end(), rest->begin(), rest->end());
+      if (!send_change(shell_, call_, edits, false)) return false;
+    }
+    return !conf_changed_ ||
+           order(shell_, ChangeCorosync{.conf = conf_.text, .based_on = to_hex(sha256(as_bytes(new_conf_)))});
+  }
+
+  Shell& shell_;
+  const Invocation& call_;
+  ClusterView view_;  ///< from before the rename
+  LoadedConf conf_;   ///< likewise
+  NodeId node_;
+  ClusterConfig after_;
+  std::string new_conf_;  ///< empty: corosync.conf has the name already
+  bool conf_changed_ = false;
+  bool committed_ = false;
+};
+
+}  // namespace
+
+Outcome<Exit> node_rename(Shell& shell, const Invocation& call) {
+  auto conf = load_conf(shell, call);
+  if (!conf) return tl::unexpected(conf.error());
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  return NodeRename{shell, call, **view, std::move(*conf)}.run();
+}
+
+Outcome<Exit> node_rename_corosync(Shell& shell, const Invocation& call) {
+  auto done = change_conf(shell, call, [&](setup::ConfEntry& conf) -> Result<void> {
+    const auto node = node_to_rename({}, conf, call.args[0]);
+    if (!node) return tl::unexpected{node.error()};
+    return rename_entry(conf, *node, call.args[1]);
+  });
+  if (done && !call.has("dry-run")) {
+    shell.note(fmt::format("Next, while both nodes run: duet cluster node rename {} {}\n", call.args[0], call.args[1]));
+  }
+  return done;
+}
+
+}  // namespace duet::cli
