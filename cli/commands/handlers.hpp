@@ -79,7 +79,7 @@ HandlerType crash_test;
 HandlerType simulate;
 // cluster.cpp, cluster_setup.cpp, cluster_node.cpp
 HandlerType cluster_stop, cluster_start, cluster_kill, cluster_enable, cluster_disable, cluster_destroy,
-    cluster_take_over, cluster_hand_back, cluster_setup, node_remove, node_add, node_clear;
+    cluster_take_over, cluster_hand_back, cluster_setup, node_remove, node_add, node_replace, node_clear;
 // node_rename.cpp
 HandlerType node_rename, node_rename_corosync;
 // pairing.cpp

@@ -23,6 +23,8 @@ namespace {
 
 using Json = nlohmann::json;
 
+constexpr std::size_t ignored_keys_max = 20'000;  // each costs a search for a similar key, and a warning
+
 /// Takes values out of objects. The first thing that is wrong is kept, and from then on everything is empty. A section
 /// that is omitted or null is empty, and a number or boolean is taken wherever a string is.
 class Reader {
@@ -39,8 +41,10 @@ class Reader {
     if (!object.is_object()) return complain("it must be an object");
     for (const auto& [key, value] : object.items()) {
       if (std::ranges::count(known, key) > 0) continue;
+      if (ignored_.size() == ignored_keys_max)
+        return complain(fmt::format("more than {} keys are unknown", ignored_keys_max));
       const std::string what = fmt::format("unknown key '{}'", escape_line(key, 80));
-      const std::string meant{duet::nearest(ascii_lower(key), known)};
+      const std::string meant{duet::nearest(ascii_lower(key.substr(0, 80)), known)};
       if (!meant.empty() && !object.contains(meant)) complain(fmt::format("{}; did you mean '{}'?", what, meant));
       ignored_.push_back(place_ + what + " is ignored");
     }
@@ -51,6 +55,7 @@ class Reader {
     const std::string outer = place_;
     std::size_t position = 0;
     for (const Json& item : list(object, key)) {
+      if (!what_.empty()) break;
       const Json* id = find(item, "id");
       const bool named = id != nullptr && id->is_string();
       place_ = fmt::format("{}{}[{}]: ", outer, key,

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "cli/formats/other_formats.hpp"
+#include "cli/formats/size_limits.hpp"
 #include "core/base/escape.hpp"
 
 namespace duet::cli {
@@ -95,9 +97,11 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
 }  // namespace
 
 Outcome<nlohmann::json> parse_json_input(std::string_view text) {
+  if (auto other = other_format(text)) return failure(std::move(*other));
   if (text.substr(0, 4).find('\0') != std::string_view::npos) {
     return failure({.code = Exit::data, .what = "it is UTF-16 text or binary data", .fix = "save it as UTF-8"});
   }
+  if (auto fits = check_json_size(text); !fits) return tl::unexpected(fits.error());
   nlohmann::json root;
   JsonTreeBuilder builder{text, root};
   if (nlohmann::json::sax_parse(text, &builder)) return Outcome<nlohmann::json>(tl::in_place, std::move(root));

@@ -8,10 +8,12 @@
 
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/config_text.hpp"
+#include "cli/formats/size_limits.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
+#include "core/codec/config_codec.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::cli {
@@ -91,6 +93,11 @@ class FileConnection final : public Connection {
 Outcome<std::string> text_of_file(const std::string& path) {
   auto text = read_file(path == "-" ? "/dev/stdin" : path, largest_file);
   if (text) return std::move(*text);
+  if (text.error().code == Errc::limit) {
+    return failure({.what = fmt::format("'{}' is too large", escape_line(path, 200)),
+                    .why = fmt::format("a configuration file may have at most {} MiB", largest_file >> 20U),
+                    .fix = size_limits_advice()});
+  }
   return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
                   .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
 }
@@ -158,7 +165,10 @@ Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& cont
                               const std::string& scope) {
   const auto text = text_of_file(path);
   if (!text) return tl::unexpected(text.error());
-  return parse_either(path, *text, context, {base, scope, context.unix_ms});
+  auto file = parse_either(path, *text, context, {base, scope, context.unix_ms});
+  if (!file) return file;
+  const auto fits = check_config_size(file->config, encode(file->config).size());
+  return fits ? std::move(file) : in_file(path, fits.error());
 }
 
 Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, const ConfigContext& context,

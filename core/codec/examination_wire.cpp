@@ -71,6 +71,22 @@ void take(Check& check, const OccupiedAddress& wire, duet::OccupiedAddress& valu
   check.name("hardware", wire.hardware(), value.hardware);
 }
 
+void put(RingFact& wire, const duet::RingFact& value) {
+  wire.set_cluster(display_text(value.cluster, limits::reason_length));
+  put_texts(*wire.mutable_addresses(), value.addresses, limits::reason_length);
+  put_texts(*wire.mutable_settings(), value.settings, limits::reason_length);
+  wire.set_key_sha256(value.key_sha256);
+  wire.set_key_unread(value.key_unread);
+}
+
+void take(Check& check, const RingFact& wire, duet::RingFact& value) {
+  check.text("cluster", wire.cluster(), limits::reason_length, value.cluster);
+  take_texts(check, "addresses", wire.addresses(), ring_entries_max, limits::reason_length, value.addresses);
+  take_texts(check, "settings", wire.settings(), ring_entries_max, limits::reason_length, value.settings);
+  check.digest_or_empty("key_sha256", wire.key_sha256(), value.key_sha256);
+  value.key_unread = wire.key_unread();
+}
+
 void put(ExamineMachine& wire, const duet::ExamineMachine& value) {
   put_names(*wire.mutable_units(), value.units);
   put_names(*wire.mutable_vacant(), value.vacant);
@@ -93,6 +109,7 @@ void put(Examination& wire, const duet::Examination& value) {
   wire.set_fence_key_sha256(value.fence_key_sha256);
   wire.set_watchdog(value.watchdog);
   put_list(*wire.mutable_agents(), value.agents);
+  if (value.ring) put(*wire.mutable_ring(), *value.ring);
 }
 
 void take(Check& check, const Examination& wire, duet::Examination& value) {
@@ -101,6 +118,7 @@ void take(Check& check, const Examination& wire, duet::Examination& value) {
   check.digest_or_empty("fence_key_sha256", wire.fence_key_sha256(), value.fence_key_sha256);
   value.watchdog = wire.watchdog();
   take_list(check, "agents", wire.agents(), agents_max, value.agents);
+  if (wire.has_ring()) take_part(check, "ring", wire.ring(), value.ring.emplace());
 }
 
 }  // namespace duet::v1

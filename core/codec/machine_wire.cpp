@@ -5,6 +5,9 @@
 
 #include <algorithm>
 
+#include "core/base/limits.hpp"
+#include "core/codec/config_wire.hpp"
+
 namespace duet::v1 {
 
 static_assert(to_wire(duet::FileKind::corosync_conf) == FILE_KIND_COROSYNC_CONF &&
@@ -145,12 +148,21 @@ void take(Check& check, const AddSecrets& wire, duet::AddSecrets& value) {
   }
 }
 
+void take_units(Check& check, const Repeated<std::string>& wire, duet::ClusterVerb verb,
+                std::vector<std::string>& out) {
+  const std::size_t most = verb == duet::ClusterVerb::destroy ? limits::resources : 0;
+  if (!check.within("units", static_cast<std::size_t>(wire.size()), most)) return;
+  for (const std::string& unit : wire) take_unit_name(check, "units", unit, out.emplace_back());
+}
+
 void put(ControlCluster& wire, const duet::ControlCluster& value) {
   wire.set_verb(to_wire(value.verb));
+  put_names(*wire.mutable_units(), value.units);
 }
 
 void take(Check& check, const ControlCluster& wire, duet::ControlCluster& value) {
   take_enum(check, "verb", wire.verb(), value.verb);
+  take_units(check, wire.units(), value.verb, value.units);
 }
 
 void put(CauseFault& wire, const duet::CauseFault& value) {

@@ -30,6 +30,7 @@ void put(NodeFile& wire, const duet::NodeFile& value);
 void take(Check& check, const NodeFile& wire, duet::NodeFile& value);
 void put(ReadFile& wire, const duet::ReadFile& value);
 void take(Check& check, const ReadFile& wire, duet::ReadFile& value);
+void take_units(Check& check, const Repeated<std::string>& wire, duet::ClusterVerb verb, std::vector<std::string>& out);
 void put(ControlCluster& wire, const duet::ControlCluster& value);
 void take(Check& check, const ControlCluster& wire, duet::ControlCluster& value);
 void put(AddSecrets& wire, const duet::AddSecrets& value);

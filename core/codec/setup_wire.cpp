@@ -74,6 +74,7 @@ struct PutSetupRequest {
     wire.mutable_control_nodes()->set_verb(to_wire(value.verb));
     put_names(*wire.mutable_control_nodes()->mutable_names(), value.names);
     wire.mutable_control_nodes()->set_all(value.all);
+    put_names(*wire.mutable_control_nodes()->mutable_units(), value.units);
   }
   void operator()(const duet::ChangeCorosync& value) const {
     wire.mutable_change_corosync()->set_conf(value.conf);
@@ -168,6 +169,7 @@ void take(Check& check, const ControlNodes& wire, duet::ControlNodes& value) {
   take_enum(check, "verb", wire.verb(), value.verb);
   take_names(check, "names", wire.names(), limits::nodes, value.names);
   value.all = wire.all();
+  take_units(check, wire.units(), value.verb, value.units);
 }
 
 void take(Check& check, const ChangeCorosync& wire, duet::ChangeCorosync& value) {

@@ -2,4 +2,5 @@
 # core/doctor: the checks of `duet doctor`.
 duet_library(doctor LAYER 4
   SOURCES cluster.cpp firewall.cpp machines.cpp network.cpp report.cpp sbd.cpp services.cpp
+          membership.cpp
   DEPENDS agentapi setup message model xvm base)

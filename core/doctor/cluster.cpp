@@ -5,11 +5,12 @@
 #include <algorithm>
 
 #include "core/doctor/doctor.hpp"
-#include "core/doctor/firewall.hpp"
+#include "core/doctor/membership.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/power_state.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/setup/corosync_conf.hpp"
+#include "core/setup/corosync_format.hpp"
 #include "core/setup/detection.hpp"
 #include "core/xvm/request.hpp"
 
@@ -36,35 +37,6 @@ bool differs(const Facts& facts, Get get) {
     seen = value;
   }
   return false;
-}
-
-/// Runs on both machines, and they do not hear each other.
-void check_membership(const Facts& facts, Report& report) {
-  const ClusterView& view = *facts.view;
-  if (!view.corosync_connected) {
-    report.error(Area::corosync, view.node_name, "duetd has no connection to corosync", "journalctl -u corosync");
-    return;
-  }
-  for (const Node& node : view.effective.nodes) {
-    const auto state = view.state.nodes.find(node.id);
-    if (node.id == view.self || (state != view.state.nodes.end() && state->second.in_corosync)) {
-      report.passed(Area::corosync, "", fmt::format("{} is reachable through corosync", node.name));
-      continue;
-    }
-    const auto machine = std::find_if(facts.machines.begin(), facts.machines.end(),
-                                      [&](const Machine& other) { return other.name == node.name; });
-    const bool runs = machine != facts.machines.end() && machine->facts && machine->facts->cluster_runs;
-    if (runs) {
-      const unsigned port = corosync_ports(setup::read_conf(facts.corosync_conf).value_or(setup::ConfEntry{})).front();
-      report.error(Area::corosync, "",
-                   fmt::format("{} runs corosync but is unreachable: udp {} is blocked, or the corosync keys differ",
-                               node.name, port),
-                   "on both: " + firewall::open_command(firewall::node_service, "udp", port));
-    } else {
-      report.warning(Area::corosync, "", fmt::format("the cluster is not running on {}", node.name),
-                     fmt::format("duet cluster start {}", node.name));
-    }
-  }
 }
 
 void check_fitness(const ClusterView& view, Report& report) {
@@ -114,14 +86,17 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
       fmt::format("duet cluster config update totem consensus={}", enough));
 }
 
-void check_corosync_conf(const Facts& facts, Report& report) {
-  if (differs(facts, [](const NodeFacts& node) { return node.corosync_conf_sha256; })) {
-    report.error(Area::corosync, "", "corosync.conf differs between the nodes", "duet cluster sync");
-  } else {
+void check_corosync_conf(const Facts& facts, bool absence_explained, Report& report) {
+  if (!differs(facts, [](const NodeFacts& node) { return node.corosync_conf_sha256; })) {
     report.passed(Area::corosync, "", "corosync.conf is the same on all nodes that answer");
+  } else if (!absence_explained) {
+    report.error(Area::corosync, "", "corosync.conf differs between the nodes", "duet cluster sync");
   }
   const auto conf = setup::read_conf(facts.corosync_conf);
   if (!conf) return report.error(Area::corosync, "", conf.error().what + ": " + conf.error().why);
+  if (const auto usable = setup::check_conf_format(*conf); !usable && facts.has_corosync_conf) {
+    return report.error(Area::corosync, "", usable.error().what + ": " + usable.error().why, usable.error().fix);
+  }
   if (setup::cluster_of(*conf).empty()) {
     return report.warning(Area::corosync, "", "this machine is not in a cluster", "duet cluster setup NAME NODE NODE");
   }
@@ -202,7 +177,8 @@ void check_fence_key(const Facts& facts, Report& report) {
 }  // namespace
 
 void check_cluster(const Facts& facts, Report& report) {
-  check_corosync_conf(facts, report);
+  const bool absence_explained = check_membership(facts, report);
+  check_corosync_conf(facts, absence_explained, report);
   if (!facts.view) {
     const auto conf = setup::read_conf(facts.corosync_conf);
     if (conf && setup::cluster_of(*conf).empty()) return;  // said already, and nothing here could be started
@@ -212,7 +188,6 @@ void check_cluster(const Facts& facts, Report& report) {
     return;
   }
   const ClusterView& view = *facts.view;
-  check_membership(facts, report);
   check_fitness(view, report);
   add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
   for (const std::string& warning : view.warnings) report.warning(Area::system, view.node_name, warning);

@@ -26,6 +26,7 @@ struct Facts {
   std::vector<Machine> machines;
   std::optional<ClusterView> view;  ///< absent: duetd does not run here
   std::string corosync_conf;        ///< of this machine; empty: none
+  bool has_corosync_conf = false;   ///< tells an empty file from a missing one
 };
 
 /// A program that takes care of the same things as Duet.

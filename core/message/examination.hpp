@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -45,12 +46,23 @@ struct OccupiedAddress {
   std::string address;
   std::string hardware;  ///< 52:54:00:ab:cd:ef
 };
+/// What a running corosync has loaded, which need not be what its files say now.
+struct RingFact {
+  std::string cluster;
+  std::vector<std::string> addresses;  ///< of all nodes and links, as written
+  std::vector<std::string> settings;   ///< "NAME: VALUE", sorted: what the members of a ring must agree on
+  std::string key_sha256 = {};         ///< of /etc/corosync/authkey; empty: there is none
+  bool key_unread = false;             ///< that file is newer than corosync, which has never reloaded
+};
+inline constexpr std::size_t ring_entries_max = 256;  ///< of each list in a RingFact
+
 struct Examination {
   std::vector<UnitFact> units;
   std::vector<OccupiedAddress> occupied;
   std::string fence_key_sha256;  ///< of /etc/cluster/fence_xvm.key; empty: there is none
   bool watchdog = false;         ///< the machine has one
   std::vector<AgentFact> agents = {};
+  std::optional<RingFact> ring = {};  ///< absent: corosync does not answer, or the node has 0.3.0 or older
 };
 
 }  // namespace duet

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Orders from duet-admind to duet-execd about the machine itself, and what comes back (protocol.md 9). Typed: no path,
-// no unit name, no command.
+// no command, and no unit to start.
 #pragma once
 
 #include <cstddef>
@@ -83,6 +83,9 @@ enum class ClusterVerb : std::uint8_t {
 };
 struct ControlCluster {
   ClusterVerb verb{};
+  /// Only with `destroy`, so never on a member: units to disable and stop afterwards, which the next cluster will
+  /// manage. A node up to 0.3.0 ignores them.
+  std::vector<std::string> units = {};
 };
 /// Through PAM, service "duet": the password is right and the account may be used (SEC-TLS 2b).
 struct CheckPassword {

@@ -69,6 +69,7 @@ struct ControlNodes {
   ClusterVerb verb{};
   std::vector<std::string> names;
   bool all = false;
+  std::vector<std::string> units = {};  ///< see ControlCluster
 };
 /// A new corosync.conf on both nodes (`cluster link`, `config update`, `rename`, `sync`): the edits are made there.
 struct ChangeCorosync {

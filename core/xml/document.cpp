@@ -19,11 +19,20 @@ namespace duet {
 
 namespace {
 
+// libxml2 needs quadratic time for the attributes of one tag, and for the different names of a document.
+constexpr std::ptrdiff_t tag_size_limit = 128L * 1024;
+constexpr int tag_attribute_limit = 256;
+constexpr int different_names_limit = 10'000;
+
 struct TreeBuilder {
   XmlKind kind{};
   xmlParserCtxt* parser = nullptr;
   std::vector<XmlElement> open{1};  ///< the first one gets the root as its child
   std::size_t elements = 0;
+  std::size_t attributes = 0;
+  std::size_t depth = 0;
+  XmlQuotas quotas = {};
+  XmlQuotas counted = {};
   std::optional<Error> refusal = {};
   std::string comment = {};
   std::set<std::string> escaped = {};  ///< attributes of the next element
@@ -62,16 +71,33 @@ void keep_instruction(void* user, const xmlChar* target, const xmlChar* data) {
     static_cast<TreeBuilder*>(user)->escaped.emplace(chars(data));
 }
 
+void count_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, const xmlChar* /*uri*/,
+                   int namespace_count, const xmlChar** /*namespaces*/, int count, int /*defaulted*/,
+                   const xmlChar** /*attributes*/) {
+  auto& builder = *static_cast<TreeBuilder*>(user);
+  const auto quota = builder.quotas.find(chars(name));
+  builder.attributes += static_cast<std::size_t>(count) + static_cast<std::size_t>(namespace_count);
+  if (++builder.depth > xml_depth_limit) {
+    builder.refuse(Errc::limit, fmt::format("elements are nested more than {} deep", xml_depth_limit));
+  } else if (++builder.elements > xml_element_limit) {
+    builder.refuse(Errc::limit, fmt::format("it has more than {} elements", xml_element_limit));
+  } else if (builder.attributes > xml_attribute_limit) {
+    builder.refuse(Errc::limit, fmt::format("it has more than {} attributes", xml_attribute_limit));
+  } else if (count + namespace_count > tag_attribute_limit) {
+    builder.refuse(Errc::limit, fmt::format("an element has more than {} attributes", tag_attribute_limit));
+  } else if (quota != builder.quotas.end() && ++builder.counted[quota->first] > quota->second) {
+    builder.refuse(Errc::limit, fmt::format("it has more than {} <{}> elements", quota->second, quota->first));
+  }
+}
+
+void count_end(void* user, const xmlChar* /*name*/, const xmlChar* /*prefix*/, const xmlChar* /*uri*/) {
+  --static_cast<TreeBuilder*>(user)->depth;
+}
+
 void begin_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, const xmlChar* /*uri*/,
                    int /*namespace_count*/, const xmlChar** /*namespaces*/, int count, int /*defaulted*/,
                    const xmlChar** attributes) {
   auto& builder = *static_cast<TreeBuilder*>(user);
-  if (builder.open.size() > xml_depth_limit) {
-    return builder.refuse(Errc::limit, fmt::format("elements are nested more than {} deep", xml_depth_limit));
-  }
-  if (++builder.elements > xml_element_limit) {
-    return builder.refuse(Errc::limit, fmt::format("it has more than {} elements", xml_element_limit));
-  }
   XmlElement& element = builder.open.emplace_back(XmlElement{chars(name)});
   element.comment = std::exchange(builder.comment, {});
   constexpr std::size_t fields = 5;  // name, prefix, URI, and the begin and the end of the value
@@ -128,6 +154,34 @@ void free_parser(xmlParserCtxt* parser) {
   xmlFreeParserCtxt(parser);
 }
 
+/// The parser holds a tag back until its end has arrived, so a long one is seen here before it costs time.
+void check_parser_load(TreeBuilder& builder) {
+  const xmlParserInput* input = builder.parser->input;
+  if (input != nullptr && input->end - input->cur > tag_size_limit) {
+    builder.refuse(Errc::limit,
+                   fmt::format("line {}: a tag or comment is longer than {} KiB", input->line, tag_size_limit / 1024));
+  } else if (xmlDictSize(builder.parser->dict) > different_names_limit) {
+    builder.refuse(Errc::limit, fmt::format("it has more than {} different names", different_names_limit));
+  }
+}
+
+Result<void> run_parser(std::string_view text, xmlSAXHandler& handler, TreeBuilder& builder) {
+  const std::unique_ptr<xmlParserCtxt, decltype(&free_parser)> parser{
+      xmlCreatePushParserCtxt(&handler, &builder, nullptr, 0, nullptr), free_parser};
+  if (!parser) return fail(Errc::backend, "libxml2 is out of memory");
+  builder.parser = parser.get();
+  // Without NOENT, "&amp;" would stay encoded. Only the predefined entities exist.
+  xmlCtxtUseOptions(parser.get(), XML_PARSE_NONET | XML_PARSE_NOENT);
+  constexpr std::size_t chunk = 64UL * 1024;
+  for (std::size_t at = 0; at < text.size() && !builder.refusal; at += chunk) {
+    const std::string_view part = text.substr(at, chunk);
+    xmlParseChunk(parser.get(), part.data(), static_cast<int>(part.size()), at + chunk >= text.size() ? 1 : 0);
+    if (!builder.refusal) check_parser_load(builder);
+  }
+  if (builder.refusal) return tl::unexpected{std::move(*builder.refusal)};
+  return {};
+}
+
 }  // namespace
 
 const std::string& XmlElement::operator[](const std::string& attribute) const {
@@ -150,32 +204,25 @@ std::vector<const XmlElement*> XmlElement::all(std::string_view wanted) const {
   return found;
 }
 
-Result<XmlElement> read_xml(std::string_view text, XmlKind kind) {
-  xmlSAXHandler handler{};
-  handler.initialized = XML_SAX2_MAGIC;
+Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas& quotas) {
+  xmlSAXHandler counting{};
+  counting.initialized = XML_SAX2_MAGIC;
+  counting.startElementNs = count_element;
+  counting.endElementNs = count_end;
+  counting.entityDecl = declare_entity;
+  if (kind == XmlKind::data) counting.internalSubset = document_type;
+  counting.serror = parser_error;
+  xmlSAXHandler handler = counting;
   handler.startElementNs = begin_element;
   handler.endElementNs = end_element;
   handler.comment = keep_comment;
   handler.processingInstruction = keep_instruction;
-  handler.entityDecl = declare_entity;
-  if (kind == XmlKind::data) handler.internalSubset = document_type;
   if (kind == XmlKind::prose) handler.characters = handler.ignorableWhitespace = keep_text;
-  handler.serror = parser_error;
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-  TreeBuilder builder{kind};
-  const std::unique_ptr<xmlParserCtxt, decltype(&free_parser)> parser{
-      xmlCreatePushParserCtxt(&handler, &builder, nullptr, 0, nullptr), free_parser};
-  if (!parser) return fail(Errc::backend, "libxml2 is out of memory");
-  builder.parser = parser.get();
-  // Without NOENT, "&amp;" would stay encoded. Only the predefined entities exist.
-  xmlCtxtUseOptions(parser.get(), XML_PARSE_NONET | XML_PARSE_NOENT);
-  constexpr std::size_t chunk = 64UL * 1024;
-  for (std::size_t at = 0; at < text.size() && !builder.refusal; at += chunk) {
-    const std::string_view part = text.substr(at, chunk);
-    xmlParseChunk(parser.get(), part.data(), static_cast<int>(part.size()), at + chunk >= text.size() ? 1 : 0);
-  }
-  if (builder.refusal) return tl::unexpected{std::move(*builder.refusal)};
+  TreeBuilder builder{.kind = kind, .quotas = quotas};
+  if (auto counted = run_parser(text, counting, builder); !counted) return tl::unexpected{counted.error()};
+  if (auto built = run_parser(text, handler, builder); !built) return tl::unexpected{built.error()};
   if (builder.open.size() != 1 || builder.open.front().children.empty()) {
     return fail(Errc::malformed, "it has no complete XML element");
   }

@@ -39,8 +39,12 @@ enum class XmlKind {
 
 inline constexpr std::size_t xml_depth_limit = 32;
 inline constexpr std::size_t xml_element_limit = 200'000;
+inline constexpr std::size_t xml_attribute_limit = 400'000;  ///< of all elements; each takes about 150 bytes of memory
 
-/// The root element. Errors: malformed, limit.
-[[nodiscard]] Result<XmlElement> read_xml(std::string_view text, XmlKind kind);
+/// The most elements of each name that a document may have.
+using XmlQuotas = std::map<std::string_view, std::size_t>;
+
+/// The root element. Errors: malformed, limit; both are found before any memory is spent on the tree.
+[[nodiscard]] Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas& quotas = {});
 
 }  // namespace duet

@@ -6,6 +6,7 @@
 
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/corosync_transition.hpp"
+#include "daemon/admind/newcomer.hpp"
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 
@@ -56,6 +57,7 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
       wanted.new_key ? Result<NodeFile>{new_key(FileKind::corosync_key)} : own_key(tools, FileKind::corosync_key);
   if (!key && key.error().code != Errc::not_found) return failed(key.error());
   StageChange change;
+  if (const auto admitted = admit_newcomer(tools, *names, change); !admitted) return failed(admitted.error());
   change.files.push_back({FileKind::corosync_conf, conf});
   if (key) change.files.push_back(std::move(*key));
   if (std::ranges::any_of(*names, [&](const std::string& name) { return needs_fence_key(tools.nodes, name); })) {

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "core/setup/corosync_conf.hpp"
+#include "core/setup/corosync_format.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/random.hpp"
@@ -19,6 +20,9 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
   const auto conf = setup::read_conf(file->content.view());
   // One that cannot be read belongs to a cluster all the same: its error is for whoever needs the content.
   if (file->exists && (!conf || !setup::cluster_of(*conf).empty())) return file;
+  if (const auto usable = file->exists ? setup::check_conf_format(*conf) : Result<void>{}; !usable) {
+    return fail(Errc::not_found, usable.error().what, usable.error().why, usable.error().fix);
+  }
   return fail(Errc::not_found, nodes.self() + " is not in a cluster", "", "duet cluster setup NAME NODE NODE");
 }
 

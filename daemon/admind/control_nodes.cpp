@@ -63,7 +63,7 @@ SetupResult control_nodes(const Tools& tools, const ControlNodes& wanted) {
     for (const std::string& name : *names) tools.progress.say({name, wording.begins});
   }
   SetupResult result;
-  ask_all(tools.nodes, *names, ControlCluster{wanted.verb}, limit_of(wanted.verb),
+  ask_all(tools.nodes, *names, ControlCluster{wanted.verb, wanted.units}, limit_of(wanted.verb),
           [&](const std::string& name, const auto& answer) {
             if (answer && wording.ended != nullptr) tools.progress.say({name, wording.ended});
             result.nodes.push_back({name, answer ? std::nullopt : std::optional{answer.error()}, {}, {}});

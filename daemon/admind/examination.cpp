@@ -7,6 +7,7 @@
 
 #include "daemon/admind/agent_facts.hpp"
 #include "daemon/admind/neighbours.hpp"
+#include "daemon/admind/ring_facts.hpp"
 #include "platform/process/unit_files.hpp"
 
 namespace duet::admind {
@@ -37,7 +38,9 @@ UnitFact describe_unit(const std::string& name, Machine& machine, const UnitLook
 
 Examination examine(const ExamineMachine& wanted, Machine& machine) {
   units::UnitInspector systemd;
-  return examine(wanted, machine, [&systemd](const std::string& unit) { return systemd.describe(unit); });
+  Examination found = examine(wanted, machine, [&systemd](const std::string& unit) { return systemd.describe(unit); });
+  found.ring = describe_ring(machine);
+  return found;
 }
 
 Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLookup& lookup) {

@@ -35,12 +35,16 @@ ClusterControl::Done unless_passing(ClusterControl::Done done) {
 ClusterControl::ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks)
     : loop_{loop}, units_{units}, hooks_{std::move(hooks)} {}
 
-void ClusterControl::carry_out(ClusterVerb verb, Done done) {
+void ClusterControl::carry_out(ClusterVerb verb, Done done, const std::vector<std::string>& services) {
   if (verb != ClusterVerb::kill && !slow_.expired()) {
     return done(fail(Errc::busy, "the cluster services on this machine are being started or stopped",
                      "an earlier request is still in progress", "wait, or 'duet cluster kill'"));
   }
   const auto sequence = std::make_shared<Sequence>(Sequence{steps_of(verb), 0, std::move(done)});
+  if (!services.empty()) {
+    sequence->steps.emplace_back([this, services](Sequence&, Done then) { units_.disable(services, std::move(then)); });
+  }
+  for (const std::string& unit : services) sequence->steps.push_back(job(units::JobKind::stop, unit));
   sequence->again = std::make_unique<Timer>(loop_, [this, weak = std::weak_ptr{sequence}] {
     if (const auto held = weak.lock()) next(held);
   });
@@ -55,7 +59,8 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   switch (verb) {
     case ClusterVerb::start:
-      return {forgive(corosync_unit), start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
+      return {[this](Sequence&, Done done) { hooks_.check_conf(std::move(done)); }, forgive(corosync_unit),
+              start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
     case ClusterVerb::stop:
       return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit)};
     case ClusterVerb::kill:
@@ -88,7 +93,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   return {};
 }
 
-ClusterControl::Step ClusterControl::job(units::JobKind kind, const char* unit) {
+ClusterControl::Step ClusterControl::job(units::JobKind kind, const std::string& unit) {
   return [this, kind, unit](Sequence& sequence, Done done) {
     const Duration limit = kind == units::JobKind::start ? start_limit : stop_limit;
     sequence.job = std::make_unique<units::UnitJob>(loop_, units_, kind, unit, limit, std::move(done));

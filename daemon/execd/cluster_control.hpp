@@ -24,13 +24,16 @@ class ClusterControl {
     /// What a service logged about its trouble since then; empty if nothing.
     std::function<void(const std::string& service, WallTime since, std::function<void(const std::string&)>)> complaints;
     std::function<void(Done)> retire_state = {};  ///< see NodeFiles::retire_state()
+    /// The first step of `start`: corosync's own messages do not say that its file is empty or outdated.
+    std::function<void(Done)> check_conf = [](const Done& done) { done({}); };
   };
   ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks);
   ClusterControl(const ClusterControl&) = delete;
   ClusterControl& operator=(const ClusterControl&) = delete;
 
   /// Errors: busy (another order goes on), and those of units::UnitJob.
-  void carry_out(ClusterVerb verb, Done done);
+  /// `services`: see ControlCluster::units.
+  void carry_out(ClusterVerb verb, Done done, const std::vector<std::string>& services = {});
 
  private:
   struct Sequence;
@@ -44,7 +47,7 @@ class ClusterControl {
     int tries = 0;
   };
   [[nodiscard]] std::vector<Step> steps_of(ClusterVerb verb);
-  [[nodiscard]] Step job(units::JobKind kind, const char* unit);
+  [[nodiscard]] Step job(units::JobKind kind, const std::string& unit);
   [[nodiscard]] Step start(const char* service);
   [[nodiscard]] Step kill(const char* unit);
   [[nodiscard]] Step forgive(const char* unit);

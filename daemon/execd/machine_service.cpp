@@ -11,6 +11,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/machine_codec.hpp"
 #include "core/model/sbd_report.hpp"
+#include "core/setup/corosync_format.hpp"
 #include "daemon/execd/sbd_setup.hpp"
 #include "daemon/execd/service_test.hpp"
 #include "platform/ipc/client.hpp"
@@ -69,6 +70,14 @@ const char* name_of(ClusterVerb verb) {
   return "?";
 }
 
+/// A file that is missing or cannot be parsed is left to corosync, which names the cause.
+Result<void> check_own_conf(const NodeFiles& files) {
+  const auto file = files.read(FileKind::corosync_conf, false);
+  if (!file || !file->exists) return {};
+  const auto conf = setup::read_conf(file->content.view());
+  return conf ? setup::check_conf_format(*conf) : Result<void>{};
+}
+
 /// For the log; nothing for what only looks. PasswordCheck has a line of its own.
 std::string describe(const MachineOrderBody& body) {
   if (const auto* stage = std::get_if<StageFiles>(&body)) {
@@ -76,7 +85,11 @@ std::string describe(const MachineOrderBody& body) {
   }
   if (const auto* change = std::get_if<SwitchFiles>(&body)) return "switch to change " + change->change;
   if (const auto* change = std::get_if<DropFiles>(&body)) return "drop change " + change->change;
-  if (const auto* control = std::get_if<ControlCluster>(&body)) return name_of(control->verb);
+  if (const auto* control = std::get_if<ControlCluster>(&body)) {
+    std::string text = name_of(control->verb);
+    for (const std::string& unit : control->units) text += ", disable and stop " + unit;
+    return text;
+  }
   if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && changes_sbd(control->verb)) {
     return control->verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
   }
@@ -126,7 +139,8 @@ MachineService::MachineService(Loop& loop, const Settings& settings, units::Unit
                 .retire_state =
                     [this](ClusterControl::Done done) {
                       on_disk<void>([](const NodeFiles& files) { return files.retire_state(); }, std::move(done));
-                    }}},
+                    },
+                .check_conf = [this](ClusterControl::Done done) { on_disk<void>(check_own_conf, std::move(done)); }}},
       drills_{loop, settings, units, watches, control_},
       passwords_{loop, settings.password_checker} {
   if (settings.is_service) corosync_.emplace(loop, units, [this] { return drills_.under_way(); });
@@ -216,7 +230,8 @@ void MachineService::read(const Order& order, FileKind kind, bool with_key) {
 }
 
 void MachineService::take(const Order& order, ControlCluster& body) {
-  control_.carry_out(body.verb, [this, order](const Result<void>& result) { answer(order, result); });
+  control_.carry_out(
+      body.verb, [this, order](const Result<void>& result) { answer(order, result); }, body.units);
 }
 
 void MachineService::take(const Order& order, CheckPassword& body) {

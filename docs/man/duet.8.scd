@@ -684,9 +684,15 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster node remove* _NODE_ [--yes]
 	Retire a node permanently. Its entry stays in the configuration for the replacement machine.
 
+*duet cluster node replace* _NODE_ [addr=_ADDRESS_] [--token=_CODE_] [--enable] [--wait=_N_]
+	Put a freshly installed machine in the place of a node that is fenced, confirmed off or has left cleanly. The
+	one-node ring of its corosync package is stopped, and the units of the managed resources are disabled and stopped.
+	It gets corosync.conf, the keys of corosync and of fencing, and the secrets. It starts the cluster at boot if this
+	node does, or with *--enable*. The command starts the node and waits for it to join, by default for 2 minutes. A
+	machine that runs any other ring is refused.
+
 *duet cluster node add* _NODE_ [--token=_CODE_] [--enable] [--start]
-	Add a new machine to replace the removed node of the same name. It gets corosync.conf, the keys of corosync and of
-	fencing, and the secrets. It starts the cluster at boot if this node does, or with *--enable*.
+	Like *cluster node replace*, but start the node only with *--start*, and wait only with *--wait*.
 
 *duet cluster node clear* _NODE_
 	Clear the record of a removed machine that no longer responds.
@@ -730,7 +736,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet cluster cib-query* [_PART_|_XPATH_]
 	Query the CIB with its status section and what agents have written, as *cibadmin --query* does. _PART_ may also be
-	status. Several matches are wrapped in <xpath-query>; without a match the exit code is 105.
+	status. Several matches are wrapped in <xpath-query>; without a match the exit code is 105. An XPath that needs
+	more than 1 s of processor time is refused with 64.
 
 *duet cluster cib-push* _FILE_ [scope=_PART_ | diff-against=_ORIGINAL_] [--config]
 	Replace the configuration, or one part of it, by that of a CIB, in one commit. With *diff-against* only the

@@ -45,6 +45,14 @@ std::optional<std::uint32_t> Cmap::number(const std::string& key) const {
   return read_number(cmap_get_uint32, handle_, key);
 }
 
+std::optional<std::uint8_t> Cmap::byte(const std::string& key) const {
+  return read_number(cmap_get_uint8, handle_, key);
+}
+
+std::optional<std::uint16_t> Cmap::short_number(const std::string& key) const {
+  return read_number(cmap_get_uint16, handle_, key);
+}
+
 std::optional<std::uint64_t> Cmap::long_number(const std::string& key) const {
   return read_number(cmap_get_uint64, handle_, key);
 }

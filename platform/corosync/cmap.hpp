@@ -24,6 +24,8 @@ class Cmap {
   /// nullopt: there is no such key, or it has another type.
   [[nodiscard]] std::optional<std::string> text(const std::string& key) const;
   [[nodiscard]] std::optional<std::uint32_t> number(const std::string& key) const;
+  [[nodiscard]] std::optional<std::uint8_t> byte(const std::string& key) const;
+  [[nodiscard]] std::optional<std::uint16_t> short_number(const std::string& key) const;
   [[nodiscard]] std::optional<std::uint64_t> long_number(const std::string& key) const;
   [[nodiscard]] std::optional<float> fraction(const std::string& key) const;
 

@@ -4,11 +4,16 @@ the host name is fully qualified and resolves to a loopback address.
 
 rootfs.py tidies all that away in the common root. keep() saves it before, and restore() gives it back to one node."""
 
+import re
 import shutil
+import tempfile
+from collections.abc import Mapping
 from pathlib import Path
 
-from . import nodefiles
-from .settings import HOST_IP, NODES, NodeSpec
+from . import hypervisor, nodefiles, overlay, procs
+from .journal import Journal
+from .node import Node
+from .settings import HOST_IP, NODES, LabError, NodeSpec
 
 DOMAIN = "lab.example"
 _KEPT = "usr/local/share/lab-stock"
@@ -33,3 +38,25 @@ def restore(root: str, upper: str, spec: NodeSpec) -> None:
     hosts = ["127.0.0.1 localhost", f"{HOST_IP} host",
              *(f"{'127.0.1.1' if node == spec else node.address} {node.name}.{DOMAIN} {node.name}" for node in NODES)]
     nodefiles.write(f"{upper}/etc/hosts", "\n".join(hosts) + "\n")
+
+
+def reinstall(node: Node, journal: Journal, files: Mapping[str, tuple[str, int]]) -> None:
+    """Gives a container that is off the disk of a stock machine, without a fence key. `files`: as for Lab.up()."""
+    if node.settings.vm or node.is_on():
+        raise LabError(f"{node.name} must be a container that is off")
+    base = node.settings.node_dir(node.spec)
+    pid = hypervisor.mounts_pid(node.host, journal)
+    mounts = Path(f"/proc/{pid}/mounts").read_text(encoding="utf-8")
+    layers = re.findall(rf"lowerdir=([^,]+),upperdir={re.escape(base)}/upper", mounts)[0].split(":")
+    inside = ["nsenter", f"--mount=/proc/{pid}/ns/mnt", "-W/"]
+    procs.run([*inside, "umount", "--lazy", f"{base}/root"])
+    # The other container's mount namespace can still hold the old overlay, so its folders are not used again.
+    old = Path(tempfile.mkdtemp(prefix="old-", dir=base))
+    for part in ("upper", "work"):
+        Path(base, part).rename(old / part)
+    upper = f"{base}/upper"
+    nodefiles.write_identity(upper, node.spec, node.settings.cgroup)
+    restore(layers[-1], upper, node.spec)
+    for target, (source, mode) in files.items():
+        nodefiles.write(upper + target, Path(source).read_bytes(), mode)
+    procs.run([*inside, "sh", "-c", overlay.prepare(layers, base)])

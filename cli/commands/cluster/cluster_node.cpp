@@ -1,37 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
-// cluster node remove, add, clear: another machine in the place of one that is gone. The cluster has two places, and
-// both stay in its configuration: a third node, or a cluster of one, does not exist.
+// cluster node remove, add, replace, clear: another machine in the place of one that is gone. The cluster has two
+// places, and both stay in its configuration: a third node, or a cluster of one, does not exist.
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
+#include "cli/commands/cluster/newcomer.hpp"
 #include "cli/commands/cluster/pairing.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
 #include "core/sbd/judgement.hpp"
+#include "core/setup/replacement.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-/// 105 unless it is one of the two.
-Outcome<void> need_place(Shell& shell, const Invocation& call) {
+/// Returns corosync.conf. 105 unless the named node is one of its two.
+Outcome<setup::ConfEntry> need_place(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
   if (!conf) return tl::unexpected(conf.error());
   std::vector<std::string> names;
   for (const auto& node : setup::nodes_of(conf->tree)) names.push_back(node.name);
   const std::string& name = call.args[0];
-  if (std::find(names.begin(), names.end(), name) != names.end()) return {};
+  if (std::find(names.begin(), names.end(), name) != names.end()) return std::move(conf->tree);
   return failure(
       {.code = Exit::not_found,
        .what = fmt::format("{} is not a node of this cluster", cited(name)),
        .why = fmt::format("its nodes are {}; a replacement machine must take the name of the node it replaces",
                           join(names, " and ")),
        .fix = did_you_mean(name, names)});
+}
+
+/// The node's entry in corosync.conf, if no machine holds its place.
+Outcome<setup::CorosyncNode> vacant_place(Shell& shell, const setup::ConfEntry& conf, const std::string& name) {
+  const auto nodes = setup::nodes_of(conf);
+  const setup::CorosyncNode node = *std::ranges::find(nodes, name, &setup::CorosyncNode::name);
+  // A fencing can end before corosync has missed the node, which takes its token and consensus timeouts.
+  const Instant deadline = shell.machine().now() + 10s;
+  shell.forget_view();
+  for (auto view = shell.view();; view = shell.refresh(1s)) {
+    if (!view) {
+      Failure unknown = view.error();
+      if (unknown.why.empty()) unknown.why = fmt::format("only duetd knows whether the old {} is off", name);
+      return failure(std::move(unknown));
+    }
+    if ((*view)->self == NodeId{node.id}) {
+      return failure({.what = "a node cannot replace itself", .fix = "run the command on the other node"});
+    }
+    const auto vacant = setup::check_vacant(**view, NodeId{node.id});
+    if (vacant) return node;
+    if (vacant.error().code != Errc::busy || shell.machine().now() >= deadline)
+      return failure(to_failure(vacant.error()));
+  }
 }
 
 }  // namespace
@@ -65,15 +91,31 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
-  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  const std::string& name = call.args[0];
+  if (call.args.size() > 1 && !call.args[1].starts_with("addr=")) {
+    return usage_failure(fmt::format("{} is not addr=ADDRESS", cited(call.args[1])),
+                         "name one node: the new machine takes its name");
+  }
+  if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+  const auto conf = need_place(shell, call);
+  if (!conf) return tl::unexpected(conf.error());
+  // Before the pairing, which forgets the old machine's key.
+  const auto node = vacant_place(shell, *conf, name);
+  if (!node) return tl::unexpected(node.error());
   if (call.has("dry-run")) {
-    return only_shown(shell,
-                      fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n", call.args[0]));
+    return only_shown(
+        shell, fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n"
+                           "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
+                           name, call.has("start") ? "Start the cluster there\n" : ""));
   }
   if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
+  if (auto ready = prepare_newcomer(shell, *node, setup::cluster_of(*conf)); !ready)
+    return tl::unexpected(ready.error());
   // corosync's key is readable for root alone, and leaves its machine never: both get a new one.
   auto result = order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true});
   if (!result) return tl::unexpected(result.error());
+  // The old machine could have returned until the key changed.
+  if (auto still = vacant_place(shell, *conf, name); !still) return tl::unexpected(still.error());
   if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
     auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
     if (!done) return tl::unexpected(done.error());
@@ -84,9 +126,17 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   }
   if (call.has("start")) {
     auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});
+    if (!done && done.error().code == Exit::timeout) done.error().fix = "duet doctor corosync";
     if (!done) return tl::unexpected(done.error());
   }
   return ordered(shell, *result);
+}
+
+Outcome<Exit> node_replace(Shell& shell, const Invocation& call) {
+  Invocation whole = call;
+  whole.options.emplace_back("start", "");
+  if (!call.has("wait")) whole.options.emplace_back("wait", "2min");
+  return node_add(shell, whole);
 }
 
 }  // namespace duet::cli

@@ -9,6 +9,7 @@
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/digest.hpp"
+#include "core/setup/corosync_format.hpp"
 #include "core/setup/corosync_reload.hpp"
 
 namespace duet::cli {
@@ -18,8 +19,8 @@ Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
   auto text = file ? read_small_file(*file) : shell.machine().corosync_conf();
   if (!text) return tl::unexpected(text.error());
   auto tree = setup::read_conf(*text);
-  if (!tree) {
-    Failure what = to_failure(tree.error());
+  if (const auto usable = tree ? setup::check_conf_format(*tree) : tl::unexpected{tree.error()}; !usable) {
+    Failure what = to_failure(usable.error());
     what.code = Exit::data;
     return failure(std::move(what));
   }

@@ -142,7 +142,9 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
     report.warning(Area::services, "", "a node has not finished examining its readiness; its last report is used");
   }
   if (auto view = shell.view()) facts.view = **view;
-  facts.corosync_conf = shell.machine().corosync_conf().value_or("");
+  const auto conf = shell.machine().corosync_conf();
+  facts.corosync_conf = conf.value_or("");
+  facts.has_corosync_conf = conf.has_value();
   facts.machines = ask_machines(shell, facts, report);
   check_machines(facts, report);
   check_network(facts, report);

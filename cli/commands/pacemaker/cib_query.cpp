@@ -6,6 +6,7 @@
 
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/pacemaker/bounded_xpath.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/render/simple_json.hpp"
@@ -19,7 +20,8 @@ Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
   if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = fmt::format("/cib/{0} | /cib/*/{0}", path);
   const auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
-  const auto found = xml_matches(live_cib_xml(**view), path);
+  const bool is_typed = !call.args.empty() && path == call.args[0];
+  const auto found = (is_typed ? bounded_xml_matches : xml_matches)(live_cib_xml(**view), path);
   if (!found) return failure(to_failure(found.error()));
   if (found->empty()) return failure({.code = Exit::not_found, .what = "nothing in the CIB matches " + cited(path)});
   if (shell.format == Format::json) {

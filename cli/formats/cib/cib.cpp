@@ -11,6 +11,7 @@
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/cib/digests.hpp"
 #include "cli/formats/cib/reading.hpp"
+#include "cli/formats/size_limits.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
@@ -200,7 +201,7 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
     return failure({.code = Exit::data,
                     .what = "the CIB is too large",
                     .why = "it stands for more resources, values or constraints than a configuration can hold",
-                    .fix = "see the limits in /usr/share/doc/duet/limitations.md"});
+                    .fix = size_limits_advice()});
   }
   if (scope.empty() && reading.is_foreign()) add_recorded_reloads(root.child("status"), reading.cib.config);
   reading.cib.is_partial = !scope.empty();

@@ -78,6 +78,7 @@ void give_selected(CibReading& reading, const XmlElement& set, Attributes values
     return true;
   });
   if (values.empty() || !reading.may_add(config.primitives.size() * values.size())) return;
+  if (!reading.may_copy(values, config.primitives.size())) return;
   for (Primitive& primitive : config.primitives) {
     of_operations ? give_options(config, primitive, rule, *to_operation({"start", values}))
                   : give_meta(config, primitive, rule, values);

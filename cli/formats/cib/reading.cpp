@@ -9,6 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/limits.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -36,6 +37,7 @@ void CibReading::index(const XmlElement& element) {
 }
 
 void CibReading::note(Fate fate, const XmlElement& about, std::string_view text) {
+  if (is_too_large()) return;
   const std::string& id = about["id"];
   std::string line = escape_line(fmt::format("{}{}{}: {}", about.name, id.empty() ? "" : " ", id, text), 500);
   if (noted_.insert(line).second) cib.notes.push_back({fate, std::move(line)});
@@ -99,6 +101,7 @@ void CibReading::add_values(const XmlElement& set, Attributes& values) {
   only(set, {"score"}, {"nvpair", "rule"});
   for (const XmlElement* written : set.all("nvpair")) {
     const XmlElement& pair = resolved(*written);
+    if (!may_copy(pair.attributes)) return;
     const std::string& name = written->attributes.contains("name") ? (*written)["name"] : pair["name"];
     if (pair["value"].empty() || (pair["value"] == "#default" && is_foreign())) {
       note(Fate::no_effect, pair, fmt::format("{} has no value, and is left out", cited(name)));
@@ -123,8 +126,14 @@ bool CibReading::may_add(std::size_t count) {
   return !is_too_large();
 }
 
+bool CibReading::may_copy(const Attributes& values, std::size_t times) {
+  for (const auto& [name, value] : values) copied_bytes_ += name == "id" ? 0 : times * value.size();
+  return !is_too_large();
+}
+
 bool CibReading::is_too_large() const {
-  return added_ > most_values_and_constraints;
+  // A group's parameters are counted for the group and for its member.
+  return std::max(added_, noted_.size()) > most_values_and_constraints || copied_bytes_ > 2 * limits::config_size;
 }
 
 std::optional<Score> cib_score(CibReading& reading, const XmlElement& element) {

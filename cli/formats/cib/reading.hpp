@@ -37,6 +37,8 @@ class CibReading {
   void add_values(const XmlElement& set, Attributes& values);
   /// References and sets can make a small file stand for a huge configuration. False once it has become too large.
   [[nodiscard]] bool may_add(std::size_t count = 1);
+  /// Counts the bytes of the values, but not their number.
+  [[nodiscard]] bool may_copy(const Attributes& values, std::size_t times = 1);
   [[nodiscard]] bool is_too_large() const;
 
   Cib cib;
@@ -52,6 +54,7 @@ class CibReading {
   std::map<std::string, const XmlElement*> by_id_;
   std::set<std::string> noted_;
   std::size_t added_ = 0;
+  std::size_t copied_bytes_ = 0;
 };
 
 // Each fills its part of the configuration from the section of that name.

@@ -69,7 +69,7 @@ void add_cib_operations(CibReading& reading, const XmlElement& owner, std::vecto
   const auto own = static_cast<std::ptrdiff_t>(operations.size());
   for (const XmlElement* written : list.all("op")) {
     const XmlElement& element = reading.resolved(*written);
-    if (!reading.may_add()) return;
+    if (!reading.may_add() || !reading.may_copy(element.attributes)) return;
     auto operation = read_cib_operation(reading, element);
     if (!operation) continue;
     // A primitive's own operations replace those of its template with the same name and role.
@@ -142,7 +142,7 @@ bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attribut
       reading.note(Fate::unsupported, element, fmt::format("there is no template {}", cited(name)));
     }
   }
-  if (!reading.may_add(resource_cost + inherited.size())) return true;
+  if (!reading.may_add(resource_cost + inherited.size()) || !reading.may_copy(inherited)) return true;
   primitive.parameters.merge(inherited);
   if (primitive.agent.type == "remote" && primitive.agent.provider == "pacemaker") {
     reading.note(Fate::unsupported, element, "duet has no remote nodes");

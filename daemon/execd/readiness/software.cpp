@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "core/model/known_agents.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -111,39 +112,6 @@ std::optional<ConfigTest> test_of_command(const std::string& program, const Word
   return found;
 }
 
-struct KnownAgent {
-  std::string_view types;
-  std::string_view units;
-  std::string_view parameter;      ///< that chooses the instance
-  std::string_view packaged;       ///< its values for the instance that the units start
-  std::string_view programs = {};  ///< that can test the configuration, the best first
-};
-
-constexpr std::array known_agents{
-    KnownAgent{"apache", "apache2 httpd", "configfile", "/etc/apache2/apache2.conf /etc/httpd/conf/httpd.conf",
-               "apache2ctl httpd apache2"},
-    KnownAgent{"nginx", "nginx", "configfile", "/etc/nginx/nginx.conf", "nginx"},
-    KnownAgent{"haproxy", "haproxy", "conffile", "/etc/haproxy/haproxy.cfg", "haproxy"},
-    KnownAgent{"mysql mariadb galera", "mariadb mysql mysqld", "config", "/etc/mysql/my.cnf /etc/my.cnf"},
-    KnownAgent{"redis", "redis-server redis", "config", "/etc/redis/redis.conf /etc/redis.conf"},
-    KnownAgent{"rabbitmq-cluster", "rabbitmq-server", "", ""},
-    KnownAgent{"pgsql pgsqlms", "postgresql", "pgdata", "/var/lib/pgsql/data"},
-    KnownAgent{"named", "named", "named_config", "/etc/bind/named.conf /etc/named.conf"},
-    KnownAgent{"postfix", "postfix", "config_dir", "/etc/postfix"},
-    KnownAgent{"nfsserver", "nfs-server", "", ""},
-    KnownAgent{"dhcpd", "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},
-    KnownAgent{"slapd", "slapd", "config", "/etc/ldap/slapd.d /etc/openldap/slapd.d"},
-    KnownAgent{"dnsmasq", "dnsmasq", "config", "/etc/dnsmasq.conf"},
-    KnownAgent{"unbound", "unbound", "configfile", "/etc/unbound/unbound.conf"},
-};
-
-const KnownAgent* known_agent(const AgentRef& agent) {
-  if (agent.standard != "ocf") return nullptr;
-  const auto* const found =
-      std::ranges::find_if(known_agents, [&](const KnownAgent& one) { return has_word(one.types, agent.type); });
-  return found == known_agents.end() ? nullptr : found;
-}
-
 }  // namespace
 
 std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit) {
@@ -178,22 +146,7 @@ std::optional<ConfigTest> config_test_of(const ReadinessSubject& subject, const 
 }
 
 Words twin_units(const ReadinessSubject& subject) {
-  const KnownAgent* agent = known_agent(subject.agent);
-  if (agent == nullptr) return {};
-  const auto chosen = subject.parameters.find(std::string{agent->parameter});
-  if (chosen != subject.parameters.end()) {
-    const std::filesystem::path path = chosen->second.substr(0, chosen->second.find_last_not_of('/') + 1);
-    // Debian has a unit for each cluster VERSION/NAME.
-    if (agent->parameter == "pgdata" &&
-        has_word("/var/lib/postgresql /etc/postgresql", path.parent_path().parent_path().string())) {
-      return {
-          fmt::format("postgresql@{}-{}.service", path.parent_path().filename().string(), path.filename().string())};
-    }
-    if (!has_word(agent->packaged, path.string())) return {};
-  }
-  Words units = split_at_blanks(agent->units);
-  for (std::string& unit : units) unit += ".service";
-  return units;
+  return packaged_units(subject.agent, subject.parameters);
 }
 
 }  // namespace duet::execd

@@ -39,6 +39,7 @@ class Observed:
         self.settings, self.spec, self.out = settings, spec, out
         self.address = sampler.Watch(settings, spec, VIP)
         self.store = os.path.join(settings.node_dir(spec), "upper/var/lib/duet/store.db")
+        self.outside_mark = os.path.join(settings.node_dir(spec), "outside-cluster")
         self.init, self.boot, self.manager, self.has_store = None, "", False, False
         self.seen = {}  # (kind of the end, resource): last look; power first
 
@@ -68,7 +69,7 @@ class Observed:
         self.hold("boot", "power_off", lambda: procs.container_can_run(self.init[0]))
         self.hold("pause", "resume", self.is_frozen)
         self.hold("truth_up", "truth_down", lambda: self.address.look() == "1", "VIP")
-        self.hold("truth_up", "truth_down", lambda: self.runs("haproxy"), "haproxy")
+        self.hold("truth_up", "truth_down", lambda: not self.is_outside() and self.runs("haproxy"), "haproxy")
         manager = self.runs("duetd")
         # At a power cut the node's files go out of sight with its first process, a moment before duetd is killed.
         if not manager and not os.path.exists(f"/proc/{self.init[0]}/root/sys"):
@@ -91,6 +92,12 @@ class Observed:
         kernel = read("/proc/sys/kernel/random/boot_id")
         self.boot = hashlib.sha256(f"{kernel}{self.spec.machine_id}\n{began}".encode()).hexdigest()
         return True
+
+    def is_outside(self):
+        """A reinstalled machine (replacement.py) runs its package's haproxy, and is a node only once duetd starts."""
+        if os.path.exists(self.outside_mark) and self.runs("duetd"):
+            os.unlink(self.outside_mark)
+        return os.path.exists(self.outside_mark)
 
     def is_frozen(self):
         """Whether the hypervisor has frozen the node."""

@@ -213,10 +213,30 @@ TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") 
   CHECK(cluster.run("cluster node remove server4 --yes").code == 0);
   CHECK(setup_of<ControlNodes>(cluster.daemon).verb == ClusterVerb::destroy);
   CHECK(setup_of<ForgetHosts>(cluster.daemon, 1).names == std::vector<std::string>{"server4"});
+  CHECK_THAT(cluster.run("cluster node add server4 --token=C0DE").err, Catch::Contains("still a member"));
+  cluster.daemon.view.state.nodes[server4] = {};
+  cluster.daemon.view.state.nodes[server4].evidence.emplace().kind = EvidenceKind::clean_leave;
+  NodeFacts machine;
+  machine.addresses = {{"eth0", "192.168.122.14/24", 1500}};
+  machine.examined.emplace();
+  cluster.daemon.admind.answer = [&](const SetupRequestBody&, const auto&) {
+    SetupResult result;
+    result.nodes = {{"server4", {}, machine, {}}};
+    return result;
+  };
   CHECK(cluster.run("cluster node add server4 --token=C0DE --start").code == 0);
   CHECK(std::holds_alternative<PairHosts>(cluster.daemon.admind.requests.at(2)));
-  CHECK(setup_of<ChangeCorosync>(cluster.daemon, 3).new_key);
-  CHECK(setup_of<ControlNodes>(cluster.daemon, 4).names == std::vector<std::string>{"server4"});
+  CHECK(setup_of<ChangeCorosync>(cluster.daemon, 4).new_key);
+  CHECK(setup_of<ControlNodes>(cluster.daemon, 5).names == std::vector<std::string>{"server4"});
+
+  // An older version ignores the units of the order, and must not join with them running.
+  cluster.daemon.view.effective.primitives.push_back(
+      {"www", AgentRef::parse("ocf:heartbeat:apache").value(), {}, {}, {}});
+  machine.examined->units = {{"apache2.service", true, true, true, ""}};
+  cluster.daemon.admind.requests.clear();
+  CHECK_THAT(cluster.run("cluster node replace server4").err, Catch::Contains("apache2.service still runs"));
+  CHECK(setup_of<ControlNodes>(cluster.daemon, 2).units == std::vector<std::string>{"apache2.service"});
+  CHECK(cluster.daemon.admind.requests.size() == 4);
   CHECK(cluster.run("cluster node clear server4").code == 0);
 }
 

@@ -69,6 +69,25 @@ TEST_CASE("configuration file: what would be lost in silence is refused, with it
   CHECK(error_of_json(config_with(R"("groups": ["web"])")) == "groups[0]: it must be an object");
 }
 
+TEST_CASE("configuration file: a list may reach its limit, and commas in strings do not count", "[cli][json]") {
+  const std::string one = R"({"id": "r", "agent": "systemd:a", "meta": {"note": "\",[{\\"}})";
+  std::string list = one;
+  for (int count = 1; count < 1000; ++count) list += "," + one;
+  CHECK(parse_config_json(config_with(R"("resources": [)" + list + "]")).value().primitives.size() == 1000);
+  const auto over = parse_config_json(config_with(R"("resources": [)" + list + ",\n" + one + "]"));
+  REQUIRE_FALSE(over);
+  CHECK(over.error().why == "line 1: 'resources' exceeds the limit of 1000 entries");
+}
+
+TEST_CASE("configuration file: the format of another tool is named", "[cli][json]") {
+  for (const char* text : {"node 1: a\n", "\xEF\xBB\xBF# saved\r\n\r\nprimitive\tVIP IPaddr2\r\n",
+                           "root@a:~# crm configure show\n\x1b[33mnode\x1b[0m a\n"}) {
+    CHECK_THAT(error_of_json(text), Catch::Contains("crmsh"));
+  }
+  CHECK_THAT(error_of_json("Cluster Name: web\n"), Catch::Contains("pcs config"));
+  CHECK_THAT(error_of_json("BZh91AY"), Catch::Contains("compressed"));
+}
+
 TEST_CASE("apply: warns of a key that it ignores", "[cli][json]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();

@@ -298,6 +298,7 @@ TEST_CASE("parse: every spelling of cli.md finds its command", "[cli][parse]") {
       {"cluster config uuid generate --force", "cluster config uuid generate"},
       {"cluster rename X", "cluster rename"},
       {"cluster node remove a", "cluster node remove"},
+      {"cluster node replace a --token C0DE", "cluster node replace"},
       {"cluster node delete a", "cluster node remove"},
       {"cluster node add a addr=10.0.0.1 --token C0DE", "cluster node add"},
       {"cluster node clear a", "cluster node clear"},

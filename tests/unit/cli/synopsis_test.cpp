@@ -48,6 +48,7 @@ cluster config uuid generate --yes
 cluster node remove server4 --yes
 cluster node delete server4 --yes
 cluster node add server4 --token CODE
+cluster node replace server4 --token CODE
 cluster node clear server4
 cluster link add server1=10.2.0.1 server4=10.2.0.4 options link_priority=2
 cluster link delete 1

@@ -21,6 +21,9 @@ TEST_CASE("setup wire: a request is refused by the field that is wrong", "[codec
             .starts_with("pair_hosts.fingerprints[0]: "));
   CHECK(why_invalid(ChangeCorosync{std::string(64 * 1024 + 1, 'x'), "", false}) ==
         "change_corosync.conf: 65537 is above the limit of 65536");
+  CHECK(why_invalid(ControlNodes{ClusterVerb::stop, {}, false, {"a.service"}}).starts_with("control_nodes.units: "));
+  CHECK(
+      why_invalid(ControlNodes{ClusterVerb::destroy, {}, false, {"/a.service"}}).starts_with("control_nodes.units: "));
   CHECK(why_invalid(ChangeCorosync{"", "short", false}).starts_with("change_corosync.based_on: "));
   SetUpCluster set_up;
   set_up.name = "TestCluster";

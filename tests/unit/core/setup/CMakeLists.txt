@@ -16,4 +16,5 @@ duet_test(setup_test LABEL unit
     setup_check_test.cpp
     node_entries_test.cpp
     corosync_reload_test.cpp
+    replacement_test.cpp
   DEPENDS setup)

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// See other_formats.hpp.
+#include "cli/formats/other_formats.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "cli/words/words.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+struct OtherFormat {
+  std::string_view first_words;  ///< that a line of it can begin with
+  const char* name;
+  const char* fix;
+};
+
+constexpr std::array other_text_formats{
+    OtherFormat{"node primitive group clone ms master location colocation order property rsc_defaults op_defaults "
+                "rsc_template fencing_topology crm configure",
+                "in the syntax of crmsh ('crm configure show'), which Duet does not read",
+                "save the CIB as XML on that cluster: cibadmin --query > cib.xml; then: duet import cib.xml"},
+    OtherFormat{"Cluster Resources:", "the text that 'pcs config' or 'duet config' shows, which cannot be loaded",
+                "on that cluster: pcs cluster cib FILE, or duet config backup FILE"},
+    OtherFormat{"pcs duet", "a list of commands", "review it, and run it with: sh FILE"},
+    OtherFormat{"totem compatibility: nodelist quorum", "a corosync.conf, which holds no resources",
+                "on that cluster: pcs cluster cib FILE, or duet config backup FILE"},
+};
+
+/// Drops a terminal's colours, byte order marks and the zero bytes of UTF-16.
+std::string plain_beginning(std::string_view text) {
+  std::string plain;
+  bool in_colour = false;
+  for (const char c : text.substr(0, 16UL * 1024)) {
+    if (in_colour || c == '\x1b') {
+      in_colour = c != 'm';
+    } else if (c != '\0' && static_cast<unsigned char>(c) < 0x80) {
+      plain += c == '\r' ? '\n' : c == '\t' ? ' ' : c;
+    }
+  }
+  return plain;
+}
+
+}  // namespace
+
+std::optional<Failure> other_format(std::string_view text) {
+  if (text.starts_with("BZh") || text.starts_with("\x1F\x8B") || text.starts_with("\3757zXZ")) {
+    return Failure{.code = Exit::data,
+                   .what = "it is a compressed file",
+                   .fix = "unpack it first; the archive of 'pcs config backup' has the configuration in cib.xml"};
+  }
+  const std::string plain = plain_beginning(text);
+  // Not only the first line: a copy from a terminal begins with a prompt or a warning.
+  for (std::string_view line : split(plain, '\n')) {
+    line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
+    if (line.starts_with('<') || line.starts_with('{')) break;
+    const std::string_view word = line.substr(0, line.find(' '));
+    for (const OtherFormat& format : other_text_formats) {
+      if (std::ranges::count(split(format.first_words, ' '), word) == 0) continue;
+      return Failure{.code = Exit::data, .what = std::string{"it is "} + format.name, .fix = format.fix};
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// OCF agents that manage a service whose package also has a unit for it.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+/// Each field is a list of words with one blank between them.
+struct KnownAgent {
+  std::string_view types;
+  std::string_view units;
+  std::string_view parameter;      ///< that chooses the instance
+  std::string_view packaged;       ///< its values for the instance that the units start
+  std::string_view programs = {};  ///< that can test the configuration, the best first
+};
+
+/// Null for other agents.
+[[nodiscard]] const KnownAgent* known_agent(const AgentRef& agent);
+
+/// The packaged units that start the same instance as the agent does with these parameters.
+[[nodiscard]] std::vector<std::string> packaged_units(const AgentRef& agent, const Attributes& parameters);
+
+}  // namespace duet

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// See corosync_format.hpp.
+#include "core/setup/corosync_format.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+
+namespace duet::setup {
+
+namespace {
+
+/// corosync 3 ignores these, so they matter only in a file without the nodelist that it requires.
+constexpr auto marks_of_corosync_1 = std::to_array<std::string_view>(
+    {"compatibility", "service", "aisexec", "amf", "totem.interface.member", "totem.interface.bindnetaddr"});
+
+}  // namespace
+
+Result<void> check_conf_format(const ConfEntry& conf) {
+  bool has_option = false;
+  const ConfEntry* mark = nullptr;
+  visit(conf, [&](std::string_view path, const ConfEntry& entry) {
+    has_option = has_option || entry.kind == ConfEntry::Kind::option;
+    if (mark == nullptr && std::ranges::count(marks_of_corosync_1, path) > 0) mark = &entry;
+  });
+  constexpr const char* fix =
+      "if the other node has a good file, run there: duet cluster sync; for a new cluster: duet cluster setup NAME "
+      "NODE NODE";
+  if (!has_option) return fail(Errc::invalid_config, "corosync.conf is empty", "it names no cluster and no node", fix);
+  if (mark == nullptr || !find_sections(conf, "nodelist.node").empty()) return {};
+  return fail(
+      Errc::invalid_config, "corosync.conf is in the format of corosync 1",
+      fmt::format("it has '{}' in line {}, and not the nodelist that corosync 3 requires", mark->name, mark->line),
+      fix);
+}
+
+}  // namespace duet::setup

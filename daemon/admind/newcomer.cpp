@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// See newcomer.hpp.
+#include "daemon/admind/newcomer.hpp"
+
+#include <algorithm>
+
+#include "core/codec/ipc_codec.hpp"
+#include "core/setup/replacement.hpp"
+#include "daemon/admind/peer_supply.hpp"
+#include "daemon/admind/time_limits.hpp"
+
+namespace duet::admind {
+namespace {
+
+/// Empty if the node's corosync.conf names no cluster, or cannot be read.
+std::string cluster_name_on(Nodes& nodes, const std::string& name) {
+  const auto file = part_of<FileState>(nodes.ask(name, ReadFile{FileKind::corosync_conf}, question_limit), name);
+  if (!file) return {};
+  return setup::cluster_of(setup::read_conf(file->content.view()).value_or(setup::ConfEntry{}));
+}
+
+/// A node that has lost only one of the two files is no newcomer: `cluster sync` must be able to repair it.
+Result<bool> is_newcomer(Nodes& nodes, const std::string& name) {
+  const auto key = digest_on(nodes, name, FileKind::corosync_key);
+  if (!key) return tl::unexpected{key.error()};
+  if (!key->empty() && digest_on(nodes, nodes.self(), FileKind::corosync_key) == *key) return false;
+  return cluster_name_on(nodes, name) != cluster_name_on(nodes, nodes.self());
+}
+
+/// Without duetd, or with a node that has never run, this is the first distribution of a hand-written file.
+Result<void> check_predecessor(Nodes& nodes) {
+  const Bytes question = encode(IpcRequest{1, GetCluster{}});
+  const AskDuetd ask{std::string(question.begin(), question.end())};
+  const auto answer = part_of<DuetdAnswer>(nodes.ask(nodes.self(), ask, duetd_limit), nodes.self());
+  if (!answer && answer.error().code == Errc::timeout) return tl::unexpected{answer.error()};
+  if (!answer) return {};
+  const auto reply = decode_ipc_reply(as_bytes(answer->answer));
+  if (!reply) return tl::unexpected{reply.error()};
+  const auto* view = std::get_if<ClusterView>(&reply->body);
+  if (view == nullptr) return {};
+  for (const auto& [id, node] : view->state.nodes) {
+    if (id != view->self && (node.in_ledger || node.in_corosync)) return setup::check_vacant(*view, id);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& names, StageChange& change) {
+  const auto is_self = [&](const std::string& name) { return tools.nodes.is_self(name); };
+  const auto self = std::ranges::find_if(names, is_self);
+  const auto peer = std::ranges::find_if_not(names, is_self);
+  const auto known = peer == names.end() ? std::nullopt : tools.memory.find(*peer);
+  if (self == names.end() || !known) return {};  // change_files() explains these
+  const auto is_new = is_newcomer(tools.nodes, *peer);
+  if (!is_new) return tl::unexpected{is_new.error()};
+  if (!*is_new) return {};
+  if (auto vacant = check_predecessor(tools.nodes); !vacant) return vacant;
+  change.nodes = {tools.introducer.self(), *known};
+  change.nodes.front().name = *self;
+  return {};
+}
+
+}  // namespace duet::admind

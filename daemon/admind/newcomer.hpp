@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// A change of corosync's files makes a member of a machine that has none of them yet, whichever command asks for it.
+#pragma once
+
+#include "daemon/admind/commands.hpp"
+
+namespace duet::admind {
+
+/// If one of `names` is such a machine: refuses while duetd knows of a predecessor that may still run, and else adds
+/// the nodes' names and keys to `change`, because the machine may know only host names.
+[[nodiscard]] Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& names,
+                                          StageChange& change);
+
+}  // namespace duet::admind

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A freshly installed machine in the place of a node."""
+
+import os
+import shutil
+import tempfile
+from pathlib import Path
+
+from lab import example, stock
+
+from . import checkers
+
+
+def reinstall(c, name):
+    """Cuts the node's power and boots it as a stock machine (lab/stock.py) with the example's files. Its traces are
+    kept. The node must be out of the cluster, or else a fencing could power it on halfway."""
+    node, settings = c.nodes[name], c.lab.settings
+    if node.is_on():
+        node.crash()
+    folder = settings.node_dir(node.spec)
+    files = {**example.files(), **checkers.node_files(settings)}
+    with tempfile.TemporaryDirectory() as kept:
+        for trace in checkers.TRACES:
+            if os.path.exists(old := f"{folder}/upper/var/log/{trace}"):
+                files[f"/var/log/{trace}"] = (shutil.copy(old, kept), 0o644)
+        stock.reinstall(node, c.journal, files)
+    Path(folder, "outside-cluster").touch()  # for observer.py
+    node.start()
+    node.wait_booted()
+    c.sh(name, "systemctl is-active corosync && systemctl is-active haproxy")
