@@ -37,6 +37,7 @@ enum class Kind : std::uint16_t {
   event = 0xD010,
   alert_request = 0xD011,
   alert_reply = 0xD012,
+  handover = 0xD013,
 };
 
 inline constexpr std::size_t envelope_size = 8;

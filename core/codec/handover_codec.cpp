@@ -2,78 +2,69 @@
 // See handover_codec.hpp.
 #include "core/codec/handover_codec.hpp"
 
+#include "core/base/limits.hpp"
+#include "core/codec/envelope.hpp"
 #include "core/codec/state_wire.hpp"
+#include "proto/ledger.pb.h"
+
+namespace duet::v1 {
+
+void put(HandoverTurn& wire, const duet::Handover::Turn& value) {
+  if (value.favoured) wire.set_favoured(*value.favoured);
+  wire.set_peer_was_favoured(value.peer_was_favoured);
+  wire.set_ring_stalled(value.ring_stalled);
+  if (value.lost_at) wire.set_lost_at_ns(value.lost_at->since_origin().count());
+  wire.set_in_time_until_ns(value.in_time_until.since_origin().count());
+  wire.set_after_timeout(value.after_timeout);
+  wire.set_seen_since_loss(value.seen_since_loss);
+}
+
+void take(Check& /*check*/, const HandoverTurn& wire, duet::Handover::Turn& value) {
+  if (wire.has_favoured()) value.favoured = wire.favoured();
+  value.peer_was_favoured = wire.peer_was_favoured();
+  value.ring_stalled = wire.ring_stalled();
+  if (wire.has_lost_at_ns()) value.lost_at = Instant{Duration{wire.lost_at_ns()}};
+  value.in_time_until = Instant{Duration{wire.in_time_until_ns()}};
+  value.after_timeout = wire.after_timeout();
+  value.seen_since_loss = wire.seen_since_loss();
+}
+
+void put(Handover& wire, const duet::Handover& value) {
+  put(*wire.mutable_author(), value.author);
+  wire.set_written_ns(value.written.since_origin().count());
+  wire.set_peer_boot(value.peer_boot.get());
+  wire.set_machine_lost(value.machine_lost);
+  wire.set_had_common_join(value.had_common_join);
+  put(*wire.mutable_turn(), value.turn);
+  put_ids(*wire.mutable_not_on_peer(), value.not_on_peer);
+  if (value.peer_sbd) put(*wire.mutable_peer_sbd(), *value.peer_sbd);
+}
+
+void take(Check& check, const Handover& wire, duet::Handover& value) {
+  take(check, wire.author(), value.author);
+  value.written = Instant{Duration{wire.written_ns()}};
+  check.boot("peer_boot", wire.peer_boot(), value.peer_boot);
+  value.machine_lost = wire.machine_lost();
+  value.had_common_join = wire.had_common_join();
+  take(check, wire.turn(), value.turn);
+  take_ids(check, "not_on_peer", wire.not_on_peer(), limits::resources, value.not_on_peer);
+  if (wire.has_peer_sbd()) take(check, wire.peer_sbd(), value.peer_sbd.emplace());
+}
+
+}  // namespace duet::v1
 
 namespace duet {
 
-namespace {
-
-constexpr std::uint16_t handover_format = 1;
-
-}  // namespace
-
 Bytes encode(const Handover& handover) {
-  ByteWriter out;
-  const auto put_text = [&out](const std::string& text) {
-    out.put_le(static_cast<std::uint32_t>(text.size()));
-    out.put(as_bytes(text));
-  };
-  const Handover::Turn& turn = handover.turn;
-  out.put_le(handover_format);
-  put_text(handover.author.boot.get());
-  out.put_le(handover.author.start);
-  put_text(handover.peer_boot.get());
-  for (const bool flag :
-       {handover.machine_lost, handover.had_common_join, turn.peer_was_favoured, turn.ring_stalled, turn.after_timeout,
-        turn.seen_since_loss, turn.favoured.has_value(), turn.favoured.value_or(false), turn.lost_at.has_value()}) {
-    out.put_le(static_cast<std::uint8_t>(flag));
-  }
-  for (const Instant at : {turn.lost_at.value_or(Instant{}), turn.in_time_until, handover.written}) {
-    out.put_le(static_cast<std::uint64_t>(at.since_origin().count()));
-  }
-  out.put_le(static_cast<std::uint32_t>(handover.not_on_peer.size()));
-  for (const ObjectId& resource : handover.not_on_peer) put_text(resource);
-  Fitness fitness;
-  fitness.sbd = handover.peer_sbd;
-  v1::Fitness wire;
-  put(wire, fitness);
-  put_text(wire.SerializeAsString());
-  return out.take();
+  v1::Handover wire;
+  v1::put(wire, handover);
+  return v1::seal(v1::Kind::handover, wire);
 }
 
 std::optional<Handover> decode_handover(ByteView bytes) {
-  ByteReader in{bytes};
-  const auto take_text = [&in] {
-    const ByteView text = in.get(in.get_le<std::uint32_t>());
-    return std::string{text.begin(), text.end()};
-  };
-  const auto take_instant = [&in] { return Instant{Duration{static_cast<std::int64_t>(in.get_le<std::uint64_t>())}}; };
-  if (in.get_le<std::uint16_t>() != handover_format) return std::nullopt;
-  v1::Check check;
-  Handover handover;
-  Handover::Turn& turn = handover.turn;
-  check.boot("author", take_text(), handover.author.boot);
-  handover.author.start = in.get_le<std::uint32_t>();
-  check.boot("peer_boot", take_text(), handover.peer_boot);
-  bool knows_favoured = false;
-  bool favoured = false;
-  bool has_loss = false;
-  for (bool* flag : {&handover.machine_lost, &handover.had_common_join, &turn.peer_was_favoured, &turn.ring_stalled,
-                     &turn.after_timeout, &turn.seen_since_loss, &knows_favoured, &favoured, &has_loss}) {
-    *flag = in.get_le<std::uint8_t>() != 0;
-  }
-  if (knows_favoured) turn.favoured = favoured;
-  if (const Instant at = take_instant(); has_loss) turn.lost_at = at;
-  turn.in_time_until = take_instant();
-  handover.written = take_instant();
-  for (auto left = in.get_le<std::uint32_t>(); left > 0 && check.ok(); --left) {
-    check.id("not_on_peer", take_text(), handover.not_on_peer.emplace_back());
-  }
-  Fitness fitness;
-  v1::parse_and_take<v1::Fitness>(check, as_bytes(take_text()), fitness);
-  handover.peer_sbd = fitness.sbd;
-  if (!in.ok() || !check.ok()) return std::nullopt;
-  return handover;
+  auto handover = v1::unseal<v1::Handover, Handover>(v1::Kind::handover, bytes, bytes.size(), "handover");
+  if (!handover) return std::nullopt;
+  return std::move(*handover);
 }
 
 }  // namespace duet

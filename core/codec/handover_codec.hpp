@@ -10,8 +10,7 @@
 namespace duet {
 
 [[nodiscard]] Bytes encode(const Handover& handover);
-/// Empty if the bytes are incomplete or of another format. Bytes after the last field are ignored, so that a later
-/// version can add fields.
+/// Empty if the bytes are incomplete or of another format.
 [[nodiscard]] std::optional<Handover> decode_handover(ByteView bytes);
 
 }  // namespace duet

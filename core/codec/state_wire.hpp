@@ -29,6 +29,8 @@ void put(FileDigest& wire, const duet::FileDigest& value);
 void take(Check& check, const FileDigest& wire, duet::FileDigest& value);
 void put(Readiness& wire, const duet::Readiness& value);
 void take(Check& check, const Readiness& wire, duet::Readiness& value);
+void put(SbdReport& wire, const duet::SbdReport& value);
+void take(Check& check, const SbdReport& wire, duet::SbdReport& value);
 void put(Fitness& wire, const duet::Fitness& value);
 void take(Check& check, const Fitness& wire, duet::Fitness& value);
 void put(ClusterState& wire, const duet::ClusterState& value);

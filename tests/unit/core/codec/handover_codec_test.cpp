@@ -20,7 +20,7 @@ TEST_CASE("handover: it is read whole or not at all", "[codec]") {
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     CHECK_FALSE(decode_handover(ByteView{bytes}.first(size)).has_value());
   }
-  ++bytes.front();  // the format
+  ++bytes.front();  // the kind
   CHECK_FALSE(decode_handover(bytes).has_value());
 }
 
