@@ -67,7 +67,7 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   }
   std::vector<NodeFile> present{{FileKind::corosync_conf, file->content}};
   if (auto former_key = own_key(tools, FileKind::corosync_key)) present.push_back(std::move(*former_key));
-  SetupResult result = change_and_reload(tools, *names, present, change.files);
+  SetupResult result = change_and_reload(tools, *names, present, change);
   share_secrets(tools, *names);
   return result;
 }

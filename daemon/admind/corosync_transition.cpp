@@ -100,14 +100,15 @@ class Transition {
   }
 
   /// `former`: the files to go back to.
-  SetupResult run(const std::vector<NodeFile>& former, const std::vector<NodeFile>& wanted) {
+  SetupResult run(const std::vector<NodeFile>& former, const StageChange& wanted) {
+    trusted_ = wanted.nodes;
     files_ = {former};
     for (std::size_t step = 1; step + 1 < confs_.size(); ++step) {
       const auto text = setup::write_conf(confs_[step]);
       if (!text) return failed(text.error());
       files_.push_back({{FileKind::corosync_conf, *text}});
     }
-    files_.push_back(wanted);
+    files_.push_back(wanted.files);
     SetupResult result;
     for (std::size_t step = 1; step < confs_.size(); ++step) {
       const bool last = step + 1 == confs_.size();
@@ -221,6 +222,7 @@ class Transition {
     QuietProgress quiet;
     StageChange change;
     change.files = files_[step];
+    change.nodes = trusted_;
     return change_files({tools_.nodes, with_lines ? tools_.progress : quiet, tools_.introducer, tools_.machine,
                          tools_.memory, tools_.changes, tools_.keys},
                         names_, std::move(change));
@@ -242,6 +244,7 @@ class Transition {
   const std::vector<std::string>& names_;     ///< in the order of the node list
   std::vector<ConfEntry> confs_;              ///< the present file, then one for each step
   std::vector<std::vector<NodeFile>> files_;  ///< for each of `confs_`
+  std::vector<KnownNode> trusted_;            ///< see StageChange::nodes
   LinkSet moved_;
   std::vector<NodeFacts> machines_;  ///< for each of `names_`, if names or links change
   bool live_ = false;                ///< names or links change while both nodes run
@@ -275,9 +278,9 @@ void expect_addresses(const Tools& tools, std::string_view conf) {
 }
 
 SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
-                              const std::vector<NodeFile>& present, const std::vector<NodeFile>& wanted) {
+                              const std::vector<NodeFile>& present, const StageChange& wanted) {
   const auto before = setup::read_conf(present.front().content.view());
-  const auto after = setup::read_conf(wanted.front().content.view());
+  const auto after = setup::read_conf(wanted.files.front().content.view());
   if (!before || !after) return failed(before ? after.error() : before.error());
   const auto id = &setup::CorosyncNode::id;
   if (!std::ranges::equal(nodes_of(*before), nodes_of(*after), {}, id, id)) {

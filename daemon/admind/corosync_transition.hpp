@@ -13,8 +13,8 @@ namespace duet::admind {
 void expect_addresses(const Tools& tools, std::string_view conf);
 
 /// Installs `wanted` on the nodes `names` and has a running corosync load it. `present` is what this node has now. Both
-/// lists begin with corosync.conf.
+/// lists of files begin with corosync.conf.
 [[nodiscard]] SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
-                                            const std::vector<NodeFile>& present, const std::vector<NodeFile>& wanted);
+                                            const std::vector<NodeFile>& present, const StageChange& wanted);
 
 }  // namespace duet::admind

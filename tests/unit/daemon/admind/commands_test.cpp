@@ -109,6 +109,18 @@ TEST_CASE("commands: a new key for corosync is random and the same on both nodes
   CHECK(pair.server1.machine.files[FileKind::corosync_key] != key);
 }
 
+TEST_CASE("commands: a new machine learns its node name with corosync.conf", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  pair.server4.machine.files.clear();
+  pair.cut = [](const std::string&, const NodeRequestBody& request) -> std::optional<Error> {
+    if (!std::holds_alternative<AskDuetd>(request)) return std::nullopt;
+    return Error{Errc::not_running, "duetd is not running"};
+  };
+  REQUIRE_FALSE(pair.run(ChangeCorosync{{}, {}, true}).error);
+  CHECK(pair.server4.memory->find("server4").value_or(KnownNode{}).fingerprint == pair.server4.fingerprint);
+}
+
 TEST_CASE("commands: a corosync.conf that was made from an older one is refused", "[admind]") {
   PairOfNodes pair;
   join(pair);
