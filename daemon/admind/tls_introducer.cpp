@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/setup/node_entries.hpp"
 #include "daemon/admind/exchange.hpp"
 #include "daemon/admind/facts.hpp"
 #include "daemon/admind/lookup.hpp"
@@ -39,12 +40,20 @@ std::vector<std::string> addresses_of(const HostAddress& host) {
   return look_up(host.address.empty() ? host.name : host.address, host_lookup_limit).addresses;
 }
 
+/// After a rename or a move, only corosync.conf may know where a node is.
+std::vector<std::string> addresses_to_try(const HostAddress& host) {
+  const auto nodes = listed_nodes();
+  const auto entry = std::ranges::find(nodes, host.name, &setup::CorosyncNode::name);
+  if (!host.address.empty() || entry == nodes.end()) return addresses_of(host);
+  return setup::merged_addresses(addresses_of(host), link_addresses(*entry));
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Introduction>> TlsIntroducer::meet(const HostAddress& host) {
   tls::Target target{host.name, {}, {}};
   const std::uint16_t port = host.port == 0 ? KnownNode{}.port : host.port;
-  for (const std::string& address : addresses_of(host)) target.endpoints.push_back({address, port});
+  for (const std::string& address : addresses_to_try(host)) target.endpoints.push_back({address, port});
   if (target.endpoints.empty()) {
     return fail(Errc::not_found, host.name + " cannot be resolved to an address on this node", "",
                 "add it to /etc/hosts, or: duet host auth " + host.name + " addr=ADDRESS");

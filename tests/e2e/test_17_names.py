@@ -139,6 +139,7 @@ def test_a_renamed_node_is_still_fenced(c):
         expect("lb1" in c.sh(name, "corosync-cmapctl nodelist"), "corosync has the old name")
         c.sh(name, "systemctl restart duet-admind")
         c.duet(name, "cluster sync")
+    c.duet("server4", "cluster auth lb1")  # only corosync.conf has an address for this name
     c.wait_settled()
     commits = json.loads(c.duet("server4", "history --output-format=json").stdout)["commits"]
     c.duet("server4", f"rollback {max(commit['commit'] for commit in commits) - 2}")
