@@ -10,10 +10,12 @@
 #include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
 
@@ -42,14 +44,18 @@ bool is_joined(const ClusterView& view, NodeId id) {
   return state != view.state.nodes.end() && state->second.membership == Membership::joined;
 }
 
-bool is_joined(const ClusterView& view, const std::string& name) {
-  const auto& nodes = view.effective.nodes;
-  const auto node = std::find_if(nodes.begin(), nodes.end(), [&](const Node& each) { return each.name == name; });
-  return node != nodes.end() && is_joined(view, node->id);
+/// Until a rename is complete, only `entries`, the nodes of corosync.conf, have the new name.
+bool is_joined(const ClusterView& view, const std::vector<setup::CorosyncNode>& entries, const std::string& name) {
+  if (const Node* node = view.effective.node(name)) return is_joined(view, node->id);
+  const auto entry = std::ranges::find(entries, name, &setup::CorosyncNode::name);
+  return entry != entries.end() && view.effective.node(NodeId{entry->id}) != nullptr &&
+         is_joined(view, NodeId{entry->id});
 }
 
 /// Until each of them is in the cluster as this node sees it.
-Outcome<void> wait_until_joined(Shell& shell, std::vector<std::string> names, Duration limit) {
+Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vector<std::string> names, Duration limit) {
+  const auto conf = load_conf(shell, call);
+  const auto entries = conf ? setup::nodes_of(conf->tree) : std::vector<setup::CorosyncNode>{};
   const Instant deadline = shell.machine().now() + limit;
   shell.forget_view();
   while (true) {
@@ -59,7 +65,7 @@ Outcome<void> wait_until_joined(Shell& shell, std::vector<std::string> names, Du
     const bool blind = !view && view.error().code == Exit::not_running && !here;
     if (!view && !blind) return tl::unexpected(view.error());
     std::erase_if(names, [&](const std::string& name) {
-      if (!blind && !is_joined(**view, name)) return false;
+      if (!blind && !is_joined(**view, entries, name)) return false;
       if (shell.format == Format::text && !shell.quiet) shell.say(fmt::format("{}: Started\n", name));
       return true;
     });
@@ -136,7 +142,8 @@ Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNo
   if (!result || !call.has("wait")) return result;
   std::vector<std::string> names;
   for (const auto& node : result->nodes) names.push_back(node.node);
-  if (auto joined = wait_until_joined(shell, std::move(names), *limit); !joined) return tl::unexpected(joined.error());
+  if (auto joined = wait_until_joined(shell, call, std::move(names), *limit); !joined)
+    return tl::unexpected(joined.error());
   return result;
 }
 

@@ -47,6 +47,12 @@ TEST_CASE("cluster start --wait: told of each node when it is in the cluster", "
   CHECK(cluster.run("cluster start").out.empty());
 }
 
+TEST_CASE("cluster start --wait: a node that only corosync.conf has renamed", "[cli][cluster]") {
+  Cluster cluster;
+  cluster.daemon.view.effective.nodes.back().name = "former";
+  CHECK(cluster.run("cluster start --all --wait=5").out == "server1: Started\nserver4: Started\n");
+}
+
 TEST_CASE("cluster stop: first what it means, then the order", "[cli][cluster]") {
   Cluster cluster;
   const auto done = cluster.run("cluster stop");
