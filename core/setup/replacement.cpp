@@ -9,6 +9,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/setup/network.hpp"
+#include "core/setup/node_entries.hpp"
 
 namespace duet::setup {
 
@@ -90,6 +91,11 @@ Result<void> check_newcomer(const NodeFacts& machine, const CorosyncNode& node, 
     if (!is_packaged_ring(ring) || newcomer_runs(machine, "duetd.service")) {
       return in_use(fmt::format("runs cluster '{}'", escape_line(ring.cluster, 64)), "duet cluster stop");
     }
+  }
+  if (!node.addresses.contains(0) && !entry_for_corosync({node}, machine)) {
+    return fail(Errc::refused, "corosync on the new machine would not find its own entry in corosync.conf",
+                fmt::format("without a link 0 it goes by the host name, which is {}", escape_line(machine.name, 64)),
+                fmt::format("run there: hostnamectl hostname {}; then run this command again", node.name));
   }
   return check_ring_addresses(machine, node);
 }

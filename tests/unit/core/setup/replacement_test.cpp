@@ -56,4 +56,14 @@ TEST_CASE("replacement: the new machine may run only the packaged ring", "[setup
   CHECK_FALSE(check_newcomer(machine, node, "web"));
 }
 
+TEST_CASE("replacement: without a link 0, the host name must fit", "[setup]") {
+  const CorosyncNode node{"server4", 2, {{1, "192.0.2.14"}}, true};
+  NodeFacts machine;
+  machine.addresses = {{"eth0", "192.0.2.14/24", 1500}};
+  machine.name = "debian";
+  CHECK_FALSE(check_newcomer(machine, node, "web"));
+  machine.name = "server4.example.com";
+  CHECK(check_newcomer(machine, node, "web"));
+}
+
 }  // namespace duet::setup
