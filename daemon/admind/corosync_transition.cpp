@@ -58,6 +58,15 @@ Result<void> check_running_addresses(const std::vector<setup::CorosyncNode>& nod
   return {};
 }
 
+/// The links on which the running corosync reaches the other node now. `names` are in the order of the node list.
+LinkSet working_links(const Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
+  const auto peer = std::ranges::find_if_not(names, [&](const auto& name) { return nodes.is_self(name); });
+  if (peer == names.end()) return {};
+  const std::uint32_t id = nodes_of(conf)[static_cast<std::size_t>(peer - names.begin())].id;
+  const auto up = call_within(question_limit, [id] { return corosync::connected_links(id); });
+  return up && *up ? **up : LinkSet{};
+}
+
 /// Releases before 0.4.0 know their peer only by the name and the addresses that it had when they were paired.
 bool follows_its_entry(const NodeFacts& node) {
   return !node.version.starts_with("0.1.") && !node.version.starts_with("0.2.") && !node.version.starts_with("0.3.");
@@ -203,13 +212,12 @@ class Transition {
   [[nodiscard]] Result<void> await_links(std::size_t from, std::size_t to) const {
     const auto peer = std::ranges::find_if_not(names_, [&](const auto& name) { return tools_.nodes.is_self(name); });
     if (!live_ || peer == names_.end() || links_added(to, from).empty()) return {};
-    const std::uint32_t id = nodes_of(confs_[from])[static_cast<std::size_t>(peer - names_.begin())].id;
     LinkSet needed = from > 0 && to > from ? links_added(from - 1, from) : LinkSet{};
     if (needed.empty()) needed = links_of(confs_[to]);
     const Instant began = boot_now();
     for (Instant down = began; down - began < link_up_limit; std::this_thread::sleep_for(corosync_poll)) {
-      const auto up = call_within(question_limit, [id] { return corosync::connected_links(id); });
-      if (!up || !*up || std::ranges::find_first_of(needed, **up) == needed.end()) down = boot_now();
+      const LinkSet up = working_links(tools_.nodes, names_, confs_[from]);
+      if (std::ranges::find_first_of(needed, up) == needed.end()) down = boot_now();
       // The other node judges the link by its own pings, so it gets as long again as this node has needed.
       if (boot_now() - down > std::max<Duration>(down - began, 500ms)) return {};
     }
@@ -289,9 +297,17 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
   if (const auto good = setup::check_startable(*after); !good) return failed(good.error());
   const auto fits = call_within(question_limit, [nodes = nodes_of(*before)] { return check_running_addresses(nodes); });
   if (fits && !*fits) return failed(fits->error());
+  const LinkSet working = working_links(tools.nodes, names, *before);
+  if (!working.empty() && std::ranges::find_first_of(working, links_of(*before)) == working.end()) {
+    return failed({Errc::refused, fmt::format("corosync.conf lacks link {}", fmt::join(working, " and ")),
+                   "no other link works, so one node would fence the other after the reload",
+                   "put the link back into the file, or first: duet cluster stop --all"});
+  }
   Transition transition{tools, names, *before, *after};
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
-  return transition.run(*before == *after ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
+  // The file of a node outside the ring may be the reason why it is outside.
+  const bool syncs_members = *before == *after && !working.empty();
+  return transition.run(syncs_members ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
 }
 
 }  // namespace duet::admind

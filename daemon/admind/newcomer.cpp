@@ -19,16 +19,23 @@ std::string cluster_name_on(Nodes& nodes, const std::string& name) {
   return setup::cluster_of(setup::read_conf(file->content.view()).value_or(setup::ConfEntry{}));
 }
 
-/// A node that has lost only one of the two files is no newcomer: `cluster sync` must be able to repair it.
-Result<bool> is_newcomer(Nodes& nodes, const std::string& name) {
+enum class Standing : std::uint8_t {
+  established,  ///< it has the key, or corosync.conf and another key: `cluster sync` repairs the other file
+  keyless,      ///< a node that has lost its key, or a new machine to which corosync.conf was copied
+  newcomer,
+};
+
+Result<Standing> standing_of(Nodes& nodes, const std::string& name) {
   const auto key = digest_on(nodes, name, FileKind::corosync_key);
   if (!key) return tl::unexpected{key.error()};
-  if (!key->empty() && digest_on(nodes, nodes.self(), FileKind::corosync_key) == *key) return false;
-  return cluster_name_on(nodes, name) != cluster_name_on(nodes, nodes.self());
+  const bool same_key = digest_on(nodes, nodes.self(), FileKind::corosync_key) == *key;
+  if (!key->empty() && same_key) return Standing::established;
+  if (cluster_name_on(nodes, name) != cluster_name_on(nodes, nodes.self())) return Standing::newcomer;
+  return key->empty() && !same_key ? Standing::keyless : Standing::established;
 }
 
 /// Without duetd, or with a node that has never run, this is the first distribution of a hand-written file.
-Result<void> check_predecessor(Nodes& nodes) {
+Result<void> check_predecessor(Nodes& nodes, Standing standing) {
   const Bytes question = encode(IpcRequest{1, GetCluster{}});
   const AskDuetd ask{std::string(question.begin(), question.end())};
   const auto answer = part_of<DuetdAnswer>(nodes.ask(nodes.self(), ask, duetd_limit), nodes.self());
@@ -39,7 +46,8 @@ Result<void> check_predecessor(Nodes& nodes) {
   const auto* view = std::get_if<ClusterView>(&reply->body);
   if (view == nullptr) return {};
   for (const auto& [id, node] : view->state.nodes) {
-    if (id != view->self && (node.in_ledger || node.in_corosync)) return setup::check_vacant(*view, id);
+    if (id == view->self || (standing == Standing::keyless && node.in_corosync)) continue;
+    if (node.in_ledger || node.in_corosync) return setup::check_vacant(*view, id);
   }
   return {};
 }
@@ -52,10 +60,10 @@ Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& 
   const auto peer = std::ranges::find_if_not(names, is_self);
   const auto known = peer == names.end() ? std::nullopt : tools.memory.find(*peer);
   if (self == names.end() || !known) return {};  // change_files() explains these
-  const auto is_new = is_newcomer(tools.nodes, *peer);
-  if (!is_new) return tl::unexpected{is_new.error()};
-  if (!*is_new) return {};
-  if (auto vacant = check_predecessor(tools.nodes); !vacant) return vacant;
+  const auto standing = standing_of(tools.nodes, *peer);
+  if (!standing) return tl::unexpected{standing.error()};
+  if (*standing == Standing::established) return {};
+  if (auto vacant = check_predecessor(tools.nodes, *standing); !vacant) return vacant;
   change.nodes = {tools.introducer.self(), *known};
   change.nodes.front().name = *self;
   return {};

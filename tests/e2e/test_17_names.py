@@ -112,6 +112,9 @@ def test_a_change_that_cannot_work_leaves_nothing(c):
         expect(done.returncode != 0 and "was rolled back" in done.stderr and _files(c) == files, str(done))
         c.duet("server1", "cluster link add server1=10.82.0.11 server4=10.82.0.14")
         _refused(c, "cluster link delete 0", "does not answer on link 1")
+        c.sh("server1", f"cp {CONF} {CONF}.good; duet cluster link delete 0 --corosync_conf {CONF}")
+        _refused(c, "cluster sync", "lacks link 0")
+        c.sh("server1", f"cp {CONF}.good {CONF}")
         c.duet("server1", "cluster link delete 1")
 
 

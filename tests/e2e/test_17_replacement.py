@@ -70,12 +70,14 @@ def test_the_old_machine_must_be_off(c):
         refused(c, f"cluster node {words}", "not known to be off")
     c.duet("server1", f"cluster auth server4 {code}")
     refused(c, "cluster sync", "not known to be off")
-    c.sh("server4", "test ! -e /etc/corosync/authkey")
+    c.sh("server4", f"cp {CONF} /root/packaged")
+    c.server4.write(CONF, c.sh("server1", f"cat {CONF}") + "\n")  # as configuration management would
+    refused(c, "cluster sync", "not known to be off")
+    c.sh("server4", f"cp /root/packaged {CONF}; test ! -e /etc/corosync/authkey")
     expect(c.unit_start("server4", "corosync") == ring, "a refused command has stopped corosync")
     c.duet("server1", "stonith confirm server4 --yes")
     c.duet("server1", "stonith enable vmfence --force")
 
-    c.sh("server4", f"cp {CONF} /root/packaged")
     for edit in ("s/cluster_name: debian/cluster_name: other/", f"s/127.0.0.1/{c.server4.spec.address}/"):
         # Only the running corosync shows that the ring is not the packaged one.
         c.sh("server4", f"sed -i '{edit}' {CONF}; systemctl restart corosync; cp /root/packaged {CONF}")
