@@ -292,6 +292,7 @@ void NodeCore::Impl::poll() {
 }
 
 void NodeCore::Impl::poll_fencing() {
+  members.succession.poll();
   const auto peer = services.config.peer();
   if (!peer || !services.executor.is_connected()) return;
   fencing.agents.poll();

@@ -62,6 +62,13 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   }
 }
 
+/// If corosync has restarted too, this node starts alone, and the peer may be serving behind a cut. An unblocked quorum
+/// must then lead to startup-fence-wait, and a lone start must leave the peer off (S4e).
+void Succession::poll() {
+  has_had_quorum_ = has_had_quorum_ || view_.is_quorate();
+  if (has_inherited_ && !has_had_quorum_ && view_.waits_for_all() && peer_.saw_machine_loss()) peer_.end_absence();
+}
+
 bool Succession::may_hand_over(const NodeState& peer) const {
   // A process that ends by its own decision may have found its state wrong.
   if ((step_.is_stopped() && !step_.is_shutting_down()) || !config_.is_usable()) return false;

@@ -20,6 +20,7 @@ class Succession : public Component {
 
   /// Call it when the own boot has become known. A handover that the ledger contradicts is ignored.
   void inherit(StateWriter& writer, Handover handover);
+  void poll();
   /// What the next duetd may rely on if this one ends now.
   [[nodiscard]] std::optional<Handover> handover();
 
@@ -34,6 +35,7 @@ class Succession : public Component {
   const SbdGuard& sbd_;
   const UnfenceController& unfencing_;
   bool has_inherited_ = false;
+  bool has_had_quorum_ = false;
   std::optional<std::set<ObjectId>> left_alone_;  ///< on either node; computed once for each configuration
 };
 

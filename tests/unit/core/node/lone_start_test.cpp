@@ -69,6 +69,28 @@ TEST_CASE("lone start: after the wait the peer is fenced and stays off", "[node]
   CHECK_FALSE(pair.node(n1).core->startup_wait(pair.now));
 }
 
+TEST_CASE("lone start: a loss from before corosync restarted does not shorten the wait", "[node][S4]") {
+  LoneBoot pair;
+  pair.set("lone-start", "true");
+  pair.advance(3s);
+  pair.fence_works = false;
+  pair.lose(n4);
+  const auto handover = pair.node(n1).core->handover();
+  REQUIRE(handover.value().machine_lost);
+  pair.replace(n1, handover);
+  pair.fence_works = true;
+  pair.node(n1).fence_calls.clear();
+  pair.step(n1, ViewChanged{50, {n1}, {}, {n1}});
+  pair.step(n1, QuorumChanged{false, true, {n1}, 50});
+  pair.advance(1s);
+  pair.step(n1, QuorumChanged{true, false, {n1}, 50});
+  pair.advance(119s);
+  CHECK(std::ranges::count(pair.node(n1).fence_calls, "off vm4") == 0);
+  pair.advance(30s);
+  CHECK(std::ranges::count(pair.node(n1).fence_calls, "off vm4") == 1);
+  CHECK(std::ranges::count(pair.node(n1).fence_calls, "on vm4") == 0);
+}
+
 TEST_CASE("lone start: without the property the node waits, and once unblocked reboots its peer", "[node][S4]") {
   LoneBoot pair;
   REQUIRE_FALSE(pair.boot_alone());
