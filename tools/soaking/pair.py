@@ -117,7 +117,7 @@ class Pair:
             node, repair = self.drifts.pop()
             node.sh(repair)
         for node in self.nodes:
-            node.sh("systemctl reset-failed")  # or crashes of separate rounds would add up to a start limit
+            node.sh("systemctl reset-failed")  # corosync has a start limit
             node.sh("corosync-cmapctl -C all")  # pauses and flaps leave a warning for minutes
         self._insist("duet resource clear hagroup && duet resource clear db-clone && duet resource cleanup",
                      self.nodes[0])
