@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""From two machines that have the programs and no cluster to a fenced pair: as the README says, and in the words of the
+"""From two machines that have the programs and no cluster to a fenced pair: as install.md says, and in the words of the
 tutorial, those of pcs 0.9 and those since 0.10."""
 
 import os
@@ -15,7 +15,7 @@ from lab.build import ROOT
 from lab.settings import VIP
 
 PASSWORD = "s3cret of both"
-BEGIN, END = "## Two machines of your own", "## Compared with Pacemaker"
+BEGIN, END = "## Two machines of your own", "## Firewall ports"
 RESOURCES = [  # command, words that `status` must show afterwards
     ("property set stonith-enabled=false", ["No resources"]),
     (f"resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=30s",
@@ -32,8 +32,8 @@ NEW = {"auth": "host auth server1 server4", "setup": "cluster setup TestCluster 
 
 
 def readme_commands():
-    """[(machine, command)] of the README's section: what is indented, on the machine that the text before names."""
-    with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as page:
+    """[(machine, command)] of the manual's section: what is indented, on the machine that the text before names."""
+    with open(os.path.join(ROOT, "docs/install.md"), encoding="utf-8") as page:
         text = page.read()
     found, machine = [], None
     for line in text[text.index(BEGIN):text.index(END)].splitlines():
