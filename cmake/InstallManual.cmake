@@ -42,13 +42,11 @@ endfunction()
 
 cmake_path(GET CMAKE_CURRENT_LIST_DIR PARENT_PATH source)
 file(GLOB pages RELATIVE "${source}" "${source}/docs/*.md" "${source}/examples/*/README.md")
-# Every page is for users, unless the README lists it for contributors.
-file(READ "${source}/README.md" readme)
-if(NOT readme MATCHES "\n### For contributors\n([^#]*)")
-  message(FATAL_ERROR "README.md has no section 'For contributors', which names the pages that are not installed")
-endif()
-string(REGEX MATCHALL "docs/[A-Za-z-]+\\.md" for_contributors "${CMAKE_MATCH_1}")
-list(REMOVE_ITEM pages ${for_contributors})
+# Every page is for users, unless the index of the internals lists it.
+file(READ "${source}/docs/internals.md" index)
+string(REGEX MATCHALL "\\([A-Za-z-]+\\.md" internals "${index}")
+list(TRANSFORM internals REPLACE "\\(" "docs/")
+list(REMOVE_ITEM pages docs/internals.md ${internals})
 foreach(page IN LISTS pages)
   duet_install_page("${source}" "${page}" "${pages}")
 endforeach()

@@ -30,7 +30,7 @@ def findings(manual):
              for name in re.findall(MANUAL + r"/([\w./-]*[a-z])", path.read_text(encoding="utf-8"))]
     if not links or not named:
         yield "no links or no names were found to check: this test does not work any more"
-    for_users = (ROOT / "README.md").read_text(encoding="utf-8").split("## Documentation")[1].split("\n#")[0]
+    for_users = (ROOT / "README.md").read_text(encoding="utf-8").split("## Documentation")[1].split("| Internals")[0]
     for name in re.findall(r"\]\(docs/([\w-]+\.md)", for_users):
         if not (manual / name).exists():
             yield f"the README sends users to {name}, which is not installed"
