@@ -21,6 +21,7 @@ What each rule protects:
   format     every file is as clang-format 14 writes it
   links      documents point to files that exist
   citations  every cited page, section, decision and id can be looked up in docs/
+  pages      no page for users has more than 3,000 words
 """
 import argparse
 import pathlib
@@ -31,7 +32,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from rules import banned, citations, documents, fields, formatting, includes, mirror  # noqa: E402
-from rules import protos, purity, sizes, state, wire  # noqa: E402
+from rules import pages, protos, purity, sizes, state, wire  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -50,6 +51,7 @@ RULES = {
     "format": formatting.Format(),
     "links": documents.Links(),
     "citations": citations.Citations(),
+    "pages": pages.Pages(),
 }
 
 
