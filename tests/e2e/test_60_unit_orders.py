@@ -63,7 +63,8 @@ def test_sockets_and_patterns(c):
     """The sockets alone and before their daemons, and all units at once; a stop of all leaves no daemon running."""
     # systemd reports a stop as cancelled if duetd has asked for its executor again meanwhile.
     _play(c, [f"systemctl stop {socket} || true" for socket in SOCKETS]
-          + ["systemctl restart duet-execd.socket", "systemctl restart duetd.socket || true"]
+          + ["systemctl restart duet-execd.socket", "systemctl restart duetd.socket || true",
+             "systemctl restart duetd"]
           + [f"systemctl {verb} {' '.join(SOCKETS + MAIN)}" for verb in ("restart", "stop")]
           + ["set +e; " + _one_by_one("stop", SOCKETS + MAIN),
              "systemctl restart 'duet*'", "systemctl restart 'duet*' corosync",

@@ -246,9 +246,9 @@ def test_table(c):
         c.wait_online(60)
         _expect_no_failure(c, command)
         source = target
-    # systemd itself refuses to restart a socket without its running service.
+    # systemd itself refuses to restart a socket unless its running service is restarted first.
     units = [f"'{unit}'" for kind in KINDS.values() for unit in kind.resources if not unit.endswith(".socket")]
-    for way in (*RESTARTS, "systemctl restart api.socket api lazy.socket lazy"):
+    for way in (*RESTARTS, "systemctl restart api api.socket lazy lazy.socket"):
         c.sh(source, way.format(" ".join(units)))
         time.sleep(2)
         c.wait(lambda: _running(c, source) == SERVICES, 30, f"{way}: all services run", 0.5)
