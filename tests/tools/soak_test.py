@@ -108,6 +108,11 @@ class Judges(unittest.TestCase):
             self.border("fencing", dict(steps=[step("cut"), other], homes={"web": "a"}, fenced=[Event("a", 15)]),
                         dict(steps=[step("cut"), step("stop-duetd", "b")]))
 
+    def test_a_hung_journal_hinders_only_its_own_node_and_only_beside_a_bad_link(self):
+        hung = step("hang-journal")
+        self.border("fencing", dict(steps=[step("cut"), hung], homes={"web": "a"}, fenced=[Event("a", 15)]),
+                    dict(steps=[step("cut"), step("hang-journal", "b")]), dict(steps=[hung]))
+
     def test_no_routine_step_is_a_cause_for_fencing(self):
         for kind in kinds.ROUTINE:
             self.border("fencing", dict(steps=[step(kind)]), dict(fenced=[Event("a", 15)]))

@@ -16,9 +16,9 @@ OK_BEFORE_CUT = 45  # for so long both nodes must say OK before the step `promis
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
-# These steps neither stop a resource nor delay a fencing.
-_BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-journal", "hang-dbus", "full-run", "full-disk", "changes",
-               "daemon-reload", "promise", "reload-haproxy", "rename-host")
+# These steps neither stop a resource nor delay a fencing. A hung journal does: corosync stalls when it logs a loss.
+_BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-dbus", "full-run", "full-disk", "changes", "daemon-reload",
+               "promise", "reload-haproxy", "rename-host")
 # These steps stop resources of the haproxy group, on whichever node they are applied.
 _STOP_THE_GROUP = ("move", "restart", "secret", "second-copy")
 
