@@ -9,6 +9,7 @@
 #include <set>
 
 #include "cli/change/duplicates.hpp"
+#include "cli/change/foundations.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/option_review.hpp"
@@ -61,6 +62,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   if (!skips_check(shell, call, "unique")) {
     if (auto good = check_duplicates(shell.agents(), before, after); !good) return good;
   }
+  if (auto good = check_foundations(shell, call, before, after); !good) return good;
   for (const Finding& finding : added_findings(validate(before), validate(after))) {
     if (finding.error) continue;
     std::erase_if(found, [&](const Finding& same) { return finding.text.starts_with(same.text); });

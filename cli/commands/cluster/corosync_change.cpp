@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include "cli/change/change.hpp"
+#include "cli/change/foundations.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"
@@ -38,6 +39,7 @@ Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
     return failure(to_failure(done.error()));
   if (changed == conf->tree) return unchanged(shell);
   if (auto good = setup::check_startable(changed); !good) return failure(to_failure(good.error()));
+  if (auto good = check_link_addresses(shell, call, conf->tree, changed); !good) return tl::unexpected(good.error());
   auto text = setup::write_conf(changed);
   if (!text) return failure(to_failure(text.error()));
   if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));

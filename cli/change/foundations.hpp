@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Keeps resources apart from what the cluster itself runs on. The stop of such a resource would have a node fenced.
+#pragma once
+
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/shell.hpp"
+#include "core/setup/corosync_conf.hpp"
+
+namespace duet::cli {
+
+/// Refuses a change that makes a resource of an address of corosync, or of a daemon of the cluster.
+[[nodiscard]] Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
+                                              const ClusterConfig& after);
+
+/// Refuses a change of corosync.conf that gives a link the address of a resource. Only a running duetd knows those.
+[[nodiscard]] Outcome<void> check_link_addresses(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
+                                                 const setup::ConfEntry& after);
+
+}  // namespace duet::cli
