@@ -102,6 +102,8 @@ def test_init_does_all_of_it(c):
     again = c.duet("server1", words)
     expect("server4: Already authorized" in again.stdout and "Error" not in again.stderr, again.stdout + again.stderr)
     expect(c.duet("server1", "history -n 1").stdout == last, "the second time made a commit")
+    shown = c.duet("server1", "init TestCluster server4 --service=web@80 --dry-run").stdout
+    expect("create web-80 " in shown and "systemd:web@80" in shown, shown)
 
 
 test_init_does_all_of_it.machines = True

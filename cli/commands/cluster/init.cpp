@@ -61,9 +61,18 @@ Outcome<void> add_fencing(std::vector<Words>& steps, const Invocation& call) {
 }
 
 /// "haproxy" of "haproxy.service"
-std::string unit_id(const std::string& unit) {
+std::string short_unit_name(const std::string& unit) {
   constexpr std::string_view suffix = ".service";
   return unit.ends_with(suffix) ? unit.substr(0, unit.size() - suffix.size()) : unit;
+}
+
+/// "web-80" of "web@80.service": a unit's name may have characters that a resource's id may not.
+std::string unit_id(const std::string& unit) {
+  std::string id = short_unit_name(unit);
+  for (char& letter : id) {
+    if (letter == '@' || letter == ':' || letter == '\\') letter = '-';
+  }
+  return id.find_first_of("0123456789.-") == 0 ? "unit-" + id : id;
 }
 
 Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
@@ -85,7 +94,7 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
   }
   if (const auto unit = call.value("service")) {
     const std::string id = unit_id(*unit);
-    Words service{"resource", "create", id, "systemd:" + id, "op", "monitor", "interval=60s"};
+    Words service{"resource", "create", id, "systemd:" + short_unit_name(*unit), "op", "monitor", "interval=60s"};
     if (const auto url = call.value("check-url")) {
       const auto check = parse_check({{check_url_name, *url}});
       if (!check) return usage_failure(check.error().what, check.error().fix);
