@@ -92,16 +92,20 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
   if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);
   if (name == "User") return read_text(message, into.user);
+  if (name == "Group") return read_text(message, into.group);
+  if (name == "WorkingDirectory") return read_text(message, into.working_directory);
+  if (name == "RootDirectory") return read_text(message, into.root_directory);
+  if (name == "RootImage") return read_text(message, into.root_image);
   if (name == "ControlGroup") return read_text(message, into.cgroup);
   if (name == "Where") return read_text(message, into.mount_point);
   if (name == "What") return read_text(message, into.mounted_device);
   // The second is that of mounts, sockets and swaps.
   if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
     return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
-  if (name == "RemainAfterExit") {
+  if (name == "RemainAfterExit" || name == "DynamicUser") {
     int value = 0;
     const int rc = sd_bus_message_read(message, "v", "b", &value);
-    into.remains_after_exit = value != 0;
+    (name == "DynamicUser" ? into.has_dynamic_user : into.remains_after_exit) = value != 0;
     return rc;
   }
   return sd_bus_message_skip(message, "v");

@@ -41,6 +41,11 @@ struct UnitDescription {
   std::string mount_point = {};
   std::string mounted_device = {};
   std::vector<UnitCondition> conditions = {};  ///< without the alternatives, which begin with "|"
+  std::string group = {};
+  bool has_dynamic_user = false;
+  std::string working_directory = {};  ///< one that may be missing begins with "!"
+  std::string root_directory = {};
+  std::string root_image = {};
 };
 
 class UnitInspector {

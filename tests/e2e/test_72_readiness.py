@@ -16,6 +16,8 @@ DRIFTS = [  # what somebody does on server4, what the health says, what mends it
     ("systemctl enable haproxy", "haproxy.service starts at boot", "systemctl disable haproxy"),
     *((UNIT_LINE.format(line), words, UNIT_LINE.format("ConditionPathExists=/etc/hosts")) for line, words in (
         ("Requires=hwclock.service", "it requires hwclock.service, which is masked"),
+        ("[Service]\nUser=gone", "its user gone does not exist"),
+        ("[Service]\nWorkingDirectory=/srv/gone", "its WorkingDirectory /srv/gone does not exist"),
         ("ConditionFileNotEmpty=/etc/licence", "ConditionFileNotEmpty=/etc/licence is not met"),
         ("AssertPathExists=!/etc/hosts", "AssertPathExists=!/etc/hosts is not met"))),
     (SQUATTER, "its TCP port 80 is taken", "systemctl stop squatter"),

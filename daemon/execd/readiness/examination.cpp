@@ -18,6 +18,7 @@
 #include "daemon/execd/readiness/list.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
+#include "daemon/execd/readiness/unit_needs.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -132,7 +133,7 @@ class Examiner {
                                (unit != nullptr && !unit->mount_point.empty());
     }
     for (const std::string& directory : unit != nullptr ? unit->own_directories : std::vector<std::string>{}) {
-      if (is_missing(directory)) later_.add(directory);
+      if (is_missing(directory, later_, machine_.root_directory)) later_.add(directory);
     }
     std::string cgroup = value_in(machine_.agent_cgroups, subject.resource.c_str());
     if (unit != nullptr && !unit->cgroup.empty() && subject.active) cgroup = machine_.cgroup_mount + unit->cgroup;
@@ -176,47 +177,15 @@ class Examiner {
     examine_ports(subject);
     if (subject.agent.address_parameter() != nullptr && machine_.network)
       fault(subject, address_fault(subject, *machine_.network));
+    if (unit != nullptr && subject.agent.standard == "systemd") {
+      const UnitSurroundings around{[this](const std::string& name) { return describe(name); }, later_,
+                                    machine_.root_directory, has_storage_elsewhere_, subject.follows};
+      fault(subject, unmet_need(unit_name_of(subject), *unit, around));
+    }
     if (subject.follows) return;
-    if (unit != nullptr && subject.agent.standard == "systemd") fault(subject, software_fault(subject, *unit));
     if (subject.agent.type == "Filesystem")
       fault(subject, device_fault(value_in(subject.parameters, "device"), later_));
     if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
-  }
-
-  /// The probe has found the software, but it may have been removed since. A unit's file can be on shared storage.
-  [[nodiscard]] std::string software_fault(const ReadinessSubject& subject, const units::UnitDescription& unit) {
-    if (unit.load_state == "not-found")
-      return has_storage_elsewhere_ ? "" : unit_name_of(subject) + " is not installed";
-    if (!unit.programs.empty() && unit.programs.front().starts_with("/usr/") && is_missing(unit.programs.front()))
-      return unit.programs.front() + " is not installed";
-    for (const std::string& file : unit.environment_files) {
-      if (file.starts_with("/etc/") && file.find('*') == std::string::npos && is_missing(file))
-        return fmt::format("its EnvironmentFile {} does not exist", file);
-    }
-    for (const units::UnitCondition& condition : unit.conditions) {
-      if (is_unmet(condition))
-        return fmt::format("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
-    }
-    for (const std::string& name : unit.required) {
-      const auto& other = describe(name);
-      if (other && (other->load_state == "masked" || (other->load_state == "not-found" && !has_storage_elsewhere_)))
-        return fmt::format("it requires {}, which is {}", name,
-                           other->load_state == "masked" ? "masked" : "not installed");
-    }
-    return {};
-  }
-
-  /// Only software and configuration are judged: the units that start with this one may make or remove other paths.
-  [[nodiscard]] bool is_unmet(const units::UnitCondition& condition) const {
-    const std::string& path = condition.value;
-    if (!path.starts_with("/etc/") && !path.starts_with("/usr/") && !path.starts_with("/opt/")) return false;
-    if (!condition.is_negated) return !condition.name.ends_with("Glob") && is_missing(path);
-    return condition.name.ends_with("PathExists") && !later_.contain(path) && !is_missing(path);
-  }
-
-  [[nodiscard]] bool is_missing(const std::string& path) const {
-    std::error_code error;
-    return !later_.contain(path) && !std::filesystem::exists(machine_.root_directory + path, error) && !error;
   }
 
   /// Finds a start at boot. That matters on the active node too, which may next boot while its peer runs the resource.

@@ -102,4 +102,9 @@ std::string device_fault(const std::string& device, const LaterPaths& later) {
   return fs::exists(path, error) ? "" : fmt::format("the device {} does not exist", device);
 }
 
+bool is_missing(const std::string& path, const LaterPaths& later, const std::string& root) {
+  std::error_code error;
+  return !later.contain(path) && !fs::exists(root + path, error) && !error;
+}
+
 }  // namespace duet::execd

@@ -28,4 +28,7 @@ class LaterPaths {
 /// The fault if this node lacks the device; empty if it exists, or is no path, label or UUID.
 [[nodiscard]] std::string device_fault(const std::string& device, const LaterPaths& later);
 
+/// The path does not exist below `root`, and no resource will provide it.
+[[nodiscard]] bool is_missing(const std::string& path, const LaterPaths& later, const std::string& root);
+
 }  // namespace duet::execd

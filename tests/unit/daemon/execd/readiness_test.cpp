@@ -87,9 +87,9 @@ TEST_CASE_METHOD(IdleNode, "readiness: only floating addresses and systemd's own
 TEST_CASE_METHOD(IdleNode, "readiness: files and units without which systemd refuses the start", "[execd]") {
   units["haproxy.service"].environment_files = {"-/etc/optional", "/etc/needed"};
   units["haproxy.service"].required = {"log.service"};
-  units["log.service"].load_state = "masked";
   CHECK(fault_of({proxy}) == "its EnvironmentFile /etc/needed does not exist");
   write("etc/needed", "");
+  units["log.service"].load_state = "masked";
   CHECK(fault_of({proxy}) == "it requires log.service, which is masked");
 }
 
@@ -170,6 +170,44 @@ TEST_CASE_METHOD(IdleNode, "readiness: names stand for what the node's list says
   CHECK(examine_readiness({data}, machine).files.size() == 1);
   complaint = "expired";
   CHECK(fault_of({data}) == "the test licence fails: expired");
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: no earlier resource unmasks a unit", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  (GENERATE(true, false) ? unit.required : unit.triggers) = {"log.service"};
+  proxy.follows = true;
+  units["log.service"].load_state = "not-found";
+  CHECK(fault_of({proxy}).empty());
+  units["log.service"].load_state = "masked";
+  CHECK_THAT(fault_of({proxy}), Catch::Contains("log.service, which is masked"));
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a unit needs its account, unless systemd makes it", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  std::string& account = GENERATE(true, false) ? unit.user : unit.group;
+  for (const char* usable : {"root", "61234"}) {
+    account = usable;
+    CHECK(fault_of({proxy}).empty());
+  }
+  account = "no-such-account";
+  CHECK_THAT(fault_of({proxy}), Catch::Contains("no-such-account does not exist"));
+  unit.has_dynamic_user = true;
+  CHECK(fault_of({proxy}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a unit needs its program and its directory", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  unit.programs = {"/opt/run"};
+  CHECK(fault_of({proxy}) == "/opt/run is not installed");
+  write("opt/run", "");
+  unit.working_directory = "/srv/d/site";
+  CHECK_THAT(fault_of({proxy}), Catch::Contains("WorkingDirectory"));
+  CHECK(fault_of({data, proxy}).empty());
+  std::filesystem::permissions(machine.root_directory + "/opt/run", std::filesystem::perms{0644});
+  CHECK(fault_of({proxy}) == "/opt/run is not executable");
+  unit.wants = {"prepare.service"};
+  units["prepare.service"].load_state = "loaded";
+  CHECK(fault_of({proxy}).empty());
 }
 
 }  // namespace duet::execd

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// See unit_needs.hpp.
+#include "daemon/execd/readiness/unit_needs.hpp"
+
+#include <fmt/core.h>
+#include <grp.h>
+#include <pwd.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+
+namespace duet::execd {
+
+namespace {
+
+bool lacks_path(const UnitSurroundings& around, const std::string& path) {
+  return is_missing(path, around.later, around.root_directory);
+}
+
+/// A number needs no entry, and a lookup that fails has found nothing out.
+template <class Entry>
+bool lacks_account(const std::string& name, int (*look_up)(const char*, Entry*, char*, std::size_t, Entry**)) {
+  Entry entry{};
+  Entry* found = nullptr;
+  std::array<char, 4096> texts{};
+  return name.find_first_not_of("0123456789") != std::string::npos &&
+         look_up(name.c_str(), &entry, texts.data(), texts.size(), &found) == 0 && found == nullptr;
+}
+
+std::string unusable_unit(std::string_view verb, const std::vector<std::string>& names,
+                          const UnitSurroundings& around) {
+  for (const std::string& name : names) {
+    const auto other = around.unit(name);
+    if (!other || other->load_state == "loaded") continue;
+    if (other->load_state == "masked") return fmt::format("it {} {}, which is masked", verb, name);
+    if (other->load_state != "not-found") return fmt::format("it {} {}, which systemd cannot load", verb, name);
+    if (!around.has_storage_elsewhere && !around.follows_provider)
+      return fmt::format("it {} {}, which is not installed", verb, name);
+  }
+  return {};
+}
+
+/// A mount or a service that starts with the unit may prepare its files.
+bool starts_helpers(const units::UnitDescription& unit, const UnitSurroundings& around) {
+  return std::ranges::any_of(unit.wants, [&](const std::string& name) {
+    const auto other = name.ends_with(".mount") || name.ends_with(".service") ? around.unit(name) : std::nullopt;
+    return other && other->load_state == "loaded" && other->active_state != "active";
+  });
+}
+
+std::string unmet_need_of_process(const units::UnitDescription& unit, const UnitSurroundings& around) {
+  if (!unit.has_dynamic_user) {
+    if (lacks_account(unit.user, getpwnam_r)) return fmt::format("its user {} does not exist", unit.user);
+    if (lacks_account(unit.group, getgrnam_r)) return fmt::format("its group {} does not exist", unit.group);
+  }
+  if (unit.programs.empty() || !unit.root_directory.empty() || !unit.root_image.empty()) return {};
+  const std::string& program = unit.programs.front();
+  if (program.starts_with("/usr/") || (program.starts_with("/opt/") && !starts_helpers(unit, around))) {
+    if (lacks_path(around, program)) return program + " is not installed";
+    if (!around.later.contain(program) && access((around.root_directory + program).c_str(), X_OK) != 0)
+      return program + " is not executable";
+  }
+  const std::string& directory = unit.working_directory;
+  if (directory.starts_with('/') && lacks_path(around, directory) && !starts_helpers(unit, around))
+    return fmt::format("its WorkingDirectory {} does not exist", directory);
+  return {};
+}
+
+/// Only software and configuration are judged: the units that start with this one may make or remove other paths.
+bool is_unmet(const units::UnitCondition& condition, const UnitSurroundings& around) {
+  const std::string& path = condition.value;
+  if (!path.starts_with("/etc/") && !path.starts_with("/usr/") && !path.starts_with("/opt/")) return false;
+  if (!condition.is_negated) return !condition.name.ends_with("Glob") && lacks_path(around, path);
+  return condition.name.ends_with("PathExists") && !around.later.contain(path) && !lacks_path(around, path);
+}
+
+}  // namespace
+
+std::string unmet_need(const std::string& name, const units::UnitDescription& unit, const UnitSurroundings& around) {
+  if (std::string fault = unusable_unit("requires", unit.required, around); !fault.empty()) return fault;
+  if (std::string fault = unusable_unit("activates", unit.triggers, around); !fault.empty()) return fault;
+  if (around.follows_provider) return {};
+  // The probe has found the unit, but it may have been removed since.
+  if (unit.load_state == "not-found") return around.has_storage_elsewhere ? "" : name + " is not installed";
+  if (std::string fault = unmet_need_of_process(unit, around); !fault.empty()) return fault;
+  for (const std::string& file : unit.environment_files) {
+    if (file.starts_with("/etc/") && file.find('*') == std::string::npos && lacks_path(around, file))
+      return fmt::format("its EnvironmentFile {} does not exist", file);
+  }
+  for (const units::UnitCondition& condition : unit.conditions) {
+    if (is_unmet(condition, around))
+      return fmt::format("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
+  }
+  return {};
+}
+
+}  // namespace duet::execd

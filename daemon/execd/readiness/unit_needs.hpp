@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// What systemd needs to start a unit: other units, an account and files. A lookup can block.
+#pragma once
+
+#include <string>
+
+#include "daemon/execd/readiness/storage.hpp"
+#include "platform/units/boot_start.hpp"
+
+namespace duet::execd {
+
+struct UnitSurroundings {
+  units::UnitLookup unit;
+  LaterPaths later;
+  std::string root_directory;
+  bool has_storage_elsewhere = false;  ///< a unit's file can be on it
+  bool follows_provider = false;       ///< an earlier resource may provide whatever is missing now
+};
+
+/// The first need that this machine does not meet, as a clause; empty if there is none.
+[[nodiscard]] std::string unmet_need(const std::string& name, const units::UnitDescription& unit,
+                                     const UnitSurroundings& around);
+
+}  // namespace duet::execd
