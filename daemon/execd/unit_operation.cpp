@@ -41,12 +41,13 @@ std::string drop_in_directory(const Settings& settings, const std::string& unit)
 }
 
 /// `Before=` makes systemd stop us, and with us the resources, before it touches the unit at shutdown. The start limit
-/// would refuse our restarts; how often is the business of migration-threshold.
+/// would refuse our restarts; how often is the business of migration-threshold. No target wants the unit, so
+/// `systemctl isolate` would stop it.
 std::string drop_in_text(const std::string& unit) {
   const std::string stem = unit.substr(0, unit.rfind('.'));
   // A backslash at the end of a line would join the next line to it.
   std::string text = "[Unit]\nDescription=Cluster Controlled " + (stem.ends_with('\\') ? unit : stem) +
-                     "\nBefore=" + duetd_unit + "\nStartLimitIntervalSec=0\n";
+                     "\nBefore=" + duetd_unit + "\nStartLimitIntervalSec=0\nIgnoreOnIsolate=yes\n";
   if (unit.ends_with(".service")) text += "\n[Service]\nRestart=no\n";
   return text;
 }
