@@ -149,6 +149,7 @@ class Judge {
       for (const auto& item : group.items) {
         if (item.agent.starts_with("stonith:")) continue;  // its nodes are those on which its check fails
         if (item.nodes.size() < 2 || item.role == "Starting" || item.role == "Stopping") continue;
+        if (item.role == "UNKNOWN") continue;  // no copy has been found, and services() says so
         add(Health::down, fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
             fmt::format("duet why {}", item.id));
       }

@@ -146,4 +146,14 @@ TEST_CASE_METHOD(ExaminedCluster, "health: a probe without an answer warns, and 
   CHECK_THAT(run("status").out, Catch::Contains("the probe of haproxy on server4 has not shown"));
 }
 
+TEST_CASE_METHOD(ExaminedCluster, "health: an unknown state on both nodes is no second copy", "[cli][status]") {
+  for (const NodeId node : {server1, server4}) {
+    ResourceOnNode& place = view.state.resources["haproxy"].on[node];
+    place.activity = Activity::unknown;
+    place.may_run = haproxy().may_run;
+  }
+  CHECK(health() == 3);
+  CHECK_THAT(run("status").out, !Catch::Contains("is active on"));
+}
+
 }  // namespace duet::cli::test
