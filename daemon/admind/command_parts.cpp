@@ -23,6 +23,10 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
   if (const auto usable = file->exists ? setup::check_conf_format(*conf) : Result<void>{}; !usable) {
     return fail(Errc::not_found, usable.error().what, usable.error().why, usable.error().fix);
   }
+  if (file->exists) {
+    return fail(Errc::not_found, nodes.self() + " is not in a cluster", "its corosync.conf is that of no pair",
+                "duet cluster setup NAME NODE NODE; if the file was overwritten, on the other node: duet cluster sync");
+  }
   return fail(Errc::not_found, nodes.self() + " is not in a cluster", "", "duet cluster setup NAME NODE NODE");
 }
 

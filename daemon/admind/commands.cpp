@@ -2,6 +2,7 @@
 // Which command is which function, and the small ones.
 #include "daemon/admind/commands.hpp"
 
+#include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/patience.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -18,6 +19,11 @@ SetupResult ask_corosync(Call call) {
     return failed({Errc::timeout, "corosync does not answer", "", "journalctl -u corosync; duet cluster kill"});
   }
   return *done ? SetupResult{} : failed(done->error());
+}
+
+SetupResult reload_own_file(const Tools& tools) {
+  const auto good = check_reloadable(tools.nodes);
+  return good ? ask_corosync(corosync::reload_configuration) : failed(good.error());
 }
 
 SetupResult ask_duetd_on(const Tools& tools, const AskDuetdOn& wanted) {
@@ -58,7 +64,7 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
                                [&](const AskDuetdOn& wanted) { return ask_duetd_on(tools, wanted); },
                                [&](const ControlSbdOn& wanted) { return control_sbd_on(tools, wanted); },
                                [&](const DescribeNodes& wanted) { return describe_nodes(tools, wanted); },
-                               [](const ReloadCorosync&) { return ask_corosync(corosync::reload_configuration); },
+                               [&](const ReloadCorosync&) { return reload_own_file(tools); },
                                [](const UnblockQuorum&) { return ask_corosync(corosync::cancel_wait_for_all); },
                                [](const MakePairingCode&) { return answered_at_once(); },
                                [](const ListHosts&) { return answered_at_once(); }},

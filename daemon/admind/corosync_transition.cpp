@@ -67,6 +67,17 @@ LinkSet working_links(const Nodes& nodes, const std::vector<std::string>& names,
   return up && *up ? **up : LinkSet{};
 }
 
+/// Refuses a file that was edited in a way that the running ring would not survive.
+Result<void> check_against_ring(const Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
+  const auto fits = call_within(question_limit, [listed = nodes_of(conf)] { return check_running_addresses(listed); });
+  if (fits && !*fits) return *fits;
+  const LinkSet working = working_links(nodes, names, conf);
+  if (working.empty() || std::ranges::find_first_of(working, links_of(conf)) != working.end()) return {};
+  return fail(Errc::refused, fmt::format("corosync.conf lacks link {}", fmt::join(working, " and ")),
+              "no other link works, so one node would fence the other after the reload",
+              "put the link back into the file, or first: duet cluster stop --all");
+}
+
 /// Releases before 0.4.0 know their peer only by the name and the addresses that it had when they were paired.
 bool follows_its_entry(const NodeFacts& node) {
   return !node.version.starts_with("0.1.") && !node.version.starts_with("0.2.") && !node.version.starts_with("0.3.");
@@ -285,6 +296,18 @@ void expect_addresses(const Tools& tools, std::string_view conf) {
   tools.memory.follow(entries);
 }
 
+Result<void> check_reloadable(Nodes& nodes) {
+  if (call_within(question_limit, corosync::is_running) != true) return {};  // the reload explains that
+  const auto file = own_corosync_conf(nodes);
+  if (!file) return tl::unexpected{file.error()};
+  const auto conf = setup::read_conf(file->content.view());
+  if (!conf) return tl::unexpected{conf.error()};
+  if (auto good = setup::check_startable(*conf); !good) return good;
+  const auto names = names_in(nodes, file->content.view());
+  if (!names) return tl::unexpected{names.error()};
+  return check_against_ring(nodes, *names, *conf);
+}
+
 SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
                               const std::vector<NodeFile>& present, const StageChange& wanted) {
   const auto before = setup::read_conf(present.front().content.view());
@@ -295,18 +318,11 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
     return failed({Errc::refused, "the node ids of a cluster cannot be changed", "", "duet cluster setup --overwrite"});
   }
   if (const auto good = setup::check_startable(*after); !good) return failed(good.error());
-  const auto fits = call_within(question_limit, [nodes = nodes_of(*before)] { return check_running_addresses(nodes); });
-  if (fits && !*fits) return failed(fits->error());
-  const LinkSet working = working_links(tools.nodes, names, *before);
-  if (!working.empty() && std::ranges::find_first_of(working, links_of(*before)) == working.end()) {
-    return failed({Errc::refused, fmt::format("corosync.conf lacks link {}", fmt::join(working, " and ")),
-                   "no other link works, so one node would fence the other after the reload",
-                   "put the link back into the file, or first: duet cluster stop --all"});
-  }
+  if (const auto good = check_against_ring(tools.nodes, names, *before); !good) return failed(good.error());
   Transition transition{tools, names, *before, *after};
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
   // The file of a node outside the ring may be the reason why it is outside.
-  const bool syncs_members = *before == *after && !working.empty();
+  const bool syncs_members = *before == *after && !working_links(tools.nodes, names, *before).empty();
   return transition.run(syncs_members ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
 }
 

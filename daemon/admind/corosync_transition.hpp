@@ -12,6 +12,9 @@ namespace duet::admind {
 /// Lets the nodes be reached at the addresses of `conf` too, because the machines may have moved already.
 void expect_addresses(const Tools& tools, std::string_view conf);
 
+/// Checks this node's file before a reload. corosync drops parts of what it has loaded even if it refuses the file.
+[[nodiscard]] Result<void> check_reloadable(Nodes& nodes);
+
 /// Installs `wanted` on the nodes `names` and has a running corosync load it. `present` is what this node has now. Both
 /// lists of files begin with corosync.conf.
 [[nodiscard]] SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,

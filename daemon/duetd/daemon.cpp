@@ -134,10 +134,9 @@ void Daemon::leave() {
 void Daemon::make_way() {
   if (terminating_) return;
   // The next duetd could not open the store or join, and healthy services would be moved or fenced for that.
-  const ClusterView view = driver_->view();
-  if (const Impairment* lack = view.state.node(view.self).fitness.lack_of(Ability::store)) {
+  if (const std::string obstacle = driver_->obstacle_to_successor(); !obstacle.empty()) {
     if (!std::exchange(reload_is_postponed_, true))
-      log::write(log::Level::warning, "the reload is postponed: " + lack->why);
+      log::write(log::Level::warning, "the reload is postponed: " + obstacle);
     return postponed_reload_.arm_in(1s);
   }
   log::write(log::Level::notice,

@@ -332,6 +332,12 @@ void Driver::health_changed(const corosync::Health& health) {
     if (health.node_names.contains(node.id)) node.name = health.node_names.at(node.id);
   }
   if (core_) follow_names();
+  warn("node list",
+       health.lists_other_nodes
+           ? fmt::format("corosync on {} has read another node list, so a new duetd could not join; restore "
+                         "corosync.conf, then: duet cluster reload corosync",
+                         node_name_)
+           : "");
   tell_links(health.links_down);
   warn("unstable links", unstable_links_text(health.unstable_links, info_));
   const std::string stall = fmt::format(
@@ -430,6 +436,13 @@ bool Driver::alone() const {
            return item.first != info_.self && node.membership != Membership::absent &&
                   !node.fitness.lacks(Ability::join);
          });
+}
+
+std::string Driver::obstacle_to_successor() const {
+  if (const auto found = warnings_.find("node list"); found != warnings_.end()) return found->second;
+  const ClusterView known = view();
+  const Impairment* lack = known.state.node(known.self).fitness.lack_of(Ability::store);
+  return lack == nullptr ? "" : lack->why;
 }
 
 bool Driver::is_entering() const {

@@ -63,6 +63,8 @@ class Driver {
   [[nodiscard]] bool alone() const;
   /// This process is on its way into the group, and could not leave cleanly yet.
   [[nodiscard]] bool is_entering() const;
+  /// Why the next duetd could not open the store or join; empty if it could.
+  [[nodiscard]] std::string obstacle_to_successor() const;
   /// One line for people.
   [[nodiscard]] std::string status() const;
 

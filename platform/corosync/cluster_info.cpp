@@ -125,7 +125,7 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   std::sort(info.nodes.begin(), info.nodes.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   if (info.node(self) == nullptr) {
     return fail(Errc::invalid_config, fmt::format("node {}", self.get()), "is not in corosync's nodelist",
-                fix_nodelist);
+                "correct the nodelist of corosync.conf, then: duet cluster reload corosync");
   }
   return info;
 }

@@ -28,6 +28,18 @@ bool is_running() {
   return code == CS_OK || code == CS_ERR_ACCESS;
 }
 
+Result<std::uint32_t> local_node() {
+  corosync_cfg_handle_t handle = 0;
+  if (const auto done = check(corosync_cfg_initialize(&handle, nullptr), "corosync_cfg_initialize"); !done) {
+    return not_running(done.error());
+  }
+  unsigned node = 0;
+  const auto asked = check(corosync_cfg_local_get(handle, &node), "corosync_cfg_local_get");
+  static_cast<void>(corosync_cfg_finalize(handle));
+  if (!asked) return tl::unexpected{asked.error()};
+  return node;
+}
+
 Result<void> reload_configuration() {
   corosync_cfg_handle_t handle = 0;
   if (const auto done = check(corosync_cfg_initialize(&handle, nullptr), "corosync_cfg_initialize"); !done) {

@@ -12,6 +12,9 @@ namespace duet::corosync {
 
 [[nodiscard]] bool is_running();
 
+/// The id of this node. Errors: not_running, backend, try_again.
+[[nodiscard]] Result<std::uint32_t> local_node();
+
 /// corosync of every node of the cluster reads its file again. Errors: not_running; backend (the file is not valid).
 [[nodiscard]] Result<void> reload_configuration();
 

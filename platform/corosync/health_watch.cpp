@@ -4,6 +4,7 @@
 
 #include <corosync/cfg.h>
 
+#include <algorithm>
 #include <cmath>
 #include <map>
 #include <mutex>
@@ -48,6 +49,15 @@ std::map<NodeId, std::string> listed_names(const Cmap& settings, std::size_t nod
     if (id && name) names[NodeId{*id}] = *name;
   }
   return names;
+}
+
+bool lists_other_nodes(const Cmap& settings, const std::vector<NodeId>& peers) {
+  std::vector<NodeId> ids;
+  while (const auto id = settings.number("nodelist.node." + std::to_string(ids.size()) + ".nodeid"))
+    ids.emplace_back(*id);
+  const auto is_listed = [&](NodeId peer) { return std::ranges::count(ids, peer) == 1; };
+  // A corosync that has just ended lists nothing at all.
+  return (ids.size() != peers.size() + 1 || !std::ranges::all_of(peers, is_listed)) && gives_up_after(settings) > 0s;
 }
 
 LinkCounters link_counters(const Cmap& statistics, NodeId peer, unsigned link, bool connected) {
@@ -118,6 +128,7 @@ struct HealthWatch::Inquiry {
       const auto before = std::exchange(names, listed_names(*settings, peers.size() + 1));
       renamed = renamed || (!before.empty() && !names.empty() && before != names);
       if (renamed) health.node_names = names;
+      health.lists_other_nodes = lists_other_nodes(*settings, peers);
     }
     health.quorum_device_silent = settings != nullptr && has_quorum_device(*settings) && !quorum_device_votes();
     return health;

@@ -10,6 +10,7 @@
 #include <variant>
 
 #include "platform/corosync/cmap.hpp"
+#include "platform/corosync/control.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/start_thread.hpp"
 
@@ -35,10 +36,12 @@ Result<Links> open_links(const std::string& group) {
   // Before the join: a failure afterwards would show the peer a member that comes and goes.
   auto veto = ShutdownVeto::open();
   if (!veto) return tl::unexpected{veto.error()};
+  const auto self = local_node();
+  if (!self) return tl::unexpected{self.error()};
+  auto info = read_cluster_info(**map, NodeId{*self});
+  if (!info) return tl::unexpected{info.error()};
   auto cpg = Cpg::join(group);
   if (!cpg) return tl::unexpected{cpg.error()};
-  auto info = read_cluster_info(**map, (*cpg)->self().node);
-  if (!info) return tl::unexpected{info.error()};
   links.quorum = std::move(*quorum);
   links.cpg = std::move(*cpg);
   links.veto = std::move(*veto);
