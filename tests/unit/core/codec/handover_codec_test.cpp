@@ -2,7 +2,7 @@
 // The handover as bytes. The simulator also passes each one that it sees through the codec.
 #include "core/codec/handover_codec.hpp"
 
-#include "tests/catch.hpp"
+#include "tests/unit/core/codec/exchange.hpp"
 
 namespace duet {
 
@@ -17,9 +17,8 @@ TEST_CASE("handover: it is read whole or not at all", "[codec]") {
   left.peer_sbd.emplace().running = true;
   Bytes bytes = encode(left);
   CHECK((decode_handover(bytes) == left));
-  for (std::size_t size = 0; size < bytes.size(); ++size) {
-    CHECK_FALSE(decode_handover(ByteView{bytes}.first(size)).has_value());
-  }
+  test::refuses_other_lengths(bytes, decode_handover);
+  test::check_vector("ledger.hex", "handover", bytes);
   ++bytes.front();  // the kind
   CHECK_FALSE(decode_handover(bytes).has_value());
 }
