@@ -50,6 +50,8 @@ cluster node delete server4 --yes
 cluster node add server4 --token CODE
 cluster node replace server4 --token CODE
 cluster node clear server4
+cluster node rename server4 lb4
+cluster node rename-corosync server4 lb4
 cluster link add server1=10.2.0.1 server4=10.2.0.4 options link_priority=2
 cluster link delete 1
 cluster link remove 1

@@ -41,6 +41,7 @@ MachineOrder Generator::machine_order(std::size_t index) {
     case 3:
       return {u64(), ReadFile{static_cast<FileKind>(below(4))}};
     case 4:
+      if (flip()) return {u64(), ControlCluster{ClusterVerb::destroy, {"a.socket", "a.service"}}};
       return {u64(), ControlCluster{static_cast<ClusterVerb>(below(11))}};
     case 6:
       return {u64(), ReadKey{static_cast<FileKind>(1 + below(2))}};

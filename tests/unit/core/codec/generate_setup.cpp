@@ -65,6 +65,7 @@ NodeRequest Generator::node_request(std::size_t index) {
       case 8:
         return ReadFile{static_cast<FileKind>(below(3))};
       case 9:
+        if (flip()) return ControlCluster{ClusterVerb::destroy, {"a.service"}};
         return ControlCluster{static_cast<ClusterVerb>(below(11))};
       case 10:
         return FetchFenceKey{name(), digest().substr(0, 32), flip()};
@@ -171,6 +172,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
     case 4:
       return {u64(), set_up()};
     case 5:
+      if (flip()) return {u64(), ControlNodes{ClusterVerb::destroy, names(), false, {"a.service"}}};
       return {u64(), ControlNodes{static_cast<ClusterVerb>(below(11)), names(), flip()}};
     case 6:
       return {u64(), ChangeCorosync{text(), flip() ? digest() : std::string{}, flip()}};

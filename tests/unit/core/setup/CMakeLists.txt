@@ -17,4 +17,5 @@ duet_test(setup_test LABEL unit
     node_entries_test.cpp
     corosync_reload_test.cpp
     replacement_test.cpp
+    corosync_format_test.cpp
   DEPENDS setup)
