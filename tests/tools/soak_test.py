@@ -113,6 +113,12 @@ class Judges(unittest.TestCase):
         self.border("fencing", dict(steps=[step("cut"), hung], homes={"web": "a"}, fenced=[Event("a", 15)]),
                     dict(steps=[step("cut"), step("hang-journal", "b")]), dict(steps=[hung]))
 
+    def test_a_database_that_crashes_as_its_node_leaves_is_a_cause(self):
+        crash, leave = step("kill-postgres", end=10), step("restart-units")
+        self.border("fencing", dict(steps=[crash, leave], fenced=[Event("a", 17)]),
+                    dict(steps=[crash]), dict(steps=[crash, step("restart-units", "b")]),
+                    dict(steps=[crash, step("restart-units", begin=16)]), dict(steps=[step("kill-haproxy"), leave]))
+
     def test_no_routine_step_is_a_cause_for_fencing(self):
         for kind in kinds.ROUTINE:
             self.border("fencing", dict(steps=[step(kind)]), dict(fenced=[Event("a", 15)]))

@@ -70,6 +70,10 @@ def _is_cause(step: Applied, event: Event, record: Record) -> bool:
         if kind.kills_duetd and leaving and other.node == step.node:
             # systemd does not restart a unit that it is stopping, so corosync ends while the resources run.
             after = 0
+        together = other.node == step.node and abs(other.begin - step.begin) <= LEAVE
+        if step.kind == "kill-postgres" and together and KINDS[other.kind].leaves:
+            # PAF repairs a crashed instance only for a restart in place. Any other stop of it fails.
+            after = 0
     if after is None or end - step.begin < after or (kind.place is Place.NODE and step.node != event.node):
         return False
     if kind.place is Place.LINK and event.node == _preferred_survivor(record):
