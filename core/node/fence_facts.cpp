@@ -27,6 +27,9 @@ FenceTarget FenceFacts::of_target(NodeId id, const NodeState& node) const {
 }
 
 FenceObserver FenceFacts::of_this_node() const {
+  // The loss that a power-off causes may reach the group before the quorum service. An attempt that ended in between
+  // would switch the target's supplies on again, against the attempt that follows it.
+  const bool quorate = view_.may_decide() || (view_.is_quorate() && fencer_.begun());
   return {.receives_snapshot = channel_.receives_snapshot(),
           .awaits_hellos = channel_.awaits_hellos(),
           .solo = channel_.is_solo(),
@@ -35,7 +38,7 @@ FenceObserver FenceFacts::of_this_node() const {
           .just_woke = step_.follows_pause(),
           .stream_stalled = heartbeat_.is_stalled(),
           .starts_nothing = !transport_.findings().empty() || !config_.is_usable() || state_.fork,
-          .in_charge = may_fence_automatically(config_.effective(), config_.options(), view_.may_decide()),
+          .in_charge = may_fence_automatically(config_.effective(), config_.options(), quorate),
           .is_coordinator = acting_coordinator(state_) == self(),
           .is_targeted = planner_.is_targeted(),
           .heard_itself = peer_.last_heard(self()),
