@@ -2,7 +2,7 @@
 # tests/checker: invariants over the trace; used by the simulator and by the lab.
 set(checker_sources activity.cpp bounded.cpp commit.cpp constraints.cpp fencing.cpp keys.cpp lab_trace.cpp ledger.cpp
     liveness.cpp loop.cpp model.cpp operations.cpp policy.cpp promises.cpp refusals.cpp rest.cpp standing.cpp suite.cpp
-    timely.cpp causes.cpp)
+    timely.cpp causes.cpp winner.cpp)
 # A checker reads the few kinds of events that concern it: a new kind need not break it.
 set_source_files_properties(${checker_sources} PROPERTIES COMPILE_OPTIONS -Wno-switch-enum)
 duet_library(checker LAYER 8 SOURCES ${checker_sources} DEPENDS trace base LINKS nlohmann_json::nlohmann_json)

@@ -22,7 +22,9 @@ void add_loop_checkers(Checkers& all);
 void add_cause_checker(Checkers& all);
 /// S22: nothing grows.
 void add_bounded_checker(Checkers& all);
-/// S4, S5, S7, S8: fencing.
+/// S5: one winner.
+void add_winner_checker(Checkers& all, const ClusterModel& model);
+/// S4, S7, S8: fencing.
 void add_fencing_checkers(Checkers& all, const ClusterModel& model);
 /// S9, S10, S12: operations. S16: equal states.
 void add_operation_checkers(Checkers& all, const ClusterModel& model);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// S4: only for a cause that is still true. S5: one winner. S7: a success is a success. S8: aimed at one boot.
+// S4: only for a cause that is still true. S7: a success is a success. S8: aimed at one boot.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -201,71 +201,6 @@ class TrueCause final : public Checker {
   std::map<NodeNumber, Duration> outside_;  ///< since when the running duetd has been outside the process group
 };
 
-/// Two nodes that powered each other off, in the same boots. Outside the promise is what happens, while the two are at
-/// it, to a device that is slower than F_max or fails, and by an order of an administrator. And a duetd that has
-/// started while the other node slept, and has never seen it: one waits from its start, the other from its waking (ADR
-/// 0037).
-class OneWinner final : public Checker {
- public:
-  OneWinner() : Checker{"S5"} {}
-
-  void on(Duration now, const TraceEvent& event) override {
-    const std::string_view fault = event.get("fault");
-    if (event.kind == TraceKind::fault && fault.starts_with("fence-") && fault != "fence-race") {
-      device_fault_ = std::max(device_fault_, fault_end(now, event));
-    }
-    follow_strangers(event);
-    if (event.kind == TraceKind::fence_cause)
-      wanted_.try_emplace({event.boot, std::string{event.get("target_boot")}}, now);
-    if (event.kind == TraceKind::fence_dispatch) {  // it may strike a later boot of its target, too
-      Duration& open = excused_order_[event.boot];
-      if (now <= device_fault_) open = std::max(open, now + latest_order);
-      if (event.get("cause_kind") == "administrator") open = std::max(open, now + usual_order);
-    }
-    if (event.kind != TraceKind::power_off) return;
-    const std::string_view why = event.get("why");
-    const auto at = why.find("_boot_");
-    if (!why.starts_with("fenced_by") || at == std::string_view::npos) return;
-    evaluated();
-    const std::string killer{why.substr(at + 6)};
-    killed_by_[event.boot] = killer;
-    const auto back = killed_by_.find(killer);
-    const bool mutual = back != killed_by_.end() && back->second == event.boot;
-    const Duration began = std::min(wanted_since(killer, event.boot, now), wanted_since(event.boot, killer, now));
-    const bool strangers = strangers_.contains({killer, event.boot}) || strangers_.contains({event.boot, killer});
-    if (mutual && !strangers && began > std::max({device_fault_, excused_order_[killer], excused_order_[event.boot]}))
-      violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
-  }
-
- private:
-  static constexpr Duration usual_order = 2500ms;  // F_max
-  static constexpr Duration latest_order = 100s;   // of a device that hangs, tests/sim/fence.cpp
-
-  void follow_strangers(const TraceEvent& event) {
-    if (event.kind == TraceKind::pause) asleep_.insert(event.boot);
-    if (event.kind == TraceKind::resume) asleep_.erase(event.boot);
-    if (event.kind == TraceKind::proc_start && event.get("process") == "duetd") asleep_at_start_[event.boot] = asleep_;
-    if (event.kind != TraceKind::fence_cause) return;
-    const std::pair pair{event.boot, std::string{event.get("target_boot")}};
-    strangers_.erase(pair);
-    if (event.get("cause_kind") == "startup" && asleep_at_start_[event.boot].contains(pair.second))
-      strangers_.insert(pair);
-  }
-
-  [[nodiscard]] Duration wanted_since(const std::string& by, const std::string& target, Duration now) const {
-    const auto found = wanted_.find({by, target});
-    return found == wanted_.end() ? now : found->second;
-  }
-
-  std::map<std::pair<std::string, std::string>, Duration> wanted_;  ///< boot and its target: the first cause
-  std::map<std::string, std::string> killed_by_;
-  std::set<std::string> asleep_;                                  ///< boots
-  std::map<std::string, std::set<std::string>> asleep_at_start_;  ///< boot: when its duetd started
-  std::set<std::pair<std::string, std::string>> strangers_;       ///< boot and its target, by the last cause
-  Duration device_fault_{-1};                                     ///< the end of the last one
-  std::map<std::string, Duration> excused_order_;                 ///< boot: until when such an order of it may strike
-};
-
 class RealSuccess final : public Checker {
  public:
   explicit RealSuccess(const ClusterModel& model) : Checker{"S7"}, model_{model} {}
@@ -322,6 +257,8 @@ class Aimed final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::clean_leave) left_.insert(event.boot);
+    if (event.kind == TraceKind::join && event.get("step") == "joined" && event.get("member_boot") == event.boot)
+      left_.erase(event.boot);
     const bool dispatched = event.kind == TraceKind::fence_dispatch;
     if (!dispatched && event.kind != TraceKind::fence_done && event.kind != TraceKind::evidence) return;
     const auto target = static_cast<NodeNumber>(number(event, "target"));
@@ -355,11 +292,8 @@ class Aimed final : public Checker {
                                 target, what));
     };
     if (kind == "E3" && !fenced_.contains(boot)) return wrong("no fencing of this boot has succeeded");
-    if (kind == "E5" && !left_.contains(boot)) return wrong("this boot has not left cleanly");
-    if (kind == "E7" && model_.node(event.node).joined.contains(target) &&
-        model_.node(event.node).joined.at(target) == boot) {
-      return wrong("it is joined");
-    }
+    if (kind == "E5" && !left_.contains(boot)) return wrong("this boot has not left cleanly since its last join");
+    if (kind == "E7" && model_.recorded(event.node, target).contains(boot)) return wrong("its join is recorded");
     const bool must_be_over = kind == "E3" || kind == "E4" || kind == "E6";
     if (must_be_over && !model_.is_over(target, boot) && !model_.lied_about(boot)) wrong("this boot is running");
   }
@@ -373,7 +307,6 @@ class Aimed final : public Checker {
 
 void add_fencing_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<TrueCause>(model));
-  all.push_back(std::make_unique<OneWinner>());
   all.push_back(std::make_unique<RealSuccess>(model));
   all.push_back(std::make_unique<Aimed>(model));
 }

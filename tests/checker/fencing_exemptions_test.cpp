@@ -33,9 +33,10 @@ std::string loses_b(const std::string& at) {
   return at + " n1/a view members=1 left=2 ring=4\n";
 }
 
-std::string kill_each_other(const std::string& at) {
-  return against_b(at, "fence_cause") +
-         "300 n2/b power_off why=fenced_by_n1_boot_a\n301 n1/a power_off why=fenced_by_n2_boot_b\n";
+/// n2 gives its order in time. `more` describes the power-off by n1, at 300 s.
+std::string kill_each_other(const std::string& kind_of_n2 = "lost", const std::string& more = "") {
+  return "299.9 n2/b fence_dispatch target=1 target_boot=a cause_kind=" + kind_of_n2 +
+         "\n300 n2/b power_off why=fenced_by_n1_boot_a " + more + "\n301 n1/a power_off why=fenced_by_n2_boot_b\n";
 }
 
 /// Each with a cause of its own.
@@ -118,20 +119,37 @@ TEST_CASE("fencing exemptions: a recent off confirms a notice and its retries", 
               "F1", "F2");
 }
 
-TEST_CASE("fencing exemptions: when both nodes may be powered off", "[checker][S5]") {
-  check_limit("S5", against_b("5", "fence_dispatch cause_kind=administrator") + kill_each_other("@"), "7.4", "7.6");
-  check_limit("S5", against_b("5", "fence_dispatch cause_kind=@") + kill_each_other("7"), "administrator", "lost");
-  check_limit("S5", "5 @ fence_dispatch cause_kind=administrator\n" + kill_each_other("7"), "n2/b", "n2/z");
-  for (const char* other : {"fence-race", "cut-link"})
-    check_limit("S5", "5 -- fault fault=@ length_ms=5000\n" + kill_each_other("7"), "fence-hang", other);
-  const std::string hangs = "5 -- fault fault=fence-hang length_ms=5000\n";
-  check_limit("S5", hangs + against_b("@", "fence_dispatch") + kill_each_other("50"), "9.9", "10.1");
+TEST_CASE("fencing exemptions: a slow or late power-off excuses a race only if it strikes", "[checker][S5]") {
+  check_limit("S5", fences_b("@", "lost") + kill_each_other(), "297.4", "297.6");
+  const std::string twice = fences_b("290", "lost") + against_b("299", "fence_dispatch");
+  check_limit("S5", twice + kill_each_other("lost", "took_ms=@"), "9999", "999");
+  const auto two_supplies = [](const std::string& off_code, const std::string& status_code) {
+    return fences_b("297", "lost") + "298 n1/a dev_result action=off rc=" + off_code +
+           "\n299 n1/a dev_result action=status rc=" + status_code + "\n" + against_b("299", "fence_dispatch") +
+           kill_each_other();
+  };
+  check_limit("S5", two_supplies("@", "2"), "0", "1");
+  check_limit("S5", two_supplies("0", "@"), "2", "0");
+}
+
+TEST_CASE("fencing exemptions: orders that keep to no slot", "[checker][S5]") {
+  check_limit("S5", fences_b("299", "@") + kill_each_other(), "administrator", "lost");
+  check_limit("S5", fences_b("298", "administrator") + "@" + kill_each_other(), "", fences_b("299", "lost"));
+  const std::string first = fences_b("290", "stop_failed");
+  const std::string retry = against_b("299", "fence_dispatch cause_kind=stop_failed");
+  check_limit("S5", first + retry + kill_each_other("@"), "resource_rule", "lost");
+  check_limit("S5", first + "@" + kill_each_other("stop_failed"), retry, fences_b("299", "stop_failed"));
   const std::string strangers = "5 n2/b pause\n6 n1/a proc_start process=duetd\n7 n2/b resume\n";
-  check_limit("S5",
-              strangers + against_b("130", "fence_cause cause_kind=startup") +
-                  against_b("140", "fence_cause cause_kind=@") +
-                  "150 n2/b power_off why=fenced_by_n1_boot_a\n151 n1/a power_off why=fenced_by_n2_boot_b\n",
-              "startup", "lost");
+  check_limit("S5", strangers + fences_b("130", "startup") + fences_b("299", "@") + kill_each_other(), "startup",
+              "lost");
+}
+
+TEST_CASE("fencing exemptions: a false off excuses a race only if it is trusted", "[checker][S5]") {
+  const std::string trace =
+      "298 n1/a dev_result action=status rc=2 @\n" + against_b("299", "fence_dispatch") + kill_each_other();
+  for (const char* outside :
+       {"", "lie=yes exact=no", "lie=yes\n298.5 n1/a dev_result action=status rc=0", "lie=yes\n298.5 n1/a fence_cause"})
+    check_limit("S5", trace, "lie=yes", outside);
 }
 
 TEST_CASE("fencing exemptions: a false off excuses only that this boot still runs", "[checker][S7][S8]") {
@@ -153,7 +171,14 @@ TEST_CASE("fencing exemptions: evidence that does not say that the boot has ende
   const std::string left = "5 n2/b clean_leave\n" + loses_b("6") + against_b("7", "evidence evidence_kind=@");
   check_limit("S8", left, "E5", "E4");
   check_limit("S8", left, "off", "E6");
-  check_limit("S8", "@" + against_b("7", "evidence evidence_kind=E7"), loses_b("6"), "");
+  check_limit(
+      "S8",
+      "5 n2/b clean_leave\n6 n2/b join member=2 member_boot=b step=@\n" + against_b("7", "evidence evidence_kind=E5"),
+      "hello", "joined");
+  check_limit("S8",
+              "5 n2/c boot\n6 n1/a join member=2 member_boot=c step=@\n" + loses_b("7") +
+                  "8 n1/a evidence evidence_kind=E7 target=2 target_boot=c\n",
+              "hello", "recorded");
   check_limit("S8", "5 @ evidence evidence_kind=E4 target=2 target_boot=b\n", "n2/b", "n1/a");
 }
 

@@ -115,31 +115,22 @@ TEST_CASE("fencing: the word of a host is none without that of the device", "[ch
   CHECK(violated_by(both_up + says("3.9", "2") + dispatch_of("notice")) == std::set<std::string>{"S4"});
 }
 
-TEST_CASE("fencing: two nodes that kill each other are caught, unless a device was at fault", "[checker][S5]") {
+TEST_CASE("fencing: two nodes that kill each other are caught, also while a device is at fault", "[checker][S5]") {
   const std::string n2_dies = "7 n2/b power_off why=fenced_by_n1_boot_a\n";
   const std::string n1_dies = "8 n1/a power_off why=fenced_by_n2_boot_b\n";
   CHECK(violated_by(both_up + n2_dies).empty());
   CHECK(violated_by(both_up + n2_dies + n1_dies) == std::set<std::string>{"S5"});
   CHECK(violated_by(both_up + n2_dies + "8 n1/a power_off why=fenced_by_n2_boot_c\n").empty());
-  const auto slow = [](const std::string& ms) {
-    return "4 -- fault fault=fence-slow target=d1 length_ms=" + ms + "\n";
-  };
-  CHECK_FALSE(violated_by(both_up + slow("2000") + loss_cause + n2_dies + n1_dies).contains("S5"));
-  CHECK(violated_by(both_up + slow("1000") + loss_cause + n2_dies + n1_dies).contains("S5"));  // it was over
-  const auto earlier_order = [&](const std::string& cause_at, const std::string& by = "n1/a") {
-    return both_up + slow("1000") + "4.5 " + by + " fence_dispatch target=2\n" + cause_at +
-           " n1/a fence_cause target_boot=b\n200 n2/b power_off why=fenced_by_n1_boot_a\n"
-           "201 n1/a power_off why=fenced_by_n2_boot_b\n";
-  };
-  CHECK_FALSE(violated_by(earlier_order("104")).contains("S5"));
-  CHECK(violated_by(earlier_order("105")).contains("S5"));          // no device keeps an order so long
-  CHECK(violated_by(earlier_order("104", "n1/z")).contains("S5"));  // that order has switched off neither
+  const std::string fault = GENERATE("fence-fail", "fence-slow", "fence-hang", "fence-host-down", "fence-net-cut");
+  CHECK(violated_by(both_up + "4 -- fault length_ms=9000 fault=" + fault + "\n" + loss_cause + dispatched + n2_dies +
+                    n1_dies)
+            .contains("S5"));
 }
 
 TEST_CASE("fencing: a duetd that has started while the other node slept has no clock in common with it",
           "[checker][S5]") {
   const auto caught = [](const std::string& sleep, const std::string& kind) {
-    return violated_by(both_up + sleep + "200 n2/b fence_cause target_boot=a cause_kind=" + kind +
+    return violated_by(both_up + sleep + "219 n2/b fence_dispatch target_boot=a cause_kind=" + kind +
                        "\n220 n2/b power_off why=fenced_by_n1_boot_a\n221 n1/a power_off why=fenced_by_n2_boot_b\n")
         .contains("S5");
   };

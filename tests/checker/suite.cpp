@@ -9,6 +9,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_activity_checkers(all, model);
   add_commit_checkers(all, model);
   add_fencing_checkers(all, model);
+  add_winner_checker(all, model);
   add_loop_checkers(all);
   add_operation_checkers(all, model);
   add_bounded_checker(all);

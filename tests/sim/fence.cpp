@@ -135,7 +135,8 @@ void SimFence::switch_off(const Request& request) {
   const bool other_supply_on = two_supplies() && !supply_off_[{request.target, request.device == "d1" ? "d2" : "d1"}];
   if (other_supply_on || !grid_.has_power(request.target)) return;
   ++switched_off_;
-  grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot));
+  grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
+                  scheduler_.now() - request.asked);
 }
 
 void SimFence::switch_on(const Request& request) {
@@ -157,6 +158,8 @@ void SimFence::answer(const Request& request, const Done& done, int code, const 
                   {"target", fmt::format("{}", request.target + 1)},
                   {"run", fmt::format("{}", request.run)},
                   {"took_ms", fmt::format("{}", (scheduler_.now() - request.asked) / 1ms)}};
+    if (code == code_off && fault(request.device) == DeviceFault::lies && grid_.has_power(request.target))
+      event.text["lie"] = "yes";
     if (!exact) event.text["exact"] = "no";
     recorder_.record(scheduler_.now(), event);
   }

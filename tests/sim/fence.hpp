@@ -21,7 +21,8 @@ namespace duet::sim {
 class PowerGrid {
  public:
   virtual ~PowerGrid() = default;
-  virtual void cut_power(int node, const std::string& why) = 0;
+  /// `took`: since the agent was called.
+  virtual void cut_power(int node, const std::string& why, Duration took) = 0;
   virtual void restore_power(int node) = 0;
   [[nodiscard]] virtual bool has_power(int node) const = 0;
   [[nodiscard]] virtual std::string boot_of(int node) const = 0;  ///< empty: off, or not booted yet

@@ -66,10 +66,11 @@ bool SimNode::send_to_peer(const std::string& resource, const std::string& boot,
   return true;
 }
 
-void SimNode::power_off(const std::string& why) {
+void SimNode::power_off(const std::string& why, TraceText details) {
   if (!powered_) return;
   if (exec_ != nullptr) {
-    emit(TraceEvent{TraceKind::power_off, 0, {}, 0, {{"why", why}}});
+    details["why"] = why;
+    emit(TraceEvent{TraceKind::power_off, 0, {}, 0, std::move(details)});
     exec_->power_lost();
   }
   powered_ = false;

@@ -24,7 +24,7 @@ class SimNode final : public Machine {
 
   // -- power; every call is idempotent
   void power_on(Duration boot_time);
-  void power_off(const std::string& why);
+  void power_off(const std::string& why, TraceText details = {});
   void pause();
   void resume();
   [[nodiscard]] bool powered() const { return powered_; }

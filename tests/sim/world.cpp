@@ -89,8 +89,8 @@ void World::end_blocking() {
   }
 }
 
-void World::cut_power(int index, const std::string& why) {
-  node(index).power_off(why);
+void World::cut_power(int index, const std::string& why, Duration took) {
+  node(index).power_off(why, {{"took_ms", fmt::format("{}", took / 1ms)}});
 }
 
 void World::power_up(int index, Duration boot_time) {

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// S5: two boots never power each other off. What docs/limitations.md lists is excused, but only by the two orders that
+// have struck: a fault of a device, or another order at about that time, excuses nothing.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "tests/checker/checkers.hpp"
+
+namespace duet::checker {
+
+namespace {
+
+constexpr Duration longest_power_off = 2500ms;  // F_max
+
+class OneWinner final : public Checker {
+ public:
+  explicit OneWinner(const ClusterModel& model) : Checker{"S5"}, model_{model} {}
+
+  void on(Duration now, const TraceEvent& event) override {
+    switch (event.kind) {
+      case TraceKind::proc_start:
+        if (event.get("process") == "duetd") started(event);
+        return;
+      case TraceKind::fence_cause:
+        boots_[event.boot].request = {};
+        return;
+      case TraceKind::fence_dispatch:
+        return dispatched(now, event);
+      case TraceKind::dev_result:
+        return answered(event);
+      case TraceKind::power_off:
+        return struck(now, event);
+      default:
+        return;
+    }
+  }
+
+ private:
+  struct Order {
+    Duration dispatched{0};
+    Duration began{0};  ///< of several supplies, the dispatch for the first
+    std::string cause_kind = {};
+    bool follows_failure = false;
+    bool excused = false;  ///< whatever the other node's order is
+
+    [[nodiscard]] bool is_for_operation() const { return cause_kind == "stop_failed" || cause_kind == "resource_rule"; }
+  };
+  struct Request {
+    enum class Step : std::uint8_t { none, ordered, done, verified } step = Step::none;
+    bool has_failed = false;
+    bool misled = false;  ///< the last word of a trusted device was a false "off"
+  };
+  struct Boot {
+    std::vector<Order> orders;
+    Request request;
+    std::string asleep_at_start;  ///< the boot of the peer, if that was paused when this duetd started
+    std::string killer;
+    Order fatal;  ///< the killer's order
+  };
+
+  void started(const TraceEvent& event) {
+    const NodeModel& peer = model_.node(3 - event.node);
+    boots_[event.boot].asleep_at_start = peer.paused ? peer.boot : "";
+  }
+
+  void dispatched(Duration now, const TraceEvent& event) {
+    Boot& self = boots_[event.boot];
+    Request& request = self.request;
+    const bool next_supply = request.step == Request::Step::verified;
+    request.has_failed = request.has_failed || (request.step != Request::Step::none && !next_supply);
+    request.step = Request::Step::ordered;
+    const std::string kind{event.get("cause_kind")};
+    // One waits from its start, the other from its waking (ADR 0037).
+    const bool strangers =
+        kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
+    self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
+                           kind == "administrator" || strangers || request.misled});
+  }
+
+  void answered(const TraceEvent& event) {
+    Request& request = boots_[event.boot].request;
+    if (event.get("action") == "off" && event.get("rc") == "0" && request.step == Request::Step::ordered)
+      request.step = Request::Step::done;
+    if (event.get("action") != "status") return;
+    const bool off = event.get("rc") == "2";
+    if (request.step >= Request::Step::done) request.step = off ? Request::Step::verified : Request::Step::ordered;
+    request.misled = off && event.get("lie") == "yes" && event.get("exact") != "no";
+  }
+
+  /// The simulator tells how old the order is. On real nodes it is taken to be the newest.
+  [[nodiscard]] static Order order_behind(Duration now, const TraceEvent& power_off, const std::vector<Order>& orders) {
+    const Duration given = now - std::chrono::milliseconds{number(power_off, "took_ms")};
+    const auto later = std::ranges::upper_bound(orders, given, {}, &Order::dispatched);
+    if (later == orders.begin()) return {};
+    Order order = *std::prev(later);
+    order.excused = order.excused || now - order.began > longest_power_off;
+    return order;
+  }
+
+  [[nodiscard]] static bool may_overlap(const Order& one, const Order& other) {
+    if (one.excused || other.excused) return true;
+    return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
+  }
+
+  void struck(Duration now, const TraceEvent& event) {
+    const std::string_view why = event.get("why");
+    const auto at = why.find("_boot_");
+    if (!why.starts_with("fenced_by") || at == std::string_view::npos) return;
+    evaluated();
+    Boot& victim = boots_[event.boot];
+    victim.killer = why.substr(at + 6);
+    const Boot& killer = boots_[victim.killer];
+    victim.fatal = order_behind(now, event, killer.orders);
+    if (killer.killer == event.boot && !may_overlap(victim.fatal, killer.fatal))
+      violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
+  }
+
+  const ClusterModel& model_;
+  std::map<std::string, Boot> boots_;
+};
+
+}  // namespace
+
+void add_winner_checker(Checkers& all, const ClusterModel& model) {
+  all.push_back(std::make_unique<OneWinner>(model));
+}
+
+}  // namespace duet::checker
