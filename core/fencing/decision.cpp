@@ -174,6 +174,15 @@ bool attempt_continues(const FenceInputs& in, const Cause& cause) {
   return in.begun->cause != CauseKind::silent || !cause || cause->cause != CauseKind::lost;
 }
 
+/// A peer that is lost fences back in slots that count from that loss, whatever the attempt was begun for (S5).
+FenceRequest continued_attempt(const FenceInputs& in) {
+  FenceRequest request = *in.begun;
+  if (whereabouts_of(in.target) == Whereabouts::machine_lost && !mutant::active("TM9")) {
+    request.late_slots = lost_cause(in)->late_slots;
+  }
+  return request;
+}
+
 }  // namespace
 
 bool may_fence_automatically(const ClusterConfig& config, const ClusterOptions& options, bool quorate) {
@@ -191,7 +200,7 @@ FenceDecision decide_fencing(const FenceInputs& in) {
   if (const FenceVeto veto = veto_of_automatic_fencing(in); veto != FenceVeto::none) return {std::nullopt, veto};
   Cause cause = current_cause(in);
   if (silence_is_unproven(in, cause)) return {std::nullopt, FenceVeto::stream_stalled};
-  if (attempt_continues(in, cause)) return {in.begun};
+  if (attempt_continues(in, cause)) return {continued_attempt(in)};
   if (!cause) return {};
   // During a stall nobody knows since when the peer has been alone, so a node that may lose the race waits (S5).
   if (cause->delayed && !in.begun && in.self.stream_stalled) return {std::nullopt, FenceVeto::stream_stalled};

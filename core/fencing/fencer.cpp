@@ -103,7 +103,7 @@ void Fencer::want(const std::optional<FenceRequest>& request, const Levels& leve
     step_ = 0;
     phase_ = Phase::ready;
   } else if (!request_->is_urgent()) {  // the attempt goes on, for what is true now
-    if (request_->cause != request->cause) request_->late_slots = request->late_slots;
+    if (request_->cause != request->cause || request->late_slots.origin) request_->late_slots = request->late_slots;
     request_->cause = request->cause;
     request_->why = request->why;
   }
