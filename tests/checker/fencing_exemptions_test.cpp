@@ -135,6 +135,7 @@ TEST_CASE("fencing exemptions: a slow or late power-off excuses a race only if i
 TEST_CASE("fencing exemptions: orders that keep to no slot", "[checker][S5]") {
   check_limit("S5", fences_b("299", "@") + kill_each_other(), "administrator", "lost");
   check_limit("S5", fences_b("298", "administrator") + "@" + kill_each_other(), "", fences_b("299", "lost"));
+  check_limit("S5", fences_b("299", "startup") + kill_each_other("@"), "startup", "lost");
   const std::string first = fences_b("290", "stop_failed");
   const std::string retry = against_b("299", "fence_dispatch cause_kind=stop_failed");
   check_limit("S5", first + retry + kill_each_other("@"), "resource_rule", "lost");
@@ -198,11 +199,22 @@ TEST_CASE("fencing exemptions: how many fencings a fault allows", "[checker][L2]
   for (const char* kind : {"fence-race", "fence-slow", "fence-hang"})
     check_limit("L2", fault(kind) + "@", "", success_at("8"));
   for (const char* harmless : {"clock-strobe", "duplicate", "false-notice", "disk-full", "disk-slow", "blind-monitor",
-                               "probe-slow", "flap-one-link", "fence-fail", "fence-host-down"})
+                               "probe-slow", "flap-one-link", "fence-fail", "fence-host-down", "run-full", "sbd-ends"})
     check_limit("L2", fault("@"), "power-loss", harmless);
   check_limit("L2", fault("lie") + success_at("8") + "@", "", success_at("9"));
   check_limit("L2", set_up + "6 n1/a admin_req what=@\n" + success_at("7"), "fence", "confirm");
   check_limit("L2", set_up + "6 n1/a admin_req what=fence\n" + success_at("7") + "@", "", success_at("8"));
+}
+
+TEST_CASE("fencing exemptions: a node that starts alone may fence back once", "[checker][L2]") {
+  const std::string split = "5 -- fault fault=phase target=set-up\n6 -- fault fault=cut-link\n" + success_at("7");
+  const auto fences_back = [](const std::string& boot, const std::string& kind) {
+    return "50 " + boot + " fault fault=lone-start\n50 " + boot + " fence_done result=ok cause_kind=" + kind + "\n";
+  };
+  check_limit("L2", split + fences_back("n2/c", "@"), "startup", "lost");
+  check_limit("L2", split + fences_back("n2/c", "startup") + "@", "", fences_back("n1/d", "startup"));
+  check_limit("L2", split + "9 @ fault fault=lone-start\n50 n2/c fence_done result=ok cause_kind=startup\n", "n2/c",
+              "n2/b");
 }
 
 TEST_CASE("fencing exemptions: where the count of fencings begins", "[checker][L2]") {

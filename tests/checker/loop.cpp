@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "tests/checker/checkers.hpp"
 
@@ -54,15 +55,19 @@ class OnePerFault final : public Checker {
     if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
     evaluated();
     if (now <= striking_until_) return;
+    // With lone-start the loser of a split may fence back, but that must be the end of it.
+    if (event.get("cause_kind") == "startup" && alone_.contains(event.boot) && std::exchange(may_fence_back_, false))
+      return;
+    may_fence_back_ = true;
     if (--allowed_ < 0) violated(now, fmt::format("n{} fences once more than there were faults", event.node));
   }
 
  private:
   /// No node is fenced for these. Not so a device that is slow or hangs: its order may strike when all is well again.
   static bool is_harmless(std::string_view kind) {
-    static const std::set<std::string_view> kinds{"clock-step",    "clock-strobe", "duplicate",
-                                                  "false-notice",  "disk-full",    "disk-slow",
-                                                  "blind-monitor", "probe-slow",   "flap-one-link"};
+    static const std::set<std::string_view> kinds{"clock-step",    "clock-strobe", "duplicate",     "false-notice",
+                                                  "disk-full",     "disk-slow",    "blind-monitor", "probe-slow",
+                                                  "flap-one-link", "run-full",     "sbd-ends"};
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
@@ -81,6 +86,10 @@ class OnePerFault final : public Checker {
       if (event.get("target") != "heal") allowed_ = event.get("target") == "set-up" ? 0 : 1;  // an experiment
       return;
     }
+    if (kind == "lone-start") {
+      alone_.insert(event.boot);
+      return;
+    }
     if (!is_harmless(kind)) ++allowed_;
     if (kind == "lie") ++allowed_;  // who was called off may fence back, and is lost once more when he hears of it (S6)
     if (strikes_again(kind)) striking_until_ = std::max(striking_until_, fault_end(now, event));
@@ -88,6 +97,8 @@ class OnePerFault final : public Checker {
 
   bool faults_are_told_ = false;  ///< not in the trace of a lab
   std::int64_t allowed_ = 0;
+  std::set<std::string> alone_;  ///< boots that have asked for quorum without their peer
+  bool may_fence_back_ = false;
   Duration striking_until_{-1};
 };
 

@@ -100,6 +100,7 @@ class OneWinner final : public Checker {
 
   [[nodiscard]] static bool may_overlap(const Order& one, const Order& other) {
     if (one.excused || other.excused) return true;
+    if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // each counts from its own start
     return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
   }
 

@@ -8,8 +8,8 @@ duet_library(sim LAYER 9
           admin.cpp by_hand.cpp changes.cpp corosync.cpp course.cpp coverage.cpp disk.cpp driver.cpp enumerate.cpp
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
-          world.cpp fingerprint.cpp
-  DEPENDS checker plancheck ${core_library} policy setup codec message model trace xvm base)
+          world.cpp fingerprint.cpp fitness.cpp host_holds.cpp quorum.cpp sbd.cpp
+  DEPENDS checker plancheck ${core_library} policy fencehost setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.
 set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")

@@ -24,6 +24,7 @@ SimCorosync::SimCorosync(Scheduler& scheduler, const Plan& plan)
       net_{std::chrono::microseconds{plan.option("net_us")}},
       duplicates_{plan.option("duplicates") != 0},
       rings_{plan.option("rings") != 0},
+      vote_time_{plan.ms("vote_ms")},
       rng_{plan.seed, "corosync"} {}
 
 // ---- processes ------------------------------------------------------------------------------------------------------
@@ -177,6 +178,7 @@ bool SimCorosync::in_order(int node) const {
 
 void SimCorosync::topology_changed() {
   if (reachable() && !same_ring()) plan_merge();
+  plan_vote();
   bool token_was_lost = false;
   for (int node = 0; node < 2; ++node) {
     Member& m = member(node);
@@ -218,7 +220,7 @@ void SimCorosync::watch_loss(int node) {
   m.token_missed = scheduler_.now();
   const Duration skew = node == 1 ? plan_.ms("detect_skew_ms") : 0ms;
   const Duration token = std::max(Duration{0}, plan_.ms("token_ms") - rng_.between(0ms, 20ms));
-  scheduler_.after(token + plan_.ms("consensus_ms") + rng_.between(0ms, 80ms) + skew, [this, node, watch] {
+  scheduler_.after(token + plan_.ms("consensus_ms") + rng_.between(0ms, 80ms) + skew + vote_time_, [this, node, watch] {
     if (member(node).loss_watch == watch && !in_order(node)) split(node, LeaveReason::node_down);
   });
 }
@@ -251,6 +253,7 @@ void SimCorosync::split(int node, LeaveReason reason) {
   const int other = 1 - node;
   m.loss_watch = 0;
   drop_missing(node);
+  cast_vote();
   m.both = false;
   m.ring = ++ring_counter_;
   m.sync_until = scheduler_.now() + rng_.between(1ms, 50ms);
@@ -272,6 +275,7 @@ void SimCorosync::merge() {
         stale && other_is_in && plan_.option("merge_left_joined") != 0 && rng_.chance(1, 2);
     if (m.both && !combined[static_cast<std::size_t>(node)]) split(node, LeaveReason::node_down);
   }
+  voted_.reset();
   const std::uint64_t ring = ++ring_counter_;
   for (int node = 0; node < 2; ++node) {
     const int other = 1 - node;
@@ -427,7 +431,7 @@ void SimCorosync::tell_quorum(int node) {
   if (m.client == nullptr) return;
   QuorumChanged quorum;
   quorum.ring = m.ring;
-  quorum.quorate = m.seen_all;
+  quorum.quorate = is_quorate(node);
   quorum.waiting_for_all = !m.seen_all;
   quorum.members.push_back(id(node));
   if (m.both) quorum.members.push_back(id(1 - node));

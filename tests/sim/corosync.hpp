@@ -48,6 +48,7 @@ class SimCorosync {
   void kill(int node);   ///< no word to the peer; the client loses its handle
   void stop(int node);   ///< announced to the peer at once: leave
   void pause(int node, bool paused);
+  void cancel_wait_for_all(int node);
   [[nodiscard]] bool running(int node) const { return member(node).running; }
 
   /// cpg_join: false if corosync does not run.
@@ -143,13 +144,18 @@ class SimCorosync {
   [[nodiscard]] Duration way(int node, const Item& item);
   void tell_view(int node, std::vector<ViewChanged::Left> left, std::vector<NodeId> joined);
   void tell_quorum(int node);
+  [[nodiscard]] bool is_quorate(int node) const;
+  void cast_vote();
+  void plan_vote();
   static NodeId id(int node) { return NodeId{static_cast<std::uint32_t>(node + 1)}; }
 
   Scheduler& scheduler_;
   const Plan& plan_;
   const Duration net_;
   const bool duplicates_;
-  const bool rings_;  ///< every ring is a view
+  const bool rings_;          ///< every ring is a view
+  const Duration vote_time_;  ///< that a quorum device needs; 0: there is none
+  std::optional<int> voted_;
   Rng rng_;
   std::array<Member, 2> members_;
   std::array<bool, 2> path_{true, true};

@@ -13,6 +13,7 @@
 #include "core/codec/ledger_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "tests/plancheck/check_plan.hpp"
+#include "tests/sim/fitness.hpp"
 #include "tests/sim/unreadable.hpp"
 #include "tests/sim/versions.hpp"
 #include "tests/sim/world.hpp"
@@ -81,7 +82,16 @@ void Driver::start() {
   core_->watch_plans([this](const PolicyInput& input, const ::duet::Plan& plan) { judge(input, plan); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_corosync(); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_exec(); });
+  if (node_.world().plan.option("fitness") != 0) in_process(50ms, [this] { watch_fitness({}); });
   arm_timer();
+}
+
+/// duet-execd repeats its report as a sign of life; the disks are reported when they change.
+void Driver::watch_fitness(const Fitness& known) {
+  node_.exec()->report(fitness_of_executor(node_));
+  const Fitness disks = fitness_of_disks(node_);
+  in_process(1s, [this, disks] { watch_fitness(disks); });
+  if (disks != known) feed(DisksChecked{disks});
 }
 
 void Driver::die() {
@@ -126,7 +136,9 @@ void Driver::connect_corosync() {
   }
   attached_ = true;
   const Plan& plan = node_.world().plan;
-  cpg_event(StreamOpened{{.gives_up_after = plan.ms("token_ms") + plan.ms("consensus_ms")}}, Duration{0});
+  cpg_event(StreamOpened{{.gives_up_after = plan.ms("token_ms") + plan.ms("consensus_ms"),
+                          .vote_wait = plan.option("vote_ms") != 0 ? 30s : 0s}},
+            Duration{0});
   attached_ = node_.world().corosync.attach(node_.index(), *this);
   if (!attached_) in_process(node_.rng.between(50ms, 200ms), [this] { connect_corosync(); });
 }
@@ -319,7 +331,9 @@ void Driver::perform_one(const Execute& command) {
 }
 
 void Driver::perform_one(const CancelWaitForAll&) {
-  invariant_failed("the simulated administrator does not set lone-start", __FILE__, __LINE__);
+  DUET_INVARIANT(node_.world().plan.option("lone_start") != 0);
+  emit({TraceKind::fault, 0, {}, 0, {{"fault", "lone-start"}}});
+  in_process(node_.rng.between(1ms, 30ms), [this] { node_.world().corosync.cancel_wait_for_all(node_.index()); });
 }
 
 void Driver::perform_one(const FollowNotices& command) {

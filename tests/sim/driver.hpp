@@ -59,7 +59,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void perform_one(const DiscardUnsent& command);
   void perform_one(const Persist& command);
   void perform_one(const Execute& command);
-  static void perform_one(const CancelWaitForAll& command);
+  void perform_one(const CancelWaitForAll& command);
   static void perform_one(const LookForProcess& /*the simulated administrator has no process*/) {}
   void perform_one(const FollowNotices& command);
   void perform_one(const Answer& command);
@@ -72,6 +72,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void arm_timer();
   void connect_corosync();
   void connect_exec();
+  void watch_fitness(const Fitness& known);
   void trace_refusal(const MessageRefused& refused, std::uint64_t before);
   void trace_config();
   void judge(const PolicyInput& input, const ::duet::Plan& plan);

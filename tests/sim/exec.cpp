@@ -296,6 +296,10 @@ bool SimExec::idle() const {
   return std::all_of(table_.begin(), table_.end(), [](const auto& entry) { return entry.second.outcome.has_value(); });
 }
 
+bool SimExec::runs_resources() const {
+  return !idle() || std::ranges::any_of(truth_, [](const auto& entry) { return entry.second; });
+}
+
 void SimExec::set_truth(const ObjectId& resource, bool up) {
   if (is_up(resource) == up) return;
   if (!up) set_truth(checker::promoted_role(resource), false);

@@ -64,6 +64,8 @@ class SimExec {
   void power_lost();
   [[nodiscard]] bool is_up(const ObjectId& resource) const;
   [[nodiscard]] bool idle() const;
+  [[nodiscard]] bool runs_resources() const;
+  void report(const Fitness& fitness) { reply(fitness); }
   /// Fence agents that run: numbers of their runs.
   [[nodiscard]] const std::set<std::uint64_t>& fence_runs() const { return fence_runs_; }
 
@@ -93,7 +95,7 @@ class SimExec {
   void handle(const RebootNow& reboot);
   void handle(const QueryMetadata& query);
   void handle(const DeriveNoticeKey& /*asked by the real driver only*/) {}
-  void handle(const RelyOnSbd& /*no simulated node has sbd*/) {}
+  void handle(const RelyOnSbd& order) { machine_.rely_on_sbd(order.relied_on); }
   void handle(const ExamineReadiness& /*its welcome does not offer that*/) {}
   void handle(const ExecHello& hello);
 

@@ -119,6 +119,7 @@ void Scenario::device_returns_late() {
   expect("S1a", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
   world_.fence.repair();
   wait_for_fence_agents(1 - victim);
+  if (world_.plan.option("sbd") != 0) run_for(SimSbd::msgwait);  // F of the second level
   run_for(60s + bounds_.fence + bounds_.start + bounds_.own);
   expect_resources("L5", {world_.node(1 - victim).id()});
 }

@@ -97,8 +97,9 @@ void World::apply_node_fault(const Fault& fault, SimNode& one, Rng& rng) {
   } else if (kind == "reboot") {
     one.power_off("reboot");
     power_up(index, fault.length);
-  } else if (kind == "freeze") {
+  } else if (kind == "freeze" || kind == "job-pause") {
     one.pause();
+    if (kind == "job-pause" && one.paused()) fence.holds().observe(index, fencehost::Activity::paused);
     until_end_of(fault, [this, index] { node(index).resume(); });
   } else if (kind == "kill-duetd") {
     one.kill_duetd(fault.length);
@@ -138,6 +139,12 @@ void World::apply_node_fault(const Fault& fault, SimNode& one, Rng& rng) {
     if (one.booted() && !one.paused()) shut_down(fault, index);
   } else if (kind == "canary") {
     start_on_both();
+  } else if (kind == "sbd-ends") {
+    sbd.end_daemon(index, true);
+    until_end_of(fault, [this, index] { sbd.end_daemon(index, false); });
+  } else if (kind == "sbd-disks") {
+    sbd.lose_disks(index, 1 + fault.salt % SbdReport::disks_max);
+    until_end_of(fault, [this, index] { sbd.lose_disks(index, 0); });
   } else if (kind == "disk-slow") {
     one.disk_slow_until = scheduler.now() + fault.length;
   } else if (kind == "disk-full") {

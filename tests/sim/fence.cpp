@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/xvm/host_mark.hpp"
+#include "tests/sim/sbd.hpp"
 
 namespace duet::sim {
 
@@ -16,6 +17,8 @@ namespace {
 constexpr int code_ok = 0;
 constexpr int code_failed = 1;
 constexpr int code_off = 2;
+constexpr int code_held = 4;
+constexpr int code_rejoining = 5;
 
 constexpr const char* metadata = R"(<?xml version="1.0"?>
 <resource-agent name="fence_xvm" shortdesc="simulated"><parameters>
@@ -23,6 +26,7 @@ constexpr const char* metadata = R"(<?xml version="1.0"?>
 <parameter name="port"><content type="string"/></parameter>
 <parameter name="plug"><content type="string"/></parameter>
 <parameter name="address"><content type="string"/></parameter>
+<parameter name="report_hold"><content type="boolean"/></parameter>
 </parameters><actions><action name="on"/><action name="off"/><action name="reboot"/><action name="status"/>
 <action name="list"/><action name="monitor"/><action name="metadata"/></actions></resource-agent>
 )";
@@ -44,8 +48,14 @@ int target_of(const Attributes& parameters) {
 
 }  // namespace
 
-SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, PowerGrid& grid)
-    : scheduler_{scheduler}, plan_{plan}, recorder_{recorder}, grid_{grid}, rng_{plan.seed, "fence"} {}
+SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, PowerGrid& grid, SimSbd& sbd)
+    : scheduler_{scheduler},
+      plan_{plan},
+      recorder_{recorder},
+      grid_{grid},
+      sbd_{sbd},
+      holds_{scheduler, plan},
+      rng_{plan.seed, "fence"} {}
 
 void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
   Request request{requester,
@@ -55,7 +65,9 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
                   target_of(run.parameters),
                   run.run,
                   scheduler_.now(),
-                  deaths_[value(run.parameters, "address")]};
+                  deaths_[value(run.parameters, "address")],
+                  run.agent == sbd_agent};
+  if (request.through_sbd) return ask_sbd(request, done);
   if (request.action == "metadata") {
     scheduler_.after(2ms, [done = std::move(done)] { done(code_ok, metadata); });
     return;
@@ -76,6 +88,7 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
     }
     return;
   }
+  if (wrong == DeviceFault::none && answers_held(request, done)) return;
   Duration time = plan_.ms("fence_ms") + rng_.between(1ms, 50ms);
   const bool asks_only = request.action == "status" || request.action == "monitor" || request.action == "list";
   if (asks_only) time = rng_.between(2ms, 40ms);
@@ -84,6 +97,34 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
   scheduler_.after(time, [this, request, done = std::move(done)] {
     --open_;
     execute(request, done);
+  });
+}
+
+/// A second level or a power supply knows nothing of the host's jobs.
+bool SimFence::is_hypervisor(const std::string& device) const {
+  return !two_supplies() && (device == "d1" || plan_.option("topology") == 2);
+}
+
+bool SimFence::answers_held(const Request& request, const Done& done) {
+  if (!is_hypervisor(request.device) || plan_.option("inexact_off") != 0 || request.target < 0) return false;
+  if (request.action == "status") holds_.asked(request.requester, request.target);
+  if (request.action != "off") return false;
+  const fencehost::Hold hold = holds_.decide(request.requester, request.target);
+  if (hold == fencehost::Hold::none) return false;
+  const int code = hold == fencehost::Hold::paused ? code_held : code_rejoining;
+  scheduler_.after(rng_.between(2ms, 40ms), [this, request, done, code] { answer(request, done, code, ""); });
+  return true;
+}
+
+/// duet-execd reads the message back, so every fault of this device is a plain failure.
+void SimFence::ask_sbd(const Request& request, const Done& done) {
+  scheduler_.after(rng_.between(2ms, 40ms), [this, request, done] {
+    if (grid_.boot_of(request.requester) != request.requester_boot) return;
+    const Done traced = [this, request, done](int code, const std::string& output) {
+      answer(request, done, code, output);
+    };
+    sbd_.request(request.requester, request.target, request.action, fault(request.device) != DeviceFault::none,
+                 request.action == "metadata" ? done : traced);
   });
 }
 
@@ -145,8 +186,9 @@ void SimFence::switch_on(const Request& request) {
 }
 
 void SimFence::answer(const Request& request, const Done& done, int code, const std::string& output) {
-  if (request.action == "status" && code == code_ok && request.target >= 0) said_on(request.requester, request.target);
-  const bool exact = plan_.option("inexact_off") == 0;
+  if (request.action == "status" && code == code_ok && request.target >= 0 && !request.through_sbd)
+    said_on(request.requester, request.target);
+  const bool exact = plan_.option("inexact_off") == 0 && !request.through_sbd;
   // The checkers take each status for one about the other node.
   const bool about_itself = request.action == "status" && request.target == request.requester;
   if (request.action != "list" && !about_itself) {

@@ -10,12 +10,15 @@
 #include <string>
 
 #include "core/message/exec.hpp"
+#include "tests/sim/host_holds.hpp"
 #include "tests/sim/plan.hpp"
 #include "tests/sim/recorder.hpp"
 #include "tests/sim/rng.hpp"
 #include "tests/sim/scheduler.hpp"
 
 namespace duet::sim {
+
+class SimSbd;
 
 /// The machines that hang on the switches.
 class PowerGrid {
@@ -35,7 +38,7 @@ class SimFence {
   /// Exit code, output. Called at most once; never when the device hangs.
   using Done = std::function<void(int, const std::string&)>;
 
-  SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, PowerGrid& grid);
+  SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, PowerGrid& grid, SimSbd& sbd);
 
   /// A fence agent of `requester` runs. Device = parameter `address` (d1, d2), target = port, plug or nodename.
   void request(int requester, const RunFenceAgent& run, Done done);
@@ -45,7 +48,11 @@ class SimFence {
 
   void set_fault(const std::string& device, DeviceFault fault) { faults_[device] = fault; }
   /// The host's daemon dies with what it was asked to do: some of that is done, and nobody hears of it.
-  void kill_host(const std::string& device) { ++deaths_[device]; }
+  void kill_host(const std::string& device) {
+    ++deaths_[device];
+    if (is_hypervisor(device)) holds_.restart();
+  }
+  [[nodiscard]] SimHolds& holds() { return holds_; }
   void set_network(int node, bool up) { network_[static_cast<std::size_t>(node)] = up; }
   [[nodiscard]] bool network(int node) const { return network_[static_cast<std::size_t>(node)]; }
   void repair();
@@ -70,9 +77,13 @@ class SimFence {
     std::uint64_t run = 0;
     Duration asked{0};  ///< when the agent was called
     std::uint64_t deaths = 0;
+    bool through_sbd = false;
   };
   [[nodiscard]] DeviceFault fault(const std::string& device) const;
   [[nodiscard]] bool two_supplies() const { return plan_.option("topology") == 4; }
+  [[nodiscard]] bool is_hypervisor(const std::string& device) const;
+  [[nodiscard]] bool answers_held(const Request& request, const Done& done);
+  void ask_sbd(const Request& request, const Done& done);
   void execute(const Request& request, const Done& done);
   void lie(const Request& request, const Done& done);
   int act(const Request& request);
@@ -84,6 +95,8 @@ class SimFence {
   const Plan& plan_;
   Recorder& recorder_;
   PowerGrid& grid_;
+  SimSbd& sbd_;
+  SimHolds holds_;
   Rng rng_;
   std::map<std::string, DeviceFault> faults_;
   std::map<std::string, std::uint64_t> deaths_;

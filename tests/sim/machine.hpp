@@ -20,6 +20,7 @@ class Machine {
   /// Records an event; node and boot are filled in.
   virtual void emit(TraceEvent event) = 0;
   virtual void reboot(const std::string& why) = 0;
+  virtual void rely_on_sbd(bool relied_on) = 0;
   /// As crm_attribute does for an agent, but without waiting for the answer. Lost while duetd does not run.
   virtual void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) = 0;
   /// The boot of the other node; empty while it is off.

@@ -33,6 +33,7 @@ SimNode::~SimNode() = default;
 void SimNode::power_on(Duration boot_time) {
   if (powered_) return;
   powered_ = true;
+  world_.fence.holds().observe(index_, fencehost::Activity::active);
   const std::uint64_t generation = ++power_generation_;
   world_.scheduler.after(boot_time, [this, generation] {
     if (powered_ && power_generation_ == generation) kernel_up();
@@ -75,6 +76,8 @@ void SimNode::power_off(const std::string& why, TraceText details) {
   }
   powered_ = false;
   world_.notices.ended(index_);
+  world_.fence.holds().observe(index_, fencehost::Activity::off);
+  world_.sbd.power_lost(index_);
   ++power_generation_;
   paused_ = false;
   stopping_ = false;
@@ -104,6 +107,7 @@ void SimNode::pause() {
 void SimNode::resume() {
   if (!paused_) return;
   paused_ = false;
+  world_.fence.holds().observe(index_, fencehost::Activity::active);
   emit(TraceEvent{TraceKind::resume, 0, {}, 0, {}});
   world_.corosync.pause(index_, false);
   for (Scheduler::Task& task : std::exchange(frozen_, {})) in_boot(Duration{0}, std::move(task));
@@ -166,6 +170,7 @@ void SimNode::start_corosync() {
   if (!booted() || world_.corosync.running(index_)) return;
   emit(TraceEvent{TraceKind::proc_start, 0, {}, 0, {{"process", "corosync"}}});
   world_.corosync.start(index_);
+  world_.sbd.corosync_started(index_);
 }
 
 void SimNode::kill_corosync() {
@@ -178,6 +183,7 @@ void SimNode::stop_corosync() {
   if (!world_.corosync.running(index_)) return;
   emit(TraceEvent{TraceKind::proc_exit, 0, {}, 0, {{"process", "corosync"}, {"clean", "yes"}}});
   world_.corosync.stop(index_);
+  world_.sbd.corosync_stopped(index_);
 }
 
 // ---- Machine --------------------------------------------------------------------------------------------------------
@@ -192,6 +198,10 @@ void SimNode::write_attribute(AttributeKind kind, const std::string& name, std::
   constexpr std::uint64_t no_administrator = 1ULL << 40U;  // a client number that SimAdmin never reaches
   if (driver_ == nullptr) return;
   driver_->ask(no_administrator, action_request(WriteAttribute{{kind, id(), name}, std::move(value)}, "crm_attribute"));
+}
+
+void SimNode::rely_on_sbd(bool relied_on) {
+  world_.sbd.rely_on(index_, relied_on);
 }
 
 Instant SimNode::clock() const {

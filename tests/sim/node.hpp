@@ -48,6 +48,7 @@ class SimNode final : public Machine {
   void emit(TraceEvent event) override;
   void write_attribute(AttributeKind kind, const std::string& name, std::optional<std::string> value) override;
   void reboot(const std::string& why) override;
+  void rely_on_sbd(bool relied_on) override;
   [[nodiscard]] std::string peer_boot() override;
   [[nodiscard]] bool send_to_peer(const std::string& resource, const std::string& boot,
                                   const std::function<void()>& release) override;
@@ -79,6 +80,7 @@ class SimNode final : public Machine {
   Bytes handover;  ///< duetd's file in /run
   Duration disk_slow_until{0};
   Duration disk_full_until{0};
+  Duration run_full_until{0};
   Duration disk_broken_until{0};  ///< nothing can be written, not even what has its place already
   Duration busy_until{0};         ///< others want the processor, too
   std::vector<AgentFault> agent_faults;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <sstream>
 
@@ -206,6 +207,48 @@ void draw_versions(Plan& plan) {
   if (mixed) draw_steps(plan, rng, "newer-feature", rng.range(1, 4));
 }
 
+/// What only some pairs have, and the faults that belong to it. Nodes before minor 3 have none of this.
+void draw_equipment(Plan& plan) {
+  Rng rng{plan.seed, "equipment"};
+  auto& o = plan.options;
+  const bool known = std::min(plan.option("minor_n1"), plan.option("minor_n2")) >= 3;
+  const auto one_in = [&](std::uint64_t runs) { return rng.chance(1, runs) && known; };
+  o["sbd"] = one_in(2) && plan.option("topology") == 3 ? 1 : 0;
+  o["fitness"] = one_in(4) ? 1 : plan.option("sbd");
+  o["lone_start"] = one_in(5) ? 1 : 0;
+  o["vote_ms"] = one_in(8) ? rng.range(100, 15000) : 0;  // so long a quorum device takes to vote
+  o["survivor"] = 0;  // for plans that are written by hand: this node must run everything when the faults end
+  if (plan.option("fitness") != 0) draw_some(plan, kind_named("run-full"), rng);
+  for (const char* name : {"sbd-ends", "sbd-disks"}) {
+    if (one_in(2) && plan.option("sbd") != 0) draw_some(plan, kind_named(name), rng);
+  }
+  // A host's pause would stop the watchdog too, which sbd cannot make up for.
+  if (one_in(4) && plan.option("sbd") == 0) draw_some(plan, kind_named("job-pause"), rng);
+}
+
+/// Few cuts meet a device that fails, so retries and later levels would hardly ever race. In a third of the runs one
+/// does, and something else happens to a node at about that time.
+void draw_troubled_split(Plan& plan) {
+  constexpr Duration lasts = 60s;
+  constexpr Duration lead = 10s;
+  Rng rng{plan.seed, "troubled-split"};
+  if (!rng.chance(1, 3)) return;
+  const auto add = [&](const char* kind, const std::string& target, Duration at, Duration shortest, Duration longest) {
+    const Duration length = std::chrono::floor<milliseconds>(rng.between(shortest, longest));
+    plan.faults.push_back(Fault{kind, target, std::chrono::floor<milliseconds>(at), length, rng.below(1000000), {}});
+  };
+  const Duration cut = rng.between(safety_begin + lead, safety_end(plan) - lasts);
+  add("cut-link", "link", cut, lasts / 2, lasts);
+  const char* failure = rng.chance(3, 4) ? "fence-fail" : "fence-host-down";
+  add(failure, "d1", cut - lead, lead, lasts - lead);
+  if (rng.chance(1, 2)) add(failure, "d2", cut - lead, lead, lasts - lead);
+  const std::array troubles{"kill-execd", "kill-duetd", "stop-duetd", "break-cpg",
+                            plan.option("sbd") != 0 ? "sbd-ends" : "job-pause"};
+  const char* trouble = troubles.at(rng.below(troubles.size()));
+  const std::string node = draw_target("node", rng);
+  add(trouble, node, cut + rng.between(-lead, 2 * lead), 200ms, 15s);
+}
+
 const FaultKind& any_accident(Rng& rng) {
   for (;;) {
     const FaultKind& kind = fault_kinds()[rng.below(fault_kinds().size())];
@@ -261,6 +304,7 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_handiwork(plan);
   draw_versions(plan);
   draw_bad_paths(plan);
+  draw_equipment(plan);
   return in_order(std::move(plan));
 }
 
@@ -268,6 +312,7 @@ void switch_further_off(Plan& plan) {
   for (const char* name : {"further", "words", "listed", "forks", "notices", "salvage", "power_check", "host_proof"}) {
     plan.options[name] = 0;
   }
+  for (const char* name : {"sbd", "fitness", "lone_start", "vote_ms"}) plan.options[name] = 0;
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["inexact_off"] = 0;
@@ -417,6 +462,10 @@ const std::vector<FaultKind>& fault_kinds() {
       {"agent-broken", "F24", "both", 60s, 600s, 0, 0, 6},
       {"flap-one-link", "F07", "link", 5s, 60s, 0},
       {"lose-large", "F09", "link", 10s, 120s, 0},
+      {"job-pause", "F04", "node", 1s, 60s, 0},
+      {"run-full", "F44", "node", 1s, 120s, 0},
+      {"sbd-ends", "F31", "node", 5s, 200s, 0},
+      {"sbd-disks", "F45", "node", 1s, 60s, 0},
       {"false-notice", "F39", "node", 0ms, 0ms, 0},
       {"rotate-key", "F55", "node", 0ms, 0ms, 0},
       {"upgrade", "F54", "node", 0ms, 0ms, 0},
@@ -442,6 +491,7 @@ bool is_drawn(const FaultKind& kind) {
 Plan draw_plan(std::uint64_t seed) {
   Plan plan = draw_scattered(seed);
   draw_slow_join(plan);
+  draw_troubled_split(plan);
   return in_order(std::move(plan));
 }
 
@@ -457,6 +507,7 @@ Plan draw_storm(std::uint64_t seed) {
   plan.options["safety_s"] = plan.option("safety_s") / denser + 1;
   plan.options["liveness"] = 0;
   draw_slow_join(plan);
+  draw_troubled_split(plan);
   return in_order(std::move(plan));
 }
 

@@ -63,8 +63,8 @@ TEST_CASE("streams: one component's draws do not depend on another's", "[sim]") 
 }
 
 TEST_CASE("plan: a storm has the faults of its seed, in their order, and all within its shorter phase", "[sim]") {
-  const sim::Plan usual = draw_plan(15);  // without a slow join, whose accidents keep their pace
-  const sim::Plan storm = draw_storm(15);
+  const sim::Plan usual = draw_plan(16);  // without a slow join or a troubled split, which keep their pace
+  const sim::Plan storm = draw_storm(16);
   REQUIRE(usual.faults.size() > 5);
   REQUIRE(storm.faults.size() == usual.faults.size());
   CHECK(storm.option("safety_s") * 5 < usual.option("safety_s"));

@@ -40,7 +40,13 @@ Primitive primitive(const std::string& id, const Plan& plan, Rng& rng) {
   return made;
 }
 
-std::vector<ConfigEdit> devices(std::int64_t topology, bool listed, bool notices) {
+FenceDevice sbd_device() {
+  FenceDevice made = device("fence-b", "d2", "n1:vm1;n2:vm2");
+  made.agent = sbd_agent;
+  return made;
+}
+
+std::vector<ConfigEdit> devices(std::int64_t topology, bool listed, bool notices, bool sbd) {
   const std::string both = listed ? "" : "n1:vm1;n2:vm2";
   std::vector<ConfigEdit> edits;
   switch (topology) {
@@ -53,7 +59,7 @@ std::vector<ConfigEdit> devices(std::int64_t topology, bool listed, bool notices
       break;
     default:
       edits.push_back(CreateDevice{device("fence-a", "d1", both)});
-      edits.push_back(CreateDevice{device("fence-b", "d2", both)});
+      edits.push_back(CreateDevice{sbd ? sbd_device() : device("fence-b", "d2", both)});
       for (const std::uint32_t node : {1U, 2U}) {
         if (topology == 3) {
           edits.push_back(AddLevel{FenceLevel{NodeId{node}, 1, {"fence-a"}}});
@@ -65,7 +71,8 @@ std::vector<ConfigEdit> devices(std::int64_t topology, bool listed, bool notices
   }
   for (ConfigEdit& each : edits) {
     auto* created = std::get_if<CreateDevice>(&each);
-    if (notices && created != nullptr) created->device.parameters["notice"] = "yes";
+    if (notices && created != nullptr && created->device.agent != sbd_agent)
+      created->device.parameters["notice"] = "yes";
   }
   return edits;
 }
@@ -263,7 +270,7 @@ std::vector<AdminRequest> managed_again(const ClusterConfig& config) {
     all.push_back(
         edit_request({SetNodeAttributes{{node.id}, {{"standby", ""}, {"maintenance", ""}}}}, "node unstandby"));
   }
-  for (const char* name : {"maintenance-mode", "stop-all-resources"}) {
+  for (const char* name : {"maintenance-mode", "stop-all-resources", "lone-start"}) {
     if (!config.properties.contains(name)) continue;
     all.push_back(edit_request({SetAttributes{AttributeScope::properties, {{name, ""}}}}, "property"));
   }
@@ -315,8 +322,8 @@ AdminRequest action_request(ClusterAction action, const std::string& command) {
 
 AdminRequest initial_configuration(const Plan& plan) {
   Rng rng{plan.seed, "configuration"};
-  std::vector<ConfigEdit> edits =
-      devices(plan.option("topology"), plan.option("listed") != 0, plan.option("notices") != 0);
+  std::vector<ConfigEdit> edits = devices(plan.option("topology"), plan.option("listed") != 0,
+                                          plan.option("notices") != 0, plan.option("sbd") != 0);
   edits.push_back(SetAttributes{AttributeScope::resource_defaults,
                                 {{"resource-stickiness", fmt::format("{}", plan.option("stickiness"))}}});
   if (plan.option("migration") != 0) {
@@ -327,6 +334,9 @@ AdminRequest initial_configuration(const Plan& plan) {
   }
   if (plan.option("power_check") == 0) {
     edits.push_back(SetAttributes{AttributeScope::properties, {{"power-state-check", "false"}}});
+  }
+  if (plan.option("lone_start") != 0) {
+    edits.push_back(SetAttributes{AttributeScope::properties, {{"lone-start", "true"}, {"startup-fence-wait", "30s"}}});
   }
   std::vector<std::string> units;
   const auto count = static_cast<std::size_t>(plan.option("resources"));

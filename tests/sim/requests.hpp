@@ -32,7 +32,7 @@ struct NamedRequest {
 /// The rest of what can be typed (F52): groups, constraints, bans, devices, levels, operations, properties, histories.
 [[nodiscard]] std::optional<NamedRequest> further_request(const Plan& plan, const ClusterConfig& config, Rng& rng);
 /// Takes everything back that keeps the cluster from managing its resources: standby, maintenance,
-/// is-managed=false, stop-all-resources, a missing monitor.
+/// is-managed=false, stop-all-resources, a missing monitor. Also lone-start, with which the loser of a cut fences back.
 [[nodiscard]] std::vector<AdminRequest> managed_again(const ClusterConfig& config);
 /// The cluster, a node or a resource is in maintenance, or a resource is not managed.
 [[nodiscard]] bool leaves_something_alone(const ClusterConfig& config);

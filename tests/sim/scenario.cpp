@@ -22,7 +22,8 @@ Scenario::Scenario(World& world)
     : world_{world}, rng_{world.plan.seed, "scenario"}, further_{world.plan.seed, "experiments"} {
   const Plan& plan = world.plan;
   const Duration agent = plan.ms("agent_ms") * 2;
-  bounds_.detect = plan.ms("token_ms") + plan.ms("consensus_ms") + plan.ms("detect_skew_ms") + 100ms;
+  bounds_.detect =
+      plan.ms("token_ms") + plan.ms("consensus_ms") + plan.ms("detect_skew_ms") + plan.ms("vote_ms") + 100ms;
   bounds_.delay = 5s + 1s;  // W after asking for the power state, which may take 1 s
   // Told 3 s after the last tick, a node must fear that the other one's delay is ending: it comes last (S5).
   if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * 5s;
@@ -41,6 +42,8 @@ void Scenario::run() {
   set_up();
   world_.schedule_faults();
   run_for(60s + std::chrono::seconds{world_.plan.option("safety_s")} - world_.scheduler.now());
+  if (const auto survivor = static_cast<std::uint32_t>(world_.plan.option("survivor")); survivor != 0)
+    expect_resources("L1", {NodeId{survivor}});
   heal_and_converge();
   if (world_.plan.option("liveness") != 0) liveness();
 }
@@ -92,7 +95,7 @@ void Scenario::heal_for_good() {
 
 bool Scenario::calm() {
   // What somebody asked for before may still change the configuration, on trial even, behind the back of who tidies up.
-  if (world_.fence.busy() || world_.admin.is_waiting()) return false;
+  if (world_.fence.busy() || world_.sbd.busy() || world_.admin.is_waiting()) return false;
   for (int i = 0; i < 2; ++i) {
     SimNode& node = world_.node(i);
     if (!node.booted() || node.duetd() == nullptr || node.stopping() || !world_.corosync.running(i)) return false;

@@ -32,6 +32,8 @@ bool World::apply_shortage(const Fault& fault, SimNode& one, Rng& rng) {
     end_for_memory(end, index, rng);
   } else if (kind == "no-processes") {
     each_agent(AgentFault::Kind::not_started);
+  } else if (kind == "run-full") {
+    one.run_full_until = end;
   } else if (kind == "busy") {
     one.busy_until = end;
     each_agent(AgentFault::Kind::starved);

@@ -14,7 +14,8 @@ World::World(const Plan& the_plan, Recorder& the_recorder)
     : plan{the_plan},
       recorder{the_recorder},
       corosync{scheduler, plan},
-      fence{scheduler, plan, recorder, *this},
+      sbd{*this},
+      fence{scheduler, plan, recorder, *this, sbd},
       notices{*this},
       admin{*this},
       keys{*this},
@@ -43,7 +44,10 @@ void World::heal() {
     SimNode& one = node(i);
     corosync.set_path(i, true);
     one.agent_faults.clear();
-    one.disk_slow_until = one.disk_full_until = one.disk_broken_until = one.busy_until = Duration{0};
+    one.disk_slow_until = one.disk_full_until = one.disk_broken_until = one.run_full_until = one.busy_until =
+        Duration{0};
+    sbd.end_daemon(i, false);
+    sbd.lose_disks(i, 0);
     // A crash that is still to come (so many commands from now) is a fault, too: the faults have stopped.
     if (one.duetd() != nullptr) one.duetd()->crash_after(0, false);
     if (one.duetd() != nullptr) one.duetd()->lose_power_in_write(false);

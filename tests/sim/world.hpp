@@ -14,6 +14,7 @@
 #include "tests/sim/notices.hpp"
 #include "tests/sim/plan.hpp"
 #include "tests/sim/recorder.hpp"
+#include "tests/sim/sbd.hpp"
 #include "tests/sim/scheduler.hpp"
 
 namespace duet::sim {
@@ -47,6 +48,7 @@ class World final : public PowerGrid {
   Recorder& recorder;
   Scheduler scheduler;
   SimCorosync corosync;
+  SimSbd sbd;
   SimFence fence;
   SimNotices notices;
   SimAdmin admin;

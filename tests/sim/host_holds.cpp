@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// See host_holds.hpp.
+#include "tests/sim/host_holds.hpp"
+
+namespace duet::sim {
+
+namespace {
+
+xvm::Address address_of(int node) {
+  return {.bytes = {192, 0, 2, static_cast<std::uint8_t>(node + 1)}};
+}
+
+}  // namespace
+
+SimHolds::SimHolds(const Scheduler& scheduler, const Plan& plan)
+    : scheduler_{scheduler}, one_host_{plan.option("serial_host") != 0} {
+  restart();
+}
+
+void SimHolds::restart() {
+  hosts_.assign(2, fencehost::Holds{fencehost::pause_hold_default});
+}
+
+void SimHolds::observe(int node, fencehost::Activity activity) {
+  look();
+  activities_.at(static_cast<std::size_t>(node)) = activity;
+  look();
+}
+
+/// A host forgets a pause only when it looks at the machine.
+void SimHolds::look() {
+  for (const int node : {0, 1})
+    host_of(node).observe(std::to_string(node), activities_.at(static_cast<std::size_t>(node)),
+                          Instant{scheduler_.now()});
+}
+
+void SimHolds::asked(int requester, int target) {
+  look();
+  host_of(target).asked(std::to_string(target), fencehost::common_lane, address_of(requester));
+}
+
+fencehost::Hold SimHolds::decide(int requester, int target) {
+  look();
+  if (activities_.at(static_cast<std::size_t>(target)) == fencehost::Activity::off) return fencehost::Hold::none;
+  return host_of(target).decide(std::to_string(target), fencehost::common_lane, address_of(requester),
+                                Instant{scheduler_.now()});
+}
+
+}  // namespace duet::sim
