@@ -206,7 +206,7 @@ FenceDecision decide_fencing(const FenceInputs& in) {
   if (cause->delayed && !in.begun && in.self.stream_stalled) return {std::nullopt, FenceVeto::stream_stalled};
   // Behind a lasting cut, a peer that is rebooted would start alone in its turn, and fence this node.
   const bool stays_off = in.lone_start && cause->cause == CauseKind::startup && !in.target.in_ring;
-  cause->action = stays_off ? FenceAction::off : in.options.stonith_action;
+  cause->action = stays_off && !mutant::active("PM33") ? FenceAction::off : in.options.stonith_action;
   cause->fallback_wait = fallback_wait(in.race, *cause);
   return {std::move(cause)};
 }

@@ -2,6 +2,8 @@
 // See lone_start.hpp. The decision itself is in core/fencing/decision.cpp.
 #include "core/node/lone_start.hpp"
 
+#include "core/base/mutant.hpp"
+
 namespace duet::node {
 
 void LoneStart::poll() {
@@ -14,7 +16,7 @@ void LoneStart::poll() {
   }
   const std::string obstacle = lone_start_obstacle(*inputs, config_.effective(), state_, self());
   set_warning(obstacle.empty() ? "" : "lone-start does not apply: " + obstacle);
-  if (!obstacle.empty()) return;
+  if (!obstacle.empty() && !mutant::active("PM34")) return;
   if (!next_request_) step_.log(Level::notice, "lone-start: asking corosync for quorum without " + inputs->target.name);
   if (!next_request_ || now() >= *next_request_) {
     step_.emit(CancelWaitForAll{});

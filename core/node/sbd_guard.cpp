@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "core/base/mutant.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/replica/membership.hpp"
 #include "core/sbd/judgement.hpp"
@@ -35,7 +36,7 @@ void SbdGuard::poll() {
 /// Empty: as before. A peer that is out of contact goes by the last report that it has heard.
 std::optional<bool> SbdGuard::is_relied_on_by(const NodeState& peer) const {
   if (!own_) return std::nullopt;
-  if (peer.evidence) return false;
+  if (peer.evidence || (peer.unclean && mutant::active("PM36"))) return false;
   if (peer.membership == Membership::absent || !channel_.can_send()) return std::nullopt;
   if (!own_->running || !is_needed()) return false;
   if (!state_.node(self()).leaving) return true;
@@ -86,11 +87,12 @@ bool SbdGuard::is_useless(const FenceDevice& device) const {
 
 std::string SbdGuard::reported_flaw(NodeId target) const {
   const auto& report = state_.node(target).fitness.sbd;
-  const std::string why = report ? flaw_of(target, *report) : "";
+  const std::string why = report && !mutant::active("PM35") ? flaw_of(target, *report) : "";
   return why.empty() ? why : impairment_text(name_of(target), {Ability::use_sbd, why});
 }
 
 std::string SbdGuard::obstacle(NodeId target) const {
+  if (mutant::active("PM35")) return {};
   const NodeState& node = state_.node(target);
   if (!node.fitness.sbd) return fmt::format("sbd is not known to run on {}", name_of(target));
   // sbd is stopped together with corosync, and only duetd would have stopped the resources first.
