@@ -46,7 +46,8 @@ def test_one_command_replaces_a_dead_node(c):
     c.wait_served("server1")
     replacement.reinstall(c, "server4")
     served, kills = c.unit_start("server1"), c.fencings()
-    expect("node replace server4 --token" in c.duet("server1", "doctor corosync", check=False).stdout, "no advice")
+    c.wait(lambda: "node replace server4 --token" in c.duet("server1", "doctor corosync", check=False).stdout, 10,
+           "doctor's advice, once corosync has missed the old machine", 1)
     done = c.duet("server1", f"cluster node replace server4 {token(c)}")
     print(done.stderr + done.stdout, flush=True)
     expect(c.is_online("server4"), "the command has not waited")
