@@ -40,6 +40,9 @@ def test_outlasts_the_guests(c):
     expect("libvirt-guests.service" in before, f"it is ordered before {before}")
 
 
+test_outlasts_the_guests.recipe = "host"
+
+
 def test_service_serves(c):
     """The unit starts, its start is told by the daemon itself, and both nodes can use it: status, off, on, reboot."""
     _install(c)

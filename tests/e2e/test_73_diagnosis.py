@@ -25,13 +25,15 @@ def test_reader(c):
 def test_links(c):
     """Doctor names a lost link 0. That outage and a reboot of the peer leave no warning, but a lossy link gets one."""
     c.ready("server1")
-    c.pair()  # now, so that duet-admind knows only the address of link 0
+    c.pair()  # now, so that duet-admind must learn the address of link 1 from corosync.conf
     links.add_second(c)
     c.duet("server1", "stonith fence server4")
     c.wait_online(60)
     links.wait_connected(c)
     with links.dropping(c, "ip saddr 10.77.0.11 ip daddr 10.77.0.14"):
         c.wait(lambda: "link 0 to server4 is down" in _health(c), 20, "the link is reported", 0.5)
+        c.duet("server1", "pcsd status")
+        c.lab.host(["nft", "add rule bridge fault lose tcp dport 2224 drop"])
         said = c.duet("server1", "doctor network firewall", check=False).stdout
     expect("link 0 is down too" in said and "firewall-cmd" not in said, said)
     c.wait(lambda: "Health: OK" in _health(c), 20, "no warning is left", 0.5)

@@ -66,7 +66,8 @@ def _reboots(c):
         name = _serving(c)
         boot = c.boots()[name]
         c.sh(name, "systemctl start --no-block --job-mode=replace-irreversibly reboot.target")
-        c.wait(lambda: c.boots()[name] not in (boot, None), 60, f"{name} boots")
+        c.wait(lambda: c.boots()[name] != boot, 60, f"{name} has shut down")
+        c.nodes[name].start()  # libvirt sometimes leaves a container off that has asked for a reboot
         c.nodes[name].wait_booted()
         c.wait_settled(60)
 
