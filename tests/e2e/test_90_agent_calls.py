@@ -144,5 +144,7 @@ def test_refusals_are_visible(c):
     c.duet("server1", "property set node-health-strategy=migrate-on-red")
     c.sh("server1", "/usr/sbin/attrd_updater -n '#health-disks' -U red -d 5s")
     c.wait_served("server4")
+    # The status shows three reasons, and those of the move come first while it lasts.
+    c.wait(lambda: "#health-disks is red" in c.text_status("server4"), 20, "the health names the attribute", 0.3)
     shown = c.text_status("server4")
     expect("#health-disks is red on server1" in shown and "allow-unhealthy-nodes=true" in shown, shown)
