@@ -256,9 +256,12 @@ class Aimed final : public Checker {
   explicit Aimed(const ClusterModel& model) : Checker{"S8"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    if (event.kind == TraceKind::clean_leave) left_.insert(event.boot);
-    if (event.kind == TraceKind::join && event.get("step") == "joined" && event.get("member_boot") == event.boot)
-      left_.erase(event.boot);
+    if (event.kind == TraceKind::clean_leave) left_[event.boot].clear();
+    if (event.kind == TraceKind::join && event.get("step") == "joined") {
+      // A boot that joins alone starts nothing, and its peer cannot know of that join.
+      const auto left = left_.find(std::string{event.get("member_boot")});
+      if (left != left_.end() && left->second.insert(event.node).second && left->second.size() == 2) left_.erase(left);
+    }
     const bool dispatched = event.kind == TraceKind::fence_dispatch;
     if (!dispatched && event.kind != TraceKind::fence_done && event.kind != TraceKind::evidence) return;
     const auto target = static_cast<NodeNumber>(number(event, "target"));
@@ -300,7 +303,7 @@ class Aimed final : public Checker {
 
   const ClusterModel& model_;
   std::set<std::string> fenced_;
-  std::set<std::string> left_;
+  std::map<std::string, std::set<NodeNumber>> left_;  ///< by boot: the nodes that have seen it join since its leave
 };
 
 }  // namespace

@@ -172,10 +172,11 @@ TEST_CASE("fencing exemptions: evidence that does not say that the boot has ende
   const std::string left = "5 n2/b clean_leave\n" + loses_b("6") + against_b("7", "evidence evidence_kind=@");
   check_limit("S8", left, "E5", "E4");
   check_limit("S8", left, "off", "E6");
-  check_limit(
-      "S8",
-      "5 n2/b clean_leave\n6 n2/b join member=2 member_boot=b step=@\n" + against_b("7", "evidence evidence_kind=E5"),
-      "hello", "joined");
+  check_limit("S8",
+              "5 n2/b clean_leave\n6 n2/b join member=2 member_boot=b step=joined\n"
+              "6 n1/a join member=2 member_boot=b step=@\n" +
+                  against_b("7", "evidence evidence_kind=E5"),
+              "hello", "joined");
   check_limit("S8",
               "5 n2/c boot\n6 n1/a join member=2 member_boot=c step=@\n" + loses_b("7") +
                   "8 n1/a evidence evidence_kind=E7 target=2 target_boot=c\n",
