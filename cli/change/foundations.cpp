@@ -45,7 +45,7 @@ bool is_cluster_daemon(const AgentRef& agent) {
 
 Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                 const ClusterConfig& after) {
-  // A file may be meant for another cluster.
+  // A configuration file given with -f may be meant for a cluster with other links.
   const bool checks_links = shell.machine().corosync_conf && !shell.is_file() && !skips_check(shell, call, "address");
   const std::string conf = checks_links ? shell.machine().corosync_conf().value_or("") : "";
   const auto nodes = nodes_by_address(setup::read_conf(conf).value_or(setup::ConfEntry{}));

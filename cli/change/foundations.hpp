@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps resources apart from what the cluster itself runs on. The stop of such a resource would have a node fenced.
+// Refuses resources for corosync's addresses and for the cluster's daemons: stopping one would have a node fenced.
 #pragma once
 
 #include "cli/grammar/parse.hpp"

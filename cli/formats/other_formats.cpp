@@ -53,7 +53,7 @@ std::optional<Failure> other_format(std::string_view text) {
                    .fix = "unpack it first; the archive of 'pcs config backup' has the configuration in cib.xml"};
   }
   const std::string plain = plain_beginning(text);
-  // Not only the first line: a copy from a terminal begins with a prompt or a warning.
+  // Later lines are examined too, because a copy from a terminal begins with a prompt or a warning.
   for (std::string_view line : split(plain, '\n')) {
     line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
     if (line.starts_with('<') || line.starts_with('{')) break;

@@ -20,7 +20,7 @@ const RingFact* ring_of(const Machine& machine) {
                                                                                    : nullptr;
 }
 
-/// Another name alone is an edited file, as long as the ring has an address of each of our nodes.
+/// A ring with another cluster name is not foreign if it has an address of each node in `conf`.
 bool is_foreign_ring(const RingFact& ring, const setup::ConfEntry& conf) {
   const auto is_listed = [&](const auto& link) { return std::ranges::count(ring.addresses, link.second) > 0; };
   const auto is_member = [&](const setup::CorosyncNode& node) {
@@ -61,7 +61,7 @@ std::string settings_only_in(const RingFact& one, const RingFact& other) {
   return text.empty() ? "no such setting" : escape_line(text, 300);
 }
 
-/// Empty if none is known.
+/// Describes how the two corosyncs differ in settings or key; empty if no difference is known.
 std::string ring_difference(const Machine& outsider, const Machine& member) {
   const RingFact* theirs = ring_of(outsider);
   const RingFact* ours = ring_of(member);
@@ -88,7 +88,7 @@ void report_closed_port(const Machine& peer, bool compared, const setup::ConfEnt
                "on both: " + firewall::open_command(firewall::node_service, "udp", port));
 }
 
-/// Returns what check_membership() does.
+/// Reports why the node is not in the ring. True if the remedy also replaces its corosync.conf.
 bool explain_absence(const Facts& facts, const std::string& name, const setup::ConfEntry& conf, Report& report) {
   const auto machine_named = [&](const std::string& wanted) {
     const auto found = std::ranges::find(facts.machines, wanted, &Machine::name);

@@ -19,7 +19,7 @@ struct KnownAgent {
   std::string_view programs = {};  ///< that can test the configuration, the best first
 };
 
-/// Null for other agents.
+/// Returns the agent's entry in the table of known agents, or null if it has none.
 [[nodiscard]] const KnownAgent* known_agent(const AgentRef& agent);
 
 /// The packaged units that start the same instance as the agent does with these parameters.

@@ -72,7 +72,7 @@ void Succession::poll() {
 bool Succession::may_hand_over(const NodeState& peer) const {
   // A process that ends by its own decision may have found its state wrong.
   if ((step_.is_stopped() && !step_.is_shutting_down()) || !config_.is_usable()) return false;
-  // The next duetd could not tell that a fabric device has cut this node off, and would fence back.
+  // Fabric fencing allows no handover: the next duetd would not know that its node is cut off, and fence the peer.
   if (unfencer_.has_ports() || (!has_inherited_ && unfencing_.is_pending())) return false;
   const bool never_seen = peer.membership == Membership::absent && peer.unclean && !peer_.saw_machine_loss();
   return peer.in_ledger && !peer.evidence && !never_seen && !peer.incarnation.boot.get().empty();
@@ -106,7 +106,7 @@ std::optional<Handover> Succession::handover() {
   return next;
 }
 
-/// People may start these anywhere, and the maintenance may be over on the disk that the next duetd loads (S11).
+/// Resources that an administrator may start on either node. The next duetd may no longer see their maintenance (S11).
 const std::set<ObjectId>& Succession::left_alone(NodeId other) {
   if (left_alone_) return *left_alone_;
   std::set<ObjectId>& found = left_alone_.emplace();

@@ -143,7 +143,7 @@ void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const 
   }
 }
 
-/// Not if nobody has looked there since a maintenance: somebody may have moved it by hand (S11).
+/// The resource must have been probed on `node`: an administrator may have moved it there in maintenance (S11).
 bool stays_down_if_lost(const ClusterState& state, const ResourceState& resource, NodeId node) {
   const auto there = resource.on.find(node);
   const bool known_down = there != resource.on.end() && there->second.probed && !there->second.may_run;

@@ -33,7 +33,7 @@ void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const 
 /// running, with no order open for it there: nobody else can have been told to start that. `node_down`: corosync lost
 /// the node, not only the daemon; then it is UNCLEAN.
 void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why);
-/// The resource is that exception, so it may be restarted where it runs while the node cannot be fenced.
+/// Whether mark_lost() would rule out that `node` runs the resource, which then may restart without a fencing.
 [[nodiscard]] bool stays_down_if_lost(const ClusterState& state, const ResourceState& resource, NodeId node);
 /// corosync lost the node after its daemon had gone.
 void mark_node_down(ClusterState& state, NodeId node);

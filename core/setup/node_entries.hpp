@@ -20,7 +20,7 @@ namespace duet::setup {
 [[nodiscard]] std::optional<std::size_t> entry_for_corosync(const std::vector<CorosyncNode>& nodes,
                                                             const NodeFacts& machine);
 
-/// The same, but the address of any other link counts as a last resort.
+/// Like entry_for_corosync(), but the address of any other link counts as a last resort.
 [[nodiscard]] std::optional<std::size_t> entry_of(const std::vector<CorosyncNode>& nodes, const NodeFacts& machine);
 
 /// `first`, then the rest of `others`, cut to what a message can carry.

@@ -130,7 +130,7 @@ bool should_probe_again(const Applied& at) {
   return !at.resource.unproven && !at.state.node(at.node).leaving && std::ranges::none_of(at.resource.on, is_troubled);
 }
 
-/// The node's join can end meanwhile. An unknown activity makes the policy probe, and start the resource nowhere.
+/// Lets the node's join end while the policy repeats the probe and starts the resource nowhere.
 void leave_unknown(Applied& at) {
   at.on.probed = true;
   at.on.activity = Activity::unknown;

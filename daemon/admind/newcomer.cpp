@@ -34,7 +34,7 @@ Result<Standing> standing_of(Nodes& nodes, const std::string& name) {
   return key->empty() && !same_key ? Standing::keyless : Standing::established;
 }
 
-/// Without duetd, or with a node that has never run, this is the first distribution of a hand-written file.
+/// Refuses while the old node may still run. Passes without duetd or a former member, as for a first `cluster sync`.
 Result<void> check_predecessor(Nodes& nodes, Standing standing) {
   const Bytes question = encode(IpcRequest{1, GetCluster{}});
   const AskDuetd ask{std::string(question.begin(), question.end())};

@@ -229,7 +229,7 @@ void Driver::follow_attempt() {
   crashes_->clear();
 }
 
-/// The silence that the peer waits for, the last of its first slots, and as much again as the silence for the device.
+/// How long the peer may need to fence this node: its wait for a silent duetd, three slots, and time for the device.
 Duration Driver::time_to_fence() const {
   return 2 * limits::peer_silence + 3 * fence_delay(cluster_options(core_->committed().config));
 }

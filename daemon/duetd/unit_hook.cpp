@@ -56,7 +56,7 @@ void stop_duetd() {
     systemd.queue("StartUnit", listens ? executor_unit : executor_socket, "ignore-dependencies");
   }
   if (!stop_again) return;
-  // The executor's units were being stopped too. A restart of duetd needs them again.
+  // The loop has undone a requested stop of duet-execd. That stop is repeated, unless duetd is only restarting.
   const units::DirectManager systemd;
   if (systemd.job_type(main_unit) == "stop") systemd.queue("StopUnit", executor_socket, "replace");
 }

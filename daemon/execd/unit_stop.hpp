@@ -18,7 +18,7 @@
 
 namespace duet::execd {
 
-/// A failed stop has the node fenced, so this tries again after any error until it is destroyed.
+/// A UnitStop retries after every error until its owner destroys it, because a failed stop has the node fenced.
 class UnitStop {
  public:
   /// `done` is called once, from the loop, when the whole family is gone. It may destroy the object.
@@ -26,7 +26,7 @@ class UnitStop {
   UnitStop(const UnitStop&) = delete;
   UnitStop& operator=(const UnitStop&) = delete;
 
-  /// What the stop is waiting for, as a clause; may be empty.
+  /// Names the unit or the error of systemd that holds up this stop, for the timeout's message; empty if unknown.
   [[nodiscard]] std::string obstacle() const;
 
  private:

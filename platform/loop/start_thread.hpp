@@ -18,7 +18,7 @@ template <class Work>
   }
 }
 
-/// The same for a thread that nobody joins.
+/// Runs `work` in a detached thread. False if no thread can be started.
 template <class Work>
 [[nodiscard]] bool start_detached(Work work) {
   std::thread thread = start_thread(std::move(work));

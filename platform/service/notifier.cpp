@@ -25,7 +25,7 @@ bool notify_now(const std::string& path, const std::string& message, int flags) 
   return sendto(own, message.data(), message.size(), flags, reinterpret_cast<sockaddr*>(&address), sizeof address) >= 0;
 }
 
-/// A message waits while systemd takes none, so a thread sends it if there is one. False if the message is lost.
+/// Notifies systemd from a thread, because the send can block; else tries once directly. False if the message is lost.
 bool notify_later(const std::string& message) {
   const char* const path = std::getenv("NOTIFY_SOCKET");
   if (path == nullptr) return true;

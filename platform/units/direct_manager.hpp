@@ -16,7 +16,7 @@ class DirectManager {
   DirectManager& operator=(const DirectManager&) = delete;
   ~DirectManager();
 
-  /// Both are empty if systemd does not answer within two seconds.
+  /// active_state() and sub_state() are empty if systemd does not answer within two seconds.
   [[nodiscard]] std::string active_state(const char* unit) const { return property(unit, "ActiveState"); }
   [[nodiscard]] std::string sub_state(const char* unit) const { return property(unit, "SubState"); }
   /// Empty if the unit has no job.

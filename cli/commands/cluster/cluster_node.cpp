@@ -99,7 +99,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
   const auto conf = need_place(shell, call);
   if (!conf) return tl::unexpected(conf.error());
-  // Before the pairing, which forgets the old machine's key.
+  // The vacancy is checked before the pairing, which forgets the old machine's key.
   const auto node = vacant_place(shell, *conf, name);
   if (!node) return tl::unexpected(node.error());
   if (call.has("dry-run")) {

@@ -35,7 +35,7 @@ ResourceUnits units_of_resources(const ClusterConfig& config, NodeId node) {
   return found;
 }
 
-/// The result has an examination of `units`, and of those that setup::check_newcomer() needs.
+/// Asks the new machine for its facts, including the state of `units`, pacemaker.service and duetd.service.
 Outcome<NodeFacts> examine_newcomer(Shell& shell, const std::string& name, std::set<std::string> units) {
   constexpr std::size_t units_at_once = 256;  // the most that a request may name
   units.insert({"pacemaker.service", "duetd.service"});
@@ -101,7 +101,7 @@ Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, co
     if (facts->cluster_runs) shell.note(node.name + ": Stopping the one-node ring of corosync's package...\n");
     if (!released.empty())
       shell.note(fmt::format("{}: Disabling and stopping {}...\n", node.name, join(released, ", ")));
-    // Not through order(), whose line "Successfully destroyed cluster" would mislead here.
+    // order() is bypassed, because its line "Successfully destroyed cluster" would mislead here.
     const auto cleared = shell.setup(ControlNodes{ClusterVerb::destroy, {node.name}, false, released});
     if (!cleared) return tl::unexpected(cleared.error());
     if (auto wrong = failure_of(*cleared)) return failure(std::move(*wrong));

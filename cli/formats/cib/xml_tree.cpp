@@ -15,7 +15,7 @@ bool looks_like_xml(std::string_view text) {
 }
 
 Outcome<XmlElement> parse_xml(std::string_view text) {
-  // These admit a CIB that is somewhat too large, so that `import` and `verify` can still report on it.
+  // The quotas admit a CIB that is somewhat too large, so that `import` and `verify` can still report on it.
   constexpr std::size_t objects = 4 * limits::resources;
   constexpr std::size_t constraints = 2 * limits::constraints;
   constexpr std::size_t values = 50 * limits::resources;

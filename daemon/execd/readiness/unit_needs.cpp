@@ -18,7 +18,7 @@ bool lacks_path(const UnitSurroundings& around, const std::string& path) {
   return is_missing(path, around.later, around.root_directory);
 }
 
-/// A number needs no entry, and a lookup that fails has found nothing out.
+/// Whether the user or group is known not to exist. A numeric id or a failed lookup does not count.
 template <class Entry>
 bool lacks_account(const std::string& name, int (*look_up)(const char*, Entry*, char*, std::size_t, Entry**)) {
   Entry entry{};
