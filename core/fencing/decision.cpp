@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/schedule.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet {
@@ -13,9 +14,6 @@ namespace duet {
 namespace {
 
 using Cause = std::optional<FenceRequest>;
-
-/// Slots that the node which is not the coordinator waits when both must be fenced: two more than the other (S5).
-constexpr int mutual_wait_slots = 3;
 
 /// Against one known boot of the peer. This ends a loop in which something powers the fenced node on again, and still
 /// lets a node reboot while its peer is being repaired.
@@ -39,22 +37,26 @@ FenceVeto veto_of_automatic_fencing(const FenceInputs& in) {
 
 // ---- which cause holds
 
-FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why) {
-  return {in.target.id, in.target.name, in.target.state.incarnation.boot, cause, std::move(why)};
+FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why, Contest contest) {
+  FenceRequest request{in.target.id, in.target.name, in.target.state.incarnation.boot, cause, std::move(why)};
+  request.race = in.race;
+  request.race.is_coordinator = in.self.is_coordinator;
+  request.race.contest = contest;
+  return request;
 }
 
 /// Causes (b) and (d): a failed stop, or on-fail=fence.
 Cause demanded_cause(const FenceInputs& in) {
   if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
-  FenceRequest request{in.target.id, in.target.name, in.demand->boot, in.demand->cause, in.demand->why};
   // If both have a failed stop, the one that failed first is being powered off by now. If it is not, the two must not
   // strike at the same moment (S5).
-  request.delayed = in.self.is_targeted;
-  request.wait = (in.self.is_coordinator ? 1 : mutual_wait_slots) * slot_length(in.race);
+  FenceRequest request =
+      request_for(in, in.demand->cause, in.demand->why, in.self.is_targeted ? Contest::both_failed : Contest::none);
+  request.boot = in.demand->boot;
   // An order against this node that the peer cancelled when they met may still strike for F_max (S5). The peer's first
   // message after that ends the wait; a timer could end it during a new cut.
   const bool just_met = in.target.heard && *in.target.heard < in.self.group_changed_at + in.race.delay / 2;
-  if (just_met && !request.delayed && !in.begun) return std::nullopt;
+  if (just_met && !in.self.is_targeted && !in.begun) return std::nullopt;
   return request;
 }
 
@@ -103,9 +105,7 @@ bool is_silent_member(const FenceInputs& in) {
 /// Cause (c).
 Cause silence(const FenceInputs& in, bool holds, const char* why) {
   if (!holds || in.target.in_maintenance) return std::nullopt;
-  FenceRequest request = request_for(in, CauseKind::silent, why);
-  wait_for_slot(in.race, request);
-  return request;
+  return request_for(in, CauseKind::silent, why, Contest::silence);
 }
 
 /// Its duetd may be stopped on purpose.
@@ -117,16 +117,12 @@ bool is_excused_at_startup(const FenceTarget& target) {
 Cause startup_cause(const FenceInputs& in) {
   const bool early = !in.self.quorate_since || in.now - *in.self.quorate_since < in.options.startup_fence_wait;
   if ((early && !mutant::active("M16")) || is_excused_at_startup(in.target)) return std::nullopt;
-  FenceRequest request = request_for(in, CauseKind::startup, "peer has not been seen by the cluster");
-  wait_for_slot(in.race, request);
-  return request;
+  return request_for(in, CauseKind::startup, "peer has not been seen by the cluster", Contest::silence);
 }
 
 /// Cause (a). It also holds for a node in maintenance.
 Cause lost_cause(const FenceInputs& in) {
-  FenceRequest request = request_for(in, CauseKind::lost, in.target.state.why);
-  wait_after_loss(in.race, in.now, request);
-  return request;
+  return request_for(in, CauseKind::lost, in.target.state.why, Contest::loss);
 }
 
 Cause membership_cause(const FenceInputs& in) {
@@ -178,7 +174,7 @@ bool attempt_continues(const FenceInputs& in, const Cause& cause) {
 FenceRequest continued_attempt(const FenceInputs& in) {
   FenceRequest request = *in.begun;
   if (whereabouts_of(in.target) == Whereabouts::machine_lost && !mutant::active("TM9")) {
-    request.late_slots = lost_cause(in)->late_slots;
+    request.race = lost_cause(in)->race;
   }
   return request;
 }
@@ -193,7 +189,7 @@ bool may_fence_automatically(const ClusterConfig& config, const ClusterOptions& 
 FenceDecision decide_fencing(const FenceInputs& in) {
   if (const FenceVeto veto = veto_of_any_fencing(in); veto != FenceVeto::none) return {std::nullopt, veto};
   if (in.ordered) {
-    FenceRequest request = request_for(in, CauseKind::administrator, "an administrator asked for it");
+    FenceRequest request = request_for(in, CauseKind::administrator, "an administrator asked for it", Contest::none);
     request.action = *in.ordered;
     return {std::move(request)};
   }
@@ -203,11 +199,12 @@ FenceDecision decide_fencing(const FenceInputs& in) {
   if (attempt_continues(in, cause)) return {continued_attempt(in)};
   if (!cause) return {};
   // During a stall nobody knows since when the peer has been alone, so a node that may lose the race waits (S5).
-  if (cause->delayed && !in.begun && in.self.stream_stalled) return {std::nullopt, FenceVeto::stream_stalled};
+  if (!in.begun && in.self.stream_stalled && lets_peer_go_first(cause->race, in.now)) {
+    return {std::nullopt, FenceVeto::stream_stalled};
+  }
   // Behind a lasting cut, a peer that is rebooted would start alone in its turn, and fence this node.
   const bool stays_off = in.lone_start && cause->cause == CauseKind::startup && !in.target.in_ring;
   cause->action = stays_off && !mutant::active("PM33") ? FenceAction::off : in.options.stonith_action;
-  cause->fallback_wait = fallback_wait(in.race, *cause);
   return {std::move(cause)};
 }
 

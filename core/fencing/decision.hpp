@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether the peer is to be fenced now, why, and after which wait: the closed list of causes of S4 as a pure function.
+// Whether the peer is to be fenced now, and why: the closed list of causes of S4 as a pure function.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 
-#include "core/fencing/race.hpp"
+#include "core/fencing/request.hpp"
 #include "core/model/plan.hpp"
 
 namespace duet {

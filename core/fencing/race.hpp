@@ -1,27 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-// When two nodes fence each other, one must be off before the other strikes (S5). Each has a slot (ADR 0037):
-//
-//   delays after the loss   0          1              2          3           4          5           6 ...
-//                           favoured   not favoured   lower id   higher id   lower id   higher id   lower id
-//                                                     `- if it cannot know -´
-//                                                                `- a node that missed its slot takes its next one
-//
-// After a failure a node uses the rest of its first slot, and then each slot of its id.
+// What a node knows about the fencing race with its peer. schedule.hpp computes the time of each power-off from it.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
-#include "core/fencing/fencer.hpp"
+#include "core/base/limits.hpp"
+#include "core/fencing/device.hpp"
 
 namespace duet {
 
 /// priority-fencing-delay, or its default.
-[[nodiscard]] Duration fence_delay(const ClusterOptions& options);
+[[nodiscard]] inline Duration fence_delay(const ClusterOptions& options) {
+  return options.priority_fencing_delay.value_or(limits::fence_delay_default);
+}
 
 struct PeerLoss {
   Instant reported;           ///< by corosync; the slots count from here
   Instant in_time_until;      ///< a wait that begins later would reach into the next slot
   bool after_timeout = true;  ///< a silence came first, so a peer that runs has noticed the loss at the same time
+};
+
+/// Why the target may be fencing this node at the same time.
+enum class Contest : std::uint8_t {
+  none,
+  both_failed,  ///< an operation has failed on each node
+  silence,      ///< the target is silent, or has not been seen since the start
+  loss,         ///< corosync has lost the target's machine
+};
+
+/// What a fence device has shown about the race.
+enum class RaceProof : std::uint8_t {
+  none,
+  one_host,  ///< one duet-virtd runs both nodes and lets only one win
+  cut_off,   ///< that host also sees that no request can come from the target
+  off,       ///< trusted devices report the target as off
 };
 
 struct FenceRace {
@@ -32,22 +45,17 @@ struct FenceRace {
   Duration delay{0};  ///< fence_delay(); 0: there are no slots
   bool delay_is_configured = false;
   DelaySpread devices = {};
-  bool yields = false;  ///< the ring stalled while the preferred survivor ran, so that node may be late
-  bool leaves = false;  ///< this node is shutting down: if it won the race, no node would be left to serve
+  bool yields = false;             ///< the ring stalled while the preferred survivor ran, so that node may be late
+  bool leaves = false;             ///< this node is shutting down: if it won the race, no node would be left to serve
+  bool peer_was_favoured = false;  ///< in the last common state, whether or not the peer goes by that state
+  bool was_paused = false;         ///< this node stood still between the peer's last tick and the loss
+  bool is_coordinator = false;
+  Contest contest = Contest::none;
 };
 
 /// The delays of the devices are added to each slot, so that they cannot make up for it.
-[[nodiscard]] Duration slot_length(const FenceRace& race);
-/// Sets the wait of this node's slot, counted from now.
-void wait_for_slot(const FenceRace& race, FenceRequest& request);
-/// The same for a machine that corosync has lost, counted from that loss.
-void wait_after_loss(const FenceRace& race, Instant now, FenceRequest& request);
-/// The first of these slots that does not begin before `earliest`.
-[[nodiscard]] Instant next_slot(const LateSlots& slots, Instant origin, Instant earliest);
-/// When a power-off that follows a failed one may begin, at `earliest` or later.
-[[nodiscard]] Instant next_turn(const LateSlots& slots, Instant origin, Instant earliest);
-/// If the first level fails on both nodes, as fence_kdump usually does, the delays of the later levels must not make up
-/// for the slots either.
-[[nodiscard]] Duration fallback_wait(const FenceRace& race, const FenceRequest& request);
+[[nodiscard]] inline Duration slot_length(const FenceRace& race) {
+  return race.delay == Duration{0} ? Duration{0} : race.delay + race.devices.first;
+}
 
 }  // namespace duet

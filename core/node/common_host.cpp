@@ -2,7 +2,6 @@
 // See common_host.hpp.
 #include "core/node/common_host.hpp"
 
-#include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/fence_cover.hpp"
 
@@ -23,9 +22,10 @@ std::optional<DeviceStep> CommonHostCheck::sole_host_step(NodeId node) const {
 /// The fencer asks about the peer, and this about the own machine. The host adds a notice to each answer "on". Only
 /// those count that arrive during this wait, because a machine may have been migrated since the last one.
 void CommonHostCheck::poll(NodeId target) {
+  PowerStates& states = fencer_.power_states();
   if (proof_ && proof_->is_complete()) fencer_.rely_on_host(proof_->peer_is_cut_off());
   if (!fencer_.could_rely_on_host()) {
-    if (proof_) step_.execute(CancelRun{proof_->run()});
+    for (const std::uint64_t run : states.drop(PowerStates::Reason::own_host)) step_.execute(CancelRun{run});
     proof_.reset();
     return;
   }
@@ -33,9 +33,8 @@ void CommonHostCheck::poll(NodeId target) {
   const auto own = sole_host_step(self());
   const auto theirs = own ? sole_host_step(target) : std::nullopt;
   if (!theirs) return;
-  proof_.emplace(own->plug, theirs->plug, runs_.take());
-  step_.execute(
-      agent_call(*own, step_.identity().name, own->status_action, limits::fence_status_timeout, proof_->run()));
+  proof_.emplace(own->plug, theirs->plug);
+  step_.execute(states.ask(PowerStates::Reason::own_host, *own, step_.identity().name, runs_.take()));
 }
 
 }  // namespace duet::node

@@ -162,7 +162,7 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
         TraceKind::decision,
         {{"rule", "device_answered"}, {"action", "monitor"}, {"device", id}, {"run", std::to_string(ended.run)}});
   }
-  if (healthy) fencer_.know_answer_time(id, std::chrono::milliseconds{ended.outcome.took_ms});
+  if (healthy) fencer_.power_states().know_answer_time(id, std::chrono::milliseconds{ended.outcome.took_ms});
   if (healthy) ask_for_list(config, device);
 }
 

@@ -99,7 +99,7 @@ void FenceController::report(const FencerNote& note) {
       text["delay_ms"] = std::to_string(note.delay / 1ms);
       if (note.slot_wait > Duration{0}) {
         text["slot_ms"] = std::to_string(note.slot_wait / 1ms);
-        text["longest_ms"] = std::to_string(note.request.late_slots.retry / 1ms);
+        text["longest_ms"] = std::to_string(note.longest_slot_wait / 1ms);
       }
       return step_.trace(TraceKind::fence_delay, text);
     case FencerNote::Kind::dispatch:

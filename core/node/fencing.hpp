@@ -30,6 +30,7 @@ class FenceController : public Component {
   void on_executor_lost() override;
   void on_config_changed() override { fencer_.retry_now(now()); }
   void on_fence_agent_ended(const RunEnded& ended) override;
+  void check() const override { fencer_.check(); }
 
  private:
   void execute(NodeId target, ExecRequest request);

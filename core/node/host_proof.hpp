@@ -15,9 +15,8 @@ namespace duet {
 
 class HostProof {
  public:
-  /// `run`: the query about this node's own machine.
-  HostProof(std::string own_plug, std::string peer_plug, std::uint64_t run)
-      : own_plug_{std::move(own_plug)}, peer_plug_{std::move(peer_plug)}, run_{run} {}
+  HostProof(std::string own_plug, std::string peer_plug)
+      : own_plug_{std::move(own_plug)}, peer_plug_{std::move(peer_plug)} {}
 
   /// `notice` says that a machine runs on its sender.
   void heard(const xvm::Notice& notice) {
@@ -31,13 +30,11 @@ class HostProof {
   }
   [[nodiscard]] bool is_complete() const { return own_heard_ && peer_heard_ && !contradicted_; }
   [[nodiscard]] bool peer_is_cut_off() const { return peer_cut_off_; }
-  [[nodiscard]] std::uint64_t run() const { return run_; }
 
  private:
   using Lock = std::pair<std::uint64_t, std::uint32_t>;  ///< the daemon, and its lane
   std::string own_plug_;
   std::string peer_plug_;
-  std::uint64_t run_;
   std::optional<Lock> lock_;
   bool own_heard_ = false;
   bool peer_heard_ = false;

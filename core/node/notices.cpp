@@ -7,10 +7,8 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
-#include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
-#include "core/fencing/answer.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/xvm/host_mark.hpp"
 
@@ -18,8 +16,7 @@ namespace duet::node {
 
 namespace {
 
-constexpr Duration notice_rest = 1s;  ///< between two checks, however many notices arrive
-constexpr Duration off_holds = 1s;    ///< after that the machine may have been started again
+constexpr Duration off_holds = 1s;  ///< after that the machine may have been started again
 
 }  // namespace
 
@@ -48,7 +45,7 @@ std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const
     for (DeviceStep& step : level.steps) {
       if (is_named(step) && step.off_trust != OffTrust::none) step.off_trust = OffTrust::full;
     }
-    const auto is_trusted = [this](const DeviceStep& step) { return fencer_.trusts_off(step, true); };
+    const auto is_trusted = [this](const DeviceStep& step) { return states_.trusts_off(step, true); };
     if (std::ranges::all_of(level.steps, is_trusted)) return std::move(level.steps);
   }
   return {};
@@ -87,36 +84,37 @@ void PowerStateCheck::poll() {
   if (check_ && is_over(*check_)) end_check();
   if (next_ && (is_settled(*next_) || fencer_.begun())) next_.reset();
   if (!check_ && next_) {
-    if (now() < rest_until_ && !mutant::active("PM5")) return step_.wake_at(rest_until_);
-    rest_until_ = now() + notice_rest;
+    const Instant allowed = states_.next_allowed(PowerStates::Reason::notice);
+    if (now() < allowed && !mutant::active("PM5")) return step_.wake_at(allowed);
     begin(*std::exchange(next_, std::nullopt));
   }
-  if (check_ && check_->run == 0 && !check_->steps.empty()) ask_next_supply();
+  if (check_ && !states_.is_asking(reason()) && !check_->steps.empty()) ask_next_supply();
 }
 
 void PowerStateCheck::begin(Suspicion suspicion) {
   DUET_INVARIANT(!check_ && !suspicion.steps.empty());
-  check_ = Check{std::move(suspicion), 0, heartbeat_.next_number()};
+  check_ = Check{std::move(suspicion), heartbeat_.next_number()};
+  states_.spend(reason(), now());
   heartbeat_.send_now();
   heartbeat_.poll();
   ask_next_supply();
 }
 
 void PowerStateCheck::ask_next_supply() {
-  const DeviceStep& step = check_->steps.front();
-  check_->run = runs_.take();
-  const Duration timeout = check_->by_silence ? step.status_timeout : limits::fence_status_timeout;
-  step_.execute(agent_call(step, name_of(check_->target), step.status_action, timeout, check_->run));
+  step_.execute(states_.ask(reason(), check_->steps.front(), name_of(check_->target), runs_.take()));
 }
 
 void PowerStateCheck::on_fence_agent_ended(const RunEnded& ended) {
-  if (!check_ || check_->run != ended.run) return;
-  check_->run = 0;
-  if (!exited_with(ended.outcome, status_off) && !mutant::active(check_->by_silence ? "PM14" : "PM4")) {
-    return dismiss(exited_with(ended.outcome, status_on) ? "its fence device reports it as on"
-                                                         : "its fence device does not report it as off");
+  using Reading = PowerStates::Reading;
+  if (!check_) return;
+  const auto reading = states_.read(reason(), ended.run, ended.outcome, xvm::names_duet_virtd(ended.output));
+  if (!reading) return;
+  const bool says_off = reading == Reading::off || reading == Reading::untrusted_off;
+  if (!says_off && !mutant::active(check_->by_silence ? "PM14" : "PM4")) {
+    return dismiss(reading == Reading::on ? "its fence device reports it as on"
+                                          : "its fence device does not report it as off");
   }
-  if (!fencer_.trusts_off(check_->steps.front(), xvm::names_duet_virtd(ended.output)) && !mutant::active("PM22")) {
+  if (reading == Reading::untrusted_off && !mutant::active("PM22")) {
     return dismiss("the answer 'off' of its fence device is not known to be exact");
   }
   check_->off.push_back(std::move(check_->steps.front()));
@@ -151,7 +149,7 @@ void PowerStateCheck::dismiss(const std::string& why) {
 }
 
 void PowerStateCheck::end_check() {
-  if (check_->run != 0) step_.execute(CancelRun{check_->run});
+  for (const std::uint64_t run : states_.drop(reason())) step_.execute(CancelRun{run});
   check_.reset();
 }
 
@@ -161,7 +159,7 @@ std::optional<FenceRequest> PowerStateCheck::cause() const {
 }
 
 void PowerStateCheck::on_executor_connected(const ExecWelcome& /*welcome*/) {
-  if (check_) check_->run = 0;
+  if (check_) states_.drop(reason());
 }
 
 void PowerStateCheck::on_pause() {
@@ -169,7 +167,7 @@ void PowerStateCheck::on_pause() {
 }
 
 void PowerStateCheck::check() const {
-  DUET_INVARIANT(!check_ || (check_->steps.empty() ? check_->run == 0 : !check_->acted_on));
+  DUET_INVARIANT(!check_ || (check_->steps.empty() ? !states_.is_asking(reason()) : !check_->acted_on));
   DUET_INVARIANT(!next_ || (!next_->steps.empty() && !next_->by_silence));
 }
 

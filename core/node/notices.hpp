@@ -28,6 +28,7 @@ class PowerStateCheck : public Component {
   PowerStateCheck(Services& services, Heartbeat& heartbeat, const EvidenceLog& evidence, RefutedDevices& refuted)
       : Component{services},
         fencer_{services.fencer},
+        states_{services.fencer.power_states()},
         runs_{services.fence_runs},
         heartbeat_{heartbeat},
         evidence_{evidence},
@@ -49,12 +50,14 @@ class PowerStateCheck : public Component {
 
  private:
   struct Check : Suspicion {
-    std::uint64_t run = 0;   ///< the open question; 0: none
     std::uint64_t tick = 0;  ///< the first own tick that is sent after the check, or its second round, began
     bool one_tick_back = false;
     bool acted_on = false;             ///< a fencing has begun since all supplies were off
     std::vector<DeviceStep> off = {};  ///< the supplies that have answered
   };
+  [[nodiscard]] PowerStates::Reason reason() const {
+    return check_->by_silence ? PowerStates::Reason::overdue : PowerStates::Reason::notice;
+  }
   void follow_hosts();
   [[nodiscard]] std::vector<DeviceStep> noticed_steps(const Node& target, const xvm::Notice& notice) const;
   [[nodiscard]] bool is_settled(const Suspicion& suspicion) const;
@@ -64,13 +67,13 @@ class PowerStateCheck : public Component {
   void end_check();
 
   const Fencer& fencer_;
+  PowerStates& states_;
   FenceRuns& runs_;
   Heartbeat& heartbeat_;
   const EvidenceLog& evidence_;
   RefutedDevices& refuted_;
   std::optional<Check> check_;        ///< in progress, or a cause
   std::optional<Suspicion> next_;     ///< the newest notice that has arrived meanwhile
-  Instant rest_until_;                ///< no notice is checked before this
   std::vector<Attributes> followed_;  ///< the hosts of the last FollowNotices
 };
 

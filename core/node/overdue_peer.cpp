@@ -21,7 +21,7 @@ std::vector<DeviceStep> OverduePeerCheck::power_state_steps(const Node& target) 
   const auto tells_power_state = [this](const DeviceStep& step) {
     // A reset leaves no state to ask about.
     const FenceAgent* agent = find_agent(fencer_.agents(), step.agent);
-    return agent != nullptr && agent->offers("status") && !step.resets && fencer_.trusts_off(step, met_duet_virtd_);
+    return agent != nullptr && agent->offers("status") && !step.resets && states_.trusts_off(step, met_duet_virtd_);
   };
   for (DeviceLevel& level : device_levels(config_.effective(), target, {}, state_, fencer_.agents())) {
     std::erase_if(level.steps, [](const DeviceStep& step) { return step.heuristic; });
@@ -42,7 +42,7 @@ void OverduePeerCheck::poll(NodeId target) {
   const auto heard = peer_.last_heard(target);
   const bool expected = node.membership == Membership::joined && view_.in_group(target) && heard;
   if (!expected || !heartbeat_.is_fresh() || channel_.is_solo() || !power_.is_idle() || fencer_.begun()) return;
-  const Instant allowed = mutant::active("PM15") ? Instant{} : queries_.next_allowed();
+  const Instant allowed = mutant::active("PM15") ? Instant{} : states_.next_allowed(PowerStates::Reason::overdue);
   const Instant due = std::max(*heard + heartbeat_overdue_after, allowed);
   if (now() < due) return step_.wake_at(due);
   if (!config_.options().power_state_check || config_.fencing_is_cancelled(target)) return;
@@ -50,7 +50,6 @@ void OverduePeerCheck::poll(NodeId target) {
   const Node* config = config_.effective().node(target);
   auto steps = config == nullptr ? std::vector<DeviceStep>{} : power_state_steps(*config);
   if (steps.empty()) return;
-  queries_.spend(now());
   power_.begin({.target = target,
                 .boot = node.incarnation.boot,
                 .text = "lost: it is silent, and its fence device reports it as off",

@@ -5,7 +5,6 @@
 
 #include <vector>
 
-#include "core/fencing/query_budget.hpp"
 #include "core/node/notices.hpp"
 
 namespace duet::node {
@@ -13,7 +12,11 @@ namespace duet::node {
 class OverduePeerCheck : public Component {
  public:
   OverduePeerCheck(Services& services, const Heartbeat& heartbeat, PowerStateCheck& power)
-      : Component{services}, fencer_{services.fencer}, heartbeat_{heartbeat}, power_{power} {}
+      : Component{services},
+        fencer_{services.fencer},
+        states_{services.fencer.power_states()},
+        heartbeat_{heartbeat},
+        power_{power} {}
 
   void poll(NodeId target);
   void on_fence_agent_ended(const RunEnded& ended) override;
@@ -23,9 +26,9 @@ class OverduePeerCheck : public Component {
   [[nodiscard]] std::vector<DeviceStep> power_state_steps(const Node& target) const;
 
   const Fencer& fencer_;
+  PowerStates& states_;
   const Heartbeat& heartbeat_;
   PowerStateCheck& power_;
-  QueryBudget queries_;          ///< keeps a management controller from being flooded
   bool met_duet_virtd_ = false;  ///< fence_xvm is worth asking; each answer must still come from duet-virtd
 };
 

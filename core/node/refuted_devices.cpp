@@ -25,11 +25,11 @@ void RefutedDevices::load(const StoreImage& stored) {
   for (const FenceDevice& device : config_.effective().devices) {
     if (records_.contains(record_of(device))) devices_.insert(device.id);
   }
-  fencer_.distrust(devices_);
+  states_.distrust(devices_);
 }
 
 void RefutedDevices::poll() {
-  if (const auto answer = fencer_.take_off_answer()) said_off(*answer);
+  if (const auto answer = states_.take_off_answer()) said_off(*answer);
 }
 
 void RefutedDevices::said_off(const OffAnswer& answer) {
@@ -88,7 +88,7 @@ void RefutedDevices::on_config_changed() {
     records_.erase(record);
     writes_.enqueue({StoreDevice{record, false}});
   }
-  fencer_.distrust(devices_);
+  states_.distrust(devices_);
 }
 
 std::vector<std::string> RefutedDevices::warnings() const {

@@ -22,7 +22,7 @@ class RefutedDevices : public Component {
   static constexpr std::string_view report_detail = "it has reported a running node as off";
 
   RefutedDevices(Services& services, const Heartbeat& heartbeat)
-      : Component{services}, fencer_{services.fencer}, heartbeat_{heartbeat} {}
+      : Component{services}, states_{services.fencer.power_states()}, heartbeat_{heartbeat} {}
 
   void load(const StoreImage& stored);
   void poll();
@@ -45,7 +45,7 @@ class RefutedDevices : public Component {
   };
   [[nodiscard]] ObjectId record_of(const FenceDevice& device) const;
 
-  Fencer& fencer_;
+  PowerStates& states_;
   const Heartbeat& heartbeat_;
   std::map<ObjectId, Claim> claims_;  ///< by device: the newest boot that it has called off
   std::uint64_t tick_back_ = 0;       ///< the newest own tick that corosync has delivered

@@ -54,6 +54,7 @@ void FenceTurns::machine_lost(bool witnessed) {
 
 void FenceTurns::peer_ticked() {
   loss_.reset();
+  was_paused_ = was_paused_ && !heartbeat_.is_fresh();  // the tick may be older than the pause
   if (!ring_stalled_) return;
   const NodeId favoured = planner_.favoured();
   ring_stalled_ = favoured == NodeId{} || !heartbeat_.is_agreed(favoured);
@@ -92,7 +93,9 @@ FenceRace FenceTurns::race_against(NodeId other) {
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
           .devices = planner_.device_delays(),
           .yields = ring_stalled_ && peer_was_favoured_,
-          .leaves = step_.is_shutting_down()};
+          .leaves = step_.is_shutting_down(),
+          .peer_was_favoured = peer_was_favoured_,
+          .was_paused = was_paused_};
 }
 
 }  // namespace duet::node

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // FenceTurns: remembers what decides this node's slot in a fencing race: who was favoured, and when the peer was lost.
-// core/fencing/race.hpp computes the wait from it.
+// core/fencing/schedule.hpp computes the wait from it.
 #pragma once
 
 #include <optional>
@@ -30,6 +30,7 @@ class FenceTurns : public Component {
   void machine_lost(bool witnessed);
   void machine_seen();
   void peer_ticked();
+  void on_pause() override { was_paused_ = was_paused_ || !loss_; }
 
   [[nodiscard]] FenceRace race_against(NodeId other);
 
@@ -43,6 +44,7 @@ class FenceTurns : public Component {
   std::optional<PeerLoss> loss_;    ///< from the loss of the peer's machine until its next tick
   bool seen_since_loss_ = false;    ///< corosync has seen the machine after `loss_`
   bool peer_was_favoured_ = false;  ///< in the last common state, agreed or not
+  bool was_paused_ = false;         ///< see FenceRace::was_paused
   bool ring_stalled_ = false;  ///< for one node while the other ran; holds through new rings, until both agree again
 };
 

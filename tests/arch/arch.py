@@ -11,7 +11,7 @@ What each rule protects:
   purity     the compiled core has no undefined symbol for I/O, time, chance or threads
   order      nothing in core depends on addresses, hashes, clocks or hidden state: equal inputs, equal outputs
   sizes      files, functions and lines stay small enough to read
-  fields     the classes of the node and the policy stay small enough to own their state
+  fields     the classes of the node, the policy and the fencer stay small enough to own their state
   comments   each file opens with its licence and what it is for
   mirror     each source of core has its test in the mirrored place
   words      no leftovers (to-do marks) in what is shipped

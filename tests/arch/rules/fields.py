@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""No class of core/node or core/policy has more than 20 fields. References count."""
+"""No class of core/node, core/policy or core/fencing has more than 20 fields. References count."""
 import re
 
 from .tree import CPP, line_of
@@ -42,7 +42,7 @@ class Fields:
     def find(tree):
         found = []
         for path in tree.select(*CPP, under=("core",)):
-            code = tree.code(path) if path.startswith(("core/node/", "core/policy/")) else ""
+            code = tree.code(path) if path.startswith(("core/node/", "core/policy/", "core/fencing/")) else ""
             for match in _TYPE.finditer(code):
                 count = sum(map(_is_field, _statements(code, match.end())))
                 if count > LIMIT:

@@ -27,8 +27,7 @@ TEST_CASE("fencer: without a usable device it waits, says so, and uses a repaire
 TEST_CASE("fencer: a device that is repaired during the delay does not shorten it", "[fencing][S5]") {
   FencerBench bench;
   const auto repaired = std::exchange(bench.levels, {});
-  bench.request.delayed = true;
-  bench.request.wait = 5s;
+  bench.go_second(5s);
   bench.want();
   CHECK(bench.advance().empty());
   bench.levels = repaired;
@@ -128,8 +127,7 @@ TEST_CASE("fencer: its progress tells the step, the tries that have ended and th
   FencerBench bench;
   const auto progress = [&] { return bench.fencer.progress(bench.now).value(); };
   CHECK_FALSE(bench.fencer.progress(bench.now));
-  bench.request.delayed = true;
-  bench.request.wait = 5s;
+  bench.go_second(5s);
   bench.want();
   const auto asked = bench.call();
   CHECK(progress().step == "querying the power state through vmfence");

@@ -15,7 +15,7 @@ struct FencerBench {
       {1,
        {DeviceStep{
            .device = "vmfence", .agent = "fence_xvm", .plug = {}, .parameters = {}, .off_trust = OffTrust::full}}}};
-  FenceRequest request{NodeId{4}, "server4", BootId{"b4"}, CauseKind::lost, "it left", FenceAction::reboot, false, {}};
+  FenceRequest request{NodeId{4}, "server4", BootId{"b4"}, CauseKind::lost, "it left", FenceAction::reboot};
 
   FencerBench() {
     for (const char* agent : {"fence_xvm", "fence_apc"}) {
@@ -23,6 +23,15 @@ struct FencerBench {
     }
   }
 
+  void go_second(Duration delay) { request.race = {.favoured = false, .delay = delay, .contest = Contest::silence}; }
+  /// corosync has just lost the peer.
+  void lose(FenceRace race) {
+    race.loss = PeerLoss{now, now};
+    race.delay = 5s;
+    race.contest = Contest::loss;
+    request.race = race;
+    want();
+  }
   void want() {
     fencer.want(
         request, [this] { return levels; }, now);
@@ -30,7 +39,9 @@ struct FencerBench {
   void want_nothing() { fencer.want(std::nullopt, {}, now); }
   std::vector<ExecRequest> advance(Duration by = Duration{0}) {
     now = now + by;
-    return fencer.advance(now, next_run);
+    auto requests = fencer.advance(now, next_run);
+    fencer.check();
+    return requests;
   }
   /// The one agent call that is made now.
   RunFenceAgent call(Duration by = Duration{0}) {

@@ -160,8 +160,7 @@ TEST_CASE("fencer: a host notice ends the delay: its target is off already", "[f
 
 TEST_CASE("fencer: the node that is not favoured goes at once only if the target is off", "[fencing][S5]") {
   FencerBench bench;
-  bench.request.delayed = true;
-  bench.request.wait = 5s;
+  bench.go_second(5s);
   bench.want();
   const auto asked = bench.call();
   CHECK(asked.action == "status");
@@ -192,7 +191,7 @@ TEST_CASE("fencer: the node that is not favoured goes at once only if the target
   SECTION("an administrator asks while it asks again: no more waiting, not for the answer either") {
     bench.end(asked, 0);
     const auto again = bench.call(500ms);
-    bench.request.delayed = false;
+    bench.request.race = {};
     bench.want();
     const auto requests = bench.advance(0ms);
     REQUIRE(requests.size() == 2);
@@ -207,7 +206,7 @@ TEST_CASE("fencer: the node that is not favoured goes at once only if the target
   }
   SECTION("an administrator asks meanwhile: no more waiting") {
     bench.end(asked, 0);
-    bench.request.delayed = false;
+    bench.request.race = {};
     bench.request.cause = CauseKind::administrator;
     bench.want();
     CHECK(bench.call().action == "off");
@@ -220,8 +219,7 @@ TEST_CASE("fencer: a target with two supplies counts as off only if both are", "
   const DeviceStep psu2{.device = "psu2", .agent = "fence_apc", .plug = {}, .parameters = {{"plug", "2"}}};
   bench.levels = {{1, {psu1, psu2}}};
   for (DeviceStep& supply : bench.levels[0].steps) supply.off_trust = OffTrust::full;
-  bench.request.delayed = true;
-  bench.request.wait = 5s;
+  bench.go_second(5s);
   bench.want();
   bench.end(bench.call(), 2);
   const auto second = bench.call();
@@ -269,7 +267,7 @@ TEST_CASE("fencer: a level succeeds only if all of its devices do, then the next
 TEST_CASE("fencer: a device that has called a running node off is tried last", "[fencing][PM28]") {
   FencerBench bench;
   bench.levels.push_back({2, {DeviceStep{.device = "psu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
-  bench.fencer.distrust({"vmfence"});
+  bench.fencer.power_states().distrust({"vmfence"});
   bench.want();
   const auto first = bench.call();
   CHECK(first.agent == "fence_apc");
@@ -289,8 +287,7 @@ TEST_CASE("fencer: the cause tells when it is due and how many devices are asked
     CHECK(notes.front().asked == 0);
   }
   SECTION("the other one is favoured") {
-    bench.request.delayed = true;
-    bench.request.wait = 5s;
+    bench.go_second(5s);
     bench.want();
     CHECK(bench.fencer.take_notes().front().delay == 7s);
   }
@@ -300,7 +297,7 @@ TEST_CASE("fencer: the cause tells when it is due and how many devices are asked
     CHECK(bench.fencer.take_notes().front().delay == 0s);
   }
   SECTION("both supplies are asked") {
-    bench.request.delayed = true;
+    bench.go_second(0s);
     bench.want();
     CHECK(bench.fencer.take_notes().front().asked == 2);
   }

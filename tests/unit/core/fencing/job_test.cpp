@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // What follows a failed power-off keeps to this node's slots.
-#include "core/fencing/race.hpp"
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -11,13 +10,6 @@ namespace {
 struct RacingFencer : FencerBench {
   Instant lost = now;
 
-  void lose(FenceRace race) {
-    race.loss = PeerLoss{now, now};
-    race.delay = 5s;
-    wait_after_loss(race, now, request);
-    request.fallback_wait = fallback_wait(race, request);
-    want();
-  }
   void add_level(Duration agent_delay = 0s) {
     levels.push_back(
         {2, {{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}, .agent_delay = agent_delay}}});

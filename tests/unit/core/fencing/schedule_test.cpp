@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The slots of a fencing race, as tables.
-#include "core/fencing/race.hpp"
+#include "core/fencing/schedule.hpp"
 
 #include "tests/catch.hpp"
 
 namespace duet {
 
-TEST_CASE("race: the wait of each slot", "[fencing][S5]") {
+TEST_CASE("schedule: the wait of each slot", "[fencing][S5]") {
   struct Row {
     FenceRace race;
     Duration wait;
@@ -23,15 +23,17 @@ TEST_CASE("race: the wait of each slot", "[fencing][S5]") {
       {{.has_lower_id = true, .delay = 5s, .devices = {2s, 3s}}, 14s, 4900ms, 6s},
       {{.favoured = false, .delay = 0s, .delay_is_configured = true, .devices = {2s, 3s}}, 0s, {}, 0s},
   }));
-  FenceRequest request;
-  wait_after_loss(row.race, Instant{100s}, request);
-  CHECK(request.wait == row.wait);
-  CHECK(request.delayed == (row.race.favoured != true));
-  CHECK(request.arbitrated_wait == row.behind_one_host);
-  CHECK(fallback_wait(row.race, request) == row.fallback);
+  FenceRace race = row.race;
+  race.contest = Contest::loss;
+  const Instant now{100s};
+  CHECK(power_off_window(race, {.raised = now}).earliest == now + row.wait);
+  CHECK(lets_peer_go_first(race, now) == (race.favoured != true));
+  CHECK(power_off_window(race, {.raised = now, .proof = RaceProof::one_host}).earliest ==
+        now + row.behind_one_host.value_or(row.wait));
+  CHECK(pause_before(race, {.after = PowerOff::After::failed_level, .attempts = 1, .level = 1}) == row.fallback);
 }
 
-TEST_CASE("race: a wait that begins late still ends in a slot of this node", "[fencing][S5][PM11]") {
+TEST_CASE("schedule: a wait that begins late still ends in a slot of this node", "[fencing][S5][PM11]") {
   struct Row {
     bool favoured;
     bool has_lower_id;
@@ -48,12 +50,13 @@ TEST_CASE("race: a wait that begins late still ends in a slot of this node", "[f
       {false, true, 3s, 61s, 9s},
   }));
   const Instant lost{100s};
-  FenceRequest request;
-  wait_after_loss({row.has_lower_id, row.favoured, PeerLoss{lost, lost + row.in_time_for}, 5s}, lost + row.since_loss,
-                  request);
-  CHECK(request.wait == row.wait);
-  CHECK(request.delayed);
-  CHECK_FALSE(request.arbitrated_wait);
+  const Instant now = lost + row.since_loss;
+  FenceRace race{row.has_lower_id, row.favoured, PeerLoss{lost, lost + row.in_time_for}, 5s};
+  race.contest = Contest::loss;
+  CHECK(lets_peer_go_first(race, now));
+  for (const RaceProof proof : {RaceProof::none, RaceProof::one_host}) {
+    CHECK(power_off_window(race, {.raised = now, .proof = proof}).earliest == now + row.wait);
+  }
 }
 
 }  // namespace duet

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // A dead device gives way to the next level within seconds, and a slow one does not.
-#include "core/fencing/race.hpp"
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -10,7 +9,7 @@ namespace {
 struct TwoLevelFencer : FencerBench {
   TwoLevelFencer() {
     levels.push_back({2, {DeviceStep{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
-    fencer.know_answer_time("vmfence", 20ms);
+    fencer.power_states().know_answer_time("vmfence", 20ms);
   }
   void time_out(const RunFenceAgent& asked) {
     now = now + asked.timeout;
@@ -62,9 +61,8 @@ TEST_CASE("fencer silence: a device that answers keeps its whole timeout", "[fen
 
 TEST_CASE("fencer silence: the limit follows the device's usual time", "[fencing][TM5]") {
   TwoLevelFencer bench;
-  bench.fencer.know_answer_time("vmfence", 4s);
-  bench.request.delayed = true;
-  bench.request.wait = 4s;
+  bench.fencer.power_states().know_answer_time("vmfence", 4s);
+  bench.go_second(4s);
   bench.want();
   bench.time_out(bench.call());
   bench.time_out(bench.call(500ms));
@@ -75,8 +73,7 @@ TEST_CASE("fencer silence: the limit follows the device's usual time", "[fencing
 TEST_CASE("fencer silence: after a wait without an answer the next level begins in the same slot", "[fencing][S5]") {
   TwoLevelFencer bench;
   const Instant lost = bench.now;
-  wait_after_loss({.favoured = false, .loss = PeerLoss{lost, lost}, .delay = 5s}, lost, bench.request);
-  bench.want();
+  bench.lose({.favoured = false});
   bench.time_out(bench.call());
   bench.time_out(bench.call(500ms));
   SECTION("dead") {
@@ -106,7 +103,7 @@ TEST_CASE("fencer silence: nothing is asked beside a power-off that cannot give 
     bench.fencer.know_agent("fence_xvm", {.actions = {"off"}});
   }
   SECTION("the next level has called a running node off") {
-    bench.fencer.distrust({"pdu"});
+    bench.fencer.power_states().distrust({"pdu"});
   }
   bench.want();
   CHECK(bench.call().timeout == 60s);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // While a host holds the power-off, the fencer stays with that device.
-#include "core/fencing/race.hpp"
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -16,9 +15,7 @@ struct HeldFencer : FencerBench {
   /// Begins anew, with a loss at this moment. Returns the first power-off.
   RunFenceAgent race(bool favoured, bool lower_id) {
     want_nothing();
-    wait_after_loss({.has_lower_id = lower_id, .favoured = favoured, .loss = PeerLoss{now, now}, .delay = 5s}, now,
-                    request);
-    want();
+    lose({.has_lower_id = lower_id, .favoured = favoured});
     if (favoured) return call();
     end(call(), 0);
     fencer.rely_on_host();

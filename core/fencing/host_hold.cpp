@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// See host_hold.hpp.
+#include "core/fencing/host_hold.hpp"
+
+#include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr const char* hold_parameter = "report_hold";
+constexpr std::int32_t exit_held = 4;       ///< only of an agent that declares that parameter
+constexpr std::int32_t exit_rejoining = 5;  ///< the same, but the pause is over
+/// So long after the host's last word, a failure says nothing about the hold: the agent was killed, or only the host of
+/// the other node has answered, which does not know the machine.
+constexpr Duration hold_outlasts = 5s;
+/// Longer than any hold that duet-virtd can be configured for.
+constexpr Duration hold_believed = 11min;
+
+bool reports_holds(const FenceAgent* agent) {
+  return agent != nullptr && agent->declares(hold_parameter);
+}
+
+}  // namespace
+
+void HostHold::ask_for_report(const FenceAgent* agent, RunFenceAgent& order) {
+  if (reports_holds(agent)) order.parameters[hold_parameter] = "1";
+}
+
+std::optional<PowerOff::After> HostHold::read(const FenceAgent* agent, const OpOutcome& outcome, Instant now) {
+  const bool rejoining = exited_with(outcome, exit_rejoining);
+  const bool held = (rejoining || exited_with(outcome, exit_held)) && reports_holds(agent);
+  if (held && !hold_) hold_ = Hold{now, now};
+  if (held) hold_->last = now;
+  if (!hold_) return std::nullopt;
+  const bool failed = mutant::active("TM8") ? outcome.status != OpStatus::done : !exited_with(outcome, 0);
+  const bool unanswered = failed && now - hold_->last < hold_outlasts;
+  if (!(held || unanswered) || now - hold_->first > hold_believed || mutant::active("HM10")) {
+    hold_.reset();
+    return std::nullopt;
+  }
+  // A paused node cannot strike, but one that has resumed can, and the hold may end in its slot (S5). The fencer waits
+  // only once: by then the peer has had its turn, and the host bounds a series of jobs only while the requests go on.
+  return rejoining && !hold_->waited_for_slot ? PowerOff::After::resume : PowerOff::After::pause;
+}
+
+}  // namespace duet

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// HostHold: a host that has paused a node for a job holds the power-off, and says so at once. That is neither a success
+// nor a failure. The fencer asks the same device again, so that no timeout runs, no later level strikes and no back-off
+// grows.
+#pragma once
+
+#include <optional>
+
+#include "core/fencing/schedule.hpp"
+
+namespace duet {
+
+class HostHold {
+ public:
+  static constexpr const char* text = "the host holds the power-off because of a snapshot, backup or migration";
+
+  static void ask_for_report(const FenceAgent* agent, RunFenceAgent& order);
+  /// Takes the result of an order. If the host holds that order, returns the event that its repetition follows.
+  [[nodiscard]] std::optional<PowerOff::After> read(const FenceAgent* agent, const OpOutcome& outcome, Instant now);
+  void waits_for_slot() { hold_->waited_for_slot = true; }
+  [[nodiscard]] bool is_active() const { return hold_.has_value(); }
+
+ private:
+  struct Hold {
+    Instant first;  ///< the host's first report of it
+    Instant last;
+    bool waited_for_slot = false;
+  };
+  std::optional<Hold> hold_;
+};
+
+}  // namespace duet

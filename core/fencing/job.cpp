@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: Apache-2.0
+// See job.hpp.
+#include "core/fencing/job.hpp"
+
+#include <algorithm>
+
+#include "core/base/duration_text.hpp"
+#include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
+#include "core/fencing/off_time.hpp"
+
+namespace duet {
+
+namespace {
+
+constexpr const char* slot_wait_text = "waiting for this node's next fencing slot";
+
+OpOutcome ended_by_duet(const char* why, Duration took) {
+  OpOutcome outcome;
+  outcome.status = OpStatus::error;
+  outcome.reason = why;
+  outcome.took_ms = static_cast<decltype(outcome.took_ms)>(took / 1ms);
+  return outcome;
+}
+
+}  // namespace
+
+// ---- the request
+
+FenceJob::FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest request, std::string id,
+                   std::vector<DeviceLevel> levels, Instant now)
+    : context_{context},
+      restorer_{restorer},
+      request_{std::move(request)},
+      id_{std::move(id)},
+      first_{request_.race, now} {
+  use(std::move(levels));
+  note(Kind::cause, request_.why);
+  if (peer_goes_first()) {
+    if (!mutant::active("M23")) wait_.begin(For::first_window, now, true);
+  } else if (first_delay() > Duration{0}) {
+    wait_.begin(For::first_window, now + first_delay());
+    note(Kind::delay, "pcmk_delay_base " + format_duration(first_delay()));
+  }
+}
+
+bool FenceJob::is_between_calls() const {
+  return !run_ && wait_.what() != For::nothing && !wait_.is_asking();
+}
+
+void FenceJob::use(std::vector<DeviceLevel> levels) {
+  levels_ = std::move(levels);
+  // A device that has called a running node off may "succeed" without a power-off, so its level is the last resort.
+  std::stable_partition(levels_.begin(), levels_.end(), [this](const DeviceLevel& level) {
+    return !context_.power.is_refuted(level) || mutant::active("PM28");
+  });
+}
+
+void FenceJob::update(const FenceRequest& request, Instant now) {
+  // An administrator who asks for "off" is answered by this job, too.
+  if (request.cause == CauseKind::administrator && request.action == FenceAction::off) request_.action = request.action;
+  const bool has_loss = request.race.contest == Contest::loss && request.race.loss;
+  const bool continues = has_begun() && request.cause == request_.cause && has_loss;
+  const bool is_first_now = peer_goes_first() && !continues && !lets_peer_go_first(request.race, now);
+  if (is_first_now || (request.is_urgent() && request_.cause != request.cause)) {
+    request_ = request;
+    first_.race = request.race;
+    if (wait_.what() == For::hold && request.is_urgent()) wait_.move_end(now);
+    if (wait_.what() != For::hold && wait_.what() != For::back_off) wait_.end();
+  } else if (!request_.is_urgent()) {
+    if (request_.cause != request.cause || has_loss) request_.race = request.race;
+    request_.cause = request.cause;
+    request_.why = request.why;
+  }
+}
+
+void FenceJob::cancel(const std::string& why) {
+  note(Kind::cancelled, why);
+  if (call_) context_.cancel(call_->run);
+  wait_.end();
+  silence_.order_ended();
+  restorer_.after_cancel(request_);
+}
+
+// ---- the wait for a window
+
+const DeviceStep* FenceJob::supply() const {
+  if (run_) return &run_->supply();
+  if (level_ >= levels_.size() || wait_.supply() >= levels_[level_].steps.size()) return nullptr;
+  return &levels_[level_].steps[wait_.supply()];
+}
+
+PowerOff FenceJob::next_order(After after, Instant now) const {
+  const DeviceStep* step = supply();
+  return {.after = after,
+          .raised = first_.raised,
+          .since = now,
+          .urgent = request_.is_urgent(),
+          .attempts = after == After::failed_attempt ? failures_ : attempts_,
+          .level = level_,
+          .level_delay = step != nullptr ? levels_[level_].delay() : Duration{0},
+          .agent_delay = step != nullptr ? step->agent_delay : Duration{0}};
+}
+
+Window FenceJob::first_window(RaceProof proof) const {
+  return power_off_window(first_.race, {.raised = first_.raised,
+                                        .urgent = request_.is_urgent(),
+                                        .level_delay = levels_.empty() ? Duration{0} : levels_[0].delay(),
+                                        .proof = proof});
+}
+
+bool FenceJob::could_rely_on_host() const {
+  return awaits_slot() || (wait_.what() == For::first_window && first_.proof == RaceProof::none &&
+                           first_window(RaceProof::one_host).rule == Window::Rule::one_host);
+}
+
+void FenceJob::rely_on_host(RaceProof proof) {
+  if (std::exchange(needs_slot_, false)) {
+    wait_.move_end(first_.raised);
+    note(Kind::delay, "one fence host runs both nodes and lets only one win: not waiting");
+    return;
+  }
+  first_.proof = proof;
+  wait_.move_end(first_.raised + first_delay());
+  const char* why = proof == RaceProof::cut_off ? "sees that the other is paused or unplugged" : "lets only one win";
+  note(Kind::delay,
+       concat("one fence host runs both nodes and ", why, ": waiting only ", format_duration(first_delay())));
+}
+
+void FenceJob::retry_now(Instant now) {
+  if (wait_.what() == For::back_off) wait_.move_end(now);
+}
+
+/// The slot is checked at the dispatch, because the executor may have been away since the wait was planned.
+void FenceJob::keep_to_slot(Instant now) {
+  if (!needs_slot_) return;
+  const Instant opens = power_off_window(request_.race, next_order(After::wait, now)).earliest;
+  if (opens == now) return;
+  const DeviceStep& step = *supply();
+  const bool tells = context_.offers(step.agent, "status") && !step.resets && context_.power.trusts_off(step, true);
+  wait_.begin(For::own_slot, opens, tells && WindowWait::can_ask(levels_[level_].steps.size(), now, opens));
+  first_.answered = true;
+  FencerNote& told = note(Kind::delay, slot_wait_text);
+  told.slot_wait = opens - now;
+  told.longest_slot_wait = longest_slot_wait(request_.race);
+}
+
+void FenceJob::state_read(Reading reading, const OpOutcome& outcome, Instant now) {
+  if (reading == Reading::untrusted_off && mutant::active("PM20")) reading = Reading::off;
+  const bool trusted = reading == Reading::off;
+  const bool says_off = trusted || reading == Reading::untrusted_off;
+  silence_.count(supply()->device, reading);
+  const bool first_answer = !std::exchange(first_.answered, true);
+  if (first_answer || trusted) {
+    const char* const off_text = trusted ? "off" : "off, but this device is not known to be exact";
+    note_result("status",
+                says_off                 ? off_text
+                : reading == Reading::on ? "on"
+                                         : agent_failure_text(outcome),
+                trusted, outcome);
+  }
+  const std::vector<DeviceStep>& supplies = levels_[level_].steps;
+  if (says_off && wait_.supply() + 1 == supplies.size()) context_.power.said_off({request_.boot, supplies});
+  if (!has_begun() && !trusted) wait_.move_end(first_.raised + first_delay());
+  if (wait_.all_are_off(trusted, supplies.size(), now)) {
+    needs_slot_ = false;
+    wait_.end();
+  } else if (first_answer && !trusted) {
+    note(Kind::delay, concat(wait_reason(first_.race, first_window(first_.proof).rule), ": waiting ",
+                             format_duration(first_delay())));
+  }
+}
+
+// ---- the calls
+
+void FenceJob::advance(Instant now, std::uint64_t& next_run) {
+  if (call_) return silence_.advance(*supply(), request_.target_name, now, next_run);
+  wait_.resume_asking(supply() != nullptr ? levels_[level_].steps.size() : 1, now);
+  if (wait_.is_over(now)) {
+    // There was no device yet: the other node is favoured all the same (S5).
+    const bool waits_on = wait_.what() == For::back_off && !has_begun() && peer_goes_first();
+    wait_.begin(waits_on ? For::first_window : For::nothing, wait_.until(), waits_on);
+  }
+  if (supply() == nullptr) {
+    if (!is_between_calls()) level_failed("no usable fence device covers it", now);
+    return;
+  }
+  if (wait_.what() == For::nothing) keep_to_slot(now);
+  if (wait_.what() != For::nothing) return wait_.ask(levels_[level_], request_.target_name, next_run);
+  call_ = Call{next_run++, now};
+  if (!run_ || run_->next() != LevelRun::Next::verify) return give_order(now, call_->run);
+  const DeviceStep& step = *supply();
+  context_.calls.emplace_back(
+      agent_call(step, request_.target_name, step.status_action, step.status_timeout, call_->run));
+}
+
+void FenceJob::give_order(Instant now, std::uint64_t run) {
+  if (!run_) run_.emplace(context_, levels_[level_]);
+  if (level_ == 0 && run_->is_at_first_supply() && !hold_.is_active()) ++attempts_;
+  needs_slot_ = false;
+  const DeviceStep& step = *supply();
+  restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
+  note(Kind::dispatch, request_.why).step = "off";
+  RunFenceAgent order = run_->order(request_, run);
+  // Every second attempt gives each device its whole timeout, in case it only takes one request at a time. A level that
+  // has called a running node off is no reason to hurry.
+  const bool may_give_way = level_ + 1 < levels_.size() && (attempts_ % 2 != 0 || mutant::active("TM6")) &&
+                            !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
+  order.timeout = silence_.watch(step, may_give_way, order.timeout, now);
+  HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
+  context_.calls.emplace_back(std::move(order));
+}
+
+void FenceJob::heard_from_target() {
+  if (run_) run_->heard_from_target();
+}
+
+bool FenceJob::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, bool from_duet_virtd) {
+  if (const auto reading = context_.power.read(PowerStates::Reason::order, run, outcome, from_duet_virtd)) {
+    if (silence_.ends_order(*reading, now)) end_silent_order(now);
+    return true;
+  }
+  if (const auto reading = context_.power.read(PowerStates::Reason::wait, run, outcome, from_duet_virtd)) {
+    state_read(*reading, outcome, now);
+    return true;
+  }
+  if (!call_ || (call_->run != run && !mutant::active("M36"))) return false;
+  call_.reset();
+  silence_.order_ended();
+  if (run_->next() == LevelRun::Next::verify) {
+    verification_ended(outcome, now);
+  } else {
+    order_ended(outcome, now);
+  }
+  return true;
+}
+
+void FenceJob::executor_lost(Instant now) {
+  const OpOutcome lost = ended_by_duet("duet-execd was lost while the agent ran", Duration{0});
+  if (!context_.power.drop(PowerStates::Reason::wait).empty()) state_read(Reading::failed, lost, now);
+  if (call_) static_cast<void>(ended(call_->run, lost, now, false));
+}
+
+void FenceJob::end_silent_order(Instant now) {
+  const Call call = *std::exchange(call_, std::nullopt);
+  context_.cancel(call.run);
+  order_ended(ended_by_duet("the device answers neither the power-off nor a status query", now - call.dispatched), now);
+}
+
+bool FenceJob::is_held(const OpOutcome& outcome, Instant now) {
+  const bool was_held = hold_.is_active();
+  const auto after = hold_.read(find_agent(context_.agents, supply()->agent), outcome, now);
+  if (!after) return false;
+  if (!was_held) note(Kind::delay, HostHold::text);
+  const Window window = power_off_window(request_.race, next_order(*after, now));
+  wait_.begin(For::hold, window.earliest);
+  if (window.rule == Window::Rule::resumed) {
+    hold_.waits_for_slot();
+    note(Kind::delay, "the pause is over: waiting for the node to rejoin, or for a later fencing slot");
+  }
+  return true;
+}
+
+void FenceJob::order_ended(const OpOutcome& outcome, Instant now) {
+  if (is_held(outcome, now)) return;
+  const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
+  FencerNote& told = note_result("off", ok ? "done" : agent_failure_text(outcome), ok, outcome);
+  if (!ok) return level_failed(agent_failure_text(outcome), now);
+  told.off_time = off_time(*supply(), context_.agents, told.took).value_or(Duration{0});
+  run_->order_succeeded(request_.action);
+  level_advanced(now);
+}
+
+void FenceJob::verification_ended(const OpOutcome& outcome, Instant now) {
+  const bool off = exited_with(outcome, status_off);
+  note_result("status", off ? "off" : agent_failure_text(outcome), off, outcome);
+  if (run_->confirms(outcome, restorer_.may_still_power_on(now))) return level_advanced(now);
+  level_failed(exited_with(outcome, status_on)
+                   ? "the device still says 'on' after off succeeded"
+                   : "off succeeded, but the state could not be verified: " + agent_failure_text(outcome),
+               now);
+}
+
+void FenceJob::level_advanced(Instant now) {
+  if (run_->next() == LevelRun::Next::repeat) {
+    note_result("off", "the node was still sending after the power-off request; repeating it", false, {});
+  }
+  if (!has_succeeded()) return;
+  FencerNote& told = note(Kind::done, run_->success_text());
+  told.took = now - first_.raised;
+  told.verified = run_->is_verified();
+  if (told.verified) context_.power.said_off({request_.boot, run_->level().steps});
+  restorer_.after_success(request_, run_->level(), run_->was_reset(), now);
+}
+
+void FenceJob::level_failed(const std::string& why, Instant now) {
+  last_error_ = why;
+  needs_slot_ = has_begun();
+  run_.reset();
+  if (level_ + 1 < levels_.size()) {
+    ++level_;
+    const Duration pause = pause_before(first_.race, next_order(After::failed_level, now));
+    return wait_.begin(pause > Duration{0} ? For::level_delay : For::nothing, now + pause);
+  }
+  note(Kind::failed, why, false);
+  level_ = 0;
+  ++failures_;
+  wait_.begin(For::back_off, now + pause_before(request_.race, next_order(After::failed_attempt, now)));
+}
+
+std::optional<Instant> FenceJob::next_wakeup() const {
+  return earlier_wakeup(wait_.next_wakeup(), silence_.next_wakeup());
+}
+
+// ---- the reports
+
+FencerNote& FenceJob::note(Kind kind, const std::string& text, bool ok) {
+  const DeviceStep* step = supply();
+  const std::size_t asked = peer_goes_first() && !levels_.empty() ? levels_[0].steps.size() : 0;
+  const auto is_trusted = [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); };
+  context_.notes.push_back({.kind = kind,
+                            .request = request_,
+                            .request_id = id_,
+                            .device = step != nullptr ? step->device : "",
+                            .step = {},
+                            .text = text,
+                            .ok = ok,
+                            .attempt = attempts_,
+                            .delay = first_delay(),
+                            .asked = asked,
+                            .trusts_off = asked > 0 && std::ranges::all_of(levels_[0].steps, is_trusted)});
+  return context_.notes.back();
+}
+
+FencerNote& FenceJob::note_result(const char* step, const std::string& text, bool ok, const OpOutcome& outcome) {
+  FencerNote& told = note(Kind::device_result, text, ok);
+  told.step = step;
+  told.took = std::chrono::milliseconds{outcome.took_ms};
+  return told;
+}
+
+bool FenceJob::backs_off() const {
+  return wait_.what() == For::back_off || (awaits_slot() && level_ == 0);
+}
+
+std::string FenceJob::step_text() const {
+  if (backs_off()) return "retry";
+  if (awaits_slot()) return slot_wait_text;
+  const std::string device = supply() != nullptr ? supply()->device : "no device";
+  if (run_ && run_->next() == LevelRun::Next::verify) return "verifying the power-off through " + device;
+  if (wait_.what() == For::nothing) return "power-off requested through " + device + ", no answer yet";
+  if (wait_.is_asking() && !first_.answered) return "querying the power state through " + device;
+  if (!peer_goes_first()) return "delayed by pcmk_delay_base or pcmk_delay_max";
+  return concat("delayed because ", wait_reason(first_.race, first_window(first_.proof).rule));
+}
+
+FencingProgress FenceJob::progress(Instant now) const {
+  FencingProgress progress;
+  progress.target = request_.target;
+  progress.cause = request_.cause;
+  // Earlier errors would have the status suggest a confirmation, for a node that is about to resume.
+  progress.step = hold_.is_active() ? HostHold::text : step_text();
+  if (hold_.is_active()) return progress;
+  const bool running = call_ || (run_ && run_->next() == LevelRun::Next::verify);
+  progress.attempts = attempts_ - (running && has_begun() ? 1U : 0U);  // those that have ended
+  progress.last_error = last_error_;
+  if (wait_.what() != For::nothing && (first_.answered || !wait_.is_asking())) {
+    progress.next_try_ms = std::max<std::int64_t>(1, (wait_.until() - now) / 1ms);
+  }
+  return progress;
+}
+
+void FenceJob::check() const {
+  wait_.check();
+  if (run_) run_->check();
+  DUET_INVARIANT(!has_succeeded());
+  DUET_INVARIANT(!call_ || (run_ && wait_.what() == For::nothing));
+  DUET_INVARIANT(!run_ || wait_.what() == For::nothing || wait_.what() == For::hold);
+  DUET_INVARIANT(!hold_.is_active() || run_);
+  DUET_INVARIANT(call_ || !context_.power.is_asking(PowerStates::Reason::order));
+}
+
+}  // namespace duet

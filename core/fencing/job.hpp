@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// FenceJob: one request, from its cause until it succeeds or is cancelled.
+//
+//   wait -> level -> success
+//            |-> held by the host -> wait -> the same level
+//            `-> failed -> wait -> the next level, or after the last one and the back-off, the first
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/fencing/host_hold.hpp"
+#include "core/fencing/level_run.hpp"
+#include "core/fencing/power_restorer.hpp"
+#include "core/fencing/silence_watch.hpp"
+#include "core/fencing/window_wait.hpp"
+#include "core/message/ipc.hpp"
+
+namespace duet {
+
+/// Fencer describes the members that it forwards.
+class FenceJob {
+ public:
+  FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest request, std::string id,
+           std::vector<DeviceLevel> levels, Instant now);
+
+  [[nodiscard]] const FenceRequest& request() const { return request_; }
+  [[nodiscard]] bool has_begun() const { return attempts_ > 0; }
+  [[nodiscard]] bool has_succeeded() const { return run_ && run_->next() == LevelRun::Next::off; }
+  [[nodiscard]] bool is_between_calls() const;
+  [[nodiscard]] bool backs_off() const;
+  [[nodiscard]] bool could_rely_on_host() const;
+  [[nodiscard]] std::optional<Instant> next_wakeup() const;
+  [[nodiscard]] FencingProgress progress(Instant now) const;
+
+  void use(std::vector<DeviceLevel> levels);
+  /// `request` is against the same boot, for the cause that holds now.
+  void update(const FenceRequest& request, Instant now);
+  void rely_on_host(RaceProof proof);
+  void retry_now(Instant now);
+  void heard_from_target();
+  void advance(Instant now, std::uint64_t& next_run);
+  [[nodiscard]] bool ended(std::uint64_t run, const OpOutcome& outcome, Instant now, bool from_duet_virtd);
+  void executor_lost(Instant now);
+  void cancel(const std::string& why);
+  void check() const;
+
+ private:
+  using After = PowerOff::After;
+  using For = WindowWait::For;
+  using Kind = FencerNote::Kind;
+  using Reading = PowerStates::Reading;
+  struct Call {
+    std::uint64_t run = 0;
+    Instant dispatched;
+  };
+  /// What the first window was computed from.
+  struct First {
+    FenceRace race;
+    Instant raised;
+    RaceProof proof = RaceProof::none;
+    bool answered = false;  ///< the first query for the power state has ended
+  };
+
+  [[nodiscard]] const DeviceStep* supply() const;
+  [[nodiscard]] PowerOff next_order(After after, Instant now) const;
+  [[nodiscard]] Window first_window(RaceProof proof) const;
+  [[nodiscard]] Duration first_delay() const { return first_window(first_.proof).earliest - first_.raised; }
+  [[nodiscard]] bool peer_goes_first() const { return lets_peer_go_first(first_.race, first_.raised); }
+  [[nodiscard]] bool awaits_slot() const { return wait_.what() == For::own_slot && needs_slot_; }
+  [[nodiscard]] std::string step_text() const;
+  void keep_to_slot(Instant now);
+  void give_order(Instant now, std::uint64_t run);
+  void state_read(Reading reading, const OpOutcome& outcome, Instant now);
+  void end_silent_order(Instant now);
+  void order_ended(const OpOutcome& outcome, Instant now);
+  [[nodiscard]] bool is_held(const OpOutcome& outcome, Instant now);
+  void verification_ended(const OpOutcome& outcome, Instant now);
+  void level_advanced(Instant now);
+  void level_failed(const std::string& why, Instant now);
+  FencerNote& note(Kind kind, const std::string& text, bool ok = true);
+  FencerNote& note_result(const char* step, const std::string& text, bool ok, const OpOutcome& outcome);
+
+  FenceContext& context_;
+  PowerRestorer& restorer_;
+  FenceRequest request_;
+  std::string id_;
+  First first_;
+  std::vector<DeviceLevel> levels_;
+  std::size_t level_ = 0;
+  std::uint32_t attempts_ = 0;  ///< that have given an order
+  std::uint32_t failures_ = 0;  ///< also counts the attempts that found no device
+  std::string last_error_;
+  bool needs_slot_ = false;
+  WindowWait wait_{context_};
+  std::optional<LevelRun> run_;
+  std::optional<Call> call_;  ///< the order or the verification that is under way
+  HostHold hold_;
+  SilenceWatch silence_{context_};
+};
+
+}  // namespace duet

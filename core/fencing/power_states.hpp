@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// PowerStates: the one source of a machine's power state before its power-off. It sets how often and for how long a
+// fence device is asked, and whether its "off" is trusted. A management controller has few sessions, and one that is
+// flooded may fail when it is needed.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/fencing/device.hpp"
+
+namespace duet {
+
+/// Each of these supplies has said "off", so that boot should be over.
+struct OffAnswer {
+  BootId boot;
+  std::vector<DeviceStep> steps;
+};
+
+class PowerStates {
+ public:
+  /// Each reason to ask has its own share of the budget, so that forged notices cannot use up the fencer's.
+  enum class Reason : std::uint8_t {
+    notice,    ///< a host says that the peer has ended
+    overdue,   ///< the peer's heartbeat is late
+    wait,      ///< this node waits for its window
+    own_host,  ///< the host's notice about this node's machine may shorten that wait
+    order,     ///< a power-off takes long
+    silence,   ///< a power-off was ended, because the device did not answer
+  };
+  enum class Reading : std::uint8_t { on, off, untrusted_off, failed, unanswered };
+
+  [[nodiscard]] Instant next_allowed(Reason reason) const;
+  void spend(Reason reason, Instant now);
+
+  /// The query for one supply. `timeout` replaces the one that belongs to the reason.
+  [[nodiscard]] RunFenceAgent ask(Reason reason, const DeviceStep& step, const std::string& machine, std::uint64_t run,
+                                  std::optional<Duration> timeout = {});
+  [[nodiscard]] bool is_asking(Reason reason) const;
+  /// Empty unless `run` is an open query for this reason.
+  [[nodiscard]] std::optional<Reading> read(Reason reason, std::uint64_t run, const OpOutcome& outcome,
+                                            bool from_duet_virtd);
+  /// The runs of the open queries. The caller cancels them, unless they were lost with the executor.
+  std::vector<std::uint64_t> drop(Reason reason);
+
+  /// How long the device's last health check took.
+  void know_answer_time(const ObjectId& device, Duration took) { answer_times_[device] = took; }
+  /// A query that takes longer shows that the device is dead.
+  [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
+
+  /// These devices have said "off" of a machine that was running.
+  void distrust(std::set<ObjectId> devices) { refuted_ = std::move(devices); }
+  [[nodiscard]] bool is_refuted(const DeviceLevel& level) const;
+  /// Whether "off" from this device shows, without a power-off, that the machine has no power.
+  [[nodiscard]] bool trusts_off(const DeviceStep& step, bool from_duet_virtd) const;
+  void said_off(OffAnswer answer) { off_answer_ = std::move(answer); }
+  [[nodiscard]] std::optional<OffAnswer> take_off_answer() { return std::exchange(off_answer_, std::nullopt); }
+
+  void check() const;
+
+ private:
+  struct Query {
+    Reason reason{};
+    DeviceStep step;
+  };
+  struct Account {
+    Instant refilled;  ///< when the whole burst is available again
+    Instant next_allowed;
+  };
+  std::map<std::uint64_t, Query> open_;  ///< by run
+  std::map<Reason, Account> accounts_;
+  std::map<ObjectId, Duration> answer_times_;
+  std::set<ObjectId> refuted_;
+  std::optional<OffAnswer> off_answer_;
+};
+
+}  // namespace duet

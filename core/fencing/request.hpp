@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the fencer is asked to do, and what it reports.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "core/fencing/race.hpp"
+
+namespace duet {
+
+/// Why, whom and how. Two requests are the same attempt if target and boot are equal.
+struct FenceRequest {
+  NodeId target;
+  std::string target_name;
+  BootId boot;
+  CauseKind cause{};
+  std::string why;
+  FenceAction action = FenceAction::reboot;
+  FenceRace race = {};
+
+  /// An administrator has asked for it, or the target is off already: there is no race that a delay could decide.
+  [[nodiscard]] bool is_urgent() const { return cause == CauseKind::administrator || cause == CauseKind::notice; }
+};
+
+struct FencerNote {
+  enum class Kind { cause, delay, dispatch, device_result, done, failed, cancelled, switched_on } kind{};
+  FenceRequest request;
+  std::string request_id;
+  std::string device;
+  std::string step;  ///< off, status, on
+  std::string text;
+  bool ok = false;
+  std::uint32_t attempt = 0;
+  Duration delay{0};        ///< from the cause to the dispatch at the latest
+  std::size_t asked{0};     ///< so many devices are asked for the power state first
+  Duration took{0};         ///< device_result, switched_on: the agent; done: since the cause arose
+  bool verified = false;    ///< done: every device has confirmed it when asked; otherwise an agent was believed
+  bool trusts_off = false;  ///< "off" from all that are asked ends the wait, for fence_xvm if duet-virtd says it
+  Duration slot_wait{0};    ///< delay: from now until this node's next slot, after a failure
+  Duration longest_slot_wait{0};
+  Duration off_time{0};  ///< device_result of a power-off: see off_time()
+};
+
+}  // namespace duet

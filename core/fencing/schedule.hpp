@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// When a power-off may begin. If two nodes fence each other, one must be off before the other strikes (S5), so each
+// gives its orders only in windows at the start of its own slots. docs/fencing.md has a row for each Rule.
+//
+//   slot, from the loss   0          1              2          3           4          5           6 ...
+//   belongs to            favoured   not favoured   lower id   higher id   lower id   higher id   lower id
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "core/fencing/race.hpp"
+
+namespace duet {
+
+/// The power-off that is to be scheduled.
+struct PowerOff {
+  enum class After : std::uint8_t {
+    cause,
+    failed_level,
+    failed_attempt,
+    pause,   ///< the host has held the last order, because it has paused the target
+    resume,  ///< the host has held the last order, because the target has just resumed
+    wait,    ///< pause_before() has passed
+  };
+  After after = After::cause;
+  Instant raised = {};  ///< when the cause arose
+  Instant since = {};   ///< of the event in `after`
+  bool urgent = false;
+  std::uint32_t attempts = 0;  ///< that have begun, or for the back-off, that have failed
+  std::size_t level = 0;
+  Duration level_delay{0};  ///< DeviceLevel::delay()
+  Duration agent_delay{0};  ///< DeviceStep::agent_delay
+  RaceProof proof = RaceProof::none;
+};
+
+struct Window {
+  enum class Rule : std::uint8_t {
+    uncontested,
+    target_off,
+    one_host,
+    favoured,
+    not_favoured,
+    unsure,
+    both_failed,
+    late,
+    last,
+    own_slot,
+    held,
+    resumed,
+  };
+  Rule rule = Rule::uncontested;
+  Instant earliest = {};
+  std::optional<Instant> latest = {};  ///< empty: the schedule need not keep this order apart from the peer's
+};
+
+[[nodiscard]] Window power_off_window(const FenceRace& race, const PowerOff& order);
+
+/// The part of the wait that has nothing to do with the peer: a level's own delay, or the back-off.
+[[nodiscard]] Duration pause_before(const FenceRace& race, const PowerOff& order);
+
+/// Whether a node whose cause arises now lets its peer go first.
+[[nodiscard]] bool lets_peer_go_first(const FenceRace& race, Instant now);
+
+/// From the loss to the first slot of this node's id. No wait for a slot is longer.
+[[nodiscard]] Duration longest_slot_wait(const FenceRace& race);
+
+/// Completes "delayed because ...".
+[[nodiscard]] const char* wait_reason(const FenceRace& race, Window::Rule rule);
+
+}  // namespace duet

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// WindowWait: the wait before an order. A machine that is off cannot strike back, so while this node waits for its
+// peer, it asks the supplies of the level for their state. A machine that died a moment ago may still be "on" for its
+// host, so they are asked again for as long as the wait lasts.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "core/fencing/context.hpp"
+
+namespace duet {
+
+class WindowWait {
+ public:
+  enum class For : std::uint8_t { nothing, first_window, level_delay, back_off, own_slot, hold };
+
+  explicit WindowWait(FenceContext& context) : context_{context} {}
+
+  /// `asks`: the first query is made at once.
+  void begin(For what, Instant until, bool asks = false);
+  void move_end(Instant until) { until_ = until; }
+  void end() { begin(For::nothing, until_); }
+
+  [[nodiscard]] For what() const { return what_; }
+  [[nodiscard]] Instant until() const { return until_; }
+  [[nodiscard]] bool is_asking() const { return asking_; }
+  [[nodiscard]] bool is_over(Instant now) const { return what_ != For::nothing && !asking_ && now >= until_; }
+  /// The index of the supply that is asked.
+  [[nodiscard]] std::size_t supply() const { return supply_; }
+  /// Whether so many supplies can be asked from `from` on, without prolonging the wait.
+  [[nodiscard]] static bool can_ask(std::size_t supplies, Instant from, Instant until);
+
+  void resume_asking(std::size_t supplies, Instant now);
+  void ask(const DeviceLevel& level, const std::string& target, std::uint64_t& next_run);
+  /// Takes the answer of one supply. Returns whether all of them have now given a trusted "off".
+  [[nodiscard]] bool all_are_off(bool is_off, std::size_t supplies, Instant now);
+  [[nodiscard]] std::optional<Instant> next_wakeup() const;
+  void check() const;
+
+ private:
+  FenceContext& context_;
+  For what_ = For::nothing;
+  Instant until_;
+  bool asking_ = false;
+  std::size_t supply_ = 0;
+  std::optional<Instant> ask_again_;
+};
+
+}  // namespace duet

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Powering on is independent of the request that follows. fencer_test.cpp has the cases with two supplies.
+#include "fencer_support.hpp"
+
+namespace duet::test {
+
+TEST_CASE("power restorer: a failed power-on is repeated while the next request waits", "[fencing]") {
+  FencerBench bench;
+  bench.want();
+  bench.switch_off();
+  bench.end(bench.call(), 1);
+  bench.levels[0].steps[0].delay_base = 10s;
+  bench.want();
+  CHECK(bench.advance().empty());
+  CHECK(bench.fencer.next_wakeup() == bench.now + 2s);
+  CHECK(bench.call(2s).action == "on");
+}
+
+}  // namespace duet::test
