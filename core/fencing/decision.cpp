@@ -166,6 +166,8 @@ bool attempt_continues(const FenceInputs& in, const Cause& cause) {
   if (in.begun->target != in.target.id || in.begun->boot != in.target.state.incarnation.boot) return false;
   // An administrator has had an answer by now, so it takes another cause to continue.
   if (in.begun->cause == CauseKind::administrator) return false;
+  // A loss is over when corosync has the machine again. Its duetd then gets the usual time to return.
+  if (in.begun->cause == CauseKind::lost && whereabouts_of(in.target) == Whereabouts::machine_back) return false;
   // Nobody can tell whether the duetd of a lost machine is still away.
   return in.begun->cause != CauseKind::silent || !cause || cause->cause != CauseKind::lost;
 }

@@ -34,14 +34,21 @@ FenceJob::FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest 
       restorer_{restorer},
       request_{std::move(request)},
       id_{std::move(id)},
-      first_{request_.race, now} {
+      first_{request_.race, now},
+      turn_{request_.is_urgent() ? After::wait : After::cause, now} {
   use(std::move(levels));
-  note(Kind::cause, request_.why);
-  if (peer_goes_first()) {
-    if (!mutant::active("M23")) wait_.begin(For::first_window, now, true);
-  } else if (first_delay() > Duration{0}) {
-    wait_.begin(For::first_window, now + first_delay());
-    note(Kind::delay, "pcmk_delay_base " + format_duration(first_delay()));
+  const Duration delay = window(turn_).earliest - now;
+  FencerNote& told = note(Kind::cause, request_.why);
+  told.delay = delay;
+  if (!peer_goes_first()) {
+    if (delay > Duration{0}) note(Kind::delay, "pcmk_delay_base " + format_duration(delay)).delay = delay;
+  } else if (mutant::active("M23")) {
+    turn_.proof = RaceProof::off;
+  } else if (!levels_.empty()) {
+    const auto is_trusted = [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); };
+    told.asked = levels_[0].steps.size();
+    told.trusts_off = std::ranges::all_of(levels_[0].steps, is_trusted);
+    wait_.begin(For::first_window, now + delay, true);
   }
 }
 
@@ -60,26 +67,25 @@ void FenceJob::use(std::vector<DeviceLevel> levels) {
 void FenceJob::update(const FenceRequest& request, Instant now) {
   // An administrator who asks for "off" is answered by this job, too.
   if (request.cause == CauseKind::administrator && request.action == FenceAction::off) request_.action = request.action;
-  const bool has_loss = request.race.contest == Contest::loss && request.race.loss;
-  const bool continues = has_begun() && request.cause == request_.cause && has_loss;
-  const bool is_first_now = peer_goes_first() && !continues && !lets_peer_go_first(request.race, now);
-  if (is_first_now || (request.is_urgent() && request_.cause != request.cause)) {
-    request_ = request;
-    first_.race = request.race;
-    if (wait_.what() == For::hold && request.is_urgent()) wait_.move_end(now);
-    if (wait_.what() != For::hold && wait_.what() != For::back_off) wait_.end();
-  } else if (!request_.is_urgent()) {
-    if (request_.cause != request.cause || has_loss) request_.race = request.race;
-    request_.cause = request.cause;
-    request_.why = request.why;
-  }
+  const bool becomes_urgent = request.is_urgent() && request.cause != request_.cause;
+  const bool becomes_first = !has_begun() && peer_goes_first() && !lets_peer_go_first(request.race, now);
+  request_.cause = request.cause;
+  request_.why = request.why;
+  request_.race = request.race;
+  if (!becomes_urgent && !becomes_first) return;
+  request_.action = request.action;
+  first_.race = request.race;
+  turn_ = {After::wait, now};
+  silence_.forget_devices();
+  if (wait_.what() != For::back_off) wait_.end();
 }
 
 void FenceJob::cancel(const std::string& why) {
   note(Kind::cancelled, why);
-  if (call_) context_.cancel(call_->run);
+  if (call_ && !mutant::active("TM12")) context_.cancel(call_->run);
   wait_.end();
   silence_.order_ended();
+  silence_.forget_devices();
   restorer_.after_cancel(request_);
 }
 
@@ -91,59 +97,59 @@ const DeviceStep* FenceJob::supply() const {
   return &levels_[level_].steps[wait_.supply()];
 }
 
-PowerOff FenceJob::next_order(After after, Instant now) const {
-  const DeviceStep* step = supply();
-  return {.after = after,
+PowerOff FenceJob::order_in(const Turn& turn) const {
+  const DeviceLevel* level = supply() != nullptr ? &levels_[level_] : nullptr;
+  return {.after = turn.after,
           .raised = first_.raised,
-          .since = now,
+          .since = turn.since,
           .urgent = request_.is_urgent(),
-          .attempts = after == After::failed_attempt ? failures_ : attempts_,
+          .attempts = turn.after == After::failed_attempt ? failures_ : attempts_,
           .level = level_,
-          .level_delay = step != nullptr ? levels_[level_].delay() : Duration{0},
-          .agent_delay = step != nullptr ? step->agent_delay : Duration{0}};
+          .level_delay = level != nullptr ? level->delay() : Duration{0},
+          .agent_delay = level != nullptr ? level->steps.front().agent_delay : Duration{0},
+          .proof = turn.proof};
 }
 
-Window FenceJob::first_window(RaceProof proof) const {
-  return power_off_window(first_.race, {.raised = first_.raised,
-                                        .urgent = request_.is_urgent(),
-                                        .level_delay = levels_.empty() ? Duration{0} : levels_[0].delay(),
-                                        .proof = proof});
+Window FenceJob::window(const Turn& turn) const {
+  return power_off_window(turn.after == After::cause ? first_.race : request_.race, order_in(turn));
 }
 
-bool FenceJob::could_rely_on_host() const {
-  return awaits_slot() || (wait_.what() == For::first_window && first_.proof == RaceProof::none &&
-                           first_window(RaceProof::one_host).rule == Window::Rule::one_host);
-}
-
-void FenceJob::rely_on_host(RaceProof proof) {
-  if (std::exchange(needs_slot_, false)) {
-    wait_.move_end(first_.raised);
-    note(Kind::delay, "one fence host runs both nodes and lets only one win: not waiting");
-    return;
-  }
-  first_.proof = proof;
-  wait_.move_end(first_.raised + first_delay());
-  const char* why = proof == RaceProof::cut_off ? "sees that the other is paused or unplugged" : "lets only one win";
-  note(Kind::delay,
-       concat("one fence host runs both nodes and ", why, ": waiting only ", format_duration(first_delay())));
-}
-
-void FenceJob::retry_now(Instant now) {
-  if (wait_.what() == For::back_off) wait_.move_end(now);
-}
-
-/// The slot is checked at the dispatch, because the executor may have been away since the wait was planned.
-void FenceJob::keep_to_slot(Instant now) {
-  if (!needs_slot_) return;
-  const Instant opens = power_off_window(request_.race, next_order(After::wait, now)).earliest;
-  if (opens == now) return;
+/// The window is checked at each dispatch, because the executor may have been away since the wait was planned.
+void FenceJob::wait_for_window(Instant now) {
+  if (const auto latest = window(turn_).latest; latest && now > *latest) turn_.after = After::wait;
+  if (turn_.after == After::wait) turn_.since = now;
+  const Instant opens = window(turn_).earliest;
+  if (opens <= now) return;
+  if (turn_.after == After::cause) return wait_.begin(For::first_window, opens, peer_goes_first());
+  run_.reset();
   const DeviceStep& step = *supply();
   const bool tells = context_.offers(step.agent, "status") && !step.resets && context_.power.trusts_off(step, true);
   wait_.begin(For::own_slot, opens, tells && WindowWait::can_ask(levels_[level_].steps.size(), now, opens));
   first_.answered = true;
   FencerNote& told = note(Kind::delay, slot_wait_text);
+  told.delay = opens - first_.raised;
   told.slot_wait = opens - now;
   told.longest_slot_wait = longest_slot_wait(request_.race);
+}
+
+bool FenceJob::could_rely_on_host() const {
+  const bool waits = wait_.what() == For::first_window || wait_.what() == For::own_slot;
+  return waits && turn_.proof == RaceProof::none &&
+         window({turn_.after, turn_.since, RaceProof::one_host}).rule == Window::Rule::one_host;
+}
+
+void FenceJob::rely_on_host(RaceProof proof) {
+  turn_.proof = proof;
+  wait_.move_end(window(turn_).earliest);
+  const Duration delay = wait_.until() - first_.raised;
+  const char* why = proof == RaceProof::cut_off ? "sees that the other is paused or unplugged" : "lets only one win";
+  const std::string rest = turn_.after == After::cause ? "waiting only " + format_duration(delay) : "not waiting";
+  note(Kind::delay, concat("one fence host runs both nodes and ", why, ": ", rest)).delay = delay;
+}
+
+void FenceJob::retry_now(Instant now) {
+  silence_.ask_anew();
+  if (wait_.what() == For::back_off) wait_.move_end(now);
 }
 
 void FenceJob::state_read(Reading reading, const OpOutcome& outcome, Instant now) {
@@ -162,52 +168,61 @@ void FenceJob::state_read(Reading reading, const OpOutcome& outcome, Instant now
   }
   const std::vector<DeviceStep>& supplies = levels_[level_].steps;
   if (says_off && wait_.supply() + 1 == supplies.size()) context_.power.said_off({request_.boot, supplies});
-  if (!has_begun() && !trusted) wait_.move_end(first_.raised + first_delay());
   if (wait_.all_are_off(trusted, supplies.size(), now)) {
-    needs_slot_ = false;
+    turn_ = {After::wait, now, RaceProof::off};
     wait_.end();
   } else if (first_answer && !trusted) {
-    note(Kind::delay, concat(wait_reason(first_.race, first_window(first_.proof).rule), ": waiting ",
-                             format_duration(first_delay())));
+    const Duration delay = wait_.until() - first_.raised;
+    note(Kind::delay, concat(wait_text(), ": waiting ", format_duration(delay))).delay = delay;
   }
 }
 
 // ---- the calls
 
 void FenceJob::advance(Instant now, std::uint64_t& next_run) {
-  if (call_) return silence_.advance(*supply(), request_.target_name, now, next_run);
-  wait_.resume_asking(supply() != nullptr ? levels_[level_].steps.size() : 1, now);
+  if (failures_ > 0) silence_.ask_silent_devices(levels_, request_.target_name, now, next_run);
+  if (call_) return silence_.ask_beside_order(*supply(), request_.target_name, now, next_run);
+  wait_.resume_asking(supply() != nullptr ? levels_[level_].steps.size() : 0, now);
   if (wait_.is_over(now)) {
-    // There was no device yet: the other node is favoured all the same (S5).
-    const bool waits_on = wait_.what() == For::back_off && !has_begun() && peer_goes_first();
-    wait_.begin(waits_on ? For::first_window : For::nothing, wait_.until(), waits_on);
+    wait_.end();
+    if (run_) wait_for_window(now);
   }
-  if (supply() == nullptr) {
-    if (!is_between_calls()) level_failed("no usable fence device covers it", now);
-    return;
-  }
-  if (wait_.what() == For::nothing) keep_to_slot(now);
-  if (wait_.what() != For::nothing) return wait_.ask(levels_[level_], request_.target_name, next_run);
+  if (!run_ && wait_.what() == For::nothing) begin_level(now);
+  if (wait_.is_asking()) wait_.ask(levels_[level_], request_.target_name, next_run);
+  if (wait_.what() != For::nothing) return;
   call_ = Call{next_run++, now};
-  if (!run_ || run_->next() != LevelRun::Next::verify) return give_order(now, call_->run);
+  if (run_->next() != LevelRun::Next::verify) return give_order(now, call_->run);
   const DeviceStep& step = *supply();
   context_.calls.emplace_back(
       agent_call(step, request_.target_name, step.status_action, step.status_timeout, call_->run));
 }
 
+/// Afterwards the job either waits, or has a level that is due for its first order.
+void FenceJob::begin_level(Instant now) {
+  if (level_ == 0 && device_back_ && *device_back_ <= now) device_back_.reset();
+  const std::string obstacle =
+      supply() == nullptr ? "no usable fence device covers it" : silence_.obstacle(levels_[level_], now);
+  if (obstacle.empty()) {
+    wait_for_window(now);
+    if (wait_.what() == For::nothing) run_.emplace(context_, levels_[level_]);
+    return;
+  }
+  if (level_ == 0 && supply() != nullptr) ++attempts_;
+  level_failed(obstacle, now);
+  if (wait_.what() == For::nothing) begin_level(now);
+}
+
 void FenceJob::give_order(Instant now, std::uint64_t run) {
-  if (!run_) run_.emplace(context_, levels_[level_]);
   if (level_ == 0 && run_->is_at_first_supply() && !hold_.is_active()) ++attempts_;
-  needs_slot_ = false;
   const DeviceStep& step = *supply();
   restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
   note(Kind::dispatch, request_.why).step = "off";
   RunFenceAgent order = run_->order(request_, run);
-  // Every second attempt gives each device its whole timeout, in case it only takes one request at a time. A level that
-  // has called a running node off is no reason to hurry.
-  const bool may_give_way = level_ + 1 < levels_.size() && (attempts_ % 2 != 0 || mutant::active("TM6")) &&
-                            !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
-  order.timeout = silence_.watch(step, may_give_way, order.timeout, now);
+  // A level that has called a running node off is no reason to hurry.
+  const bool has_next =
+      level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
+  order.timeout =
+      silence_.watch(step, {order_deadline(request_.race, window(turn_), now), has_next}, order.timeout, now);
   HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
   context_.calls.emplace_back(std::move(order));
 }
@@ -225,13 +240,19 @@ bool FenceJob::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, b
     state_read(*reading, outcome, now);
     return true;
   }
+  if (const auto reading = context_.power.read(PowerStates::Reason::silence, run, outcome, from_duet_virtd)) {
+    const Duration pause = pause_before(request_.race, order_in({After::silence, now}));
+    if (const auto back = silence_.ends_silence(run, *reading, outcome, now, pause)) device_back_ = back;
+    if (device_back_ && wait_.what() == For::back_off) wait_.move_end(std::min(wait_.until(), *device_back_));
+    return true;
+  }
   if (!call_ || (call_->run != run && !mutant::active("M36"))) return false;
   call_.reset();
   silence_.order_ended();
   if (run_->next() == LevelRun::Next::verify) {
     verification_ended(outcome, now);
   } else {
-    order_ended(outcome, now);
+    order_ended(outcome, false, now);
   }
   return true;
 }
@@ -239,13 +260,15 @@ bool FenceJob::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, b
 void FenceJob::executor_lost(Instant now) {
   const OpOutcome lost = ended_by_duet("duet-execd was lost while the agent ran", Duration{0});
   if (!context_.power.drop(PowerStates::Reason::wait).empty()) state_read(Reading::failed, lost, now);
+  silence_.ask_anew();
   if (call_) static_cast<void>(ended(call_->run, lost, now, false));
 }
 
+/// The device may have the order and carry it out later, so its failure is no evidence that the target still runs.
 void FenceJob::end_silent_order(Instant now) {
   const Call call = *std::exchange(call_, std::nullopt);
   context_.cancel(call.run);
-  order_ended(ended_by_duet("the device answers neither the power-off nor a status query", now - call.dispatched), now);
+  order_ended(ended_by_duet(SilenceWatch::text, now - call.dispatched), true, now);
 }
 
 bool FenceJob::is_held(const OpOutcome& outcome, Instant now) {
@@ -253,20 +276,24 @@ bool FenceJob::is_held(const OpOutcome& outcome, Instant now) {
   const auto after = hold_.read(find_agent(context_.agents, supply()->agent), outcome, now);
   if (!after) return false;
   if (!was_held) note(Kind::delay, HostHold::text);
-  const Window window = power_off_window(request_.race, next_order(*after, now));
-  wait_.begin(For::hold, window.earliest);
-  if (window.rule == Window::Rule::resumed) {
+  turn_ = {*after, now};
+  const Window next = window(turn_);
+  wait_.begin(For::hold, next.earliest);
+  if (next.rule == Window::Rule::resumed) {
     hold_.waits_for_slot();
     note(Kind::delay, "the pause is over: waiting for the node to rejoin, or for a later fencing slot");
   }
   return true;
 }
 
-void FenceJob::order_ended(const OpOutcome& outcome, Instant now) {
+void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant now) {
   if (is_held(outcome, now)) return;
   const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
   FencerNote& told = note_result("off", ok ? "done" : agent_failure_text(outcome), ok, outcome);
-  if (!ok) return level_failed(agent_failure_text(outcome), now);
+  if (!ok) {
+    silence_.order_failed(supply()->device, was_silent);
+    return level_failed(agent_failure_text(outcome), now);
+  }
   told.off_time = off_time(*supply(), context_.agents, told.took).value_or(Duration{0});
   run_->order_succeeded(request_.action);
   level_advanced(now);
@@ -291,22 +318,25 @@ void FenceJob::level_advanced(Instant now) {
   told.took = now - first_.raised;
   told.verified = run_->is_verified();
   if (told.verified) context_.power.said_off({request_.boot, run_->level().steps});
+  silence_.forget_devices();
   restorer_.after_success(request_, run_->level(), run_->was_reset(), now);
 }
 
 void FenceJob::level_failed(const std::string& why, Instant now) {
   last_error_ = why;
-  needs_slot_ = has_begun();
+  if (has_begun()) turn_ = {After::wait, now};
+  hold_ = {};
   run_.reset();
   if (level_ + 1 < levels_.size()) {
     ++level_;
-    const Duration pause = pause_before(first_.race, next_order(After::failed_level, now));
+    const Duration pause = pause_before(first_.race, order_in({After::failed_level, now}));
     return wait_.begin(pause > Duration{0} ? For::level_delay : For::nothing, now + pause);
   }
   note(Kind::failed, why, false);
   level_ = 0;
   ++failures_;
-  wait_.begin(For::back_off, now + pause_before(request_.race, next_order(After::failed_attempt, now)));
+  const Instant again = now + pause_before(request_.race, order_in({After::failed_attempt, now}));
+  wait_.begin(For::back_off, std::min(again, device_back_.value_or(again)));
 }
 
 std::optional<Instant> FenceJob::next_wakeup() const {
@@ -317,8 +347,6 @@ std::optional<Instant> FenceJob::next_wakeup() const {
 
 FencerNote& FenceJob::note(Kind kind, const std::string& text, bool ok) {
   const DeviceStep* step = supply();
-  const std::size_t asked = peer_goes_first() && !levels_.empty() ? levels_[0].steps.size() : 0;
-  const auto is_trusted = [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); };
   context_.notes.push_back({.kind = kind,
                             .request = request_,
                             .request_id = id_,
@@ -326,10 +354,7 @@ FencerNote& FenceJob::note(Kind kind, const std::string& text, bool ok) {
                             .step = {},
                             .text = text,
                             .ok = ok,
-                            .attempt = attempts_,
-                            .delay = first_delay(),
-                            .asked = asked,
-                            .trusts_off = asked > 0 && std::ranges::all_of(levels_[0].steps, is_trusted)});
+                            .attempt = attempts_});
   return context_.notes.back();
 }
 
@@ -341,18 +366,22 @@ FencerNote& FenceJob::note_result(const char* step, const std::string& text, boo
 }
 
 bool FenceJob::backs_off() const {
-  return wait_.what() == For::back_off || (awaits_slot() && level_ == 0);
+  return wait_.what() == For::back_off || (wait_.what() == For::own_slot && level_ == 0);
+}
+
+std::string FenceJob::wait_text() const {
+  return wait_reason(first_.race, window({After::cause, first_.raised}).rule);
 }
 
 std::string FenceJob::step_text() const {
   if (backs_off()) return "retry";
-  if (awaits_slot()) return slot_wait_text;
+  if (wait_.what() == For::own_slot) return slot_wait_text;
   const std::string device = supply() != nullptr ? supply()->device : "no device";
   if (run_ && run_->next() == LevelRun::Next::verify) return "verifying the power-off through " + device;
   if (wait_.what() == For::nothing) return "power-off requested through " + device + ", no answer yet";
   if (wait_.is_asking() && !first_.answered) return "querying the power state through " + device;
   if (!peer_goes_first()) return "delayed by pcmk_delay_base or pcmk_delay_max";
-  return concat("delayed because ", wait_reason(first_.race, first_window(first_.proof).rule));
+  return "delayed because " + wait_text();
 }
 
 FencingProgress FenceJob::progress(Instant now) const {
@@ -373,11 +402,12 @@ FencingProgress FenceJob::progress(Instant now) const {
 
 void FenceJob::check() const {
   wait_.check();
+  silence_.check();
   if (run_) run_->check();
   DUET_INVARIANT(!has_succeeded());
   DUET_INVARIANT(!call_ || (run_ && wait_.what() == For::nothing));
   DUET_INVARIANT(!run_ || wait_.what() == For::nothing || wait_.what() == For::hold);
-  DUET_INVARIANT(!hold_.is_active() || run_);
+  DUET_INVARIANT(!hold_.is_active() || has_begun());
   DUET_INVARIANT(call_ || !context_.power.is_asking(PowerStates::Reason::order));
 }
 

@@ -56,26 +56,31 @@ class FenceJob {
     std::uint64_t run = 0;
     Instant dispatched;
   };
-  /// What the first window was computed from.
+  /// The first window is fixed when the cause arises, because that wait has been announced.
   struct First {
     FenceRace race;
     Instant raised;
-    RaceProof proof = RaceProof::none;
     bool answered = false;  ///< the first query for the power state has ended
+  };
+  /// What the next order follows, or what the current one has followed.
+  struct Turn {
+    After after = After::wait;
+    Instant since;
+    RaceProof proof = RaceProof::none;
   };
 
   [[nodiscard]] const DeviceStep* supply() const;
-  [[nodiscard]] PowerOff next_order(After after, Instant now) const;
-  [[nodiscard]] Window first_window(RaceProof proof) const;
-  [[nodiscard]] Duration first_delay() const { return first_window(first_.proof).earliest - first_.raised; }
+  [[nodiscard]] PowerOff order_in(const Turn& turn) const;
+  [[nodiscard]] Window window(const Turn& turn) const;
   [[nodiscard]] bool peer_goes_first() const { return lets_peer_go_first(first_.race, first_.raised); }
-  [[nodiscard]] bool awaits_slot() const { return wait_.what() == For::own_slot && needs_slot_; }
+  [[nodiscard]] std::string wait_text() const;
   [[nodiscard]] std::string step_text() const;
-  void keep_to_slot(Instant now);
+  void begin_level(Instant now);
+  void wait_for_window(Instant now);
   void give_order(Instant now, std::uint64_t run);
   void state_read(Reading reading, const OpOutcome& outcome, Instant now);
   void end_silent_order(Instant now);
-  void order_ended(const OpOutcome& outcome, Instant now);
+  void order_ended(const OpOutcome& outcome, bool was_silent, Instant now);
   [[nodiscard]] bool is_held(const OpOutcome& outcome, Instant now);
   void verification_ended(const OpOutcome& outcome, Instant now);
   void level_advanced(Instant now);
@@ -88,12 +93,13 @@ class FenceJob {
   FenceRequest request_;
   std::string id_;
   First first_;
+  Turn turn_;
   std::vector<DeviceLevel> levels_;
   std::size_t level_ = 0;
-  std::uint32_t attempts_ = 0;  ///< that have given an order
+  std::uint32_t attempts_ = 0;  ///< that have had a device
   std::uint32_t failures_ = 0;  ///< also counts the attempts that found no device
   std::string last_error_;
-  bool needs_slot_ = false;
+  std::optional<Instant> device_back_;  ///< a silent device may get orders again from then on, which ends the back-off
   WindowWait wait_{context_};
   std::optional<LevelRun> run_;
   std::optional<Call> call_;  ///< the order or the verification that is under way

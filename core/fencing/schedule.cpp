@@ -15,6 +15,8 @@ constexpr Duration head_start = 800ms;
 /// The longest that duet-virtd holds a request after a pause.
 constexpr Duration rejoin_hold = 10s;
 constexpr Duration hold_asked_again = 1s;
+/// An agent that is started at the very end of a window still gets this long.
+constexpr Duration shortest_order = 500ms;
 
 /// Waits are shown to people.
 using Tenths = std::chrono::duration<std::int64_t, std::deci>;
@@ -34,36 +36,35 @@ class Slots {
     const Instant now = order_.raised;
     if (order_.urgent) return {Rule::uncontested, now};
     if (race_.contest == Contest::none) return {Rule::uncontested, now + order_.level_delay};
-    if (race_.contest == Contest::both_failed) {
-      return from(Rule::both_failed, now + (race_.is_coordinator ? 1 : 3) * slot_length(race_));
-    }
+    // Two slots apart, because each node counts from its own cause.
+    if (race_.contest == Contest::both_failed)
+      return first_from(Rule::both_failed, start_of(race_.is_coordinator ? 1 : 3));
+    // A peer that has gone first gets a whole delay to show that it is back.
+    if (goes_last()) return first_from(Rule::last, next(late() + round(), now + race_.delay));
+    if (host_decides()) return behind_one_host();
+    if (has_missed_own_slot()) return first_from(Rule::late, next(late(), now + race_.delay));
     const Rule role = !race_.favoured ? Rule::unsure : *race_.favoured ? Rule::favoured : Rule::not_favoured;
-    const Duration wait = own() * slot_length(race_);
-    if (race_.contest == Contest::silence) return from(role, now + wait);
-    const auto rounded = [now](Instant due) { return now + std::chrono::ceil<Tenths>(std::max(due, now) - now); };
-    const bool last = (race_.leaves && !mutant::active("PM32")) || (race_.yields && !mutant::active("PM26"));
-    if (race_.loss && last && exist()) return from(Rule::last, rounded(next(late() + round(), now + race_.delay)));
-    if (!race_.loss || now <= race_.loss->in_time_until || mutant::active("PM11")) {
-      return host_decides() ? behind_one_host() : from(role, now + wait);
-    }
-    if (origin() <= race_.loss->in_time_until && origin() + wait >= now) return from(role, rounded(origin() + wait));
-    return from(Rule::late, rounded(next(late(), now + race_.delay)));
+    return first_from(role, start_of(own()));
   }
 
-  /// The rest of the first slot, or the next slot of this node's id.
+  /// The rest of the first slot, or the next slot of this node's id. The agent is started early by its own delay.
   [[nodiscard]] Window at_or_after(Instant ready) const {
     const Instant open = ready + order_.agent_delay - open_for();
-    Instant start = origin() + race_.devices.common + own() * slot_length(race_);
+    Instant start = start_of(own()) + race_.devices.common;
     if (start < open) start = next(origin() + longest_slot_wait(race_), open);
     start = start - order_.agent_delay;
     return {Rule::own_slot, std::max(ready, start), start + open_for()};
   }
 
+  /// A paused target cannot strike, so the order need not wait for a slot.
+  [[nodiscard]] Window while_held(Instant ready) const { return {Rule::held, ready, ready + open_for()}; }
+
   /// If both nodes are held, the favoured one still goes first: its slot comes within one round, and it may have learnt
   /// of the hold later than the other.
   [[nodiscard]] Window after_resume() const {
-    const int rounds = own() == 0 || mutant::active("HM16") ? 0 : 2;
-    return from(Rule::resumed, next(late(), order_.since + rejoin_hold + rounds * round()));
+    const int rounds = race_.favoured.value_or(!race_.peer_was_favoured) || mutant::active("HM16") ? 0 : 2;
+    const Instant start = next(late(), order_.since + rejoin_hold + rounds * round()) + order_.level_delay;
+    return {Rule::resumed, start, start + open_for()};
   }
 
  private:
@@ -71,21 +72,43 @@ class Slots {
     if (race_.favoured) return *race_.favoured ? 0 : 1;
     return race_.has_lower_id ? 2 : 3;
   }
+  [[nodiscard]] bool counts_from_loss() const { return race_.contest == Contest::loss && race_.loss && exist(); }
   [[nodiscard]] Instant origin() const {
-    return race_.contest == Contest::loss && race_.loss ? race_.loss->reported : order_.raised;
+    return counts_from_loss() && !mutant::active("PM11") ? race_.loss->reported : order_.raised;
   }
-  [[nodiscard]] Instant late() const { return origin() + (race_.has_lower_id ? 4 : 3) * slot_length(race_); }
+  [[nodiscard]] Instant start_of(int slot) const { return origin() + slot * slot_length(race_); }
+  /// After every first slot that the peer can have.
+  [[nodiscard]] Instant late() const { return start_of(race_.has_lower_id ? 4 : 3); }
   /// The device has half of the delay, and the nodes' slots may differ by a tenth.
   [[nodiscard]] Duration open_for() const { return race_.delay * 2 / 5; }
   [[nodiscard]] Instant next(Instant start, Instant earliest) const {
-    if (start >= earliest || round() == Duration{0}) return start;
-    return start + ((earliest - start) / round() + 1) * round();
+    return start >= earliest ? start : start + ((earliest - start) / round() + 1) * round();
   }
-  [[nodiscard]] Window from(Rule rule, Instant start) const {
-    return {rule, start + order_.level_delay, start + order_.level_delay + open_for()};
+  [[nodiscard]] bool is_late_at(Instant at) const { return counts_from_loss() && at > race_.loss->in_time_until; }
+
+  /// A node that waits needs time to ask for the power state, so only slot 0 can be entered after its start.
+  [[nodiscard]] bool has_missed_own_slot() const {
+    if (!counts_from_loss() || mutant::active("PM11")) return false;
+    if (own() == 0) return is_late_at(order_.raised) || order_.raised > origin() + open_for();
+    return is_late_at(origin()) || order_.raised > start_of(own());
+  }
+  /// After a pause of this node, the preferred survivor's held order is due just when a late node's would be.
+  [[nodiscard]] bool goes_last() const {
+    const bool peer_may_be_held = race_.was_paused && race_.peer_was_favoured && is_late_at(origin());
+    return counts_from_loss() &&
+           ((race_.leaves && !mutant::active("PM32")) || (race_.yields && !mutant::active("PM26")) ||
+            (peer_may_be_held && !mutant::active("HM20")));
+  }
+  [[nodiscard]] Window first_from(Rule rule, Instant start) const {
+    const Instant now = order_.raised;
+    if (race_.delay == Duration{0}) return {rule, now + order_.level_delay};
+    const Instant latest = start + open_for();
+    const Instant earliest = std::min(latest, now + std::chrono::ceil<Tenths>(std::max(start, now) - now));
+    return {rule, earliest + order_.level_delay, latest + order_.level_delay};
   }
   [[nodiscard]] bool host_decides() const {
-    return order_.proof != RaceProof::none && own() > 0 && !race_.delay_is_configured &&
+    if (order_.proof == RaceProof::none || race_.contest != Contest::loss || race_.delay_is_configured) return false;
+    return own() > 0 && !is_late_at(order_.raised) &&
            (!race_.loss || race_.loss->after_timeout || mutant::active("PM25"));
   }
   /// Behind a host that arbitrates, the slots are only a preference: 0.8 to 1 s.
@@ -125,6 +148,9 @@ Duration pause_before(const FenceRace& race, const PowerOff& order) {
       return order.level_delay + (order.level == 1 ? stagger(race, order.raised) : Duration{0});
     case PowerOff::After::failed_attempt:
       return back_off({race, order}, order.attempts);
+    case PowerOff::After::silence:
+      // The network that the device has got back may also bring the peer back, which then needs time to rejoin.
+      return Slots{race, order}.exist() && !mutant::active("TM11") ? race.delay : Duration{0};
     case PowerOff::After::pause:
     case PowerOff::After::resume:
       return hold_asked_again;
@@ -143,11 +169,18 @@ Window power_off_window(const FenceRace& race, const PowerOff& order) {
   if (order.after == After::cause) return slots.first();
   if (!slots.exist()) return {Window::Rule::uncontested, ready};
   if (order.after == After::resume && !mutant::active("HM15")) return slots.after_resume();
-  if (order.after == After::resume || order.after == After::pause) return {Window::Rule::held, ready};
+  if (order.after == After::resume || order.after == After::pause) return slots.while_held(ready);
   if (order.proof != RaceProof::none || mutant::active(order.level == 0 ? "TM1" : "TM2")) {
     return {Window::Rule::one_host, ready};
   }
   return slots.at_or_after(ready);
+}
+
+std::optional<Instant> order_deadline(const FenceRace& race, const Window& window, Instant now) {
+  if (!window.latest || mutant::active("TM10")) return std::nullopt;
+  // A level's further supplies follow the first at once, so they can be outside the window.
+  const Instant latest = now <= *window.latest ? *window.latest : now + race.delay * 2 / 5;
+  return latest + std::max(race.delay / 10, shortest_order);
 }
 
 bool lets_peer_go_first(const FenceRace& race, Instant now) {
@@ -162,11 +195,12 @@ Duration longest_slot_wait(const FenceRace& race) {
 const char* wait_reason(const FenceRace& race, Window::Rule rule) {
   if (rule == Window::Rule::late) return "this node missed its fencing slot, so the other node goes first";
   if (rule == Window::Rule::last) {
-    return race.leaves ? "this node is shutting down, so the other node goes first"
-                       : "the ring stalled while the preferred survivor was running";
+    if (race.leaves) return "this node is shutting down, so the other node goes first";
+    return race.yields ? "the ring stalled while the preferred survivor was running"
+                       : "this node was paused, so the preferred survivor goes first";
   }
-  const bool sure = race.favoured || rule == Window::Rule::both_failed;
-  return sure ? "the other node is the preferred survivor" : "the other node may be the preferred survivor";
+  if (rule == Window::Rule::both_failed) return "the other node may be fencing this one";
+  return race.favoured ? "the other node is the preferred survivor" : "the other node may be the preferred survivor";
 }
 
 }  // namespace duet

@@ -19,9 +19,10 @@ struct PowerOff {
     cause,
     failed_level,
     failed_attempt,
-    pause,   ///< the host has held the last order, because it has paused the target
-    resume,  ///< the host has held the last order, because the target has just resumed
-    wait,    ///< pause_before() has passed
+    silence,  ///< a device answers again after it has left an order unanswered
+    pause,    ///< the host has held the last order, because it has paused the target
+    resume,   ///< the host has held the last order, because the target has just resumed
+    wait,     ///< pause_before() has passed
   };
   After after = After::cause;
   Instant raised = {};  ///< when the cause arose
@@ -56,8 +57,11 @@ struct Window {
 
 [[nodiscard]] Window power_off_window(const FenceRace& race, const PowerOff& order);
 
-/// The part of the wait that has nothing to do with the peer: a level's own delay, or the back-off.
+/// The part of the wait that comes before any slot, such as a level's own delay or the back-off.
 [[nodiscard]] Duration pause_before(const FenceRace& race, const PowerOff& order);
+
+/// For an order that is given `now`: if it reaches its device later than this, it may strike in the peer's window.
+[[nodiscard]] std::optional<Instant> order_deadline(const FenceRace& race, const Window& window, Instant now);
 
 /// Whether a node whose cause arises now lets its peer go first.
 [[nodiscard]] bool lets_peer_go_first(const FenceRace& race, Instant now);

@@ -2,7 +2,9 @@
 // See silence_watch.hpp.
 #include "core/fencing/silence_watch.hpp"
 
+#include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
 
 namespace duet {
 
@@ -20,25 +22,37 @@ constexpr Duration last_chance = 1s;
 /// The short timeout of that query shows nothing about a device that is always slow.
 void SilenceWatch::count(const ObjectId& device, PowerStates::Reading reading) {
   const bool is_quick = context_.power.answer_limit(device) <= limits::fence_status_timeout;
-  if (reading == PowerStates::Reading::unanswered && is_quick) {
-    silences_[device] += limits::fence_status_timeout;
-  } else {
-    silences_.erase(device);
-  }
+  Device& known = devices_[device];
+  const bool unanswered = reading == PowerStates::Reading::unanswered && is_quick;
+  known.unanswered = unanswered ? known.unanswered + limits::fence_status_timeout : Duration{0};
 }
 
-Duration SilenceWatch::watch(const DeviceStep& step, bool may_give_way, Duration timeout, Instant now) {
-  const auto silence = silences_.extract(step.device);
-  if (!may_give_way || !context_.offers(step.agent, "status") || step.heuristic) return timeout;
-  if (silence && silence.mapped() >= shortest_silence) return std::min(timeout, last_chance + step.agent_delay);
-  query_at_ = now + query_after;
+Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now) {
+  Device& device = devices_[step.device];
+  const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
+  if (device.state == State::responsive && !was_silent && !mutant::active("TM6")) return timeout;
+  haste_ = haste;
+  // The status of fence_sbd needs an answer from the target, so its silence says nothing about the device.
+  if (step.resets) haste_.deadline.reset();
+  if (!context_.offers(step.agent, "status") || step.heuristic) return timeout;
+  if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);
+  if (haste_.deadline) {
+    haste_.deadline = *haste_.deadline + step.agent_delay;
+    // The order keeps a lead over the query, in case the device has only one session.
+    beside_at_ = now + std::min(query_after, (*haste_.deadline - now) * 2 / 5);
+  } else if (haste_.has_next_level) {
+    beside_at_ = now + query_after;
+  }
   return timeout;
 }
 
-void SilenceWatch::advance(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run) {
-  if (!query_at_ || now < *query_at_) return;
-  query_at_.reset();
-  const Duration limit = std::max(shortest_silence, context_.power.answer_limit(step.device));
+void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& target, Instant now,
+                                    std::uint64_t& next_run) {
+  if (!beside_at_ || now < *beside_at_) return;
+  beside_at_.reset();
+  Duration limit = haste_.deadline && *haste_.deadline > now ? *haste_.deadline - now : shortest_silence;
+  if (haste_.has_next_level) limit = std::min(limit, shortest_silence);
+  limit = std::chrono::ceil<std::chrono::milliseconds>(std::max(limit, context_.power.answer_limit(step.device)));
   context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::order, step, target, next_run++, limit));
 }
 
@@ -46,13 +60,85 @@ void SilenceWatch::advance(const DeviceStep& step, const std::string& target, In
 bool SilenceWatch::ends_order(PowerStates::Reading reading, Instant now) {
   if (reading == PowerStates::Reading::unanswered || mutant::active("TM7")) return true;
   context_.power.spend(PowerStates::Reason::order, now);
-  query_at_ = context_.power.next_allowed(PowerStates::Reason::order);
+  beside_at_ = context_.power.next_allowed(PowerStates::Reason::order);
   return false;
 }
 
 void SilenceWatch::order_ended() {
-  query_at_.reset();
+  beside_at_.reset();
   context_.cancel_queries(PowerStates::Reason::order);
+}
+
+void SilenceWatch::order_failed(const ObjectId& device, bool was_silent) {
+  devices_[device] = {.state = was_silent ? State::silent : State::watched};
+}
+
+void SilenceWatch::ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,
+                                      std::uint64_t& next_run) {
+  silent_at_.reset();
+  const Instant allowed = context_.power.next_allowed(PowerStates::Reason::silence);
+  for (const DeviceLevel& level : levels) {
+    for (const DeviceStep& step : level.steps) {
+      Device& device = devices_[step.device];
+      if (device.state != State::silent || device.run != 0) continue;
+      if (now < allowed) {
+        silent_at_ = allowed;
+        return;
+      }
+      device.run = next_run++;
+      device.asked = now;
+      context_.power.spend(PowerStates::Reason::silence, now);
+      context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::silence, step, target, device.run));
+    }
+  }
+}
+
+std::optional<Instant> SilenceWatch::ends_silence(std::uint64_t run, PowerStates::Reading reading,
+                                                  const OpOutcome& outcome, Instant now, Duration pause) {
+  using Reading = PowerStates::Reading;
+  const auto asked = std::ranges::find(devices_, run, [](const auto& entry) { return entry.second.run; });
+  DUET_INVARIANT(asked != devices_.end());
+  Device& device = asked->second;
+  device.run = 0;
+  if (reading == Reading::unanswered) return std::nullopt;
+  if (reading == Reading::failed) {
+    // A late failure is the agent's own timeout. A prompt one may concern only the status, so orders are tried again.
+    device.error = agent_failure_text(outcome);
+    if (now - device.asked < std::max(shortest_silence, context_.power.answer_limit(asked->first))) device = {};
+    return std::nullopt;
+  }
+  device = {.state = State::responsive, .usable_from = reading == Reading::on ? now + pause : now};
+  return device.usable_from;
+}
+
+std::string SilenceWatch::obstacle(const DeviceLevel& level, Instant now) const {
+  for (const DeviceStep& step : level.steps) {
+    const auto device = devices_.find(step.device);
+    if (device == devices_.end()) continue;
+    if (device->second.state == State::silent) return device->second.error;
+    if (now < device->second.usable_from) return "the device answers again; waiting whether the node rejoins";
+  }
+  return {};
+}
+
+void SilenceWatch::ask_anew() {
+  context_.cancel_queries(PowerStates::Reason::silence);
+  for (auto& [id, device] : devices_) device.run = 0;
+}
+
+void SilenceWatch::forget_devices() {
+  ask_anew();
+  devices_.clear();
+}
+
+void SilenceWatch::check() const {
+  bool asks = false;
+  for (const auto& [id, device] : devices_) {
+    DUET_INVARIANT(device.run == 0 || device.state == State::silent);
+    asks = asks || device.run != 0;
+  }
+  DUET_INVARIANT(asks == context_.power.is_asking(PowerStates::Reason::silence));
+  DUET_INVARIANT(!beside_at_ || !context_.power.is_asking(PowerStates::Reason::order));
 }
 
 }  // namespace duet

@@ -1,9 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// SilenceWatch: a device that has died, usually with its host, keeps its agent waiting for the whole timeout. A slow
-// device does the same, but it answers a status query meanwhile.
+// SilenceWatch: ends an order that its device does not answer. The agent would wait for its whole timeout, which holds
+// up the next level. Many agents also repeat their request, which then strikes whenever the network returns (S5).
+//
+//   watched -> neither the order nor a query beside it is answered -> silent: queries, but no orders
+//      ^                                                                 | a query is answered
+//      `------------- the order fails <- responsive: the order has its whole timeout
+//
+// A device that serves one request at a time looks silent while it is busy. It fences in the last state.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <optional>
+#include <string>
+#include <vector>
 
 #include "core/fencing/context.hpp"
 
@@ -11,21 +21,55 @@ namespace duet {
 
 class SilenceWatch {
  public:
+  static constexpr const char* text = "the device answers neither the power-off nor a status query";
+  /// The reasons not to wait for a silent device.
+  struct Haste {
+    std::optional<Instant> deadline = {};  ///< see order_deadline()
+    bool has_next_level = false;
+  };
+
   explicit SilenceWatch(FenceContext& context) : context_{context} {}
 
-  /// Takes the result of a query that was made while this node waited.
+  /// Takes the result of a query that was made while this node waited for its window.
   void count(const ObjectId& device, PowerStates::Reading reading);
-  /// For a power-off that is dispatched now. Returns its timeout.
-  [[nodiscard]] Duration watch(const DeviceStep& step, bool may_give_way, Duration timeout, Instant now);
-  void advance(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
+
+  /// For an order that is given now. Returns its timeout.
+  [[nodiscard]] Duration watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now);
+  void ask_beside_order(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
   [[nodiscard]] bool ends_order(PowerStates::Reading reading, Instant now);
   void order_ended();
-  [[nodiscard]] std::optional<Instant> next_wakeup() const { return query_at_; }
+  void order_failed(const ObjectId& device, bool was_silent);
+
+  void ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,
+                          std::uint64_t& next_run);
+  /// If that query has ended a silence, returns when the device may get an order: after `pause` if the target runs.
+  [[nodiscard]] std::optional<Instant> ends_silence(std::uint64_t run, PowerStates::Reading reading,
+                                                    const OpOutcome& outcome, Instant now, Duration pause);
+  /// Why the level gets no order now; empty if it does.
+  [[nodiscard]] std::string obstacle(const DeviceLevel& level, Instant now) const;
+  /// Ends the queries of the silent devices, so that the next ones have the current parameters.
+  void ask_anew();
+  void forget_devices();
+
+  [[nodiscard]] std::optional<Instant> next_wakeup() const { return earlier_wakeup(beside_at_, silent_at_); }
+  void check() const;
 
  private:
+  enum class State : std::uint8_t { watched, silent, responsive };
+  struct Device {
+    State state = State::watched;
+    Duration unanswered{0};  ///< the queries of the current wait
+    std::uint64_t run = 0;   ///< the open query of a silent device
+    Instant asked = {};
+    Instant usable_from = {};
+    std::string error = text;
+  };
+
   FenceContext& context_;
-  std::map<ObjectId, Duration> silences_;  ///< for how long the queries of this wait have gone unanswered
-  std::optional<Instant> query_at_;
+  std::map<ObjectId, Device> devices_;
+  Haste haste_;                       ///< of the order that is under way
+  std::optional<Instant> beside_at_;  ///< the next query beside that order
+  std::optional<Instant> silent_at_;  ///< the next query of a silent device
 };
 
 }  // namespace duet

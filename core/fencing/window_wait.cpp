@@ -22,11 +22,11 @@ bool WindowWait::can_ask(std::size_t supplies, Instant from, Instant until) {
 void WindowWait::resume_asking(std::size_t supplies, Instant now) {
   if (!ask_again_ || now < *ask_again_) return;
   ask_again_.reset();
-  asking_ = can_ask(supplies, now, until_);
+  asking_ = supplies > 0 && can_ask(supplies, now, until_);
 }
 
 void WindowWait::ask(const DeviceLevel& level, const std::string& target, std::uint64_t& next_run) {
-  if (!asking_ || context_.power.is_asking(PowerStates::Reason::wait)) return;
+  if (context_.power.is_asking(PowerStates::Reason::wait)) return;
   context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::wait, level.steps[supply_], target, next_run++));
 }
 

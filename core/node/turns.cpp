@@ -12,8 +12,6 @@ namespace {
 
 /// From the last message to the loss, beyond corosync's own times: a tick interval, and a loaded machine.
 constexpr Duration usual_lateness = 3s;
-/// What must be left of the peer's delay for it to be off before that delay ends.
-constexpr Duration usual_fencing = 2s;
 /// From the last messages of a ring to the view of the next. No detection time is this short.
 constexpr Duration stall_just_ended = 500ms;
 
@@ -39,7 +37,7 @@ void FenceTurns::machine_lost(bool witnessed) {
   const Instant expected = usual == Duration{0} ? now() : std::min(now(), heartbeat_.last_delivery() + usual);
   // The peer may know nothing of a meeting that ended before a tick, and still count from the earlier loss.
   const bool in_time = witnessed && !loss_;
-  const Duration slack = std::max(usual_lateness, fence_delay(config_.options()) - usual_fencing);
+  const Duration slack = std::max(usual_lateness, fence_delay(config_.options()) / 2);  // the device has the other half
   // Only the node that gets the vote may fence, so waiting for it moves no node into the other's slot.
   const Duration vote = mutant::active("PM27") ? Duration{0} : view_.transport().vote_wait;
   // A corosync that cannot get a message leaves the ring by itself, and first delivers the own ones that waited behind
@@ -86,9 +84,15 @@ void FenceTurns::inherit(const Handover::Turn& turn) {
 }
 
 FenceRace FenceTurns::race_against(NodeId other) {
+  // Without the vote of its quorum device a node may not fence, so its slots count from that vote.
+  auto loss = loss_;
+  if (const auto voted = view_.quorate_since();
+      loss && voted && view_.transport().vote_wait > Duration{0} && *voted <= loss->in_time_until) {
+    loss->reported = std::max(loss->reported, *voted);
+  }
   return {.has_lower_id = self() < other,
           .favoured = favoured_,
-          .loss = loss_,
+          .loss = loss,
           .delay = fence_delay(config_.options()),
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
           .devices = planner_.device_delays(),

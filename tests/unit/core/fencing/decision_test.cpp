@@ -79,6 +79,8 @@ TEST_CASE("fence decision: each cause, and what just falls short of it", "[fenci
        CauseKind::stop_failed},
       {"but not an order's", [](S& s) { s.lose_daemon(0s); s.begin(CauseKind::administrator); }, {}},
       {"nor the peer's return", [](S& s) { s.begin(CauseKind::lost); }, {}},
+      {"nor its machine's", [](S& s) { s.lose_machine(1s); s.in.target.in_ring = true; s.begin(CauseKind::lost); },
+       {}},
       {"a loss replaces a silence", [](S& s) { s.lose_machine(); s.begin(CauseKind::silent); }, CauseKind::lost},
   }));
   // clang-format on

@@ -56,6 +56,19 @@ struct FencerBench {
     outcome.exit_code = code;
     REQUIRE(fencer.ended(call.run, outcome, now));
   }
+  /// Lets time pass until the next power-off. Each query on the way gets `state`.
+  RunFenceAgent next_off(std::int32_t state = 0) {
+    for (int turn = 0; turn < 100; ++turn) {
+      for (const ExecRequest& one : advance()) {
+        const auto& asked = std::get<RunFenceAgent>(one);
+        if (asked.action == "off") return asked;
+        end(asked, state);
+      }
+      now = std::max(now, fencer.next_wakeup().value_or(now));
+    }
+    FAIL("no power-off");
+    return {};
+  }
   /// off and verify, both good.
   void switch_off(Duration by = Duration{0}) {
     const auto off = call(by);

@@ -14,19 +14,6 @@ struct RacingFencer : FencerBench {
     levels.push_back(
         {2, {{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}, .agent_delay = agent_delay}}});
   }
-  /// Lets time pass until the next power-off. Each query on the way gets `state`.
-  RunFenceAgent next_off(std::int32_t state = 0) {
-    for (int turn = 0; turn < 100; ++turn) {
-      for (const ExecRequest& one : advance()) {
-        const auto& asked = std::get<RunFenceAgent>(one);
-        if (asked.action == "off") return asked;
-        end(asked, state);
-      }
-      now = std::max(now, fencer.next_wakeup().value_or(now));
-    }
-    FAIL("no power-off");
-    return {};
-  }
   void fail_after(const RunFenceAgent& off, Duration took) {
     now = now + took;
     end(off, 1);
@@ -128,6 +115,29 @@ TEST_CASE("fencer slots: a slot that has passed unused is not made up for", "[fe
   node.now = node.lost + 14s;
   static_cast<void>(node.next_off());
   CHECK(node.now == node.lost + 20s);
+}
+
+TEST_CASE("fencer slots: they apply again when an administrator's order has failed", "[fencing][S4][S5]") {
+  RacingFencer node;
+  node.request.cause = CauseKind::administrator;
+  node.want();
+  node.fail_after(node.next_off(), 0s);
+  node.request.cause = CauseKind::lost;
+  node.lose({.favoured = false});
+  static_cast<void>(node.next_off());
+  CHECK(node.now == node.lost + 5s);
+}
+
+TEST_CASE("fencer slots: a device that is added after the first slot waits for the next", "[fencing][S5]") {
+  RacingFencer node;
+  const auto added = std::exchange(node.levels, {});
+  node.lose({.has_lower_id = true, .favoured = true});
+  CHECK(node.advance().empty());
+  node.now = node.lost + 5s;
+  node.levels = added;
+  node.want();
+  static_cast<void>(node.next_off());
+  CHECK(node.now == node.lost + 10s);
 }
 
 }  // namespace duet::test

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A dead device gives way to the next level within seconds, and a slow one does not.
+// A dead device loses its order within seconds, and a slow one still fences.
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -24,6 +24,26 @@ struct TwoLevelFencer : FencerBench {
     REQUIRE(requests.size() == 2);
     CHECK(std::get<CancelRun>(requests[0]).run == off.run);
     return std::get<RunFenceAgent>(requests[1]);
+  }
+};
+
+/// The favoured node has lost its peer and its only device at once. Its first order has been ended.
+struct CutOffFencer : FencerBench {
+  Instant lost = now;
+  RunFenceAgent off;
+  RunFenceAgent query;
+
+  CutOffFencer() {
+    fencer.power_states().know_answer_time("vmfence", 300ms);
+    lose({.has_lower_id = true, .favoured = true});
+    off = call();
+    const auto beside = call(1s);
+    now = now + beside.timeout;
+    end(beside, 0, OpStatus::timed_out);
+    const auto requests = advance();
+    REQUIRE(requests.size() == 2);
+    CHECK(std::get<CancelRun>(requests[0]).run == off.run);
+    query = std::get<RunFenceAgent>(requests[1]);
   }
 };
 
@@ -88,11 +108,13 @@ TEST_CASE("fencer silence: after a wait without an answer the next level begins 
   }
 }
 
-TEST_CASE("fencer silence: if the later level fails too, the next attempt waits for the first", "[fencing][TM6]") {
+TEST_CASE("fencer silence: a device that answers after its order was ended gets its whole timeout", "[fencing][TM6]") {
   TwoLevelFencer bench;
   bench.want();
   bench.end(bench.give_way(), 1);
-  const auto off = bench.call(1s);
+  bench.end(bench.call(), 0);
+  const auto off = bench.call();
+  CHECK(off.action == "off");
   CHECK(bench.advance(59s).empty());
   bench.end(off, 0);
 }
@@ -118,6 +140,50 @@ TEST_CASE("fencer silence: a request that is cancelled ends both agents", "[fenc
   bench.want_nothing();
   CHECK(bench.advance().size() == 2);
   CHECK_FALSE(bench.fencer.next_wakeup());
+}
+
+TEST_CASE("fencer silence: an unanswered order ends with its window, and none follows", "[fencing][S5][TM10]") {
+  CutOffFencer bench;
+  CHECK(bench.now == bench.lost + 2500ms);
+  CHECK_FALSE(bench.fencer.ended(bench.off.run, {}, bench.now));
+  for (int round = 0; round < 5; ++round) {
+    CHECK(bench.query.action == "status");
+    for (int second = 0; second < 20; ++second) REQUIRE(bench.advance(1s).empty());
+    bench.end(bench.query, 1);  // the agent has given up
+    bench.query = bench.call();
+  }
+  CHECK(bench.fencer.progress(bench.now)->attempts > 5);
+  bench.want_nothing();
+  CHECK(std::get<CancelRun>(bench.advance().at(0)).run == bench.query.run);
+}
+
+TEST_CASE("fencer silence: when the next order follows an ended one", "[fencing][S5][L5][TM11]") {
+  CutOffFencer bench;
+  SECTION("the target runs: it gets a delay to rejoin, and then an own window must come") {
+    bench.now = bench.lost + 9s;
+    bench.end(bench.query, 0);
+    CHECK(bench.next_off().timeout == 60s);
+    CHECK(bench.now == bench.lost + 20s);
+    CHECK(bench.advance(59s).empty());
+  }
+  SECTION("the ended order has struck: at once, because only a new order is evidence") {
+    bench.end(bench.query, 2);
+    CHECK_FALSE(bench.fencer.take_success());
+    static_cast<void>(bench.next_off(2));
+    CHECK(bench.now == bench.lost + 2500ms);
+  }
+  SECTION("the query fails promptly: in the next window, and watched again") {
+    bench.end(bench.query, 1);
+    static_cast<void>(bench.next_off());
+    CHECK(bench.now == bench.lost + 10s);
+    CHECK(bench.call(1s).action == "status");
+  }
+  SECTION("an administrator asks: at once") {
+    bench.request.cause = CauseKind::administrator;
+    bench.fencer.retry_now(bench.now);
+    bench.want();
+    CHECK(std::get<RunFenceAgent>(bench.advance().at(1)).action == "off");
+  }
 }
 
 }  // namespace duet::test

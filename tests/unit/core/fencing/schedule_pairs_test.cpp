@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// S5 for the schedule alone: whatever the two nodes know, their windows are disjoint.
+#include <algorithm>
+#include <array>
+#include <set>
+#include <tuple>
+
+#include "core/fencing/schedule.hpp"
+#include "tests/catch.hpp"
+
+namespace duet::pairs {
+
+using After = PowerOff::After;
+using Favoured = std::optional<bool>;
+/// From when until when an order can reach its device, and the rule for it.
+using Spans = std::set<std::tuple<Instant, Instant, Window::Rule>>;
+
+constexpr Instant lost{1000s};
+/// Of the lower and the higher id. Nodes that are both sure agree on the preferred survivor.
+constexpr std::array<std::pair<Favoured, Favoured>, 7> roles{
+    {{true, false}, {false, true}, {true, {}}, {{}, true}, {false, {}}, {{}, false}, {{}, {}}}};
+
+namespace {
+
+FenceRace race_of(bool lower_id, Favoured favoured, Duration delay = 5s, DelaySpread devices = {}) {
+  return {.has_lower_id = lower_id,
+          .favoured = favoured,
+          .loss = PeerLoss{lost, lost + 3s},
+          .delay = delay,
+          .devices = devices,
+          .peer_was_favoured = favoured == false,
+          .contest = Contest::loss};
+}
+
+/// A window without an end would overlap every later one.
+void add(Spans& spans, const FenceRace& race, const PowerOff& order) {
+  const Window window = power_off_window(race, order);
+  spans.emplace(window.earliest + order.agent_delay, window.latest.value_or(lost + 24h) + order.agent_delay,
+                window.rule);
+}
+
+void add_every_order(Spans& spans, const FenceRace& race, Instant at) {
+  // The first level's delay is between the two bounds, and either Duet or the agent waits for it.
+  for (const Duration delay : {race.devices.common, race.devices.common + race.devices.first}) {
+    for (const Duration by_agent : {Duration{0}, delay}) {
+      for (const After after :
+           {After::cause, After::failed_level, After::failed_attempt, After::silence, After::resume, After::wait}) {
+        for (const std::uint32_t attempts : {1U, 3U}) {
+          add(spans, race,
+              {.after = after,
+               .raised = after == After::cause ? at : lost,
+               .since = at,
+               .attempts = attempts,
+               .level = after == After::failed_level ? 1U : 0U,
+               .level_delay = delay - by_agent,
+               .agent_delay = by_agent});
+        }
+      }
+    }
+  }
+}
+
+Spans every_window(const FenceRace& known) {
+  Spans spans;
+  for (const unsigned flags : {0U, 1U, 2U, 3U, 4U, 5U, 8U, 9U, 15U}) {
+    FenceRace race = known;
+    if ((flags & 1U) != 0) race.loss->in_time_until = {};
+    race.leaves = (flags & 2U) != 0;
+    race.yields = (flags & 4U) != 0;
+    race.was_paused = (flags & 8U) != 0;
+    for (int tenth = 0; tenth < 60; ++tenth) add_every_order(spans, race, lost + tenth * slot_length(race) / 10);
+  }
+  return spans;
+}
+
+/// Negative if two spans overlap.
+Duration closest(const Spans& ours, const Spans& theirs) {
+  Duration gap = 1h;
+  for (const auto& [from, until, rule] : ours) {
+    for (const auto& [their_from, their_until, their_rule] : theirs) {
+      gap = std::min(gap, std::max(from - their_until, their_from - until));
+    }
+  }
+  return gap;
+}
+
+Spans only(const FenceRace& race, const PowerOff& order) {
+  Spans spans;
+  add(spans, race, order);
+  return spans;
+}
+
+/// corosync reports the loss to this node so much later than to its peer.
+Spans told_late(FenceRace race, Duration by) {
+  race.loss->reported = lost + by;
+  return only(race, {.raised = lost + by});
+}
+
+}  // namespace
+
+TEST_CASE("schedule pairs: all windows after one loss are apart", "[fencing][S5]") {
+  const auto [delay, devices] = GENERATE(values<std::pair<Duration, DelaySpread>>(
+      {{5s, {}}, {1s, {}}, {30s, {}}, {5s, {2s, 3s, 0s}}, {5s, {11s, 0s, 7s}}}));
+  std::set<Window::Rule> met;
+  for (const auto& [lower, higher] : roles) {
+    const Spans ours = every_window(race_of(true, lower, delay, devices));
+    // The device has half of the delay, and the two reports of the loss may differ by a tenth.
+    CHECK(closest(ours, every_window(race_of(false, higher, delay, devices))) >= delay * 3 / 5);
+    CHECK(std::ranges::all_of(ours, [](const auto& span) { return std::get<0>(span) <= std::get<1>(span); }));
+    for (const auto& span : ours) met.insert(std::get<2>(span));
+  }
+  using Rule = Window::Rule;
+  CHECK(met == std::set{Rule::favoured, Rule::not_favoured, Rule::unsure, Rule::late, Rule::last, Rule::own_slot,
+                        Rule::resumed});
+}
+
+TEST_CASE("schedule pairs: a node that is told late comes after the first window of its peer", "[fencing][S5]") {
+  Duration gap = 1h;
+  for (const auto& [own, other] : roles) {
+    for (const bool lower_id : {true, false}) {
+      const Spans first = only(race_of(!lower_id, other), {.raised = lost});
+      for (Duration by = 3100ms; by < 60s; by += 100ms)
+        gap = std::min(gap, closest(first, told_late(race_of(lower_id, own), by)));
+    }
+  }
+  CHECK(gap >= 3s);
+}
+
+TEST_CASE("schedule pairs: a node that was paused through the loss avoids the held order", "[fencing][S5][HM20]") {
+  const bool lower_id = GENERATE(true, false);
+  const bool favoured = GENERATE(true, false);
+  FenceRace paused = race_of(lower_id, favoured);
+  paused.was_paused = true;
+  Duration gap = 1h;
+  for (Duration resumed = 4s; resumed < 30s; resumed += 100ms) {
+    // The peer hears of the resume with its next order, and corosync needs up to its detection time.
+    const Window held = power_off_window(race_of(!lower_id, !favoured),
+                                         {.after = After::resume, .raised = lost, .since = lost + resumed + 1s});
+    for (const Duration detection : {0s, 2s, 5s}) {
+      gap = std::min(gap, closest({{held.earliest, held.earliest, held.rule}}, told_late(paused, resumed + detection)));
+    }
+  }
+  CHECK(gap >= 3s);
+}
+
+TEST_CASE("schedule pairs: two failed operations are apart, even if the causes differ by a delay", "[fencing][S5]") {
+  FenceRace race{.delay = 5s, .contest = Contest::both_failed};
+  const Spans other = only(race, {.raised = lost});
+  race.is_coordinator = true;
+  CHECK(closest(other, only(race, {.raised = lost + 5s})) >= 3s);
+}
+
+// ADR 0049 relies on this. A grant of a node's own host could only add such a window.
+TEST_CASE("schedule pairs: an early window overlaps orders that do not pass the arbiter", "[fencing][S5]") {
+  const Window granted = power_off_window(race_of(true, false), {.raised = lost, .proof = RaceProof::one_host});
+  const Spans early{{granted.earliest, granted.earliest, granted.rule}};
+  const Spans slot = only(race_of(true, false), {.raised = lost});
+  // The first order misses the grant after a migration or a restart of the host's daemon, and a second level always.
+  const PowerOff around = GENERATE(values<PowerOff>(
+      {{.raised = lost},
+       {.after = After::failed_level, .raised = lost, .since = lost + 100ms, .attempts = 1, .level = 1}}));
+  const Spans of_peer = only(race_of(false, true), around);
+  CHECK(closest(early, of_peer) < 0s);
+  CHECK(closest(slot, of_peer) >= 3s);
+}
+
+}  // namespace duet::pairs
