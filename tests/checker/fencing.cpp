@@ -19,6 +19,7 @@ constexpr Duration told_within = 10s;               // a node hears of what anot
 /// A join may wait in a stream that has stalled. The other node knows of the stall when its next tick, sent within a
 /// second by a timer that may be late, has been out for another one.
 constexpr Duration stall_unseen = 2200ms;
+constexpr Duration agent_killed_within = 200ms;
 
 class TrueCause final : public Checker {
  public:
@@ -45,7 +46,7 @@ class TrueCause final : public Checker {
           says_off_[event.boot] = {now, event.get("rc") == "2" && event.get("exact") != "no"};
         return;
       case TraceKind::config:
-        for (const std::string& rule : split(event.get("fences"), ',')) rules_.insert(rule);
+        configured(now, event);
         if (event.text.contains("startup_wait_ms"))
           startup_wait_ = std::chrono::milliseconds{number(event, "startup_wait_ms")};
         return;
@@ -70,8 +71,13 @@ class TrueCause final : public Checker {
         }
         return;
       case TraceKind::admin_req:
-        if (event.get("what") == "fence") asked_[static_cast<NodeNumber>(number(event, "target"))] = now;
+        if (event.get("what") == "fence") asked_[target_of(event)].push_back(now);
         return;
+      case TraceKind::fence_done:
+        if (event.get("result") == "ok" && event.get("cause_kind") == "administrator") answered(now, event);
+        return;
+      case TraceKind::power_off:
+        return check_arrival(now, event);
       case TraceKind::join:  // a boot that left cleanly may come back: what was proved about it is over
         if (event.get("step") == "hello") returned_.insert(event.boot + std::string{event.get("member_boot")});
         return;
@@ -101,6 +107,7 @@ class TrueCause final : public Checker {
     const auto wrong = [&](std::string_view what) {
       violated(now, fmt::format("n{} fences n{} ({}): {}", event.node, target, kind, what));
     };
+    orders_for_loss_[event.node] = kind == "lost";
     const auto cause = causes_.find(cause_key(event));
     if (cause == causes_.end()) return wrong("no such cause");
     if (cause->second != event.get("target_boot")) return wrong("the cause names another boot");
@@ -123,10 +130,44 @@ class TrueCause final : public Checker {
       return wrong("too soon after quorum");
     }
     if (kind == "startup" && self.joined.contains(target)) return wrong("it is joined");
-    const auto asked = asked_.find(target);
-    if (kind == "administrator" && (asked == asked_.end() || now - asked->second > request_life)) {
-      return wrong("no administrator asked");
-    }
+    if (kind == "administrator" && open_requests(now, target).empty()) return wrong("no administrator asked");
+  }
+
+  static NodeNumber target_of(const TraceEvent& event) { return static_cast<NodeNumber>(number(event, "target")); }
+
+  std::vector<Duration>& open_requests(Duration now, NodeNumber target) {
+    std::erase_if(asked_[target], [now](Duration at) { return now - at > request_life; });
+    return asked_[target];
+  }
+
+  /// One request is good for one successful fencing.
+  void answered(Duration now, const TraceEvent& done) {
+    auto& open = open_requests(now, target_of(done));
+    if (!open.empty()) open.erase(open.begin());
+  }
+
+  /// An agent that repeats its request must have been killed when the loss ended.
+  void check_arrival(Duration now, const TraceEvent& power_off) {
+    const NodeNumber killer = 3 - power_off.node;
+    if (number(power_off, "retried_ms") == 0 || !orders_for_loss_[killer]) return;
+    evaluated();
+    const Duration arrived =
+        now - std::chrono::milliseconds{number(power_off, "took_ms") - number(power_off, "retried_ms")};
+    const NodeModel& self = model_.node(killer);
+    if (self.view.contains(power_off.node) && arrived > self.view_at + agent_killed_within)
+      violated(now, fmt::format("an order of n{} reaches its device after n{} has rejoined", killer, power_off.node));
+  }
+
+  void configured(Duration now, const TraceEvent& event) {
+    for (auto& [rule, until] : rules_[event.node]) until = std::min(until, now + told_within);
+    for (const std::string& rule : split(event.get("fences"), ',')) rules_[event.node][rule] = Duration::max();
+  }
+
+  [[nodiscard]] bool has_rule(Duration now, const std::string& rule) const {
+    return std::ranges::any_of(rules_, [&](const auto& of_node) {
+      const auto until = of_node.second.find(rule);
+      return until != of_node.second.end() && now <= until->second;
+    });
   }
 
   /// The device's own word, asked for before the first dispatch of this cause.
@@ -150,14 +191,14 @@ class TrueCause final : public Checker {
     if (stop != stops.end() && !stop->second && says_stopped(end)) stop->second = now;
   }
 
-  /// Configured with on-fail=fence, now or earlier, and not a success (7 is one for a probe only).
+  /// Configured with on-fail=fence on either node, and not a success (7 is one for a probe only).
   void ended(Duration now, const TraceEvent& event) {
     const bool failed = event.get("status") != "done" || event.get("rc") != "0";
     if (event.get("action") != "probe") end_failed_stop(now, event);
     if (event.get("action") == "stop" && failed)
       failed_stops_[event.boot][std::string{event.get("resource")}] = std::nullopt;
     const std::string rule = fmt::format("{}/{}", event.get("resource"), event.get("action"));
-    if (failed && rules_.contains(rule)) failed_by_rule_.insert(event.boot);
+    if (failed && has_rule(now, rule)) failed_by_rule_.insert(event.boot);
   }
 
   /// A duetd that ends as its machine wakes has said nothing since that fell asleep, and one that ends outside the
@@ -192,10 +233,11 @@ class TrueCause final : public Checker {
   std::map<std::string, std::pair<Duration, bool>> says_off_;  ///< asker's boot: the last answer about the power state
   std::set<std::string> confirmed_;                            ///< causes of kind notice
   std::set<std::string> returned_;                             ///< who has heard a boot, and that boot
-  std::set<std::string> rules_;  ///< "resource/action" that a configuration had with on-fail=fence
+  std::map<NodeNumber, std::map<std::string, Duration>> rules_;  ///< "resource/action" with on-fail=fence: until when
+  std::map<NodeNumber, bool> orders_for_loss_;                   ///< the cause of that node's last order
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
-  std::map<NodeNumber, Duration> asked_;
+  std::map<NodeNumber, std::vector<Duration>> asked_;
   std::map<NodeNumber, Duration> gone_;     ///< since when the last duetd that ended has been silent
   std::map<NodeNumber, Duration> slept_;    ///< when the last pause began
   std::map<NodeNumber, Duration> outside_;  ///< since when the running duetd has been outside the process group
@@ -231,17 +273,19 @@ class RealSuccess final : public Checker {
     std::string cause;
     std::string run;
     bool done = false;      ///< the agent of this run ended with 0
-    bool verified = false;  ///< then a device was asked, and said off
+    bool verified = false;  ///< then the same device was asked, and said off
+    std::string device = {};
   };
 
   void answered(const TraceEvent& event) {
     Try& last = tries_[event.boot];
     if (event.get("action") == "status") {
       // Several supplies are asked once more at the end. One that no longer answers has not taken back its "off".
-      if (event.get("rc") == "2") last.verified = last.done;
+      if (event.get("rc") == "2" && event.get("device") == last.device) last.verified = last.done;
       if (event.get("rc") == "0") last.verified = false;
     } else if (event.get("run") == last.run) {
       last.done = event.get("rc") == "0";
+      last.device = event.get("device");
       // After a reset the machine is on again, so no query can confirm it. The boot must be over all the same.
       if (event.get("action") == "reboot") last.verified = last.done;
     }

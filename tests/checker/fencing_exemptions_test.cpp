@@ -76,6 +76,9 @@ TEST_CASE("fencing exemptions: a duetd that cannot be heard is silent", "[checke
 
 TEST_CASE("fencing exemptions: a request of an administrator is enough for ten minutes", "[checker][S4]") {
   const std::string asked = loses_b("5") + "5 n1/a admin_req what=fence target=2\n";
+  check_limit("S4",
+              asked + against_b("6", "fence_done cause_kind=administrator result=@") + fences_b("7", "administrator"),
+              "failed", "ok");
   check_limit("S4", asked + fences_b("@", "administrator"), "604.9", "605.1");
   check_limit("S4", "5 n1/a admin_req what=fence target=@\n" + fences_b("6", "administrator"), "2", "1");
   check_limit("S4", asked + "6 n1/a view corosync=1 quorate=no\n" + fences_b("7", "@"), "administrator", "lost");
@@ -98,7 +101,12 @@ TEST_CASE("fencing exemptions: the end of a failed stop is not known behind a cu
   check_limit("S4", repaired + loses_b("@") + fences_b("100", "stop_failed"), "15.9", "16.1");
 }
 
-TEST_CASE("fencing exemptions: on-fail=fence of an earlier configuration counts", "[checker][S4]") {
+TEST_CASE("fencing exemptions: on-fail=fence counts until 10 s after its removal", "[checker][S4]") {
+  check_limit("S4",
+              "5 n1/a config fences=r/monitor\n6 n1/a config fences=\n"
+              "@ n2/b exec_end resource=r action=monitor status=done rc=1\n" +
+                  fences_b("20", "resource_rule"),
+              "15.9", "16.1");
   const auto trace = [](const std::string& end) {
     return "5 n1/a config fences=r/monitor\n6 n1/a config fences=\n7 " + end + "\n" + fences_b("8", "resource_rule");
   };
@@ -119,8 +127,34 @@ TEST_CASE("fencing exemptions: a recent off confirms a notice and its retries", 
               "F1", "F2");
 }
 
+TEST_CASE("fencing exemptions: an order may strike after a rejoin only if its device had it before", "[checker][S4]") {
+  check_limit("S4",
+              loses_b("5") + fences_b("6", "lost") +
+                  "8 n1/a view members=1,2 joined=2 ring=5\n"
+                  "10 n2/b power_off why=fenced_by_n1_boot_a took_ms=4000 retried_ms=@\n",
+              "2100", "2300");
+}
+
+TEST_CASE("fencing exemptions: only the device that had the order can verify it", "[checker][S7]") {
+  check_limit("S7",
+              fences_b("5", "lost") +
+                  "6 n2/b power_off why=fenced\n6 n1/a dev_result device=d1 action=off run=7 rc=0\n"
+                  "7 n1/a dev_result device=@ action=status run=8 rc=2\n" +
+                  against_b("8", "fence_done result=ok"),
+              "d1", "d2");
+}
+
+TEST_CASE("fencing exemptions: a fault allows no fencing once the pair has settled", "[checker][L2]") {
+  const std::string cut = "5 -- fault fault=phase target=set-up\n6 -- fault fault=cut-link length_ms=4000\n";
+  const std::string healed = cut + "7 n2/b view members=1,2\n";
+  check_limit("L2", healed + success_at("@"), "129.9", "130.1");
+  check_limit("L2", cut + "7 n2/b view members=@\n" + success_at("200"), "2", "1,2");
+  check_limit("L2", healed + "200 n1/a fence_done result=ok cause_kind=@\n", "stop_failed", "lost");
+}
+
 TEST_CASE("fencing exemptions: a slow or late power-off excuses a race only if it strikes", "[checker][S5]") {
   check_limit("S5", fences_b("@", "lost") + kill_each_other(), "297.4", "297.6");
+  check_limit("S5", fences_b("290", "lost") + kill_each_other("lost", "took_ms=9999 retried_ms=@"), "7400", "7600");
   const std::string twice = fences_b("290", "lost") + against_b("299", "fence_dispatch");
   check_limit("S5", twice + kill_each_other("lost", "took_ms=@"), "9999", "999");
   const auto two_supplies = [](const std::string& off_code, const std::string& status_code) {
@@ -261,12 +295,13 @@ TEST_CASE("fencing exemptions: what ends the demand for a dispatch", "[checker][
   check_limit("L9", after("7 n1/a view corosync=@ quorate=yes"), "1,2", "1");
   check_limit("L9", after("7 n1/a view members=@"), "1,2", "1");
   check_limit("L9", after("7 n1/a view members=@"), "", "1");
-  check_limit("L9", after("@ n1/a config"), "11.1", "11.3");
+  check_limit("L9", after("7 n1/a @"), "fence_cancel", "config");
 }
 
 TEST_CASE("fencing exemptions: what lets a cancelled wait begin anew", "[checker][L9]") {
   const std::string cancelled = due_at_eleven() + against_b("8", "fence_cancel");
   check_limit("L9", cancelled + "9 n1/a @ what=cleanup\n" + raised_anew(), "admin_req", "admin_resp");
+  check_limit("L9", cancelled + "@" + raised_anew(), "9 n1/a config\n", "");
   check_limit("L9", cancelled + "9 n1/a admin_resp what=@\n" + raised_anew(), "confirm", "fence");
   check_limit("L9", cancelled + "9 @ join member=2 member_boot=b step=hello\n" + raised_anew(), "n1/a", "n2/b");
   check_limit("L9", cancelled + "9 @ view corosync=1 quorate=yes\n" + raised_anew(), "n1/a", "n2/b");

@@ -50,6 +50,7 @@ class OnePerFault final : public Checker {
   OnePerFault() : Checker{"L2"} {}
 
   void on(Duration now, const TraceEvent& event) override {
+    expire(now, event);
     if (event.kind == TraceKind::fault) fault(now, event);
     if (event.kind == TraceKind::admin_req && event.get("what") == "fence") ++allowed_;
     if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
@@ -59,7 +60,10 @@ class OnePerFault final : public Checker {
     if (event.get("cause_kind") == "startup" && alone_.contains(event.boot) && std::exchange(may_fence_back_, false))
       return;
     may_fence_back_ = true;
-    if (--allowed_ < 0) violated(now, fmt::format("n{} fences once more than there were faults", event.node));
+    // Maintenance can put off the fencing for a failed operation for any time.
+    const bool for_operation = event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
+    if (--(for_operation && expired_ > 0 ? expired_ : allowed_) < 0)
+      violated(now, fmt::format("n{} fences once more than there were faults", event.node));
   }
 
  private:
@@ -79,11 +83,28 @@ class OnePerFault final : public Checker {
     return kinds.contains(kind);
   }
 
+  /// A pair that has been whole and undisturbed for a while has got over its faults.
+  void expire(Duration now, const TraceEvent& event) {
+    if (whole_.size() == 2 && now - disturbed_until_ > settled_after && allowed_ > 0)
+      expired_ += std::exchange(allowed_, 0);
+    if (event.kind == TraceKind::view && event.text.contains("members")) {
+      whole_.erase(event.node);
+      if (split(event.get("members"), ',').size() == 2) whole_.insert(event.node);
+    }
+    if (event.kind == TraceKind::power_off) whole_.clear();
+    if (event.kind == TraceKind::fault) disturbed_until_ = std::max(disturbed_until_, fault_end(now, event));
+    const bool asked = event.kind == TraceKind::admin_req && event.get("what") == "fence";
+    if (asked || event.kind == TraceKind::view || event.kind == TraceKind::fence_dispatch)
+      disturbed_until_ = std::max(disturbed_until_, now);
+  }
+
   void fault(Duration now, const TraceEvent& event) {
     const std::string_view kind = event.get("fault");
     if (kind == "phase") {
       faults_are_told_ = true;
-      if (event.get("target") != "heal") allowed_ = event.get("target") == "set-up" ? 0 : 1;  // an experiment
+      if (event.get("target") == "heal") return;
+      expired_ = 0;
+      allowed_ = event.get("target") == "set-up" ? 0 : 1;  // an experiment
       return;
     }
     if (kind == "lone-start") {
@@ -95,8 +116,12 @@ class OnePerFault final : public Checker {
     if (strikes_again(kind)) striking_until_ = std::max(striking_until_, fault_end(now, event));
   }
 
-  bool faults_are_told_ = false;  ///< not in the trace of a lab
+  bool faults_are_told_ = false;                   ///< not in the trace of a lab
+  static constexpr Duration settled_after = 120s;  ///< a hung device carries out its order within 100 s
   std::int64_t allowed_ = 0;
+  std::int64_t expired_ = 0;
+  std::set<NodeNumber> whole_;  ///< the nodes whose view has both
+  Duration disturbed_until_{0};
   std::set<std::string> alone_;  ///< boots that have asked for quorum without their peer
   bool may_fence_back_ = false;
   Duration striking_until_{-1};

@@ -62,7 +62,11 @@ class Timely final : public Checker {
         if ((self.ring_of_two && now <= link_troubled_) || now <= self.stalled_until) self.dropped.reset();
         return;
       case TraceKind::config:
-        for (auto& [node, each] : nodes_) each.forget();  // a device, a rule, fencing itself may be others now
+        // A change may cancel a fencing and raise it anew, but one that goes on stays due.
+        for (auto& [node, each] : nodes_) {
+          each.dropped.reset();
+          if (each.request) each.request->held_up = true;
+        }
         return;
       default:
         return other(now, event, self);
@@ -79,7 +83,7 @@ class Timely final : public Checker {
     std::size_t asked = 0;
     bool for_a_failure = false;  ///< of an operation: a failed stop, or on-fail=fence
     bool begun = false;
-    bool held_up = false;  ///< execd went before the first dispatch: its turn may be over when it can act again
+    bool held_up = false;  ///< by a lost execd or a new configuration, so its wait may begin anew
     Duration backoff{backoff_first};
     bool may_await_slot = false;
   };

@@ -94,7 +94,9 @@ class OneWinner final : public Checker {
     const auto later = std::ranges::upper_bound(orders, given, {}, &Order::dispatched);
     if (later == orders.begin()) return {};
     Order order = *std::prev(later);
-    order.excused = order.excused || now - order.began > longest_power_off;
+    // While an agent repeats its request, it is Duet that keeps the order alive, not a slow device.
+    const Duration retried = std::chrono::milliseconds{number(power_off, "retried_ms")};
+    order.excused = order.excused || now - order.began - retried > longest_power_off;
     return order;
   }
 

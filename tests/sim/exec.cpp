@@ -130,10 +130,17 @@ void SimExec::handle(const RunFenceAgent& run) {
   };
   reply(RunBegun{run.run});
   machine_.in_boot(run.timeout, [end] { end(OpStatus::timed_out, 0, {}); });
-  fence_.request(node_, run, [this, end, alive = std::weak_ptr{alive_}](int code, const std::string& output) {
+  // duet-execd kills the agent when it is cancelled, at its timeout, and when duetd disconnects.
+  const auto in_agent = [this, number = run.run, connection = connection_](Duration delay, std::function<void()> task) {
+    machine_.in_boot(delay, [this, number, connection, task = std::move(task)] {
+      if (connection == connection_ && client_ != nullptr && fence_runs_.contains(number)) task();
+    });
+  };
+  const auto done = [this, end, alive = std::weak_ptr{alive_}](int code, const std::string& output) {
     if (alive.expired()) return;
     machine_.in_boot(Duration{100us}, [end, code, output] { end(OpStatus::done, code, output); });
-  });
+  };
+  fence_.request(node_, run, done, in_agent);
 }
 
 // ---- resource agents ------------------------------------------------------------------------------------------------

@@ -20,6 +20,9 @@ constexpr int code_off = 2;
 constexpr int code_held = 4;
 constexpr int code_rejoining = 5;
 
+/// ipmitool repeats an unanswered request for about this long.
+constexpr Duration agent_gives_up = 20s;
+
 constexpr const char* metadata = R"(<?xml version="1.0"?>
 <resource-agent name="fence_xvm" shortdesc="simulated"><parameters>
 <parameter name="action"><content type="string" default="reboot"/></parameter>
@@ -57,7 +60,7 @@ SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, P
       holds_{scheduler, plan},
       rng_{plan.seed, "fence"} {}
 
-void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
+void SimFence::request(int requester, const RunFenceAgent& run, Done done, const InAgent& in_agent) {
   Request request{requester,
                   grid_.boot_of(requester),
                   value(run.parameters, "address"),
@@ -65,15 +68,25 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done) {
                   target_of(run.parameters),
                   run.run,
                   scheduler_.now(),
-                  deaths_[value(run.parameters, "address")],
+                  0,
                   run.agent == sbd_agent};
   if (request.through_sbd) return ask_sbd(request, done);
   if (request.action == "metadata") {
     scheduler_.after(2ms, [done = std::move(done)] { done(code_ok, metadata); });
     return;
   }
+  send(std::move(request), std::move(done), in_agent);
+}
+
+void SimFence::send(Request request, Done done, const InAgent& in_agent) {
+  request.deaths = deaths_[request.device];
+  request.retried = scheduler_.now() - request.asked;
   const DeviceFault wrong = fault(request.device);
-  const bool unreachable = !network(requester) || wrong == DeviceFault::host_down;
+  const bool unreachable = !network(request.requester) || wrong == DeviceFault::host_down;
+  if (unreachable && plan_.option("agent_retries") != 0) {
+    if (request.retried >= agent_gives_up) return answer(request, done, code_failed, "");
+    return in_agent(rng_.between(300ms, 1s), [this, request, done, in_agent] { send(request, done, in_agent); });
+  }
   if (unreachable) {  // the agent waits for an answer that never comes: killed at its time-out
     if (rng_.chance(1, 3)) scheduler_.after(3s, [this, request, done] { answer(request, done, code_failed, ""); });
     return;
@@ -177,7 +190,7 @@ void SimFence::switch_off(const Request& request) {
   if (other_supply_on || !grid_.has_power(request.target)) return;
   ++switched_off_;
   grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
-                  scheduler_.now() - request.asked);
+                  scheduler_.now() - request.asked, request.retried);
 }
 
 void SimFence::switch_on(const Request& request) {

@@ -24,8 +24,8 @@ class SimSbd;
 class PowerGrid {
  public:
   virtual ~PowerGrid() = default;
-  /// `took`: since the agent was called.
-  virtual void cut_power(int node, const std::string& why, Duration took) = 0;
+  /// `took`: since the agent was called. `retried`: the part of that before the request reached the device.
+  virtual void cut_power(int node, const std::string& why, Duration took, Duration retried) = 0;
   virtual void restore_power(int node) = 0;
   [[nodiscard]] virtual bool has_power(int node) const = 0;
   [[nodiscard]] virtual std::string boot_of(int node) const = 0;  ///< empty: off, or not booted yet
@@ -38,10 +38,13 @@ class SimFence {
   /// Exit code, output. Called at most once; never when the device hangs.
   using Done = std::function<void(int, const std::string&)>;
 
+  /// Runs a task after a delay, unless the agent has been killed by then.
+  using InAgent = std::function<void(Duration, std::function<void()>)>;
+
   SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, PowerGrid& grid, SimSbd& sbd);
 
   /// A fence agent of `requester` runs. Device = parameter `address` (d1, d2), target = port, plug or nodename.
-  void request(int requester, const RunFenceAgent& run, Done done);
+  void request(int requester, const RunFenceAgent& run, Done done, const InAgent& in_agent);
 
   /// Called when a node is told that a machine is on: with the node that asked, and the one that it asked about.
   std::function<void(int, int)> said_on = [](int, int) {};
@@ -78,7 +81,9 @@ class SimFence {
     Duration asked{0};  ///< when the agent was called
     std::uint64_t deaths = 0;
     bool through_sbd = false;
+    Duration retried{0};
   };
+  void send(Request request, Done done, const InAgent& in_agent);
   [[nodiscard]] DeviceFault fault(const std::string& device) const;
   [[nodiscard]] bool two_supplies() const { return plan_.option("topology") == 4; }
   [[nodiscard]] bool is_hypervisor(const std::string& device) const;

@@ -226,6 +226,23 @@ void draw_equipment(Plan& plan) {
   if (one_in(4) && plan.option("sbd") == 0) draw_some(plan, kind_named("job-pause"), rng);
 }
 
+/// In half of the runs the fence agents repeat their requests. In half of those a switch fails, so that the nodes reach
+/// neither each other nor a device; its ports return within seconds of each other.
+void draw_switch_outage(Plan& plan) {
+  constexpr Duration longest = 60s;
+  Rng rng{plan.seed, "switch-outage"};
+  plan.options["agent_retries"] = rng.range(0, 1);
+  if (plan.option("agent_retries") == 0 || rng.chance(1, 2)) return;
+  const Duration at = std::chrono::floor<milliseconds>(rng.between(safety_begin, safety_end(plan) - 2 * longest));
+  const Duration length = rng.between(3s, rng.chance(1, 2) ? 15s : longest);
+  const auto cut = [&](const char* kind, const char* target, Duration later) {
+    const Duration lasts = std::chrono::floor<milliseconds>(length + rng.between(0ms, later));
+    plan.faults.push_back(Fault{kind, target, at, lasts, rng.below(1000000), {}});
+  };
+  cut("cut-link", "link", 3s);
+  for (const char* node : {"n1", "n2"}) cut("fence-net-cut", node, 1s);
+}
+
 /// Few cuts meet a device that fails, so retries and later levels would hardly ever race. In a third of the runs one
 /// does, and something else happens to a node at about that time.
 void draw_troubled_split(Plan& plan) {
@@ -305,6 +322,7 @@ Plan draw_scattered(std::uint64_t seed) {
   draw_versions(plan);
   draw_bad_paths(plan);
   draw_equipment(plan);
+  draw_switch_outage(plan);
   return in_order(std::move(plan));
 }
 
@@ -312,7 +330,7 @@ void switch_further_off(Plan& plan) {
   for (const char* name : {"further", "words", "listed", "forks", "notices", "salvage", "power_check", "host_proof"}) {
     plan.options[name] = 0;
   }
-  for (const char* name : {"sbd", "fitness", "lone_start", "vote_ms"}) plan.options[name] = 0;
+  for (const char* name : {"sbd", "fitness", "lone_start", "vote_ms", "agent_retries"}) plan.options[name] = 0;
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["inexact_off"] = 0;

@@ -111,7 +111,7 @@ void SimSbd::loop(int node) {
 
 void SimSbd::obey(int node) {
   const Message& message = *of(node).slot;
-  world_.cut_power(node, message.why, world_.scheduler.now() - message.ordered);
+  world_.cut_power(node, message.why, world_.scheduler.now() - message.ordered, Duration{0});
   if (!message.stays_off) world_.restore_power(node);
 }
 

@@ -93,8 +93,9 @@ void World::end_blocking() {
   }
 }
 
-void World::cut_power(int index, const std::string& why, Duration took) {
-  node(index).power_off(why, {{"took_ms", fmt::format("{}", took / 1ms)}});
+void World::cut_power(int index, const std::string& why, Duration took, Duration retried) {
+  node(index).power_off(why,
+                        {{"took_ms", fmt::format("{}", took / 1ms)}, {"retried_ms", fmt::format("{}", retried / 1ms)}});
 }
 
 void World::power_up(int index, Duration boot_time) {

@@ -39,7 +39,7 @@ class World final : public PowerGrid {
   [[nodiscard]] WallTime wall(int node);
 
   // PowerGrid
-  void cut_power(int node, const std::string& why, Duration took) override;
+  void cut_power(int node, const std::string& why, Duration took, Duration retried) override;
   void restore_power(int node) override;
   [[nodiscard]] bool has_power(int node) const override;
   [[nodiscard]] std::string boot_of(int node) const override;
