@@ -5,7 +5,7 @@ import json
 import shlex
 import time
 
-from harness import bmc, race
+from harness import bmc, outage, race
 from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import fencehost
@@ -155,10 +155,25 @@ def test_races_with_slow_controllers(c):
         c.duet("server4", "doctor fence")
 
 
-test_races_with_slow_controllers.fresh = True
+def test_switch_outage(c):
+    """ipmitool repeats its requests through an outage of the switch. No order is left when the network returns, so the
+    nodes rejoin, and neither is powered off."""
+    c.ready("server1")
+    bmc.install_agents(c)
+    with bmc.controllers(c):
+        race.use_controllers(c)
+        c.ready("server1")
+        _, faults = outage.run(c, outage.HARMLESS_SECONDS)
+        expect(not faults, "; ".join(faults))
+        for name in c.nodes:
+            events = c.duet(name, "events").stdout
+            expect("answers neither the power-off nor a status query" in events, f"{name} ended no order:\n{events}")
+
+
+test_races_with_slow_controllers.fresh = test_switch_outage.fresh = True
 
 for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_a_silent_host_shows_in_the_health,
-             test_the_second_level_takes_over, test_races_with_slow_controllers):
+             test_the_second_level_takes_over, test_races_with_slow_controllers, test_switch_outage):
     test.two_hosts = test.slow = True
 
 

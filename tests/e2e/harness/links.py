@@ -13,9 +13,10 @@ FLAPS = ((2, 1.5, 8), (2, 0.7, 8), (4, 2.5, 6), (0.5, 0.5, 3), (1, 1, 5))
 
 
 @contextlib.contextmanager
-def dropping(c, match):
-    """The lab's bridge drops the packets between the nodes that this nft expression matches."""
-    table = f"table bridge fault {{ chain lose {{ type filter hook forward priority 0; {match} drop; }}; }}"
+def dropping(c, match, hook="forward"):
+    """The lab's bridge drops the packets between the nodes that this nft expression matches. With the hook
+    "prerouting" it also drops those to the host."""
+    table = f"table bridge fault {{ chain lose {{ type filter hook {hook} priority 0; {match} drop; }}; }}"
     procs.run(network.inside(c.lab.settings, ["nft", table]))
     try:
         yield
