@@ -104,6 +104,7 @@ def test_uplink_rule(c):
 
 
 test_switchover_killed_postmaster_and_power_cut.fresh = True
+test_switchover_killed_postmaster_and_power_cut.alone = True  # beside other labs, the agent needs seconds per call
 test_switchover_killed_postmaster_and_power_cut.recipe = "database"
 test_pulled_cable.fresh = True
 test_pulled_cable.recipe = "database"

@@ -42,8 +42,11 @@ def test_acknowledged_survives_power_cut_of_both(c):
     for turn in range(3):
         writer = ("server1", "server4")[turn % 2]
         c.duet(writer, f"resource create kept{turn} ocf:labtest:Puppet --disabled")
+        # crash() waits for libvirt, and meanwhile the second node could fence the first and power it on again.
         for node in c.nodes.values():
-            node.crash()
+            node.cut_power()
+        for node in c.nodes.values():
+            node.destroy()
         for node in c.nodes.values():
             c.wait(lambda node=node: node.power() == "shut off", 20, "libvirt saw it")
             node.start()
