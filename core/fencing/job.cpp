@@ -203,6 +203,7 @@ void FenceJob::begin_level(Instant now) {
   const std::string obstacle =
       supply() == nullptr ? "no usable fence device covers it" : silence_.obstacle(levels_[level_], now);
   if (obstacle.empty()) {
+    if (silence_.reports_off(levels_[level_], now)) turn_ = {After::wait, now, RaceProof::off};
     wait_for_window(now);
     if (wait_.what() == For::nothing) run_.emplace(context_, levels_[level_]);
     return;
@@ -241,18 +242,16 @@ bool FenceJob::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, b
     return true;
   }
   if (const auto reading = context_.power.read(PowerStates::Reason::silence, run, outcome, from_duet_virtd)) {
-    const Duration pause = pause_before(request_.race, order_in({After::silence, now}));
-    if (const auto back = silence_.ends_silence(run, *reading, outcome, now, pause)) device_back_ = back;
-    if (device_back_ && wait_.what() == For::back_off) wait_.move_end(std::min(wait_.until(), *device_back_));
+    silent_device_read(run, *reading, outcome, now);
     return true;
   }
   if (!call_ || (call_->run != run && !mutant::active("M36"))) return false;
   call_.reset();
-  silence_.order_ended();
   if (run_->next() == LevelRun::Next::verify) {
     verification_ended(outcome, now);
   } else {
     order_ended(outcome, false, now);
+    silence_.order_ended();
   }
   return true;
 }
@@ -269,6 +268,15 @@ void FenceJob::end_silent_order(Instant now) {
   const Call call = *std::exchange(call_, std::nullopt);
   context_.cancel(call.run);
   order_ended(ended_by_duet(SilenceWatch::text, now - call.dispatched), true, now);
+}
+
+void FenceJob::silent_device_read(std::uint64_t run, Reading reading, const OpOutcome& outcome, Instant now) {
+  const auto [device, usable_from] =
+      silence_.recover(run, reading, outcome, now, pause_before(request_.race, order_in({After::silence, now})));
+  if (reading == Reading::failed) note_result("status", agent_failure_text(outcome), false, outcome).device = device;
+  if (!usable_from) return;
+  device_back_ = std::max(device_back_, usable_from);
+  if (wait_.what() == For::back_off) wait_.move_end(std::min(wait_.until(), *device_back_));
 }
 
 bool FenceJob::is_held(const OpOutcome& outcome, Instant now) {
@@ -291,7 +299,7 @@ void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant no
   const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
   FencerNote& told = note_result("off", ok ? "done" : agent_failure_text(outcome), ok, outcome);
   if (!ok) {
-    silence_.order_failed(supply()->device, was_silent);
+    silence_.order_failed(*supply(), outcome, was_silent);
     return level_failed(agent_failure_text(outcome), now);
   }
   told.off_time = off_time(*supply(), context_.agents, told.took).value_or(Duration{0});

@@ -80,6 +80,7 @@ class FenceJob {
   void give_order(Instant now, std::uint64_t run);
   void state_read(Reading reading, const OpOutcome& outcome, Instant now);
   void end_silent_order(Instant now);
+  void silent_device_read(std::uint64_t run, Reading reading, const OpOutcome& outcome, Instant now);
   void order_ended(const OpOutcome& outcome, bool was_silent, Instant now);
   [[nodiscard]] bool is_held(const OpOutcome& outcome, Instant now);
   void verification_ended(const OpOutcome& outcome, Instant now);

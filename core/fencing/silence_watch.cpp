@@ -17,6 +17,16 @@ constexpr Duration shortest_silence = 2s;
 /// For the power-off of a device that was silent throughout the wait. The next level can still begin in the same slot.
 constexpr Duration last_chance = 1s;
 
+const DeviceStep* find_supply(const std::vector<DeviceLevel>& levels, const ObjectId& device,
+                              const Attributes& parameters) {
+  for (const DeviceLevel& level : levels) {
+    for (const DeviceStep& step : level.steps) {
+      if (step.device == device && step.parameters == parameters) return &step;
+    }
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 /// The short timeout of that query shows nothing about a device that is always slow.
@@ -30,19 +40,17 @@ void SilenceWatch::count(const ObjectId& device, PowerStates::Reading reading) {
 Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now) {
   Device& device = devices_[step.device];
   const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
-  if (device.state == State::responsive && !was_silent && !mutant::active("TM6")) return timeout;
+  if (device.state == State::responsive && !mutant::active("TM6")) return timeout;
   haste_ = haste;
   // The status of fence_sbd needs an answer from the target, so its silence says nothing about the device.
   if (step.resets) haste_.deadline.reset();
   if (!context_.offers(step.agent, "status") || step.heuristic) return timeout;
   if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);
-  if (haste_.deadline) {
-    haste_.deadline = *haste_.deadline + step.agent_delay;
-    // The order keeps a lead over the query, in case the device has only one session.
-    beside_at_ = now + std::min(query_after, (*haste_.deadline - now) * 2 / 5);
-  } else if (haste_.has_next_level) {
-    beside_at_ = now + query_after;
-  }
+  if (!haste_.deadline && !haste_.has_next_level) return timeout;
+  // The order keeps a lead over the query, in case the device has only one session.
+  const Duration lead = haste_.deadline ? std::min(query_after, (*haste_.deadline - now) * 2 / 5) : query_after;
+  beside_at_ = now + step.agent_delay + lead;
+  if (haste_.deadline) haste_.deadline = *haste_.deadline + step.agent_delay;
   return timeout;
 }
 
@@ -69,46 +77,58 @@ void SilenceWatch::order_ended() {
   context_.cancel_queries(PowerStates::Reason::order);
 }
 
-void SilenceWatch::order_failed(const ObjectId& device, bool was_silent) {
-  devices_[device] = {.state = was_silent ? State::silent : State::watched};
+void SilenceWatch::order_failed(const DeviceStep& step, const OpOutcome& outcome, bool was_silent) {
+  // The query beside a refused order may have taken the device's only session, so the next order goes without one.
+  const bool was_refused = outcome.status == OpStatus::done && context_.power.is_asking(PowerStates::Reason::order);
+  const State state = was_silent ? State::silent : was_refused ? State::responsive : State::watched;
+  devices_[step.device] = {.state = state, .parameters = step.parameters};
 }
 
 void SilenceWatch::ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,
                                       std::uint64_t& next_run) {
   silent_at_.reset();
   const Instant allowed = context_.power.next_allowed(PowerStates::Reason::silence);
-  for (const DeviceLevel& level : levels) {
-    for (const DeviceStep& step : level.steps) {
-      Device& device = devices_[step.device];
-      if (device.state != State::silent || device.run != 0) continue;
-      if (now < allowed) {
-        silent_at_ = allowed;
-        return;
-      }
+  for (auto& [id, device] : devices_) {
+    if (device.state != State::silent || device.run != 0) continue;
+    const DeviceStep* step = find_supply(levels, id, device.parameters);
+    if (step == nullptr) {
+      device = {};
+    } else if (now < allowed) {
+      silent_at_ = allowed;
+    } else {
       device.run = next_run++;
       device.asked = now;
       context_.power.spend(PowerStates::Reason::silence, now);
-      context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::silence, step, target, device.run));
+      context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::silence, *step, target, device.run));
     }
   }
 }
 
-std::optional<Instant> SilenceWatch::ends_silence(std::uint64_t run, PowerStates::Reading reading,
-                                                  const OpOutcome& outcome, Instant now, Duration pause) {
+SilenceWatch::Recovery SilenceWatch::recover(std::uint64_t run, PowerStates::Reading reading, const OpOutcome& outcome,
+                                             Instant now, Duration pause) {
   using Reading = PowerStates::Reading;
   const auto asked = std::ranges::find(devices_, run, [](const auto& entry) { return entry.second.run; });
   DUET_INVARIANT(asked != devices_.end());
-  Device& device = asked->second;
+  auto& [id, device] = *asked;
   device.run = 0;
-  if (reading == Reading::unanswered) return std::nullopt;
+  if (reading == Reading::unanswered) return {id};
   if (reading == Reading::failed) {
     // A late failure is the agent's own timeout. A prompt one may concern only the status, so orders are tried again.
     device.error = agent_failure_text(outcome);
-    if (now - device.asked < std::max(shortest_silence, context_.power.answer_limit(asked->first))) device = {};
-    return std::nullopt;
+    if (now - device.asked >= std::max(shortest_silence, context_.power.answer_limit(id))) return {id};
   }
-  device = {.state = State::responsive, .usable_from = reading == Reading::on ? now + pause : now};
-  return device.usable_from;
+  device.state = reading == Reading::failed ? State::watched : State::responsive;
+  device.usable_from = reading == Reading::on ? now + pause : now;
+  device.said_off = reading == Reading::off;
+  return {id, device.usable_from};
+}
+
+bool SilenceWatch::reports_off(const DeviceLevel& level, Instant now) const {
+  return std::ranges::all_of(level.steps, [&](const DeviceStep& step) {
+    const auto device = devices_.find(step.device);
+    return device != devices_.end() && device->second.said_off && device->second.parameters == step.parameters &&
+           now - device->second.usable_from < limits::fence_status_again;
+  });
 }
 
 std::string SilenceWatch::obstacle(const DeviceLevel& level, Instant now) const {
@@ -116,7 +136,7 @@ std::string SilenceWatch::obstacle(const DeviceLevel& level, Instant now) const 
     const auto device = devices_.find(step.device);
     if (device == devices_.end()) continue;
     if (device->second.state == State::silent) return device->second.error;
-    if (now < device->second.usable_from) return "the device answers again; waiting whether the node rejoins";
+    if (now < device->second.usable_from) return "the device was silent until now, so the node may yet rejoin";
   }
   return {};
 }

@@ -28,6 +28,11 @@ class SilenceWatch {
     bool has_next_level = false;
   };
 
+  struct Recovery {
+    ObjectId device;
+    std::optional<Instant> usable_from = {};  ///< empty: the device is still silent
+  };
+
   explicit SilenceWatch(FenceContext& context) : context_{context} {}
 
   /// Takes the result of a query that was made while this node waited for its window.
@@ -38,13 +43,16 @@ class SilenceWatch {
   void ask_beside_order(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
   [[nodiscard]] bool ends_order(PowerStates::Reading reading, Instant now);
   void order_ended();
-  void order_failed(const ObjectId& device, bool was_silent);
+  /// Call it before order_ended(). `was_silent`: ends_order() has ended the order.
+  void order_failed(const DeviceStep& step, const OpOutcome& outcome, bool was_silent);
 
   void ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,
                           std::uint64_t& next_run);
-  /// If that query has ended a silence, returns when the device may get an order: after `pause` if the target runs.
-  [[nodiscard]] std::optional<Instant> ends_silence(std::uint64_t run, PowerStates::Reading reading,
-                                                    const OpOutcome& outcome, Instant now, Duration pause);
+  /// Takes the result of such a query. A target that runs gets `pause` before the next order.
+  [[nodiscard]] Recovery recover(std::uint64_t run, PowerStates::Reading reading, const OpOutcome& outcome, Instant now,
+                                 Duration pause);
+  /// Each supply of the level has just ended its silence with a trusted "off".
+  [[nodiscard]] bool reports_off(const DeviceLevel& level, Instant now) const;
   /// Why the level gets no order now; empty if it does.
   [[nodiscard]] std::string obstacle(const DeviceLevel& level, Instant now) const;
   /// Ends the queries of the silent devices, so that the next ones have the current parameters.
@@ -62,6 +70,8 @@ class SilenceWatch {
     std::uint64_t run = 0;   ///< the open query of a silent device
     Instant asked = {};
     Instant usable_from = {};
+    bool said_off = false;
+    Attributes parameters = {};  ///< of the supply that was asked; with others the device gets a new chance
     std::string error = text;
   };
 

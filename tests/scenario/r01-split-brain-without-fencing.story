@@ -14,18 +14,19 @@ n1 answers: done
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is the preferred survivor: waiting 5s
-n1 could not fence n2: the agent timed out
-n1 could not fence n2: the agent exited with code 1
-n2 could not fence n1: the agent timed out
-n1 waits: waiting for this node's next fencing slot
-n1 could not fence n2: the agent exited with code 1
-n1 waits: waiting for this node's next fencing slot
-n2 could not fence n1: the agent timed out
-n2 waits: waiting for this node's next fencing slot
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n2 could not fence n1: the device answers neither the power-off nor a status query
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 could not fence n1: the agent exited with code 1
-n1 could not fence n2: the agent timed out
-n2 waits: waiting for this node's next fencing slot
-n1 waits: waiting for this node's next fencing slot
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n2 could not fence n1: the agent exited with code 1
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 could not fence n1: the agent exited with code 1
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone

@@ -16,10 +16,8 @@ n1 goes down: power loss
 n1 r1 is down
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is the preferred survivor: waiting 5s
+n2 could not fence n1: the device answers neither the power-off nor a status query
 n2 could not fence n1: the agent exited with code 1
-n2 waits: waiting for this node's next fencing slot
-n2 could not fence n1: the agent exited with code 1
-n2 waits: waiting for this node's next fencing slot
 n2 is asked: confirm n1
 n2 does not fence n1: the cause is gone
 n2 answers: done

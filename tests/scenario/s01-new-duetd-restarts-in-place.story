@@ -14,6 +14,7 @@ n1 answers: done
 -- power-loss n2
 n2 goes down: power loss
 n1 wants to fence n2: peer is no longer part of the cluster
+n1 could not fence n2: the device answers neither the power-off nor a status query
 -- kill-duetd n1
 n1 duetd ends: killed
 n1 wants to fence n2: peer is no longer part of the cluster
@@ -22,8 +23,10 @@ n1 waits: this node missed its fencing slot, so the other node goes first: waiti
 -- resource-dies n1
 n1 r1 is down
 n1 r1 is up
+n1 could not fence n2: the device answers neither the power-off nor a status query
+n1 waits: waiting for this node's next fencing slot
+n1 has fenced n2
 n2 boots
-n1 does not fence n2: the cause is gone
 n2 has joined
 
 in the end r1 runs on n1

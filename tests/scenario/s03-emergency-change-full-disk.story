@@ -16,7 +16,9 @@ n1 wants to fence n2: peer is no longer part of the cluster
 n1 is asked: disable r1
 n1 answers: done, here only
 n1 r1 is down
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 boots
+n1 could not fence n2: the device answers neither the power-off nor a status query
 -- disk-full n2
 n2 has joined
 n1 does not fence n2: the cause is gone

@@ -9,8 +9,8 @@ fault 100.000s fence-host-down d1 60.000s 1
 fault 100.000s power-loss n2 5.000s 1
 fault 104.000s command n1 0.000s 0 disable r1
 fault 108.600s disk-slow n1 18.000s 1
-fault 119.400s kill-duetd n2 20.000s 1
-fault 119.500s command n1 0.000s 0 disable r2
+fault 120.050s kill-duetd n2 20.000s 1
+fault 120.150s command n1 0.000s 0 disable r2
 fault 135.000s kill-duetd n1 0.300s 1
 ----
 -- fence-host-down d1
@@ -21,7 +21,9 @@ n1 wants to fence n2: peer is no longer part of the cluster
 n1 is asked: disable r1
 n1 answers: done, here only
 n1 r1 is down
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 boots
+n1 could not fence n2: the device answers neither the power-off nor a status query
 -- disk-slow n1
 n2 has joined
 n1 does not fence n2: the cause is gone

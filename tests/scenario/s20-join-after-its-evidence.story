@@ -18,9 +18,11 @@ n1 answers: done
 n2 goes down: power loss
 -- fence-host-down d1
 n1 wants to fence n2: peer is no longer part of the cluster
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 boots
--- disk-slow n1
+n1 could not fence n2: the device answers neither the power-off nor a status query
 n1 does not fence n2: the cause is gone
+-- disk-slow n1
 -- power-loss n2
 n2 goes down: power loss
 n1 wants to fence n2: peer is no longer part of the cluster

@@ -7,30 +7,30 @@
 namespace duet {
 
 TEST_CASE("power states: each reason has a budget of its own", "[fencing]") {
-  using Reason = PowerStates::Reason;
+  using AskedFor = PowerStates::Reason;
   PowerStates states;
   Instant now{100s};
   for (const Duration gap : {1s, 1s, 8s, 10s}) {
-    states.spend(Reason::overdue, now);
-    CHECK(states.next_allowed(Reason::overdue) == now + gap);
+    states.spend(AskedFor::overdue, now);
+    CHECK(states.next_allowed(AskedFor::overdue) == now + gap);
     now = now + gap;
   }
-  CHECK(states.next_allowed(Reason::wait) < Instant{100s});
+  CHECK(states.next_allowed(AskedFor::wait) < Instant{100s});
 }
 
 TEST_CASE("power states: an answer counts once, for the reason that asked", "[fencing][S5]") {
-  using Reason = PowerStates::Reason;
-  const Reason reason = GENERATE(Reason::notice, Reason::overdue, Reason::wait);
+  using AskedFor = PowerStates::Reason;
+  const AskedFor reason = GENERATE(AskedFor::notice, AskedFor::overdue, AskedFor::wait);
   const bool from_duet_virtd = GENERATE(false, true);
   const bool refuted = GENERATE(false, true);
   PowerStates states;
   const DeviceStep step{
       .device = "vm", .agent = {}, .plug = {}, .parameters = {}, .off_trust = OffTrust::from_duet_virtd};
-  CHECK(states.ask(reason, step, "server4", 7).timeout == (reason == Reason::overdue ? 60s : 1s));
+  CHECK(states.ask(reason, step, "server4", 7).timeout == (reason == AskedFor::overdue ? 60s : 1s));
   if (refuted) states.distrust({"vm"});
   OpOutcome off;
   off.exit_code = 2;
-  CHECK_FALSE(states.read(Reason::order, 7, off, true));
+  CHECK_FALSE(states.read(AskedFor::order, 7, off, true));
   const bool trusted = states.read(reason, 7, off, from_duet_virtd) == PowerStates::Reading::off;
   CHECK(trusted == (from_duet_virtd && !refuted));
   CHECK(states.drop(reason).empty());

@@ -169,8 +169,7 @@ TEST_CASE("fencer silence: when the next order follows an ended one", "[fencing]
   SECTION("the ended order has struck: at once, because only a new order is evidence") {
     bench.end(bench.query, 2);
     CHECK_FALSE(bench.fencer.take_success());
-    static_cast<void>(bench.next_off(2));
-    CHECK(bench.now == bench.lost + 2500ms);
+    CHECK(bench.call().action == "off");
   }
   SECTION("the query fails promptly: in the next window, and watched again") {
     bench.end(bench.query, 1);
@@ -178,12 +177,39 @@ TEST_CASE("fencer silence: when the next order follows an ended one", "[fencing]
     CHECK(bench.now == bench.lost + 10s);
     CHECK(bench.call(1s).action == "status");
   }
+  SECTION("the device has become too slow for the queries of the wait: with its whole timeout") {
+    bench.end(bench.query, 0);
+    bench.end(bench.call(5s), 0, OpStatus::timed_out);
+    bench.end(bench.call(1500ms), 0, OpStatus::timed_out);
+    CHECK(bench.next_off().timeout == 60s);
+    CHECK(bench.advance(59s).empty());
+  }
+  SECTION("its address is corrected: in the next window") {
+    bench.levels[0].steps[0].parameters["ip"] = "192.0.2.9";
+    bench.now = bench.lost + 10s;
+    bench.fencer.retry_now(bench.now);
+    bench.want();
+    CHECK(std::get<RunFenceAgent>(bench.advance().at(1)).action == "off");
+  }
   SECTION("an administrator asks: at once") {
     bench.request.cause = CauseKind::administrator;
     bench.fencer.retry_now(bench.now);
     bench.want();
     CHECK(std::get<RunFenceAgent>(bench.advance().at(1)).action == "off");
   }
+}
+
+TEST_CASE("fencer silence: a query does not keep the order from a device with one session", "[fencing][L5]") {
+  FencerBench bench;
+  bench.levels[0].steps[0].agent_delay = 2s;
+  bench.lose({.favoured = true});
+  const auto off = bench.call();
+  CHECK(bench.fencer.next_wakeup() == bench.now + 3s);
+  const auto beside = bench.call(3s);
+  bench.end(off, 1);
+  CHECK(std::get<CancelRun>(bench.advance().at(0)).run == beside.run);
+  static_cast<void>(bench.next_off());
+  CHECK(bench.advance(59s).empty());
 }
 
 }  // namespace duet::test
