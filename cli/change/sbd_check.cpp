@@ -4,6 +4,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/sbd/judgement.hpp"
+#include "core/sbd/margin.hpp"
 
 namespace duet::cli {
 
@@ -25,6 +26,9 @@ Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const Clust
     if (!state.fitness.sbd && !has_told) continue;
     const SbdReport report = state.fitness.sbd.value_or(SbdReport{});
     const std::string why = sbd_flaw_under(after, node, report);
+    if (why.empty() && sbd::is_relied_on(after) && !sbd::is_relied_on(view.effective)) {
+      if (const auto warning = sbd::margin_warning(report); !warning.empty()) shell.warn(warning, sbd::margin_fix);
+    }
     if (why.empty() || why == sbd_flaw_under(view.effective, node, report)) continue;
     const std::string text = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400);
     if (!shell.force) {

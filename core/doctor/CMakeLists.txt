@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # core/doctor: the checks of `duet doctor`.
-duet_library(doctor LAYER 4
+duet_library(doctor LAYER 6
   SOURCES cluster.cpp firewall.cpp machines.cpp network.cpp report.cpp sbd.cpp services.cpp
           membership.cpp
-  DEPENDS agentapi setup message model xvm base)
+  DEPENDS agentapi sbd setup message model xvm base)

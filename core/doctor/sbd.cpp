@@ -6,6 +6,7 @@
 
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/sbd/margin.hpp"
 
 namespace duet::doctor {
 
@@ -32,6 +33,9 @@ void check_sbd_unit(const Machine& machine, const UnitFact& unit, const FenceDev
 void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report& report) {
   for (const auto& [id, node] : view.state.nodes) {
     if (!node.fitness.sbd || (id != view.self && node.membership == Membership::absent)) continue;
+    if (const auto warning = sbd::margin_warning(*node.fitness.sbd); !warning.empty()) {
+      report.warning(Area::fence, view.effective.node_name(id), warning, sbd::margin_fix);
+    }
     for (const SbdDisk& disk : node.fitness.sbd->disks) {
       if (!disk.fault.empty()) continue;  // told as an impairment
       report.passed(Area::fence, view.effective.node_name(id), fmt::format("sbd reads {}", disk.path));

@@ -10,6 +10,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/sbd_report.hpp"
+#include "core/sbd/margin.hpp"
 #include "core/sbd/settings.hpp"
 
 namespace duet::sbd {
@@ -90,10 +91,6 @@ Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std:
       Errc::invalid_argument, fmt::format("a msgwait of {} s is too short", msgwait_s),
       fmt::format("a node can take {} s to reset, so its resources could run twice", longest_reset(watchdog_s, loop_s)),
       fmt::format("initialise the disks with msgwait-timeout={}", default_msgwait(watchdog_s, loop_s)));
-}
-
-std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s) {
-  return std::max(2 * watchdog_s, longest_reset(watchdog_s, loop_s) + 1);
 }
 
 Result<void> check_variables(const Attributes& variables) {

@@ -17,8 +17,6 @@ namespace duet::sbd {
 
 /// Error: invalid_argument if a message could be taken for a reset too early.
 [[nodiscard]] Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std::uint32_t msgwait_s);
-/// Twice the watchdog's timeout, as sbd recommends, or more where that is not enough.
-[[nodiscard]] std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s);
 
 /// The only variables that may be written, and their values. Root reads the file, so this is also what keeps
 /// duet-admind from passing anything else to sbd. Error: invalid_argument.

@@ -12,7 +12,8 @@ from harness.runner import ROOT, expect, figure
 from lab import debs
 
 EXAMPLE = pathlib.Path(ROOT, "examples/production-pair")
-MSGWAIT = 20  # seconds, as in the example
+MSGWAIT = 25  # seconds, as in the example
+SHORT_MSGWAIT = 20  # twice the watchdog's timeout, as sbd(8) advises
 LIFE = "resource create life ocf:labtest:Life"
 PACEMAKER_RESOURCES = """<resources>
   <primitive id="disk" class="stonith" type="fence_sbd">
@@ -361,7 +362,7 @@ def _pacemaker_with_sbd(c):
     for target in iscsi.targets(c):
         target.start()
     _attach_disks(c)
-    c.sh("server1", f"sbd -d {' -d '.join(_disks(c))} -1 10 -4 {MSGWAIT} create", timeout=120)
+    c.sh("server1", f"sbd -d {' -d '.join(_disks(c))} -1 10 -4 {SHORT_MSGWAIT} create", timeout=120)
     for name, node in c.nodes.items():
         node.write("/etc/default/sbd", f'SBD_DELAY_START=no\nSBD_DEVICE="{";".join(_disks(c))}"\nSBD_OPTS="-n {name}"\n'
                                        "SBD_PACEMAKER=yes\nSBD_STARTMODE=always\nSBD_WATCHDOG_DEV=/dev/watchdog\n")
@@ -390,7 +391,8 @@ def test_takeover_from_pacemaker(c):
             target.start()
         for name in c.nodes:
             c.wait(lambda: c.sh(name, "pgrep -cf '^sbd: watcher: /dev.* slot'") == "3", 30, "sbd reads all disks")
-        c.duet("server1", "cluster take-over --yes", timeout=600)
+        warnings = c.duet("server1", "cluster take-over --yes", timeout=600).stderr
+        expect(f"msgwait of {SHORT_MSGWAIT} s should exceed" in warnings, warnings)
         c.wait_settled(60)
         time.sleep(MSGWAIT)
         expect(_boot_ids(c) == boots and len(lives.heard()) == 1, f"a reset or a restart: {lives.heard()}")

@@ -11,8 +11,7 @@ TEST_CASE("sbd preparation: msgwait must exceed the longest reset", "[sbd]") {
   CHECK_FALSE(check_timeouts(5, 1, 9));
   CHECK_FALSE(check_timeouts(3, 1, 6));
   CHECK_FALSE(check_timeouts(5, 5, 60));
-  CHECK(default_msgwait(15, 1) == 30);
-  CHECK(check_timeouts(2, 1, default_msgwait(2, 1)));
+  CHECK_THAT(check_timeouts(5, 1, 9).error().fix, Catch::EndsWith("msgwait-timeout=15"));
 }
 
 TEST_CASE("sbd preparation: only known variables with plain values", "[sbd]") {
