@@ -8,7 +8,9 @@
 #include <array>
 
 #include "core/base/ascii.hpp"
+#include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/options.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/sbd/margin.hpp"
 #include "core/sbd/settings.hpp"
@@ -16,6 +18,15 @@
 namespace duet::sbd {
 
 namespace {
+
+/// After its delay, sbd may allocate a slot (2 s by default) and must read its disks (3 s) before the start is over.
+constexpr Duration start_after_delay = 5s;
+
+/// sbd tries a boolean first, so "1" means msgwait. It ignores a value that it cannot parse.
+Duration start_delay(std::string_view value, std::uint32_t msgwait_s) {
+  if (const auto enabled = parse_bool(value)) return *enabled ? msgwait_s * 1s : 0s;
+  return parse_duration(value).value_or(0s);
+}
 
 bool has_only_digits(std::string_view text) {
   return text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -107,6 +118,18 @@ Result<void> check_variables(const Attributes& variables) {
   }
   const auto disks = variables.find("SBD_DEVICE");
   return check_disk_paths(split_disks(disks == variables.end() ? "" : disks->second, ';'));
+}
+
+Result<void> check_start_delay(std::string_view value, std::uint32_t msgwait_s, Duration start_timeout) {
+  const Duration delay = start_delay(value, msgwait_s);
+  if (delay == 0s || delay + start_after_delay <= start_timeout) return {};
+  return fail(
+      Errc::invalid_argument,
+      fmt::format("SBD_DELAY_START={} delays sbd by {} s, which is too long for {}", escape_line(value, 64), delay / 1s,
+                  sbd_unit),
+      fmt::format("systemd ends its start after {} s, so sbd would never run", start_timeout / 1s),
+      fmt::format("give a shorter SBD_DELAY_START, or set TimeoutStartSec={} or more on both nodes: systemctl edit sbd",
+                  (delay + start_after_delay) / 1s));
 }
 
 /// Of two assignments the later one counts, so one that is continued over several lines can stay.

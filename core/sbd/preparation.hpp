@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/time.hpp"
 #include "core/model/config.hpp"
 #include "core/sbd/disk.hpp"
 
@@ -21,6 +22,9 @@ namespace duet::sbd {
 /// The only variables that may be written, and their values. Root reads the file, so this is also what keeps
 /// duet-admind from passing anything else to sbd. Error: invalid_argument.
 [[nodiscard]] Result<void> check_variables(const Attributes& variables);
+/// sbd sleeps for SBD_DELAY_START before it forks, so the delay counts against the start timeout of its unit.
+/// Error: invalid_argument if systemd would end the start first.
+[[nodiscard]] Result<void> check_start_delay(std::string_view value, std::uint32_t msgwait_s, Duration start_timeout);
 /// `file` with these variables set; its other lines stay.
 [[nodiscard]] std::string with_variables(std::string_view file, const Attributes& variables);
 

@@ -5,14 +5,19 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 
+#include "core/base/limits.hpp"
+#include "core/model/sbd_report.hpp"
 #include "core/sbd/preparation.hpp"
 #include "daemon/execd/sbd_process.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/block_device.hpp"
 #include "platform/process/durable_directory.hpp"
+#include "platform/process/read_file.hpp"
+#include "platform/units/inspection.hpp"
 
 namespace duet::execd {
 
@@ -32,6 +37,22 @@ Result<sbd::DiskContent> usable_sbd_disk(const std::string& path) {
   return content;
 }
 
+Duration sbd_start_timeout() {
+  constexpr Duration default_of_systemd = 90s;
+  const auto unit = units::UnitInspector{}.describe(sbd_unit);
+  if (!unit || unit->start_timeout_us == 0) return default_of_systemd;
+  return std::chrono::microseconds{std::min<std::uint64_t>(unit->start_timeout_us, limits::duration_max / 1us)};
+}
+
+/// A delay that the file has already stays in effect unless `variables` replace it. sbd takes msgwait from its first
+/// disk.
+Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
+  const std::string file = fmt::format("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
+  variables.merge(sbd::parse_variables(read_file(file, sbd_file_max).value_or("")));
+  const auto disk = usable_sbd_disk(sbd::split_disks(variables["SBD_DEVICE"], ';').front());
+  return sbd::check_start_delay(variables["SBD_DELAY_START"], disk ? disk->msgwait_s : 0, sbd_start_timeout());
+}
+
 /// The UUIDs of the disks.
 Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) {
   if (auto good = sbd::check_variables(order.variables); !good) return tl::unexpected{good.error()};
@@ -43,6 +64,7 @@ Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) 
     return fail(Errc::not_found, "there is no watchdog " + watchdog, "without one, a node that hangs would not reset",
                 "load its driver, also at boot; then: duet stonith sbd watchdog list");
   }
+  if (auto starts = check_sbd_start(settings, order.variables); !starts) return tl::unexpected{starts.error()};
   std::set<std::string> uuids;
   std::string& timeout = order.variables["SBD_WATCHDOG_TIMEOUT"];
   for (const std::string& path : sbd::split_disks(order.variables["SBD_DEVICE"], ';')) {

@@ -414,6 +414,7 @@ An _AGENT_ is one of these:
 *duet stonith sbd enable* device=_PATH_[@_NODE_]... [watchdog=_PATH_[@_NODE_]]... [_OPTION_=value]... [--no-watchdog-validation]
 	Set sbd up on both nodes with one to three shared disks. It starts with the next start of the cluster. The options are
 	SBD\_DELAY\_START, SBD\_STARTMODE, SBD\_TIMEOUT\_ACTION and SBD\_WATCHDOG\_TIMEOUT, which must be that of the disks.
+	A start delay that leaves less than 5 s of the TimeoutStartSec of _sbd.service_ is refused.
 
 *duet stonith sbd disable*
 	Do not start sbd with the cluster any more. Refused without *--force* while a fence device needs it.

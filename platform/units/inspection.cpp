@@ -99,6 +99,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "ControlGroup") return read_text(message, into.cgroup);
   if (name == "Where") return read_text(message, into.mount_point);
   if (name == "What") return read_text(message, into.mounted_device);
+  if (name == "TimeoutStartUSec") return sd_bus_message_read(message, "v", "t", &into.start_timeout_us);
   // The second is that of mounts, sockets and swaps.
   if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
     return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);

@@ -46,6 +46,7 @@ struct UnitDescription {
   std::string working_directory = {};  ///< one that may be missing begins with "!"
   std::string root_directory = {};
   std::string root_image = {};
+  std::uint64_t start_timeout_us = 0;  ///< of a service; UINT64_MAX: infinity
 };
 
 class UnitInspector {

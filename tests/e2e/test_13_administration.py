@@ -150,3 +150,24 @@ def test_unblock_is_no_evidence(c):
     expect("of server4 by server1" in history, f"nobody made sure that server4 is off: {history}")
     expect(c.fencings() != kills or "verified off" in history, f"the host was not asked: {history}")
     c.wait_online(60)
+
+
+def test_sbd_start_delay_must_fit_its_unit(c):
+    """A delay that outlasts the unit's start timeout is refused, also one that the file has already. A container must
+    not run sbd, so program and unit are dummies, and an accepted delay leads to the refusal of the disk."""
+    ready(c)
+    too_long, accepted = "too long for sbd.service", "not a block device"
+    unit = "/run/systemd/system/sbd.service"
+    c.server1.write("/usr/sbin/sbd", "#!/bin/sh\nexit 1\n", 0o755)
+    c.server1.write("/etc/default/sbd", "SBD_DELAY_START=200\n")
+    try:
+        for timeout, option, reason in (("90", "SBD_DELAY_START=120", too_long),
+                                        ("125", "SBD_DELAY_START=120", accepted),
+                                        ("125", "", too_long), ("infinity", "", accepted)):
+            c.server1.write(unit, f"[Service]\nExecStart=/bin/false\nTimeoutStartSec={timeout}\n")
+            c.sh("server1", "systemctl daemon-reload")
+            words = f"stonith sbd enable device=/dev/null --no-watchdog-validation {option}"
+            done = c.duet("server1", words, check=False)
+            expect(done.returncode != 0 and reason in done.stderr, f"TimeoutStartSec={timeout}, {words}: {done.stderr}")
+    finally:
+        c.sh("server1", f"rm -f /usr/sbin/sbd /etc/default/sbd {unit}; systemctl daemon-reload")

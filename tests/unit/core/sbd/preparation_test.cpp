@@ -40,4 +40,18 @@ TEST_CASE("sbd preparation: other lines stay, and a repetition changes nothing",
   CHECK(with_variables(text, variables) == text);
 }
 
+TEST_CASE("sbd preparation: the start delay must fit into the unit's start timeout", "[sbd]") {
+  for (const char* value : {"", "no", "0", "85", "junk"}) {
+    CAPTURE(value);
+    CHECK(check_start_delay(value, 120, 90s));
+  }
+  for (const char* value : {"86", "2min", "yes", "1"}) {
+    CAPTURE(value);
+    CHECK_FALSE(check_start_delay(value, 120, 90s));
+    CHECK(check_start_delay(value, 120, 125s));
+  }
+  CHECK(check_start_delay("no", 15, 1s));
+  CHECK_THAT(check_start_delay("yes", 120, 90s).error().fix, Catch::Contains("TimeoutStartSec=125"));
+}
+
 }  // namespace duet::sbd
