@@ -14,6 +14,7 @@
 #include "core/base/escape.hpp"
 #include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/files.hpp"
+#include "daemon/virtd/panic_check.hpp"
 #include "daemon/virtd/tcp_listener.hpp"
 #include "platform/net/multicast_listener.hpp"
 #include "platform/net/network.hpp"
@@ -32,10 +33,11 @@ class Report {
   explicit Report(const std::function<void(const std::string&)>& print) : print_{print} {}
   void good(const std::string& text) const { print_("ok       " + text); }
   void warn(const std::string& text) const { print_("warning  " + text); }
+  void advise(const std::string& text) const { print_("         " + text); }
   void bad(const Error& error) {
     wrong_ = true;
     print_("WRONG    " + error.what + (error.why.empty() ? "" : ": " + error.why));
-    if (!error.fix.empty()) print_("         " + error.fix);
+    if (!error.fix.empty()) advise(error.fix);
   }
   [[nodiscard]] bool wrong() const { return wrong_; }
 
@@ -109,40 +111,47 @@ void check_network(const fencehost::HostConfig& config, Report& report) {
   for (const std::string& name : *joined) report.good("multicast group " + group->to_string() + " joined on " + name);
 }
 
+struct Inventory {
+  std::vector<virt::Domain> domains;
+  std::vector<PanicWarning> panic_warnings;
+};
+
 /// What libvirt says, from a thread of its own: it may accept the connection and then say nothing, for ever.
 struct Asked {
   std::mutex mutex;
   std::condition_variable changed;
   std::string last;     ///< line of the connection
   bool closed = false;  ///< nothing is left that could hang
-  std::optional<Result<std::vector<virt::Domain>>> domains;
+  std::optional<Result<Inventory>> inventory;
 };
 
 /// nullopt: no answer within `ask_limit`. The thread and its connection are then left to the end of the process.
-std::optional<Result<std::vector<virt::Domain>>> ask_hypervisor(const std::vector<std::string>& uris) {
+std::optional<Result<Inventory>> ask_hypervisor(const fencehost::HostConfig& config) {
   const auto asked = std::make_shared<Asked>();
-  std::thread asking{[asked, uris] {
+  std::thread asking{[asked, config] {
     const auto told = [asked](const std::string& line) {
       const std::lock_guard lock{asked->mutex};
       asked->last = line;
     };
-    Result<std::vector<virt::Domain>> found = fail(Errc::disconnected, "libvirt");
+    Result<Inventory> found = fail(Errc::disconnected, "libvirt");
     std::optional<virt::Libvirt> hypervisor;
-    hypervisor.emplace(virt::LibvirtSettings{uris, libvirt_limit, told});
+    hypervisor.emplace(virt::LibvirtSettings{config.uris, libvirt_limit, told});
     const bool connected = hypervisor->wait_connected(libvirt_limit);
     if (connected) {
-      found = hypervisor->list();
+      found = hypervisor->list().map([&](const std::vector<virt::Domain>& domains) {
+        return Inventory{domains, check_panic_devices(*hypervisor, config, domains)};
+      });
       hypervisor.reset();  // it can be closed: nothing hangs in it
     }
     const std::lock_guard lock{asked->mutex};
     asked->closed = connected;
     if (!connected) found = fail(Errc::disconnected, "libvirt", asked->last.empty() ? "no answer in 5 s" : asked->last);
-    asked->domains = std::move(found);
+    asked->inventory = std::move(found);
     asked->changed.notify_all();
   }};
   std::unique_lock lock{asked->mutex};
-  asked->changed.wait_for(lock, ask_limit, [&] { return asked->domains.has_value(); });
-  auto domains = asked->domains;
+  asked->changed.wait_for(lock, ask_limit, [&] { return asked->inventory.has_value(); });
+  auto inventory = asked->inventory;
   const bool ends = asked->closed;
   lock.unlock();
   if (ends) {  // so that it has freed what it holds before the process ends
@@ -150,20 +159,24 @@ std::optional<Result<std::vector<virt::Domain>>> ask_hypervisor(const std::vecto
   } else {
     asking.detach();
   }
-  return domains;
+  return inventory;
 }
 
 void check_hypervisor(const fencehost::HostConfig& config, Report& report) {
-  const auto asked = ask_hypervisor(config.uris);
+  const auto asked = ask_hypervisor(config);
   if (!asked) return report.bad({Errc::disconnected, "libvirt", "it accepted the connection but does not answer"});
-  const auto& domains = *asked;
-  if (!domains) return report.bad(domains.error());
-  report.good("libvirt answers and has " + std::to_string(domains->size()) + " domains");
+  const auto& inventory = *asked;
+  if (!inventory) return report.bad(inventory.error());
+  report.good("libvirt answers and has " + std::to_string(inventory->domains.size()) + " domains");
+  for (const PanicWarning& warning : inventory->panic_warnings) {
+    report.warn(warning.text);
+    for (const std::string& step : warning.steps) report.advise(step);
+  }
   if (!config.groups) return;
   for (const fencehost::Group& group : *config.groups) {
     for (const std::string& entry : group.domains) {
       const fencehost::Permissions only{std::vector<fencehost::Group>{{"", {config.group}, {entry}}}};
-      const bool known = std::any_of(domains->begin(), domains->end(), [&](const virt::Domain& domain) {
+      const bool known = std::ranges::any_of(inventory->domains, [&](const virt::Domain& domain) {
         return only.allows(config.group, {domain.name, domain.uuid});
       });
       if (!known)

@@ -97,6 +97,9 @@ the next command to run. Existing settings are kept unless an option overrides t
 	interface, multicast, bridge settings, libvirt, and the domains listed in groups. Exits with status 1 if a check
 	fails.
 
+	It warns of each QEMU domain that has no panic device or has on_crash=restart, and prints the *virt-xml*(1) command
+	that corrects it. With groups, only their domains are examined; without, at most ten are named.
+
 *--status*
 	Show the running daemon's counters: requests served, and requests refused by reason. Needs root. Each line is
 	a fixed key and its value. *lanes in use* counts the locks that running power actions hold, *questions answered* the
@@ -168,7 +171,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	multicast group. With the TCP listener and no groups, it goes to the last 64 addresses that got an answer since the
 	daemon started. A node listens for notices if its fence device has *notice=yes*; it uses the UDP port with the
 	number of the listener's port, which the node's firewall must allow. On a notice, the node queries the status of
-	the domain and fences it if the status is off. A kernel panic is detected only if the domain has a panic device.
+	the domain and fences it if the status is off. A kernel panic is detected only if the domain has a panic device
+	and kdump is not loaded: see _/usr/share/doc/duet/kernel-crashes.md_ on a node.
 
 	With a single local hypervisor, the daemon also sends a notice with each status answer "on". From these a node learns
 	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s. It skips the delay if the notice

@@ -553,9 +553,17 @@ Result<void> Libvirt::abort_migration(const Domain& domain) {
 }
 
 Result<std::string> Libvirt::definition(const Domain& domain) {
+  return read_xml(domain, VIR_DOMAIN_XML_SECURE);
+}
+
+Result<std::string> Libvirt::next_definition(const Domain& domain) {
+  return read_xml(domain, VIR_DOMAIN_XML_INACTIVE);
+}
+
+Result<std::string> Libvirt::read_xml(const Domain& domain, unsigned flags) {
   std::string text;
   const auto read = act(domain, "read the definition of", [&](virDomainPtr handle) {
-    const std::unique_ptr<char, Free<std::free>> xml{virDomainGetXMLDesc(handle, VIR_DOMAIN_XML_SECURE)};
+    const std::unique_ptr<char, Free<std::free>> xml{virDomainGetXMLDesc(handle, flags)};
     if (xml) text = xml.get();
     return xml ? 0 : -1;
   });

@@ -33,6 +33,8 @@ class Libvirt final : public Hypervisor {
 
   /// Waits until every URI is connected. False if that took longer than `limit`.
   [[nodiscard]] bool wait_connected(Duration limit);
+  /// The definition that the domain's next start will use.
+  [[nodiscard]] Result<std::string> next_definition(const Domain& domain);
 
   [[nodiscard]] Result<Domain> find(std::string_view name_or_uuid, Detail detail) override;
   [[nodiscard]] Result<Domain> look_again(const Domain& domain) override;
@@ -60,6 +62,7 @@ class Libvirt final : public Hypervisor {
   [[nodiscard]] JobSeen ask_job(Link& link, const std::string& uuid);
   [[nodiscard]] Result<Domain> ask_host(std::size_t host, const std::string& wanted, Detail detail);
   [[nodiscard]] Result<Domain> ask_hosts(std::string_view name_or_uuid, Detail detail, std::optional<std::size_t> own);
+  [[nodiscard]] Result<std::string> read_xml(const Domain& domain, unsigned flags);
   template <class Question>
   auto ask(Link& link, Question question);
   template <class Call>

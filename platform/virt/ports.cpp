@@ -8,21 +8,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "platform/virt/xml_text.hpp"
+
 namespace duet::virt {
-
-namespace {
-
-/// Removes everything up to `close` from `text`, and returns the part after `open`; empty if there is none.
-std::string_view take_between(std::string_view& text, std::string_view open, std::string_view close) {
-  const std::size_t begin = text.find(open);
-  if (begin == std::string_view::npos) return {};
-  text.remove_prefix(begin + open.size());
-  const std::string_view found = text.substr(0, text.find(close));
-  text.remove_prefix(found.size());
-  return found;
-}
-
-}  // namespace
 
 bool all_ports_down(std::string_view xml, const std::function<bool(const std::string&)>& is_down) {
   if (xml.find("<hostdev ") != std::string_view::npos) return false;

@@ -15,7 +15,8 @@ endforeach()
 set_tests_properties(virtd.host.flood virtd.host.many_at_once virtd.host.answered_and_not_closed
   PROPERTIES RUN_SERIAL TRUE)
 # With QEMU: libvirt daemons and emulated guests of the test's own, without the machine's libvirt.
-foreach(test states saved_memory saved_and_started migration notices hung_emulator job_ends job_is_stuck)
+foreach(test states saved_memory saved_and_started migration notices hung_emulator job_ends job_is_stuck
+        panic_devices)
   add_test(NAME virtd.qemu.${test}
     COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/qemu.py" --daemon $<TARGET_FILE:duet-virtd>
       --agent $<TARGET_FILE:fence_xvm> ${test})

@@ -363,6 +363,34 @@ def notices():
         lab.wait(lambda: not pathlib.Path(f"/proc/{heir}").exists(), "the end of the follower")
 
 
+def panic_devices() -> None:
+    """--check and setup name the domains that cannot report a kernel crash, and still succeed. No guest is started."""
+    with QemuLab() as lab:
+        def define(name: str, old: str = "", new: str = "") -> None:
+            xml = GUEST.format(name=name, devices="", more="").replace(old, new)
+            lab.virsh("a", "define", lab.write(name + ".xml", xml))
+
+        def output(*words: str, groups: str = "") -> str:
+            conf = lab.configure(groups=groups, uri=lab.uris["a"])
+            return subprocess.run(lab.inside(1, [DAEMON, *words, "-f", conf, "--user", "nobody"]), capture_output=True,
+                                  text=True, timeout=60, check=True).stdout
+
+        device = "<panic model='isa'/>"
+        define("sound")
+        define("bare", device)
+        define("restarts", "preserve", "restart")
+        for said in (output("--check"), output("setup", "--no-restart")):
+            check("domain bare has no panic device" in said and "sound" not in said, said)
+            check(f"virt-xml -c '{lab.uris['a']}' bare --add-device --panic model=isa\n" in said, said)
+            check("restarts --edit --events on_crash=destroy\n" in said, said)
+        for number in range(10):
+            define(f"other{number}", device)
+        said = output("--check")
+        check(said.count("virt-xml") == 10 and "more domains" in said, said)
+        said = output("--check", groups='groups { group { ip = "10.99.0.2"; uuid = "sound"; uuid = "other9"; } }')
+        check(said.count("virt-xml") == 1 and "domain other9" in said, said)
+
+
 def over_tcp():
     """With the TCP listener and fence_virt as the agent: the hold, and notices to a node that no group names."""
     host = ("-T", "10.99.0.1")
