@@ -13,6 +13,7 @@
 #include "cli/commands/diagnosis/doctor_health.hpp"
 #include "cli/commands/diagnosis/firewalld.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
+#include "cli/commands/diagnosis/panic_device.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/render/doctor_text.hpp"
@@ -154,6 +155,7 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   check_agent_files(facts, report);
   if (wish.looks_at(Area::firewall)) check_own_firewall(shell, facts, report);
   if (facts.view && wish.looks_at(Area::fence)) try_devices(shell, call, *facts.view, report);
+  if (facts.view && wish.looks_at(Area::fence)) check_own_panic_device(shell, *facts.view, report);
   if (facts.view && wish.looks_at(Area::agents)) check_agents(shell, facts, report);
   if (facts.view) check_health(facts, report);
   std::vector<std::string> names;
