@@ -9,6 +9,8 @@ from harness import checkers
 from harness.lives import Lives
 from harness.runner import expect, figure
 from harness.watch import Watch
+from lab import fencehost
+from lab.crash_setups import DEVICE, KDUMP, KDUMP_NOTIFIERS, NO_DEVICE, in_turn
 
 
 def taken_over(c, fault, victim="server1"):
@@ -45,6 +47,21 @@ def test_panic_of_the_active_machine(c):
     """The tutorial's crash, `echo c >/proc/sysrq-trigger`: fenced and rebooted, the other machine serves."""
     seen = taken_over(c, c.server1.panic)
     figure("kernel panic (token 10 s): outage in all", seen.gap())
+
+
+def test_panic_device_and_kdump(c):
+    """A crashed machine is taken over with any setup. It stops by itself only with a panic device and without kdump;
+    otherwise doctor says why, and the machine is powered off first."""
+    c.ready("server1")
+    c.pair()
+    for setup in in_turn(c.server1, [DEVICE, NO_DEVICE, KDUMP, KDUMP_NOTIFIERS]):
+        said = c.duet("server1", "doctor fence -v", check=False, timeout=300).stdout
+        finding = "has a panic device" if setup.device else "virt-xml Node1 --add-device --panic model=isa"
+        expect(finding in said and ("kdump keeps" in said) == setup.kdump, f"{setup.name}: {said}")
+        seen = taken_over(c, c.server1.panic)
+        fenced = next(line for _, line in seen.fence if fencehost.seen_off(line) == "Node1")
+        expect(("was running" in fenced) == (setup != DEVICE), f"{setup.name}: {fenced}")
+        figure(f"kernel panic, {setup.name} (token 10 s): outage in all", seen.gap())
 
 
 def test_drill_with_a_panic(c):
@@ -179,6 +196,6 @@ def test_panic_with_and_without_notice(c):
 
 for _test in (test_panic_of_the_active_machine, test_drill_with_a_panic, test_network_taken_down_inside, test_shut_down,
               test_clock_steps_by_an_hour, test_disk_full, test_every_fault_in_both_directions,
-              test_panic_with_and_without_notice, test_paused_for_a_job_of_the_host):
+              test_panic_with_and_without_notice, test_paused_for_a_job_of_the_host, test_panic_device_and_kdump):
     _test.vm = True
 test_every_fault_in_both_directions.long = test_panic_with_and_without_notice.long = True
