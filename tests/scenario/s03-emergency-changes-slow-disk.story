@@ -9,8 +9,8 @@ fault 100.000s fence-host-down d1 60.000s 1
 fault 100.000s power-loss n2 5.000s 1
 fault 104.000s command n1 0.000s 0 disable r1
 fault 108.600s disk-slow n1 18.000s 1
-fault 120.050s kill-duetd n2 20.000s 1
-fault 120.150s command n1 0.000s 0 disable r2
+fault 121.780s kill-duetd n2 20.000s 1
+fault 121.880s command n1 0.000s 0 disable r2
 fault 135.000s kill-duetd n1 0.300s 1
 ----
 -- fence-host-down d1
