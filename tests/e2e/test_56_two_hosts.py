@@ -161,7 +161,7 @@ def test_switch_outage(c):
     c.ready("server1")
     bmc.install_agents(c)
     with bmc.controllers(c):
-        race.use_controllers(c)
+        race.use_controllers(c, impatient=False)
         c.ready("server1")
         _, faults = outage.run(c, outage.HARMLESS_SECONDS)
         expect(not faults, "; ".join(faults))

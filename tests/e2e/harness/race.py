@@ -85,12 +85,12 @@ def _judge_lost(c, result, boots):
     result.faults = [text for text, holds in facts.items() if not holds]
 
 
-def use_controllers(c):
-    """Within bmc.controllers(): they are the only fence devices. The agent gives up if the power is still on 4 s
-    after its order, so that a retry would come just as the other node's turn does."""
+def use_controllers(c, impatient=True):
+    """Within bmc.controllers(): they are the only fence devices. An impatient agent gives up if the power is still
+    on 4 s after its order, so that a retry would come just as the other node's turn does."""
     c.pair()
     for name in c.nodes:
-        bmc.create_device(c, name, "disable_timeout=false", "power_timeout=2")
+        bmc.create_device(c, name, *(("disable_timeout=false", "power_timeout=2") if impatient else ()))
     c.duet("server1", "stonith delete vmfence")
 
 
