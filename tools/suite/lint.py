@@ -19,7 +19,7 @@ HERE = Path(__file__).resolve().parent
 CONFIGURATION = HERE.parent.parent
 _SHEBANGS = {"python": re.compile(rb"#!.*\bpython"), "shell": re.compile(rb"#!.*\b(ba|da)?sh\b")}
 _SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell"}
-_SECONDS = 3600  # only ends a hang
+_SECONDS = 3 * 3600  # only ends a hang; in `full` the linters yield to the end-to-end tests for an hour
 _REPORT_EVERY = 15.0  # seconds
 # The two parts of .clang-tidy. Each only takes checks away, so no check can be missing from both.
 _WITHOUT_ANALYZER = "-clang-analyzer-*"
