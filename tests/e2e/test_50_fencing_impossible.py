@@ -129,6 +129,18 @@ def test_proceeds_when_the_fence_host_is_back(c):
     figure("fence host back: served after", seen.first_served_after(began) - began, 62)
 
 
+def test_fence_by_hand_after_failed_attempts(c):
+    """`stonith fence` joins a fencing that has failed before, and reports its own outcome at once."""
+    c.ready("server1")
+    fencehost.stop(c.journal)
+    c.server4.freeze()
+    c.wait(lambda: any(one.get("attempts") for one in c.status("server1")["fencing"]["pending"]), 60, "a failure")
+    fencehost.start(c.lab.settings, c.journal)
+    done = c.duet("server1", "stonith fence server4 --yes", timeout=20)
+    expect("Node: server4 fenced" in done.stdout, done.stdout + done.stderr)
+    c.wait_online(60)
+
+
 def test_confirm(c):
     """`stonith confirm` on the survivor counts as evidence: the group is served at once."""
     _lose_server1(c)

@@ -32,11 +32,16 @@ namespace {
 
 constexpr Duration fence_margin = 1min;  // beyond the time for which duetd keeps the request
 
-/// Ids of the events about the target that were there before the request.
+/// All attempts of one fencing share an event, so its id does not tell a new outcome from an earlier failure.
+std::string outcome_key(const FenceEvent& event) {
+  return fmt::format("{} {} {} {}", event.id, event.attempts, event.unix_ms, event.outcome == FenceOutcome::succeeded);
+}
+
+/// The outcomes about the target that were there before the request.
 std::set<std::string> known_events(const ClusterView& view, NodeId target) {
   std::set<std::string> ids;
   for (const auto& event : view.state.fencing) {
-    if (event.target == target && event.outcome != FenceOutcome::pending) ids.insert(event.id);
+    if (event.target == target && event.outcome != FenceOutcome::pending) ids.insert(outcome_key(event));
   }
   return ids;
 }
@@ -70,7 +75,8 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
     auto view = shell.refresh(1s);
     if (!view) return tl::unexpected(view.error());
     for (const auto& event : (*view)->state.fencing) {
-      if (event.target != target || before.contains(event.id) || event.outcome == FenceOutcome::pending) continue;
+      if (event.target != target || event.outcome == FenceOutcome::pending) continue;
+      if (before.contains(outcome_key(event))) continue;
       const auto took = seconds_text((shell.machine().now() - start) / 1ms);
       if (event.outcome == FenceOutcome::succeeded) {
         const bool verified = event.detail.starts_with(verified_off_text);
