@@ -222,8 +222,8 @@ void FenceJob::give_order(Instant now, std::uint64_t run) {
   // A level that has called a running node off is no reason to hurry.
   const bool has_next =
       level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
-  order.timeout =
-      silence_.watch(step, {order_deadline(request_.race, window(turn_), now), has_next}, order.timeout, now);
+  order.timeout = silence_.watch(step, {order_deadline(request_.race, window(turn_), step.agent_delay, now), has_next},
+                                 order.timeout, now);
   HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
   context_.calls.emplace_back(std::move(order));
 }

@@ -87,6 +87,11 @@ std::vector<std::uint64_t> PowerStates::drop(Reason reason) {
   return runs;
 }
 
+void PowerStates::know_answer_time(const ObjectId& device, Duration took) {
+  Duration& quickest = answer_times_.try_emplace(device, took).first->second;
+  quickest = std::min(quickest, took);
+}
+
 Duration PowerStates::answer_limit(const ObjectId& device) const {
   if (mutant::active("TM5")) return Duration{0};
   const auto known = answer_times_.find(device);

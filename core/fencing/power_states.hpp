@@ -48,8 +48,8 @@ class PowerStates {
   /// The runs of the open queries. The caller cancels them, unless they were lost with the executor.
   std::vector<std::uint64_t> drop(Reason reason);
 
-  /// How long the device's last health check took.
-  void know_answer_time(const ObjectId& device, Duration took) { answer_times_[device] = took; }
+  /// How long a health check took. The quickest counts, because an agent may have spent the time in an outage.
+  void know_answer_time(const ObjectId& device, Duration took);
   /// A query that takes longer shows that the device is dead.
   [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
 

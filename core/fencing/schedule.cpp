@@ -176,11 +176,13 @@ Window power_off_window(const FenceRace& race, const PowerOff& order) {
   return slots.at_or_after(ready);
 }
 
-std::optional<Instant> order_deadline(const FenceRace& race, const Window& window, Instant now) {
+std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window& window, Duration agent_delay,
+                                            Instant now) {
   if (!window.latest || mutant::active("TM10")) return std::nullopt;
   // A level's further supplies follow the first at once, so they can be outside the window.
-  const Instant latest = now <= *window.latest ? *window.latest : now + race.delay * 2 / 5;
-  return latest + std::max(race.delay / 10, shortest_order);
+  const Instant latest = (now <= *window.latest ? *window.latest : now + race.delay * 2 / 5) + agent_delay;
+  return OrderDeadline{latest + std::max(race.delay / 10, shortest_order),
+                       latest + std::max(race.delay / 2, shortest_order)};
 }
 
 bool lets_peer_go_first(const FenceRace& race, Instant now) {

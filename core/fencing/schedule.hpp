@@ -60,8 +60,14 @@ struct Window {
 /// The part of the wait that comes before any slot, such as a level's own delay or the back-off.
 [[nodiscard]] Duration pause_before(const FenceRace& race, const PowerOff& order);
 
-/// For an order that is given `now`: if it reaches its device later than this, it may strike in the peer's window.
-[[nodiscard]] std::optional<Instant> order_deadline(const FenceRace& race, const Window& window, Instant now);
+/// When an order is ended if its device has not answered.
+struct OrderDeadline {
+  Instant usual;    ///< an order that reaches its device later may strike in the peer's window
+  Instant if_slow;  ///< for a device that cannot answer so soon; still before the peer gives its order
+};
+/// `window` is that of the order, which is given `now`.
+[[nodiscard]] std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window& window,
+                                                          Duration agent_delay, Instant now);
 
 /// Whether a node whose cause arises now lets its peer go first.
 [[nodiscard]] bool lets_peer_go_first(const FenceRace& race, Instant now);

@@ -48,9 +48,8 @@ Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duratio
   if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);
   if (!haste_.deadline && !haste_.has_next_level) return timeout;
   // The order keeps a lead over the query, in case the device has only one session.
-  const Duration lead = haste_.deadline ? std::min(query_after, (*haste_.deadline - now) * 2 / 5) : query_after;
-  beside_at_ = now + step.agent_delay + lead;
-  if (haste_.deadline) haste_.deadline = *haste_.deadline + step.agent_delay;
+  const Instant sent = now + step.agent_delay;
+  beside_at_ = sent + (haste_.deadline ? std::min(query_after, (haste_.deadline->usual - sent) * 2 / 5) : query_after);
   return timeout;
 }
 
@@ -58,9 +57,12 @@ void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& t
                                     std::uint64_t& next_run) {
   if (!beside_at_ || now < *beside_at_) return;
   beside_at_.reset();
-  Duration limit = haste_.deadline && *haste_.deadline > now ? *haste_.deadline - now : shortest_silence;
-  if (haste_.has_next_level) limit = std::min(limit, shortest_silence);
-  limit = std::chrono::ceil<std::chrono::milliseconds>(std::max(limit, context_.power.answer_limit(step.device)));
+  const Duration needed = context_.power.answer_limit(step.device);
+  Duration limit = std::max(shortest_silence, needed);
+  if (const auto& deadline = haste_.deadline; deadline && now < deadline->if_slow) {
+    const Duration left = std::max(std::clamp(now + needed, deadline->usual, deadline->if_slow) - now, Duration{1ms});
+    limit = std::chrono::ceil<std::chrono::milliseconds>(haste_.has_next_level ? std::min(limit, left) : left);
+  }
   context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::order, step, target, next_run++, limit));
 }
 

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/fencing/context.hpp"
+#include "core/fencing/schedule.hpp"
 
 namespace duet {
 
@@ -24,7 +25,7 @@ class SilenceWatch {
   static constexpr const char* text = "the device answers neither the power-off nor a status query";
   /// The reasons not to wait for a silent device.
   struct Haste {
-    std::optional<Instant> deadline = {};  ///< see order_deadline()
+    std::optional<OrderDeadline> deadline = {};
     bool has_next_level = false;
   };
 

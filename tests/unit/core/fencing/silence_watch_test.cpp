@@ -7,9 +7,9 @@ namespace duet::test {
 namespace {
 
 struct TwoLevelFencer : FencerBench {
-  TwoLevelFencer() {
+  explicit TwoLevelFencer(Duration answer_time = 20ms) {
     levels.push_back({2, {DeviceStep{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
-    fencer.power_states().know_answer_time("vmfence", 20ms);
+    fencer.power_states().know_answer_time("vmfence", answer_time);
   }
   void time_out(const RunFenceAgent& asked) {
     now = now + asked.timeout;
@@ -80,14 +80,16 @@ TEST_CASE("fencer silence: a device that answers keeps its whole timeout", "[fen
 }
 
 TEST_CASE("fencer silence: the limit follows the device's usual time", "[fencing][TM5]") {
-  TwoLevelFencer bench;
-  bench.fencer.power_states().know_answer_time("vmfence", 4s);
+  TwoLevelFencer bench{4s};
   bench.go_second(4s);
   bench.want();
   bench.time_out(bench.call());
   bench.time_out(bench.call(500ms));
   CHECK(bench.call(2s).timeout == 60s);
-  CHECK(bench.call(1s).timeout == 12s);
+  TwoLevelFencer without_race{4s};
+  without_race.want();
+  static_cast<void>(without_race.call());
+  CHECK(without_race.call(1s).timeout == 12s);
 }
 
 TEST_CASE("fencer silence: after a wait without an answer the next level begins in the same slot", "[fencing][S5]") {
@@ -210,6 +212,16 @@ TEST_CASE("fencer silence: a query does not keep the order from a device with on
   CHECK(std::get<CancelRun>(bench.advance().at(0)).run == beside.run);
   static_cast<void>(bench.next_off());
   CHECK(bench.advance(59s).empty());
+}
+
+TEST_CASE("fencer silence: no health check lets an order last into the window of the peer", "[fencing][S5]") {
+  const auto [checks, ends] = GENERATE(values<std::pair<std::vector<Duration>, Duration>>(
+      {{{300ms, 9s}, 2500ms}, {{1s}, 4s}, {{9s}, 4500ms}, {{}, 4500ms}}));
+  FencerBench bench;
+  for (const Duration took : checks) bench.fencer.power_states().know_answer_time("vmfence", took);
+  bench.lose({.favoured = true});
+  CHECK(bench.call().action == "off");
+  CHECK(1s + bench.call(1s).timeout == ends);
 }
 
 }  // namespace duet::test
