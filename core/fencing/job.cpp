@@ -58,6 +58,7 @@ bool FenceJob::is_between_calls() const {
 
 void FenceJob::use(std::vector<DeviceLevel> levels) {
   levels_ = std::move(levels);
+  if (mutant::active("PM37")) std::ranges::reverse(levels_);
   // A device that has called a running node off may "succeed" without a power-off, so its level is the last resort.
   std::stable_partition(levels_.begin(), levels_.end(), [this](const DeviceLevel& level) {
     return !context_.power.is_refuted(level) || mutant::active("PM28");

@@ -16,6 +16,23 @@ namespace {
 constexpr Duration converged_within = 30s;  // L3, and the longest operations
 constexpr Duration healing_max = 300s;      // an agent's time-out, the stops of a leave one after the other
 constexpr int choices_max = 5;              // between two branches: the one who is asked may be busy
+Duration time_of_power_devices(const World& world) {
+  return world.fence.action_time() * (world.plan.option("topology") >= 3 ? 2 : 1) + 200ms;
+}
+
+/// A first level that has called a running node off is tried last.
+bool fences_through_sbd(World& world) {
+  if (world.plan.option("sbd") == 0) return false;
+  return std::ranges::any_of(std::array{0, 1}, [&](int index) {
+    SimNode& node = world.node(index);
+    const auto refutes = [](const std::string& text) {
+      return text.find("a running node as off") != std::string::npos;
+    };
+    return node.duetd() != nullptr &&
+           std::ranges::any_of(node.duetd()->core().view(node.clock(), {}).warnings, refutes);
+  });
+}
+
 }  // namespace
 
 Scenario::Scenario(World& world)
@@ -27,7 +44,7 @@ Scenario::Scenario(World& world)
   bounds_.delay = 5s + 1s;  // W after asking for the power state, which may take 1 s
   // Told 3 s after the last tick, a node must fear that the other one's delay is ending: it comes last (S5).
   if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * 5s;
-  bounds_.fence = world.fence.action_time() * (plan.option("topology") >= 3 ? 2 : 1) + 200ms;
+  bounds_.fence = time_of_power_devices(world);
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   if (plan.option("clones") != 0) bounds_.start += agent * 4 + 2s;  // a demote, a promote, and their notifications
   if (plan.option("migration") != 0) bounds_.start += agent * 4;    // one more operation for each move
@@ -257,6 +274,7 @@ void Scenario::liveness() {
 
 void Scenario::announce(const std::string& experiment) {
   if (world_.scheduler.stopped()) return;
+  bounds_.fence = fences_through_sbd(world_) ? SimSbd::msgwait + 200ms : time_of_power_devices(world_);
   world_.record(TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "phase"}, {"target", experiment}}});
 }
 
