@@ -25,8 +25,8 @@ n1 r1 is down
 n1 r1 is up
 n1 could not fence n2: the device answers neither the power-off nor a status query
 n1 waits: waiting for this node's next fencing slot
-n1 has fenced n2
 n2 boots
+n1 does not fence n2: the cause is gone
 n2 has joined
 
 in the end r1 runs on n1
