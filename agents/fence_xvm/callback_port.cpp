@@ -18,13 +18,13 @@ constexpr int listen_backlog = 64;
 constexpr Duration short_turn = 250ms;
 /// Longer than a host with a leftover definition waits for the host that runs the domain to call.
 constexpr Duration long_turn = 600ms;
-/// For a program that takes no turns, such as the original agent. duetd allows a status query 1 s.
+/// How long to wait for a program that ignores the lock, such as the original agent. duetd allows a status query 1 s.
 constexpr Duration stranger_patience = 500ms;
-/// Turns pass so quickly that a holder has been stopped if none comes in this time.
+/// Turns are short. If this agent gets none in this time, the process that holds the lock has been stopped.
 constexpr Duration turn_patience_max = 5s;
 constexpr Duration poll_min = 5ms;
 constexpr Duration poll_max = 250ms;
-/// A wait is prolonged by at most this fraction of itself.
+/// Polling prolongs a wait by at most 1/poll_divisor of its length.
 constexpr int poll_divisor = 10;
 
 Fd listen_on(Family family, std::uint16_t port) {
@@ -43,7 +43,7 @@ Fd listen_on_free_port(Family family, std::uint16_t& number) {
   Fd socket = listen_on(family, 0);
   SocketAddress bound;
   if (!socket || ::getsockname(socket.get(), bound.get(), &bound.length) != 0) return Fd{};
-  number = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same place in both families
+  number = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same offset in both families
   return socket;
 }
 
@@ -97,8 +97,8 @@ void CallbackPort::release(bool answered) {
   shared_.leave();
 }
 
-/// Many agents that all poll at the shortest interval take the processor from the one that has the turn. The host then
-/// hangs up on it for being slow, and the queue never gets shorter.
+/// Backs off, because many agents polling at the shortest interval would starve the lock holder of CPU time. The host
+/// would then disconnect the holder for being slow, and the queue would never get shorter.
 Duration CallbackPort::poll_interval(Instant now) const {
   if (fixed_ || !waits_since_) return poll_min;
   return std::clamp<Duration>((now - *waits_since_) / poll_divisor, poll_min, poll_max);

@@ -21,11 +21,11 @@ class CallbackPort {
 
   /// Tries to get the fixed port; does not block. True if number() is new, so that a request must name it.
   [[nodiscard]] bool acquire(Instant now);
-  /// Ends the turn on the fixed port, or the wait for it. Connections stay. `answered`: no call-back is outstanding.
+  /// Releases the fixed port or stops waiting for it. Connections stay open. `answered`: no callback is outstanding.
   void release(bool answered);
-  /// Somebody waits for the fixed port, and this agent has had it for long enough. `called`: a host is connected.
+  /// Whether another agent waits for the fixed port and this one has held it long enough. `called`: a host connected.
   [[nodiscard]] bool should_yield(Instant now, bool called) const;
-  /// Nothing signals that the fixed port is free, or wanted: time until the next acquire() or should_yield().
+  /// The time until the next acquire() or should_yield(). No event signals that the fixed port is free or wanted.
   [[nodiscard]] Duration poll_interval(Instant now) const;
 
   /// The port for a request to name; 0 if there is none now.
@@ -34,14 +34,14 @@ class CallbackPort {
   [[nodiscard]] const Fd& fixed() const { return fixed_; }
   [[nodiscard]] const Fd& free() const { return free_; }
   [[nodiscard]] unsigned turns() const { return turns_; }
-  /// This host may still call the fixed port for a request of an earlier agent.
+  /// Whether `host` may still call the fixed port for a request of an earlier agent.
   [[nodiscard]] bool expects_stale_call(const Address& host) const {
     return earlier_.last_is_unanswered() || must_catch_up(host);
   }
-  /// A silence does not end that; only caught_up() does.
+  /// Whether stale calls from `host` must be expected until caught_up(), however long the host stays silent.
   [[nodiscard]] bool must_catch_up(const Address& host) const { return earlier_.must_catch_up(host); }
   void stale_calls_ended() { earlier_.answered(); }
-  /// The host has come to a request of this turn. `served`: it has got the proof, and will not call for it again.
+  /// Records that `host` has reached a request of this turn. `served`: it got the proof and will not call again for it.
   void caught_up(const Address& host, bool served);
   /// Not empty if not even a free port can be opened.
   [[nodiscard]] const std::string& error() const { return error_; }

@@ -15,7 +15,7 @@ class HostTally {
  public:
   struct Call {
     Address host;
-    Address called;  ///< of this machine
+    Address called;  ///< the local address that the host connected to
     SessionEnd::Kind kind{};
     SessionPhase phase{};
     Instant ended;

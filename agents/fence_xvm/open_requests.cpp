@@ -11,7 +11,7 @@ namespace duet::xvm {
 
 namespace {
 
-/// For a host that answers again to work off its queue.
+/// The time that a host needs to drain its queue once it responds again.
 constexpr Duration queue_lifetime = 60s;
 
 }  // namespace

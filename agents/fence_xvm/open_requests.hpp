@@ -16,13 +16,13 @@ class OpenRequests {
  public:
   /// Records a request that is about to name the port. Returns what its agent must expect of the earlier ones.
   [[nodiscard]] OpenRequests begin(bool changes_power, Instant now);
-  /// Some host has answered it. That says nothing about the others.
+  /// Records that one host has answered the last request. Other hosts may still have the request queued.
   void answered() { unanswered_ = 0; }
-  /// This host has come to the present request, so it is past the earlier ones.
+  /// Records that `host` has reached the current request, and so has processed all earlier ones.
   void caught_up(const Address& host);
 
   [[nodiscard]] bool last_is_unanswered() const { return unanswered_ != 0; }
-  /// A mistaken call-back of this host could switch the power, or pass for having done so.
+  /// Whether a stale callback from `host` could change the power state, or be mistaken for such a change.
   [[nodiscard]] bool must_catch_up(const Address& host) const;
 
  private:
@@ -30,7 +30,7 @@ class OpenRequests {
 
   Instant queries_until_;  ///< a query may be queued until then, although a later one was answered
   std::uint8_t unanswered_ = 0;
-  std::uint8_t doubts_hosts_ = 0;  ///< all but the first `count_` of `caught_up_`
+  std::uint8_t doubts_hosts_ = 0;  ///< if set, every host but the first `count_` of `caught_up_` must catch up
   std::uint8_t count_ = 0;
   std::array<Address, 12> caught_up_ = {};
 };

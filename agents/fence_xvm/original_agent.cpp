@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* original_path = "/usr/sbin/fence_virt";
 
-/// Without the package fence-virt, that name is a link to this program.
+/// Without the package fence-virt, `original_path` is a link to this program.
 bool original_is_installed() {
   struct stat theirs {};
   struct stat ours {};

@@ -18,7 +18,7 @@ namespace duet::xvm {
 
 namespace {
 
-/// Reads to the end, one byte more than is accepted at most: the reader of the text refuses that.
+/// Reads until end of file, or until the text exceeds stdin_max, so that the parser can reject oversized input.
 std::string read_all(int fd) {
   std::string text;
   std::array<char, 4096> buffer{};

@@ -8,7 +8,7 @@ namespace duet::xvm {
 
 namespace {
 
-/// A little less than fence_virtd stands still for a call that is dropped.
+/// Slightly shorter than the time for which fence_virtd blocks when its callback is dropped.
 constexpr Duration probe_interval = 4s;
 
 }  // namespace

@@ -16,7 +16,7 @@ class QueueProbe {
     wait,
     send,
     send_again,
-    give_up,  ///< its calls to this port cannot be seen, as behind a firewall outside this machine
+    give_up,  ///< the host's calls to this port are invisible, for example because of an external firewall
   };
   explicit QueueProbe(Family family);
 

@@ -10,8 +10,8 @@
 
 namespace duet::xvm {
 
-/// Sends what the session has to say, and gives it what has arrived. False if that was nothing: the caller waits for
-/// the socket, unless the session has ended.
+/// Sends the session's pending output and feeds it the received bytes. Returns false if nothing was received: the
+/// caller then waits for the socket, unless the session has ended.
 [[nodiscard]] inline bool advance_session(const Fd& socket, AgentSession& session) {
   const Bytes output = session.take_output();
   if (!output.empty()) {  // 64 bytes always fit into the buffer of a socket that is served

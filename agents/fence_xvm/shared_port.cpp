@@ -19,7 +19,7 @@ constexpr std::uint64_t record_bytes = 256;
 constexpr std::uint64_t port_slots = 1'000'003;
 constexpr std::uint64_t namespace_stride = 65'537;
 
-/// 0 before Linux 5.14. Namespaces that share /run then share their turns, which only costs time.
+/// The namespace cookie, or 0 before Linux 5.14. Namespaces that share /run then share locks, which only costs time.
 std::uint64_t network_namespace() {
   const Fd socket{::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
   std::uint64_t cookie = 0;
@@ -43,7 +43,7 @@ SharedPort::SharedPort(std::uint16_t port, const char* path)
       turn_{static_cast<off_t>(record_bytes * ((network_namespace() * namespace_stride + port) % port_slots))},
       waiting_{turn_ + 1} {}
 
-/// False only if another agent has the lock: trouble with the file must not prevent a fencing.
+/// Returns false only if another agent holds the lock: a file error must not prevent fencing.
 bool SharedPort::lock(off_t byte, short type) {
   auto range = byte_lock(byte, type);
   return ::fcntl(file_.get(), F_OFD_SETLK, &range) == 0 || errno != EAGAIN;

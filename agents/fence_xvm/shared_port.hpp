@@ -22,7 +22,7 @@ class SharedPort {
   void leave();
   [[nodiscard]] bool others_wait() const;
 
-  /// For the agent that has the turn.
+  /// Only the agent that holds the lock may call load() and store().
   [[nodiscard]] OpenRequests load() const;
   void store(const OpenRequests& requests);
 
@@ -31,7 +31,7 @@ class SharedPort {
 
   Fd file_;
   off_t turn_ = 0;     ///< the byte that the holder locks; the port's record begins there
-  off_t waiting_ = 0;  ///< the byte on which those who wait share a lock
+  off_t waiting_ = 0;  ///< the byte on which waiting agents hold a shared lock
 };
 
 }  // namespace duet::xvm

@@ -24,7 +24,7 @@ constexpr Duration reconnect_pause = 100ms;
 /// A host closes the connection on a wrong key, but also when it is stopped or flooded.
 constexpr unsigned rejections_max = 3;
 
-/// False at the deadline. `fd` may be -1, to wait only for that.
+/// Waits for `events` on `fd`; returns false at the deadline. With an `fd` of -1, just sleeps until the deadline.
 bool wait_for(int fd, short events, Instant deadline) {
   for (;;) {
     const Duration left = std::max(deadline - boot_now(), Duration{0});
@@ -35,7 +35,7 @@ bool wait_for(int fd, short events, Instant deadline) {
   }
 }
 
-/// 0, or errno.
+/// Returns 0 on success, otherwise an errno value.
 int connect_socket(const Fd& socket, const AgentOptions& options, Instant deadline) {
   const int on = 1;
   ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
@@ -53,7 +53,7 @@ Fd connect_to_host(const AgentOptions& options, Instant deadline, Outcome& outco
     Fd socket{::socket(static_cast<int>(options.family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
     const int error = socket ? connect_socket(socket, options, deadline) : errno;
     if (error == 0) return socket;
-    // The deadline can cut the last attempt short, which then says less than those before it.
+    // Keep the earlier error on a timeout: the deadline may just have cut the last attempt short.
     if (error != ETIMEDOUT || outcome.errors.empty()) {
       outcome.errors = {std::strerror(error)};
       outcome.nobody_listens = error == ECONNREFUSED;
@@ -75,7 +75,7 @@ Outcome ask_on(const Fd& socket, const AgentOptions& options, const Question& qu
   Instant deadline = boot_now() + limit;
   while (!session.ended()) {
     if (advance_session(socket, session)) {
-      if (session.trusted()) deadline = boot_now() + limit;  // a peer without the key cannot prolong it drop by drop
+      if (session.trusted()) deadline = boot_now() + limit;  // only an authenticated peer can extend the deadline
     } else if (!session.ended() && !wait_for(socket.get(), POLLIN, deadline)) {
       session.time_out();
     }
@@ -92,7 +92,7 @@ Outcome ask_on(const Fd& socket, const AgentOptions& options, const Question& qu
   return outcome;
 }
 
-/// Before the host has shown the key. With auth none it never does, and every close may be a rejection.
+/// Whether the host closed the connection before proving the key. With auth none, any close may be a rejection.
 bool is_rejection(const SessionEnd& end, const AgentOptions& options) {
   return end.kind == SessionEnd::Kind::closed &&
          (end.phase == SessionPhase::response || options.auth == HashType::none);
@@ -108,7 +108,7 @@ Outcome tcp_exchange(const AgentOptions& options, const Question& question, cons
     if (!socket) return outcome;
     outcome = ask_on(socket, options, question, secret);
     const SessionEnd& end = outcome.end;
-    // A host that has sent nothing has not had our proof either.
+    // A retry is safe if the host has sent nothing, because it has then not received our proof either.
     const bool harmless =
         is_repeatable_query(question.operation, end) ||
         (is_rejection(end, options) && end.phase == SessionPhase::response && end.bytes_in_phase == 0);

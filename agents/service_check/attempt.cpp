@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t searched_bytes = 64UL * 1024;
 constexpr curl_off_t awaited_bytes = 1024L * 1024;
 
-/// A restart of the service repairs none of these. A server whose certificate is refused has answered.
+/// Whether the error is one that a service restart cannot fix. A server whose certificate is rejected did respond.
 bool is_fault_of_check(CURLcode code) {
   return code == CURLE_OUT_OF_MEMORY || code == CURLE_SSL_CACERT_BADFILE || code == CURLE_PEER_FAILED_VERIFICATION;
 }
@@ -45,7 +45,7 @@ CURLcode Attempt::configure() {
   const std::string url = check_.is_tcp() ? "http" + check_.url.substr(check_.url.find(':')) : check_.url;
   set(CURLOPT_ERRORBUFFER, error_.data());
   set(CURLOPT_URL, url.c_str());
-#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates the other form
+#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates CURLOPT_PROTOCOLS
   set(CURLOPT_PROTOCOLS_STR, "http,https");
 #else
   set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});
@@ -79,7 +79,7 @@ std::size_t Attempt::take_body(char* data, std::size_t size, std::size_t count, 
   return self.wants_more() || self.lacks_body() ? size * count : 0;
 }
 
-/// Called for each complete line. A status below 200 has a header of its own, which another follows.
+/// Called for each complete header line. The header of a 1xx response is followed by that of the final response.
 std::size_t Attempt::take_header(char* data, std::size_t size, std::size_t count, void* attempt) {
   auto& self = *static_cast<Attempt*>(attempt);
   const std::string_view line{data, size * count};
@@ -119,7 +119,7 @@ curl_socket_t Attempt::awaited_socket() const {
   return socket;
 }
 
-/// False while more may come.
+/// Reads the greeting of a TCP server. Returns false while more data is expected.
 bool Attempt::receive_greeting() {
   while (check_.is_tcp() && result_ == CURLE_OK && wants_more()) {
     std::array<char, 4096> buffer{};

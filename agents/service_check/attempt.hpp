@@ -14,7 +14,7 @@ namespace duet::service_check {
 
 class Attempt {
  public:
-  /// Both must outlive the object.
+  /// `transfers` and `check` must outlive this object.
   Attempt(CURLM* transfers, const ServiceCheck& check);
   Attempt(const Attempt&) = delete;
   Attempt& operator=(const Attempt&) = delete;
@@ -22,9 +22,9 @@ class Attempt {
 
   /// Ignores the messages of other transfers.
   void take(const CURLMsg& message);
-  /// The report, once it has ended.
+  /// Returns the report once the attempt has ended or timed out.
   [[nodiscard]] std::optional<CheckReport> advance();
-  /// Where a TCP server's text is awaited, which libcurl does not wait for; else CURL_SOCKET_BAD.
+  /// The socket to poll for a TCP server's greeting, which libcurl does not wait for; otherwise CURL_SOCKET_BAD.
   [[nodiscard]] curl_socket_t awaited_socket() const;
   [[nodiscard]] Instant deadline() const { return began_ + check_.timeout; }
 

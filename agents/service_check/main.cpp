@@ -34,7 +34,7 @@ bool drop_privileges() {
     if (user == nullptr || user->pw_uid == 0) return false;
     if (setgroups(0, nullptr) != 0 || setgid(user->pw_gid) != 0 || setuid(user->pw_uid) != 0) return false;
   }
-  // Only now, because a change of the user clears the signal.
+  // Set the parent-death signal last, because changing the user clears it.
   return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) == 0;
 }
 

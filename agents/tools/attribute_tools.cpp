@@ -28,7 +28,7 @@ const AttributeState* known_attribute(const ClusterView& view, const AttributeKe
   return ends_with_boot(key.kind) && is_down ? nullptr : &found->second;
 }
 
-/// These are part of the configuration, or requests. As an agent's attribute they would have no effect.
+/// Refuses names that are configuration settings or requests. Written as an agent's attribute, they have no effect.
 Result<void> check_writable(const AttributeKey& key) {
   const auto refuse = [&](std::string fix) {
     return fail(Errc::refused, fmt::format("{} cannot be set with this program", key.name), {}, std::move(fix));
@@ -156,7 +156,7 @@ Reply attrd_updater(const Call& call, Cluster& cluster) {
                                          {'q', "quiet"},
                                          {'V', "verbose"}});
   if (!given) return failed(given.error());
-  if (given->contains('R')) return {};  // there is no second copy that could be behind
+  if (given->contains('R')) return {};  // --refresh is a no-op: no second copy exists that could be stale
   const std::string name = given_or(*given, 'n');
   if (name.empty() || given->contains('\0')) return {exit_usage, {}, "usage: -n NAME, and -U VALUE, -D or -Q"};
   const auto delay = parse_duration(given_or(*given, 'd', "0"));
@@ -170,7 +170,7 @@ Reply attrd_updater(const Call& call, Cluster& cluster) {
   const auto node = find_node(*view, given_or(*given, 'N'));
   if (!node) return failed(node.error());
   AttributeKey key{AttributeKind::hidden, (*node)->id, name};
-  // An attribute stays private once it is.
+  // A private attribute stays private, even if a later call omits -p.
   if (!given->contains('p') && known_attribute(*view, key) == nullptr) key.kind = AttributeKind::transient;
   const Duration dampening = key.kind == AttributeKind::hidden ? Duration{0} : *delay;
   if (given->contains('D')) return write_attribute(cluster, {key, std::nullopt, dampening});

@@ -13,7 +13,7 @@ namespace duet::tools {
 
 namespace {
 
-// What DRBD makes of the exit code of its fence-peer handler. Any other keeps its I/O suspended.
+// The exit codes that DRBD understands from its fence-peer handler. Any other code keeps its I/O suspended.
 constexpr int peer_is_outdated = 4;
 constexpr int peer_is_unreachable = 5;
 constexpr int peer_was_fenced = 7;

@@ -70,7 +70,7 @@ class LocalCluster : public tools::Cluster {
   Instant now() override { return boot_now(); }
 
  private:
-  /// All requests may be repeated.
+  /// Retries while duetd is unavailable or busy. Every request is safe to repeat.
   Result<IpcReplyBody> ask(IpcRequestBody body) {
     const Bytes request = encode(IpcRequest{1, std::move(body)});
     const Instant deadline = boot_now() + restart_patience;

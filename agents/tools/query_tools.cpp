@@ -41,7 +41,7 @@ Reply parameter_of(const ClusterConfig& config, const std::string& id, const std
   return {};
 }
 
-/// What an agent has measured is an attribute, because a commit could make its monitor wait for a fencing.
+/// Utilization that an agent measured is stored as an attribute: a commit could make the monitor wait for fencing.
 Reply utilization_of(Cluster& cluster, const ClusterView& view, const std::string& id, const GivenOptions& given) {
   const char action = given.contains('g') ? 'g' : given.contains('p') ? 'p' : 'd';
   const AttributeKey key{AttributeKind::cluster, {}, fmt::format("{}{}:{}", utilization_prefix, id, given.at(action))};
@@ -71,7 +71,7 @@ Reply crm_node(const Call& call, Cluster& cluster) {
       {'n', "name"}, {'i', "cluster-id"}, {'q', "quorum"}, {'p', "partition"}, {'l', "list"}};
   auto given = read_options(call, known);
   if (given && given->size() > 1)
-    given = read_options({call.program, {call.arguments.back()}}, known);  // the last wins
+    given = read_options({call.program, {call.arguments.back()}}, known);  // the last option wins
   if (!given) return failed(given.error());
   if (given->size() != 1 || given->contains('\0')) return {exit_usage, {}, "give one of -n, -i, -q, -p and -l"};
   const auto view = cluster.view();

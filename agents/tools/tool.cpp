@@ -44,7 +44,7 @@ Reply answer_call(const Call& call, Cluster& cluster) {
   return ask_duet(cluster, words);
 }
 
-/// Without the values, which may be secret.
+/// Records the refused call in an attribute. Option values are omitted because they may be secret.
 void record_refusal(const Call& call, const Reply& reply, Cluster& cluster) {
   std::string text = call.program;
   for (const std::string& word : call.arguments) {
@@ -82,7 +82,7 @@ Result<GivenOptions> read_options(const Call& call, const std::vector<ToolOption
   for (std::string& word : words) argv.push_back(word.data());
   argv.push_back(nullptr);
   GivenOptions given;
-  optind = 0;  // glibc begins anew
+  optind = 0;  // makes glibc reinitialize getopt
   const int count = static_cast<int>(words.size());
   for (int letter = 0;
        (letter = getopt_long(count, argv.data(), letters.c_str(), long_options.data(), nullptr)) != -1;) {
@@ -123,7 +123,7 @@ Reply ask_duet(Cluster& cluster, const std::vector<std::string>& words) {
   constexpr int attempts = 3;
   Reply reply;
   for (int attempt = 0; attempt < attempts; ++attempt) {
-    // This waits for a duetd that restarts. Agents take a failed query for an empty answer.
+    // view() waits for a restarting duetd. Agents would mistake a failed query for an empty result.
     if (const auto view = cluster.view(); !view) return failed(view.error());
     reply = cluster.execute("/usr/bin/duet", words);
     if (reply.exit_code != duetd_not_running && reply.exit_code != exit_disconnected) break;

@@ -24,7 +24,7 @@ struct Reply {
   int exit_code = 0;
   std::string out = {};
   std::string error = {};  ///< one line, without the program's name
-  bool refused = false;    ///< Pacemaker would have done it; exit_usage implies this
+  bool refused = false;    ///< Pacemaker would have accepted the call; exit_usage implies this flag
 };
 
 /// This node's duetd and programs.
@@ -33,21 +33,21 @@ class Cluster {
   virtual ~Cluster() = default;
   /// With `newer_than`, waits up to a second for a later generation.
   virtual Result<ClusterView> view(std::uint64_t newer_than = 0) = 0;
-  /// True if the other node has it on disk too.
+  /// Returns true if the other node has also stored the attribute on disk.
   virtual Result<bool> write(const WriteAttribute& request) = 0;
-  /// `words` begin with the name under which it runs. Its standard error is ours.
+  /// Runs the program at `path`; `words` is its argv, including argv[0]. The program inherits standard error.
   virtual Reply execute(const char* path, std::vector<std::string> words) = 0;
   virtual Instant now() = 0;
 };
 
 struct Call {
-  std::string program;  ///< the name under which it was started
+  std::string program;  ///< the name under which the tool was started
   std::vector<std::string> arguments;
   std::string resource = {};       ///< OCF_RESOURCE_INSTANCE
   std::string drbd_resource = {};  ///< DRBD_RESOURCE
 };
 
-/// A call of an agent that is refused is also recorded for the health.
+/// Runs the tool that `call` names. A refused call from an agent is also recorded for the health status.
 [[nodiscard]] Reply run_tool(const Call& call, Cluster& cluster);
 
 /// One option of a tool. `other_name` is a second long spelling.
@@ -59,14 +59,14 @@ struct ToolOption {
   bool may_take_value = false;  ///< only as --name=VALUE
 };
 
-/// By letter; the last occurrence wins. Words that are no options are under the letter 0.
+/// Option values by letter; the last occurrence wins. A non-option argument is stored under '\0'.
 using GivenOptions = std::map<char, std::string>;
 [[nodiscard]] Result<GivenOptions> read_options(const Call& call, const std::vector<ToolOption>& known);
 
 [[nodiscard]] Reply failed(const Error& error);
-/// Has `duet` answer under the name that `words` begin with.
+/// Runs `duet` with `words` as its argv, so the first word selects the program that it acts as.
 [[nodiscard]] Reply ask_duet(Cluster& cluster, const std::vector<std::string>& words);
-/// The node of that name, in any case; this node for an empty name or ".".
+/// Finds a node by name, ignoring case. An empty name or "." means the local node.
 [[nodiscard]] Result<const Node*> find_node(const ClusterView& view, std::string_view name);
 
 // attribute_tools.cpp

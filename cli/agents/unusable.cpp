@@ -16,7 +16,7 @@ struct UnusableAgent {
   std::string_view type;
   const char* why;
   const char* fix;
-  const char* needed_tool = nullptr;  ///< it works if this is Duet's
+  const char* needed_tool = nullptr;  ///< the agent is usable if this path resolves to Duet's tool
 };
 
 constexpr const char* reads_transitions = "it reads Pacemaker's transitions with crm_simulate";

@@ -7,7 +7,7 @@
 
 namespace duet::cli {
 
-/// Error: the agent would start and not do its work.
+/// Fails for an agent that would start under Duet but not do its work.
 [[nodiscard]] Outcome<void> check_usable(const AgentRef& agent);
 
 }  // namespace duet::cli

@@ -29,7 +29,7 @@ tl::unexpected<Failure> alert_cannot_run(const Alert& alert, const std::string& 
        .subject = alert.id});
 }
 
-/// By node: why its runner would refuse the agent, or an empty text. A node that did not answer is missing.
+/// Maps each node to its runner's reason for refusing the agent (empty if none). Omits nodes that did not answer.
 Attributes refusals_of_nodes(Shell& shell, const ClusterView& view, const std::string& path) {
   DescribeNodes wanted;
   for (const auto& [id, node] : view.state.nodes) {
@@ -52,7 +52,7 @@ Attributes refusals_of_nodes(Shell& shell, const ClusterView& view, const std::s
 }
 
 Outcome<void> check_alert_agent(Shell& shell, const ClusterView& view, const Alert& alert) {
-  // This much does not depend on duet-admind. A caller who may not look at the file learns nothing here.
+  // This local check works without duet-admind. It is inconclusive if the caller may not access the file.
   const auto file = open_unprivileged_agent(alert.path);
   if (!file && file.error().code != Errc::backend) return alert_cannot_run(alert, view.node_name, file.error().what);
   const Attributes refusals = refusals_of_nodes(shell, view, alert.path);

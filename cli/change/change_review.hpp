@@ -10,7 +10,7 @@
 
 namespace duet::cli {
 
-/// --force, or one of the --skip-check options names this check.
+/// Whether --force is given, or a --skip-check option names `check`.
 [[nodiscard]] bool skips_check(const Shell& shell, const Invocation& call, std::string_view check);
 
 /// Refuses values that cannot be read (64) and two resources for one thing (E29), and warns of options without effect.
@@ -18,7 +18,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                           const ClusterConfig& after);
 
-/// W01
+/// Prints warning W01.
 void warn_of_disabled_fencing(Shell& shell, const ClusterConfig& config);
 
 }  // namespace duet::cli

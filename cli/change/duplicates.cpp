@@ -17,9 +17,9 @@ namespace duet::cli {
 namespace {
 
 struct Claim {
-  std::string key;    ///< equal for two resources that are one thing
+  std::string key;    ///< equal for two resources that manage the same object
   std::string shown;  ///< "the address 10.0.0.7"
-  /// Only the agent's default, which often stands for something derived from the resource's id.
+  /// The claim consists only of the agent's defaults, which often stand for values derived from the resource's id.
   bool by_default = false;
 };
 
@@ -28,7 +28,7 @@ std::string parameter_or_empty(const Primitive& primitive, const std::string& na
   return found == primitive.parameters.end() ? "" : found->second;
 }
 
-/// The same whichever agent adds it, and however it is spelt.
+/// The claim on an IP address. It is independent of the agent and of how the address is spelt.
 std::optional<Claim> address_claim(const Primitive& primitive) {
   const char* const name = primitive.agent.address_parameter();
   if (name == nullptr) return {};
@@ -69,9 +69,9 @@ class DuplicateSearch {
  public:
   explicit DuplicateSearch(AgentCatalog& agents) : agents_{agents} {}
 
-  /// What both claim, in words.
+  /// Describes the claims that both resources have.
   std::vector<std::string> shared(const Primitive& one, const Primitive& other) {
-    // Reading metadata runs the agent, so only where it can matter.
+    // Reading metadata runs the agent, so read it only if both resources use the same agent.
     const bool same_agent = one.agent == other.agent;
     const std::vector<Claim> theirs = claims(other, same_agent);
     std::vector<std::string> found;

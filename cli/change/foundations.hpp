@@ -12,7 +12,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                               const ClusterConfig& after);
 
-/// Refuses a change of corosync.conf that gives a link the address of a resource. Only a running duetd knows those.
+/// Refuses a corosync.conf change that gives a link the address of a resource. The check needs a running duetd.
 [[nodiscard]] Outcome<void> check_link_addresses(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
                                                  const setup::ConfEntry& after);
 

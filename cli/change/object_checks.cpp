@@ -74,7 +74,7 @@ Outcome<void> check_changed_device(Shell& shell, const Invocation& call, const C
   return try_device(shell, call, view.effective, wanted);
 }
 
-/// Of many objects, the error must say which one it is about.
+/// Adds the object's id to an error, because one change can contain many objects.
 Outcome<void> naming_object(const ObjectId& id, Outcome<void> result) {
   if (result) return result;
   Failure& failed = result.error();
@@ -118,7 +118,7 @@ bool wants_device_trial(Shell& shell, const Invocation& call, const FenceDevice&
 
 Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const ClusterView& view,
                                     const ClusterConfig& asked) {
-  // To the checks -f means "no cluster"; here it only names the input.
+  // Drop -f: the checks take it to mean "no cluster", but here it only names the input file.
   Invocation live = call;
   std::erase_if(live.options, [](const auto& option) { return option.first == "file"; });
   std::set<AgentRef> examined;  // the nodes are asked about each agent once

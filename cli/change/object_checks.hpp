@@ -12,18 +12,18 @@
 
 namespace duet::cli {
 
-/// resolve_agent(), and error 64 for an agent that exists but cannot be a resource.
+/// Like resolve_agent(), but fails with error 64 for an agent that exists but cannot be a resource.
 [[nodiscard]] Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typed,
                                                             const ClusterView& view);
 
-/// W02
+/// Prints warning W02 if the agent's unit is enabled at boot.
 void warn_if_enabled(Shell& shell, const AgentRef& agent, const std::string& node);
 
-/// Whether a new or changed device is to be tried before it is committed. A dry run tries it, too, unless that would
-/// store a new secret on the nodes; then it warns.
+/// Whether a new or changed device is to be tested before the commit. A dry run also tests the device, unless the test
+/// would store a new secret on the nodes; in that case this function warns.
 [[nodiscard]] bool wants_device_trial(Shell& shell, const Invocation& call, const FenceDevice& device);
 
-/// The checks and device trials of `create` and `update`, for each resource and device that `asked` adds or changes.
+/// Runs the checks and device tests of `create` and `update` on each resource and device that `asked` adds or changes.
 [[nodiscard]] Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const ClusterView& view,
                                                   const ClusterConfig& asked);
 

@@ -16,7 +16,7 @@ namespace duet::cli {
 
 namespace {
 
-/// More than haproxy's test of a large configuration needs, and less than a hung test is given.
+/// Longer than haproxy needs to test a large configuration, and shorter than the timeout of a hung test.
 constexpr Duration renewal_limit = 5s;
 /// Enough for the slowest test that is allowed, after an examination that was under way.
 constexpr Duration safe_renewal_limit = 25s;
@@ -36,7 +36,7 @@ bool has_effect_on_services(const ClusterView& view, const PlannedStep& step) {
   return !make_plan({config, state, view.quorate, {}, false}).operations.empty();
 }
 
-/// The health warns of a differing file only after two minutes, but a move would use the target's copy at once.
+/// The health status reports a differing file only after two minutes, but a move uses the target's copy immediately.
 void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
   const std::vector<NodeId> nodes = view.state.joined();
   const auto report = [&](std::size_t n) { return view.state.node(nodes[n]).fitness.readiness.value_or(Readiness{}); };
@@ -84,7 +84,7 @@ bool renew_readiness(Shell& shell, const Invocation& call) {
   const auto reply = shell.change(std::move(request), {.timeout = renewal_limit, .progress = {}});
   shell.forget_view();
   if (reply ? reply->error && reply->error->code == Errc::not_permitted : reply.error().code == Exit::not_permitted)
-    return true;  // a reader can only go by the last reports
+    return true;  // a read-only user has to rely on the latest reports
   while (reply && !reply->error && (view = shell.refresh(deadline - shell.machine().now()))) {
     const auto is_unchanged = [&](const auto& node) {
       return before.contains(node.first) && before.at(node.first) == node.second;

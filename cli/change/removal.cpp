@@ -64,7 +64,7 @@ Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const 
   const Change& change = removal.change;
   TemporaryStop pause{shell, call, view, removal.going};
   const auto stopped = pause.stop(change.based_on);
-  // Printed whole at the end: the progress of the wait would otherwise land in the middle of the line.
+  // Print the whole line after the wait, so that progress output cannot land in the middle of it.
   if (shell.format != Format::json)
     shell.out(fmt::format("Attempting to stop: {}... {}\n", join(running, " "), stopped ? "Stopped" : "Failed"));
   if (!stopped) return pause.give_up(stopped.error());

@@ -9,16 +9,16 @@
 
 namespace duet::cli {
 
-/// Something is going on with one of these primitives, or it may be running: duetd refuses to delete it.
+/// Whether any of `primitives` may be running or has a pending operation. duetd refuses to delete such a resource.
 [[nodiscard]] bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives);
 
 struct Removal {
-  Change change;                       ///< of edits
-  std::vector<ObjectId> going;         ///< the resources that must have stopped before it
+  Change change;                       ///< its body must be a list of edits
+  std::vector<ObjectId> going;         ///< the resources that must stop before the change is committed
   std::function<Outcome<void>()> ask;  ///< called after the checks, also in a dry run
 };
 
-/// As submit(). Each refusal that can be known comes before the first stop, and --dry-run ends there.
+/// Like submit(). All predictable refusals come before the first resource is stopped, and --dry-run ends there.
 [[nodiscard]] Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal);
 
 }  // namespace duet::cli

@@ -53,7 +53,7 @@ void close_set_gaps(const std::vector<Constraint>& before, std::vector<Constrain
   const auto has = [](const std::vector<Constraint>& list, const Constraint& link) {
     return std::ranges::any_of(list, [&](const Constraint& item) { return ends_of(item) == ends_of(link); });
   };
-  std::vector<Constraint> links;  // from a remaining member, extended until they reach another
+  std::vector<Constraint> links;  // each starts at a remaining member and is extended until it reaches another
   std::ranges::copy_if(before, std::back_inserter(links), [&](const Constraint& item) {
     return !is_gone(std::get<0>(ends_of(item))) && is_gone(std::get<1>(ends_of(item)));
   });

@@ -20,7 +20,7 @@ namespace {
 
 constexpr Duration resume_patience = 30s;  // for a restart of duetd, or the fencing of the other node
 
-/// Empty if it has none; absent if there is no such resource.
+/// The resource's own target-role: empty if unset, nullopt if there is no such resource.
 std::optional<std::string> own_target_role(const ClusterConfig& config, const ObjectId& id) {
   const Attributes* meta = own_meta(config, id);
   if (meta == nullptr) return std::nullopt;
@@ -60,7 +60,7 @@ Change disabling(Shell& shell, const ClusterView& view, const std::vector<Object
     }
     edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
   }
-  // With a position no node takes it for an emergency: alone it could stop the service, and not start it again.
+  // based_on rules out an emergency change, with which a lone node could stop the service but not start it again.
   return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position};
 }
 
@@ -115,7 +115,7 @@ Outcome<AdminReply> TemporaryStop::resume() {
 tl::unexpected<Failure> TemporaryStop::give_up(Failure why) {
   if (certainty_.empty()) return failure(std::move(why));
   auto resumed = resume();
-  if (!resumed) {  // that matters more than why the command has failed
+  if (!resumed) {  // report this failure first: it matters more than the original one
     resumed.error().detail.push_back("Before that: " + why.what);
     if (why.code == Exit::unknown_result) resumed.error().code = why.code;
     return tl::unexpected(resumed.error());

@@ -8,8 +8,8 @@
 
 namespace duet::cli {
 
-/// The change that disables all of them: one that is stopped may only be waiting for the stop of another.
-/// With `only_on` it bans them from that node instead, which stops one instance of a clone.
+/// The change that disables all of `ids`, even stopped ones: those may only be waiting for another resource to stop.
+/// With `only_on` the change bans them from that node instead, which stops one instance of a clone.
 [[nodiscard]] Change disabling(Shell& shell, const ClusterView& view, const std::vector<ObjectId>& ids,
                                std::optional<NodeId> only_on = {});
 
@@ -18,11 +18,11 @@ class TemporaryStop {
   TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view, const std::vector<ObjectId>& ids,
                 std::optional<NodeId> only_on = {});
 
-  /// Waits until they have stopped, and returns the commit that disabled them. After a failure, call give_up().
+  /// Disables the resources, waits until they have stopped, and returns the commit. After a failure, call give_up().
   [[nodiscard]] Outcome<ConfigPosition> stop(const std::optional<ConfigPosition>& based_on);
-  /// Gives those that still exist the target-role that they had. Its failure names the command that does so.
+  /// Restores the target-role of the resources that still exist. An error names the command to do so manually.
   [[nodiscard]] Outcome<AdminReply> resume();
-  /// resume() if anything may have been disabled; returns `why` with what became of them.
+  /// Calls resume() if a resource may have been disabled. Returns `why`, extended with the state of the resources.
   [[nodiscard]] tl::unexpected<Failure> give_up(Failure why);
 
  private:
@@ -33,7 +33,7 @@ class TemporaryStop {
   const ClusterConfig before_;
   const std::vector<ObjectId> ids_;
   const Change disabling_;
-  std::string_view certainty_;  ///< that they are disabled: "is", "may be", or empty if nothing was changed
+  std::string_view certainty_;  ///< whether a resource "is" or "may be" disabled; empty if nothing was changed
   HeldInterrupt interrupt_;
 };
 

@@ -9,11 +9,11 @@
 
 namespace duet::cli {
 
-/// For a file that is to be applied to a cluster.
+/// The context for reading a file that is to be applied to a cluster.
 struct ConfigContext {
-  std::vector<Node> nodes = {};                       ///< the cluster's; the file may omit them, or their ids
-  std::function<void(const std::string&)> warn = {};  ///< of each key that is ignored
-  std::int64_t unix_ms = 0;                           ///< the present, for what expires in a CIB
+  std::vector<Node> nodes = {};                       ///< the cluster's nodes; the file may omit them or their ids
+  std::function<void(const std::string&)> warn = {};  ///< called for each ignored key
+  std::int64_t unix_ms = 0;                           ///< the current time, for expiring constraints in a CIB
   bool as_pcs = false;                                ///< a CIB that is written back gets the role names of pcs 0.10
 };
 

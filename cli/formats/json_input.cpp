@@ -28,7 +28,7 @@ std::string line_and_column(std::string_view text, std::size_t read) {
                      std::ranges::count_if(line, begins_character) + 1);
 }
 
-/// Of "[id] parse error at ...: syntax error while parsing ... - REASON; last read: '...'; expected ...".
+/// Extracts REASON from "[id] parse error at ...: syntax error while parsing ... - REASON; last read: '...'; ...".
 std::string reason_in(std::string_view message) {
   const std::size_t dash = message.find(" - ");
   if (dash == std::string_view::npos) return "the number is too large";  // the only error of another form
@@ -89,7 +89,7 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
 
   std::string_view text_;
   nlohmann::json& root_;
-  std::vector<nlohmann::json*> open_;  ///< only the last one grows, so the others stay where they are
+  std::vector<nlohmann::json*> open_;  ///< only the innermost container grows, so the pointers stay valid
   std::string key_;
   std::string error_;
 };

@@ -13,7 +13,7 @@ namespace duet::cli {
 namespace {
 
 struct OtherFormat {
-  std::string_view first_words;  ///< that a line of it can begin with
+  std::string_view first_words;  ///< the words that a line in this format can begin with
   const char* name;
   const char* fix;
 };

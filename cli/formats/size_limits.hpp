@@ -14,7 +14,7 @@ namespace duet::cli {
 /// Errors: 64 beyond a limit of configurations, as when the cluster refuses it; 65 beyond a limit of files.
 [[nodiscard]] Outcome<void> check_json_size(std::string_view text);
 
-/// Error 64: too many objects of a kind, or too many bytes. Planning a change takes quadratic time, so this goes first.
+/// Error 64: too many objects of a kind, or too many bytes. Call before planning a change, which takes quadratic time.
 [[nodiscard]] Outcome<void> check_config_size(const ClusterConfig& config, std::size_t encoded_bytes);
 
 [[nodiscard]] std::string size_limits_advice();

@@ -30,8 +30,7 @@ class Screen {
   [[nodiscard]] virtual Size size() = 0;
   /// Replaces what is shown; at most size().rows lines.
   virtual void show(const std::vector<std::string>& lines) = 0;
-  /// Waits at most this long for a key. A signal that ends the program, and a terminal that is gone, are
-  /// ScreenKey::quit.
+  /// Waits at most `wait` for a key. A terminating signal or a closed terminal is reported as ScreenKey::quit.
   [[nodiscard]] virtual std::vector<ScreenKey> keys(Duration wait) = 0;
 };
 

@@ -9,7 +9,7 @@ namespace duet::cli {
 /// Longest line of duet-admind that is shown: parts of it may come from another machine.
 inline constexpr std::size_t longest_setup_line = 400;
 
-/// One of duet-admind in words.
+/// Converts an error of duet-admind into a failure that the user can read.
 [[nodiscard]] Failure failure_of(const Error& error);
 
 }  // namespace duet::cli

@@ -11,7 +11,7 @@ namespace duet::cli {
 /// The rule for a constraint that names this node. settle_exclusive() gives it its score.
 [[nodiscard]] LocationRule exclusive_rule(const ObjectId& constraint, const ObjectId& resource,
                                           const std::string& node);
-/// Each such rule bans its resource from the other node, unless that node has an exclusive constraint too.
+/// Scores the exclusive rules: each bans its resource from the other node, unless that node is exclusive too.
 void settle_exclusive(std::vector<LocationRule>& rules);
 
 }  // namespace duet::cli

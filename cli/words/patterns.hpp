@@ -9,15 +9,15 @@
 
 namespace duet::cli {
 
-/// By the POSIX extended expression, as in Pacemaker; empty if that is invalid.
+/// Matches `text` against a POSIX extended expression, as Pacemaker does; nullopt if that is invalid or too complex.
 [[nodiscard]] std::optional<bool> matches_pattern(const std::string& pattern, const std::string& text);
-/// Of those that are in no group or clone. A leading '!' inverts the pattern.
+/// The matching resources among those that are in no group or clone. A leading '!' inverts the pattern.
 [[nodiscard]] std::optional<std::vector<ObjectId>> resources_matching(const ClusterConfig& config,
                                                                       const std::string& pattern);
 
-/// ID, resource%ID or regexp%PATTERN. Error: it names none.
+/// `word` is ID, resource%ID or regexp%PATTERN. Fails if no resource matches.
 [[nodiscard]] Outcome<std::vector<ObjectId>> resources_named(const ClusterConfig& config, const std::string& word);
-/// NAME, node%NAME, regexp%PATTERN or attrib%NAME=VALUE. Error: it names none.
+/// `word` is NAME, node%NAME, regexp%PATTERN or attrib%NAME=VALUE. Fails if no node matches.
 [[nodiscard]] Outcome<std::vector<NodeId>> nodes_named(const ClusterConfig& config, const std::string& word);
 
 }  // namespace duet::cli

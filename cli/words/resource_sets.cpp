@@ -39,7 +39,7 @@ std::vector<OrderConstraint> order_pairs(const std::vector<ResourceSet>& sets, c
   return pairs;
 }
 
-// As in Pacemaker, a member follows the one before it, but a set follows the one after it.
+// As in Pacemaker, a member is colocated with the previous member, but a set with the next set.
 std::vector<ColocationConstraint> colocation_pairs(const std::vector<ResourceSet>& sets,
                                                    const ColocationConstraint& common) {
   std::vector<ColocationConstraint> pairs;

@@ -15,7 +15,7 @@ struct ResourceSet {
   ResourceRole role = ResourceRole::started;
 };
 
-/// Each is a copy of `common` with two members and their actions, or their roles.
+/// Each returned constraint is a copy of `common` with two members and their actions or roles filled in.
 [[nodiscard]] std::vector<OrderConstraint> order_pairs(const std::vector<ResourceSet>& sets,
                                                        const OrderConstraint& common);
 [[nodiscard]] std::vector<ColocationConstraint> colocation_pairs(const std::vector<ResourceSet>& sets,

@@ -12,10 +12,10 @@ inline constexpr std::string_view tag_prefix = "tag.";
 using Tags = std::map<std::string, std::vector<ObjectId>>;
 
 [[nodiscard]] Tags tags_of(const ClusterConfig& config);
-/// With the members in place of each tag. The id of a resource wins over that of a tag.
+/// Replaces each tag in `ids` by its members. If a resource and a tag have the same id, the resource wins.
 [[nodiscard]] std::vector<std::string> with_tags_expanded(const ClusterConfig& config,
                                                           const std::vector<std::string>& ids);
-/// Tags and utilization have commands of their own, so they make no difference to a `create` that is repeated.
+/// Copies tags and utilization into `asked`. They have their own commands, so a repeated `create` must ignore them.
 void keep_notes(const Attributes& now, Attributes& asked);
 void set_tag(ClusterConfig& config, const std::string& tag, const std::vector<ObjectId>& members);
 

@@ -34,7 +34,7 @@ Outcome apply(ClusterConfig& config, const RemoveClone& request) {
   const auto is_inside = [&](const ObjectId& id) {
     return id == clone.id || id == clone.child || std::ranges::count(members, id) > 0;
   };
-  // Constraints on a role end with the roles. The others apply to the resource from now on.
+  // Delete the constraints on a role, because only a clone has roles. The other constraints pass to the resource.
   const auto has_role = [&](const auto& item) {
     return is_inside(item.resource) && item.role != ResourceRole::started;
   };
@@ -79,7 +79,7 @@ std::optional<Error> clone_obstacle(const ClusterConfig& before, const ClusterSt
           std::ranges::count_if(resource->second.on, [](const auto& item) { return item.second.may_run.has_value(); });
       const auto now = clone_options(after, id);
       const std::string fix = fmt::format("duet resource disable {} --wait", clone.id);
-      // Such agents refuse even a stop without the options that they need, and a failed stop fences the node.
+      // Promotable agents refuse even a stop without the options that they need, and a failed stop fences the node.
       if (copies > 0 && was.promotable && (!now || !now->promotable || (was.notify && !now->notify))) {
         return Error{Errc::refused, fmt::format("'{}' is running as a promotable clone", id),
                      "its agent may need that, and notify, to stop it", fix};

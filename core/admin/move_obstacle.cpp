@@ -18,13 +18,13 @@ std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterSta
     const auto& verdicts = (plan.promotion.contains(id) ? plan.promotion : plan.placement).at(id).verdicts;
     const auto there = verdicts.find(move.target);
     if (there == verdicts.end() || there->second.allowed) continue;
-    // A later member draws its group away from there only if it can run elsewhere.
+    // A member other than the first keeps its group off the target only if that member can run elsewhere.
     const bool elsewhere =
         std::any_of(verdicts.begin(), verdicts.end(), [](const auto& item) { return item.second.allowed; });
     if (id != members.front() && !elsewhere) continue;
     for (const Why& why : there->second.why) {
       if (why.reason == Reason::colocation || why.reason == Reason::disabled) continue;
-      // What is tied to it comes along, so no colocation needs to be deleted.
+      // Colocated resources move along, so do not suggest deleting a colocation.
       std::vector<std::string> fixes = there->second.fix;
       for (const ColocationConstraint& tie : config.colocations) std::erase(fixes, "duet constraint delete " + tie.id);
       return Error{Errc::refused,

@@ -26,7 +26,7 @@ class MoveTrial {
       if (place_of(id) && (first || resource_options(config, *config.primitive(id)).critical))
         travellers_.insert(first ? travellers_.begin() : travellers_.end(), id);
     }
-    if (!place_of(named.front())) travellers_.clear();  // the move says where it is to start
+    if (!place_of(named.front())) travellers_.clear();  // for a stopped resource, the move only says where to start
   }
 
   [[nodiscard]] std::optional<Error> refusal() const {
@@ -86,7 +86,7 @@ class MoveTrial {
     return first_missing(at_rest(changed, state_)) == nullptr;
   }
 
-  /// Commands that leave no constraint come first.
+  /// Suggests a command that would achieve the move. Prefers commands that leave no constraint behind.
   [[nodiscard]] std::optional<std::string> way_out() const {
     const NodeId source = *place_of(travellers_.front());
     for (const ColocationConstraint& item : config_.colocations) {
@@ -110,7 +110,7 @@ class MoveTrial {
   const MoveResource& move_;
   const bool quorate_;
   const ClusterState state_;
-  std::vector<ObjectId> travellers_;  ///< what runs and must arrive; the named resource first
+  std::vector<ObjectId> travellers_;  ///< the running resources that must reach the target; the named one first
 };
 
 }  // namespace

@@ -83,7 +83,7 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
     if (acts_alike(node) || !device_covers(before, former(node))) return;
     map->push_back({node.name, device_plugs(before, former(node))});
     store_host_map(after, *map);
-    // A first host map must not end the check that the device knows the machine.
+    // Adding the first host map must not disable the check that the device knows the machine.
     if (asks_for_targets(before) && !asks_for_targets(after)) after.parameters["pcmk_host_check"] = "dynamic-list";
   };
   pin_plugs(now);

@@ -10,8 +10,8 @@
 
 namespace duet {
 
-/// Rules, generated constraint ids and fence devices follow; all else refers to the node by its id. Every device
-/// keeps its targets and their plugs. The parameters of resources stay, because a change would restart them.
+/// Renames the node, also in rules, generated constraint ids and fence devices; all else refers to it by id. Every
+/// device keeps its targets and plugs. Resource parameters are kept, because a change would restart the resource.
 [[nodiscard]] Result<ClusterConfig> with_node_name(ClusterConfig config, NodeId node, const std::string& name);
 
 /// Why a rename cannot be part of a change with --confirm-within.

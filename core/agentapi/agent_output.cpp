@@ -16,7 +16,7 @@ namespace {
 
 using LineSeverity = AgentLine::Severity;
 
-constexpr std::size_t error_line_limit = 176;  // two of them, and what the executor puts before, fit into a reason
+constexpr std::size_t error_line_limit = 176;  // two lines plus the executor's prefix fit into a failure reason
 
 std::string_view without_blanks(std::string_view text) {
   const auto begin = text.find_first_not_of(" \t\r");

@@ -11,7 +11,7 @@ namespace duet {
 
 struct AgentLine {
   enum class Severity : std::uint8_t { plain, debug, info, warning, error };
-  Severity severity = Severity::plain;  ///< plain: the line does not say
+  Severity severity = Severity::plain;  ///< plain: the line has no severity tag
   std::string_view text;                ///< without time stamp and severity; not escaped
 };
 

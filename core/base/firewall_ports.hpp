@@ -25,7 +25,6 @@ inline constexpr std::string_view node_service = "duet";
 inline constexpr std::string_view host_service = "duet-virtd";
 inline constexpr std::string_view web_service = "duet-webd";
 
-/// Whether that service of Duet opens the port.
 [[nodiscard]] inline bool opens(std::string_view service, std::string_view protocol, unsigned port) {
   struct Row {
     std::string_view service;
@@ -41,7 +40,7 @@ inline constexpr std::string_view web_service = "duet-webd";
                      [&](const Row& row) { return row.service == service && row.ports.has(protocol, port); });
 }
 
-/// By `service` if that has the port, else by its number. An empty `zone` is firewalld's default zone.
+/// The command that opens the port: by `service` if that includes it, else by number. Empty `zone`: the default zone.
 [[nodiscard]] inline std::string open_command(std::string_view service, std::string_view protocol, unsigned port,
                                               std::string_view zone = {}) {
   const std::string what =

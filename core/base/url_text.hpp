@@ -6,10 +6,10 @@
 
 namespace duet {
 
-/// With "<hidden>" instead of the path and query of each HTTP URL.
+/// Replaces the path and query of each HTTP URL by "<hidden>".
 [[nodiscard]] std::string hide_url_paths(std::string text);
 
-/// The same, if the text has a `duet alert` command.
+/// Applies hide_url_paths() if the text contains a `duet alert` command.
 [[nodiscard]] std::string hide_webhook_paths(std::string command);
 
 }  // namespace duet

@@ -21,7 +21,7 @@ std::pair<std::string, std::string> alert_property(const duet::Alert& alert) {
 
 std::optional<duet::Alert> alert_in_property(const std::string& name, const std::string& hex) {
   Bytes bytes(hex.size() / 2);
-  // A bad digit shows in the comparison below.
+  // The round-trip comparison below detects invalid hex digits.
   for (std::size_t i = 0; i < bytes.size(); ++i) std::from_chars(&hex[2 * i], &hex[2 * i] + 2, bytes[i], 16);
   Check check;
   duet::Alert alert;

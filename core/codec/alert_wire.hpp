@@ -13,10 +13,10 @@ void take(Check& check, const AlertRecipient& wire, duet::AlertRecipient& value)
 void put(Alert& wire, const duet::Alert& value);
 void take(Check& check, const Alert& wire, duet::Alert& value);
 
-/// The properties with one more for each alert. The first release drops a field that it does not know, computes
-/// another hash and takes the commit for corrupt; an unknown property it keeps.
+/// The cluster properties plus one property for each alert. The first release keeps unknown properties, whereas it
+/// would drop an unknown field, compute a different hash and treat the commit as corrupt.
 [[nodiscard]] duet::Attributes properties_with_alerts(const duet::ClusterConfig& config);
-/// The way back. What is not exactly the stored form of an alert stays a property, so the hash never changes.
+/// Reverses properties_with_alerts(). A property that is not exactly an encoded alert stays, so the hash never changes.
 [[nodiscard]] std::vector<duet::Alert> extract_alerts(duet::Attributes& properties);
 
 }  // namespace duet::v1

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t event_record_max = std::size_t{20} * 1024;  // four texts of limits::text_length
 
-/// The event at the start of `bytes`, which then begin after its record.
+/// Decodes the event at the start of `bytes` and, on success, advances `bytes` past its record.
 std::optional<ClusterEvent> take_event_record(ByteView& bytes) {
   ByteReader in{bytes};
   if (in.get_le<std::uint16_t>() != static_cast<std::uint16_t>(v1::Kind::event)) return std::nullopt;

@@ -13,7 +13,7 @@ namespace duet::v1 {
 /// The `error` of a Prepared that means Prepared::removed.
 inline constexpr const char* removed_entry_text = "it is struck off";
 
-/// The id of a fencing begins with a node id instead.
+/// An evidence id begins with 'E', whereas the id of a fencing operation begins with a node id.
 [[nodiscard]] inline bool is_evidence_id(std::string_view id) {
   return id.starts_with('E');
 }

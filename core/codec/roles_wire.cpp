@@ -110,7 +110,7 @@ void put_attribute_table(Repeated<AttributeState>& wire, const AttributeTable& v
 
 void take_attribute_table(Check& check, const Repeated<AttributeState>& wire, AttributeTable& out) {
   const auto size = static_cast<std::size_t>(wire.size());
-  // Both nodes may have reached the limit while they were apart.
+  // Allow twice the limit, because each node may have reached it during a partition.
   if (!check.within("attributes", size, 2 * limits::attributes)) return;
   for (std::size_t i = 0; i < size; ++i) {
     const Check::Scope scope{check, "attributes", i};

@@ -25,7 +25,7 @@ void take(Check& check, const AttributeWrite& wire, duet::AttributeWrite& value)
 void put_attribute_table(Repeated<AttributeState>& wire, const AttributeTable& values);
 void take_attribute_table(Check& check, const Repeated<AttributeState>& wire, AttributeTable& out);
 
-/// For enumerations whose first value is the default, and must cost no byte.
+/// Decodes an enumeration whose first value is the default and must take no space on the wire.
 template <class Enum>
 void take_choice(Check& check, const char* field, std::uint32_t wire, Enum last, Enum& out) {
   check.number(field, wire, 0, static_cast<std::int64_t>(last), out);

@@ -53,7 +53,8 @@ std::set<NeededPort> needed_ports(const Facts& facts, const Firewall& firewall) 
   return needed;
 }
 
-/// Those in a network with the other node, or else all. A bridge for containers has the same address on both nodes.
+/// The interfaces that share a network with the other node, or all interfaces if none does. An address that both nodes
+/// have, as on a bridge for containers, does not count.
 std::set<std::string> cluster_interfaces(const Facts& facts, const Machine& here) {
   std::set<std::string> all;
   std::set<std::string> shared;

@@ -17,22 +17,22 @@ namespace duet::doctor {
 struct FirewallZone {
   std::string name;
   std::vector<std::string> interfaces = {};
-  bool has_sources = false;                    ///< it also takes packets by their sender, on any interface
-  std::vector<firewall::PortRange> open = {};  ///< for any sender or for some
+  bool has_sources = false;                    ///< the zone also matches packets by source address, on any interface
+  std::vector<firewall::PortRange> open = {};  ///< the ports that are open to all senders or to some
   /// What is open after a reload or a reboot; absent if that could not be read.
   std::optional<std::vector<firewall::PortRange>> permanently_open = {};
 };
 
 struct Firewall {
-  std::vector<FirewallZone> zones;  ///< those in use
-  std::string default_zone;         ///< of the interfaces that no zone lists
+  std::vector<FirewallZone> zones;  ///< the zones in use
+  std::string default_zone;         ///< applies to the interfaces that no zone lists
   std::vector<unsigned> web_ports;  ///< where duet-webd listens beyond loopback
 };
 
 /// The UDP port of each link.
 [[nodiscard]] std::vector<unsigned> corosync_ports(const setup::ConfEntry& conf);
 
-/// `here` is the machine of `firewall`, and has facts.
+/// `here` is the machine that `firewall` was read from; here.facts must be set.
 void check_firewall(const Facts& facts, const Machine& here, const Firewall& firewall, Report& report);
 
 }  // namespace duet::doctor

@@ -10,7 +10,7 @@ namespace duet::fencehost {
 
 namespace {
 
-/// A node that still misses its peer asks every second. After this long without a request, the two have met.
+/// A node that has lost its peer sends a request every second. After this long without one, the nodes have rejoined.
 constexpr Duration requests_ended = 3s;
 /// A loss that is noticed later than this after a pause has another cause.
 constexpr Duration missed_within = 2s;
@@ -26,7 +26,7 @@ void Holds::observe(const std::string& uuid, Activity activity, Instant now) {
   if (activity != Activity::paused && !records_.contains(uuid)) return;
   Record& record = records_[uuid];
   if (activity == Activity::paused || activity == Activity::still_paused) {
-    // A series of jobs counts as one for as long as somebody asks for the power-off.
+    // Consecutive jobs count as one pause for as long as power-off requests keep arriving.
     if (record.resumed && now - std::max(*record.resumed, record.last_request) >= requests_ended) record = {};
     record.resumed.reset();
     return;
@@ -36,7 +36,7 @@ void Holds::observe(const std::string& uuid, Activity activity, Instant now) {
 }
 
 void Holds::asked(const std::string& uuid, LaneId lane, const xvm::Address& source) {
-  // A domain that has resumed may ask about itself.
+  // Do not overwrite the requester after the domain has resumed: the domain may be querying its own status.
   if (!records_.contains(uuid) || (!is_paused(uuid) && records_.at(uuid).missed_by)) return;
   records_.at(uuid).lane = lane;
   records_.at(uuid).missed_by = source;

@@ -21,9 +21,9 @@ inline constexpr Duration rejoin_time = 10s;
 
 enum class Activity : std::uint8_t {
   off,
-  active,        ///< also paused for a reason that is no job
-  paused,        ///< for a job
-  still_paused,  ///< the same, but only if a pause of the domain is known
+  active,        ///< running, or paused for a reason other than a job
+  paused,        ///< paused for a job
+  still_paused,  ///< like `paused`, but ignored unless a pause of the domain is already recorded
 };
 
 enum class Hold : std::uint8_t { none, paused, rejoining };
@@ -34,9 +34,9 @@ class Holds {
   explicit Holds(Duration limit) : limit_{limit} {}
 
   void observe(const std::string& uuid, Activity activity, Instant now);
-  /// `source` asks for the status of a domain, perhaps because it has lost that node.
+  /// Records that `source` has queried the status of a domain, perhaps because it has lost that node.
   void asked(const std::string& uuid, LaneId lane, const xvm::Address& source);
-  /// `source` wants the power-off of a domain that has just been observed, and is not off.
+  /// Decides whether to hold a power-off from `source`. The domain must just have been observed, and must not be off.
   [[nodiscard]] Hold decide(const std::string& uuid, LaneId lane, const xvm::Address& source, Instant now);
 
   [[nodiscard]] bool is_paused(const std::string& uuid) const;

@@ -21,7 +21,7 @@ CallId HostService::accepted(Instant now, const xvm::Address& from, std::uint16_
   return id;
 }
 
-/// The oldest connection of the address that has most goes, so that a flood displaces only itself.
+/// At the limit, drops the oldest connection of the address with the most, so that a flood displaces only itself.
 void HostService::make_room_for_caller(Instant now) {
   std::map<xvm::Address, std::size_t> counts;
   std::vector<CallId> silent;  // oldest first
@@ -45,7 +45,7 @@ void HostService::caller_sent(Instant now, CallId id, Caller& caller, ByteView b
   if (had_request || !caller.has_request()) return;
   auto waiting = authenticate(now, ByteView{caller.received}.first(xvm::request_bytes), caller.from, id);
   if (!waiting) return close_caller(id);
-  // Groups, bounds and notices go by the peer of the connection.
+  // Groups, limits and notices use the connection's peer address, not the address in the request.
   waiting->request.callback = caller.from;
   waiting->request.port = caller.port;
   enqueue(now, std::move(*waiting));

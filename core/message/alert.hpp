@@ -29,7 +29,7 @@ struct RunAlertAgent {
 using AlertRequest = std::variant<WatchAlerts, TestAlert, CheckAlertAgent, RunAlertAgent>;
 
 struct AlertResult {
-  std::string destination;  ///< its id; empty from the runner, and for a problem of duet-alertd itself
+  std::string destination;  ///< the destination's id; empty from the runner, and for an error of duet-alertd itself
   std::string error;        ///< empty: success
   friend bool operator==(const AlertResult&, const AlertResult&) = default;
 };
@@ -39,7 +39,7 @@ struct AlertReply {
 
 inline constexpr const char* alertd_socket_path = "/run/duet/alertd.sock";
 inline constexpr const char* alert_runner_socket_path = "/run/duet/alert-runner.sock";
-/// In ExamineMachine::agents, this and a path ask about an alert agent.
+/// In ExamineMachine::agents, this prefix followed by a path names an alert agent.
 inline constexpr std::string_view alert_agent_prefix = "alert:";
 
 }  // namespace duet

@@ -117,7 +117,7 @@ class NodeRename {
                     .fix = "fix the slot's name first: duet stonith sbd enable device=DISK..."});
   }
 
-  /// Only the agents know what their parameters and attributes mean.
+  /// Warns of parameters and attributes that contain the old name. They are kept: only the agents know their meaning.
   void warn_of_old_name() {
     const std::string& name = call_.args[0];
     for (const Primitive& resource : after_.primitives) {
@@ -168,7 +168,7 @@ class NodeRename {
 
   bool undo() {
     if (committed_) {
-      // The old name alone would leave the host maps that the rename has added.
+      // Restoring only the old name would leave behind the host maps that the rename added.
       std::vector<ConfigEdit> edits = naming_edits(view_.effective);
       const auto rest = edits_between(apply_edits(after_, edits, true).value_or(after_), view_.effective);
       if (rest) edits.insert(edits.end(), rest->begin(), rest->end());
@@ -181,7 +181,7 @@ class NodeRename {
   Shell& shell_;
   const Invocation& call_;
   ClusterView view_;  ///< from before the rename
-  LoadedConf conf_;   ///< likewise
+  LoadedConf conf_;   ///< from before the rename
   NodeId node_;
   ClusterConfig after_;
   std::string new_conf_;  ///< empty: corosync.conf has the name already

@@ -74,7 +74,7 @@ Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
   return {};
 }
 
-/// The configuration holds only references, so whether a secret differs shows when the change is made.
+/// Ignores secret values: the configuration holds only references, so a difference shows only when the change is made.
 template <class Object>
 bool same_but_for_secrets(Object one, Object other) {
   for (Attributes* options : {&one.options, &other.options}) {
@@ -252,7 +252,7 @@ Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> alert_test(Shell& shell, const Invocation& call) {
-  constexpr Duration alertd_start_limit = 30s;  // of duet-alertd and its helpers, before a test's own timeout
+  constexpr Duration alertd_start_limit = 30s;  // startup of duet-alertd and its helpers; added to the test's timeout
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;

@@ -19,7 +19,7 @@ namespace duet::cli {
 
 namespace {
 
-/// pcs 0.12 takes the expression as one word; before that the shell has split it.
+/// pcs 0.12 takes the expression as one argument; older versions take it as separate words.
 Outcome<std::string> rule_expression(const std::vector<std::string>& words) {
   std::string text;
   for (const std::string& word : words) {

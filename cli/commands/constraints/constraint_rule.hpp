@@ -14,7 +14,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call,
                                             const std::vector<std::string>& words);
 
-/// kind, symmetrical and id of an order constraint.
+/// Applies the options kind, score, symmetrical and id to an order constraint.
 [[nodiscard]] Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options);
 [[nodiscard]] Outcome<ResourceRole> to_role(std::string_view text);
 /// `base`, or the first of base-1, base-2, ... that no constraint has.
@@ -26,7 +26,7 @@ namespace duet::cli {
 /// The resources of a location constraint; a pattern gets a warning that it is applied once.
 [[nodiscard]] Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConfig& config,
                                                                const std::string& word);
-/// The edits that make `wanted` of the configuration's rules.
+/// The edits that turn the configuration's rules into `wanted`.
 [[nodiscard]] std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<LocationRule> wanted);
 /// Whether resource-discovery is exclusive. Warns that both nodes are probed all the same.
 [[nodiscard]] Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value);

@@ -78,7 +78,7 @@ Outcome<Exit> submit_pairs(Shell& shell, const Invocation& call, std::vector<Con
   return submit(shell, call, {.body = std::move(edits)});
 }
 
-/// Its members may be named by other sets too, so the first ones alone would not make it unique.
+/// The id prefix for a set's constraints. Other sets may start with the same member, so its name alone is not unique.
 std::string base_id(const ClusterConfig& config, std::string_view kind, const SetWords& words) {
   if (const auto id = words.options.find("id"); id != words.options.end()) return id->second;
   std::string base = fmt::format("{}-set-{}", kind, words.sets.front().members.front());

@@ -95,7 +95,7 @@ Outcome<bool> set_location_options(Shell& shell, LocationConstraint& constraint,
   return exclusive;
 }
 
-/// As in pcs, it replaces what the same pattern said about the same node.
+/// As in pcs, the new rule replaces an earlier one for the same pattern and node.
 void add_for_pattern(const ClusterConfig& config, const std::string& pattern, LocationConstraint one,
                      std::vector<LocationRule>& rules) {
   one.id = fmt::format("location-{}-{}-{:08x}", one.resource, config.node_name(one.node), crc32c(as_bytes(pattern)));

@@ -15,7 +15,7 @@ namespace {
 
 using doctor::Area;
 
-/// check_services() has reported a fault of its unit on that node, with a better fix.
+/// Whether check_services() has already reported a fault of the resource's unit on `node`, with a better fix.
 bool has_unit_finding(const doctor::Facts& facts, const std::string& node, const Primitive& primitive) {
   const auto machine = std::ranges::find(facts.machines, node, &doctor::Machine::name);
   if (machine == facts.machines.end() || !machine->facts || !machine->facts->examined) return false;

@@ -6,7 +6,7 @@
 
 namespace duet::cli {
 
-/// Needs a view. Comes after the other checks, whose findings it does not repeat.
+/// Requires facts.view. Call after the other checks, so that their findings are not repeated.
 void check_health(const doctor::Facts& facts, doctor::Report& report);
 
 }  // namespace duet::cli

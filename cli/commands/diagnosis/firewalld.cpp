@@ -55,14 +55,14 @@ class FirewalldReader {
 
   nlohmann::json call(const std::string& interface, const Words& method, const std::string& object = root_object) {
     const std::string name = "org.fedoraproject.FirewallD1";
-    // A question must neither start a firewall that is stopped nor ask for a password.
+    // A query must neither start a stopped firewall nor prompt for a password.
     Words words{"--auto-start=no", "--allow-interactive-authorization=no", "--json=short", "call", name, object,
                 name + interface};
     words.insert(words.end(), method.begin(), method.end());
     return nlohmann::json::parse(shell_.machine().ask("/usr/bin/busctl", words).value_or("")).at("data").at(0);
   }
 
-  /// firewalld leaves out what is empty.
+  /// firewalld omits empty settings, so a missing key gives an empty value.
   template <class Value>
   static Value setting(const nlohmann::json& settings, const char* key) {
     return settings.contains(key) ? settings.at(key).at("data").get<Value>() : Value{};

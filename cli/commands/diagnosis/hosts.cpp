@@ -27,7 +27,7 @@ bool logs_in_to_host(const FenceDevice& device) {
   return device.agent == "fence_virsh" || device.agent == "fence_vbox";
 }
 
-/// Its agent talks to the hypervisor that runs the machine, and not to a manager elsewhere.
+/// Whether the device's agent talks to the hypervisor that runs the machine, rather than to a manager elsewhere.
 bool runs_on_host(const FenceDevice& device) {
   return is_virt_agent(device.agent) || logs_in_to_host(device);
 }
@@ -66,7 +66,7 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   const std::vector<std::string> controllers{lost.controllers.begin(), lost.controllers.end()};
   const std::string unless =
       controllers.empty() ? "" : fmt::format(", unless {} keeps its power", join(controllers, ","));
-  // No warning: the pair is as safe as before, and its monitoring must not start to complain.
+  // This is only a hint: the cluster is as safe as before, so its monitoring must not start to raise warnings.
   report.hint(doctor::Area::fence,
               fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing is taken over "
                           "until 'duet stonith confirm {0}'{1}",
@@ -74,7 +74,7 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
               "add a fencing level that does not need that host, such as fence_sbd or a power switch");
 }
 
-/// A node's events have the power-offs that it has ordered. Those of a node that does not answer are left out.
+/// Each node's event log holds the power-offs that it requested. A node that does not answer is skipped.
 std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& view) {
   auto all = shell.events(0).value_or(std::vector<ClusterEvent>{});
   for (const NodeId node : view.state.joined()) {
@@ -105,14 +105,14 @@ void check_off_times(Shell& shell, const ClusterView& view, const FenceAgents& a
                  fmt::format("duet property set priority-fencing-delay={}s", safe / 1s));
 }
 
-/// One duet-virtd lets only one node win, however slow it is, if no other device goes around it.
+/// A single duet-virtd lets only one node win a fence race, however slow the power-off, unless a device bypasses it.
 bool host_decides_alone(const ClusterConfig& config, const NodeHosts& hosts) {
   return hosts.common() && std::ranges::all_of(config.devices, [](const FenceDevice& device) {
            return !device_enabled(device) || sends_notices(device);
          });
 }
 
-/// fence_sbd passes its check whether or not anybody reads the disks.
+/// Uses the nodes' sbd reports, because fence_sbd passes its check even if no sbd daemon reads the disks.
 bool can_fence_through_sbd(const ClusterConfig& config, const ClusterState& state, const Node& target) {
   const SbdReport theirs = state.node(target.id).fitness.sbd.value_or(SbdReport{});
   return std::ranges::all_of(config.nodes, [&](const Node& node) {

@@ -15,17 +15,17 @@
 
 namespace duet::cli {
 
-/// Of the agents of `config` that this machine has.
+/// The fence agents of `config` that are installed on this machine.
 [[nodiscard]] FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config);
 
 /// The hosts that have answered for each node's machine. A host with several networks can have several addresses.
 class NodeHosts {
  public:
-  /// From a test of the device.
+  /// Records the host addresses that a test of the device has found.
   void learn(const ClusterConfig& config, const FenceDevice& device, const std::vector<TrialFinding>& findings);
   /// The address of the host that runs both nodes.
   [[nodiscard]] std::optional<std::string> common() const;
-  /// Both nodes' hosts are known, and differ.
+  /// Whether the hosts of both nodes are known and differ.
   [[nodiscard]] bool are_separate() const { return addresses_.size() > 1 && !common(); }
 
  private:
@@ -38,7 +38,7 @@ class NodeHosts {
 /// The devices of a node that have no power when its host, or the physical node itself, has none.
 struct HostDevices {
   std::set<ObjectId> all;
-  std::set<ObjectId> controllers;  ///< of these, the management controllers, which may have a supply of their own
+  std::set<ObjectId> controllers;  ///< the management controllers in `all`, which may have their own power supply
 };
 [[nodiscard]] HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node);
 
@@ -49,7 +49,7 @@ struct HostDevices {
 /// "server1 and server4 both run on the host 10.0.0.1, so ..."
 [[nodiscard]] std::string common_host_text(const ClusterConfig& config, const std::string& address);
 
-/// What happens when a host dies, and whether the fencing delay is long enough for the devices.
+/// Reports what happens when a host dies, and whether the fencing delay is long enough for the devices.
 void check_hosts(Shell& shell, const ClusterView& view, const NodeHosts& hosts, doctor::Report& report);
 
 }  // namespace duet::cli

@@ -17,7 +17,7 @@ namespace duet::cli {
 
 namespace {
 
-/// Each with its element in the XML.
+/// Pairs of a section name and its XML element.
 constexpr auto status_sections =
     std::to_array<std::pair<std::string_view, std::string_view>>({{"summary", "summary"},
                                                                   {"nodes", "nodes"},
@@ -83,7 +83,7 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   if (const auto name = call.value("node")) {
     const auto node = find_node((*view)->effective, *name);
     if (!node) return tl::unexpected(node.error());
-    options.sections.try_emplace("summary", false);  // it would count one node
+    options.sections.try_emplace("summary", false);  // the summary would count only one node
     keep_only_node((*view)->effective.node_name(*node), model);
   }
   options.by_node = call.has("group-by-node");

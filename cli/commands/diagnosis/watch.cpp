@@ -17,7 +17,7 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration watch_interval = 400ms;
-/// A duetd that hangs is shown as such after this time; keys wait that long, too.
+/// After this time, duetd is shown as unresponsive. Key presses can be delayed by the same time.
 constexpr Duration watch_timeout = 2s;
 constexpr std::size_t watched_events = 20;
 
@@ -34,7 +34,7 @@ class Watched {
     auto fetched = view ? fetch_events(**view) : Outcome<void>{tl::unexpected(view.error())};
     outage_ = fetched ? "" : escape_line(fetched.error().what, 200);
     if (!fetched) {
-      generation_ = 0;  // another duetd counts from the start
+      generation_ = 0;  // a restarted duetd counts generations from the start
       return fetched;
     }
     seen_ = fmt::format("{} on {}", iso_time((*view)->now_unix_ms), (*view)->node_name);
@@ -136,7 +136,7 @@ Outcome<Exit> watch_command(Shell& shell, const Invocation& call) {
   Watched watched{shell, call};
   Viewport viewport;
   for (;;) {
-    // Waiting cannot bring the permission, or a duetd of another version.
+    // Exit on errors that waiting cannot fix: missing permission, or a duetd of another version.
     if (const auto fresh = watched.refresh(); !fresh) {
       const Exit code = fresh.error().code;
       if (code == Exit::not_permitted || code == Exit::internal) return tl::unexpected(fresh.error());

@@ -54,7 +54,7 @@ Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode
 /// The slot that the fence device writes to. A renamed node has kept the slot of its old name.
 std::string sbd_slot_of(Shell& shell, const std::string& name) {
   const auto view = shell.view();
-  if (!view) {  // on a stopped cluster, only the present settings tell
+  if (!view) {  // the cluster is stopped, so only sbd's current settings name the slot
     const auto options = sbd::parse_variables(ask_sbd(shell, name, {SbdVerb::read}).value_or(""))["SBD_OPTS"];
     return options.starts_with("-n ") ? options.substr(3, options.find(' ', 3) - 3) : name;
   }
@@ -75,12 +75,12 @@ Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node, con
   Attributes variables = wish.options;
   variables["SBD_DEVICE"] = join(disks, ";");
   variables["SBD_WATCHDOG_DEV"] = watchdogs.empty() ? "/dev/watchdog" : watchdogs.front();
-  variables["SBD_OPTS"] = "-n " + slot;  // the fence device knows it by this name, whatever its host name is
+  variables["SBD_OPTS"] = "-n " + slot;  // the fence device uses this slot name, whatever the node's host name is
   if (auto good = sbd::check_variables(variables); !good) return failure(to_failure(good.error()));
   return variables;
 }
 
-/// New disks cannot take effect on one node after the other.
+/// Refuses to change disks that are in use, because a rolling restart cannot put new disks into effect.
 Outcome<void> check_sbd_keeps_disks(Shell& shell, const std::string& name, const std::string& disks) {
   const auto view = shell.view();
   const Node* node = view ? (*view)->effective.node(name) : nullptr;

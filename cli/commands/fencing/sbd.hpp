@@ -17,10 +17,10 @@ struct SbdNode {
 /// The nodes of the cluster with the state of sbd's unit. `all`: it is an error if one does not answer.
 [[nodiscard]] Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all);
 
-/// What the node replies. Its name is put in front of an error.
+/// Sends `control` to the node and returns its reply. An error is prefixed with the node's name.
 [[nodiscard]] Outcome<std::string> ask_sbd(Shell& shell, const std::string& node, ControlSbd control);
 
-/// The output of sbd with these arguments on this machine. Error: it has failed.
+/// Runs sbd on this machine and returns its output, or an error if sbd fails.
 [[nodiscard]] Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, Duration limit = 30s);
 
 }  // namespace duet::cli

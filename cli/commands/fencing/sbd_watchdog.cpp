@@ -23,7 +23,7 @@ namespace {
 constexpr const char* first_watchdog = "/dev/watchdog0";
 constexpr const char* first_watchdog_alias = "/dev/watchdog";
 
-/// Each device with its identity. From sysfs: to open a watchdog arms it, and some cannot be disarmed.
+/// Maps each watchdog to its identity. Reads sysfs, because opening a watchdog arms it and some cannot be disarmed.
 std::map<std::string, std::string> find_watchdogs() {
   std::map<std::string, std::string> found;
   std::error_code error;

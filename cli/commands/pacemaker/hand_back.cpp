@@ -113,7 +113,7 @@ Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
   if (const auto nodes = enabled_at_boot(*managers, handover); !nodes.empty()) {
     done = control_managers(shell, ClusterVerb::enable_pacemaker, nodes);
   }
-  // Once somebody has ended the maintenance, the agents have written newer values.
+  // If an administrator has already ended maintenance mode, the agents have written newer values, which must stay.
   const bool is_suspended = parse_bool(cib_property(*cib, "maintenance-mode").value_or("")).value_or(false);
   if (done && handover && is_suspended) {
     shell.note("Giving Pacemaker the agents' attributes...\n");

@@ -9,17 +9,17 @@
 
 namespace duet::cli {
 
-/// Commits maintenance-mode. Error: also if it has only taken effect on this node.
+/// Commits maintenance-mode. Also fails if the change has taken effect only on this node.
 [[nodiscard]] Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted);
 
-/// Waits for an order that an interrupted command has left in progress. No nodes: all.
+/// Applies `verb` to `nodes` (empty: all). First waits for any request that an interrupted command left in progress.
 [[nodiscard]] Outcome<void> control_managers(Shell& shell, ClusterVerb verb,
                                              const std::vector<std::string>& nodes = {});
 
 /// Whether duetd has run on this node since Pacemaker was last stopped.
 [[nodiscard]] bool has_duet_state(Shell& shell);
 
-/// From any step of either direction, and with the resources left running.
+/// Returns control to Pacemaker from any step of a takeover or hand-back. The resources keep running.
 [[nodiscard]] Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call);
 
 }  // namespace duet::cli

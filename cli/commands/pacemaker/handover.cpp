@@ -66,7 +66,7 @@ std::optional<Handover> recorded_handover(const XmlElement& cib) {
   return handover;
 }
 
-/// The epochs of the two CIBs only count the edits on each disk, and say nothing about which edit was the last.
+/// Raises admin_epoch, because the epochs of the two CIBs only count local edits and do not show which edit was last.
 Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handover handover, std::uint64_t commit) {
   const std::uint64_t present = parse_number<std::uint64_t>(cib["admin_epoch"]).value_or(0);
   const std::uint64_t at_takeover = recorded_handover(cib).value_or(Handover{}).admin_epoch.value_or(present);

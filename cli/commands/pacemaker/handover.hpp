@@ -15,16 +15,16 @@ namespace duet::cli {
 inline constexpr const char* handover_property = "duet-takeover-state";
 
 struct Handover {
-  std::vector<std::string> nodes_at_boot = {};  ///< where a cluster manager is enabled
+  std::vector<std::string> nodes_at_boot = {};  ///< the nodes on which a cluster manager is enabled
   std::vector<AgentValue> values = {};
-  std::optional<std::uint64_t> admin_epoch = {};  ///< what the CIB had before a hand-back raised it
+  std::optional<std::uint64_t> admin_epoch = {};  ///< the CIB's value before a hand-back raised it
 };
 
-/// The cluster property that records it.
+/// The cluster property that records `handover`.
 [[nodiscard]] AgentValue handover_record(const Handover& handover);
 [[nodiscard]] std::optional<Handover> recorded_handover(const XmlElement& cib);
-/// Stores it on this node's disk while Pacemaker does not run, so that it wins against the other node's CIB unless
-/// that has a record of a later `commit` of Duet.
+/// Stores `handover` in this node's CIB file while Pacemaker is stopped. This CIB then wins against the other node's,
+/// unless the other CIB records a later `commit` of Duet.
 [[nodiscard]] Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handover handover,
                                            std::uint64_t commit);
 

@@ -32,7 +32,7 @@ std::string import_text(const Cib& cib) {
   return text;
 }
 
-/// The refusals of `apply` that need no cluster.
+/// Adds a note for each object that `apply` would refuse, as far as this can be checked without a cluster.
 void note_refused_objects(Shell& shell, Cib& cib) {
   const auto note = [&](const std::string& subject, const Outcome<void>& checked) {
     if (checked) return;

@@ -17,7 +17,7 @@ namespace duet::cli {
 
 namespace {
 
-/// Removes what is no configuration: the record of this takeover, and what agents have written, which is returned.
+/// Removes the properties that hold state: the takeover record and the values that agents wrote. Returns the latter.
 std::vector<AgentValue> take_state_from_properties(XmlElement& root) {
   const auto before = cib_property(root, takeover_property);
   std::vector<AgentValue> values;
@@ -35,7 +35,7 @@ std::vector<AgentValue> take_state_from_properties(XmlElement& root) {
   return values;
 }
 
-/// An agent could not delete an attribute that stayed in the configuration.
+/// Moves the agents' node attributes into the state, because an agent cannot delete them from the configuration.
 void take_state_from_nodes(ClusterView& view) {
   for (Node& node : view.effective.nodes) {
     std::erase_if(node.attributes, [&](const auto& attribute) {
@@ -59,7 +59,7 @@ Outcome<void> check_encrypted(Shell& shell, const ClusterConfig& config) {
   return {};
 }
 
-/// Pacemaker's manuals give the log file of an alert to hacluster.
+/// Checks that duet-alert can write the alerts' log files. Pacemaker's manuals make hacluster their owner.
 Outcome<void> check_alert_files(const ClusterConfig& config) {
   const passwd* user = getpwnam("duet-alert");
   for (const Alert& alert : config.alerts) {

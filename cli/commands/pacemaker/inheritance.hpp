@@ -14,9 +14,9 @@ struct Inheritance {
   std::vector<std::string> without_effect;
 };
 
-/// Error: Duet could not continue with it.
+/// Fails if Duet could not continue with Pacemaker's configuration and state.
 [[nodiscard]] Outcome<Inheritance> read_inheritance(Shell& shell);
-/// Error: with this configuration Duet would not leave everything as it is.
+/// Fails if Duet, given `config`, would not leave all resources as they are.
 [[nodiscard]] Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation);
 
 }  // namespace duet::cli

@@ -8,11 +8,11 @@
 
 namespace duet::cli {
 
-/// Error: a node would reset when Pacemaker stops, or Duet could not rely on its sbd. `reports` has each node.
+/// Fails if a node would reset when Pacemaker stops, or Duet could not rely on its sbd. `reports` must cover all nodes.
 [[nodiscard]] Outcome<void> judge_inherited_sbd(const ClusterConfig& config,
                                                 const std::map<NodeId, SbdReport>& reports);
 
-/// The same with the reports of each node's duet-execd, because no duetd runs yet.
+/// Like judge_inherited_sbd(), but gets the reports from each node's duet-execd, because no duetd runs yet.
 [[nodiscard]] Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config);
 
 }  // namespace duet::cli

@@ -14,13 +14,13 @@ namespace duet::cli {
 
 namespace {
 
-/// In `command` and `adds`, "%" stands for the option's value; it has one if they say so.
+/// In `command` and `adds`, "%" stands for the option's value. The option takes a value only if either contains "%".
 struct ForeignOption {
   char letter = 0;
   std::string_view name;
   std::string_view command = {};  ///< replaces the program's default
   std::string_view adds = {};
-  bool may_have_level = false;  ///< a value that is attached to it asks for less than is shown
+  bool may_have_level = false;  ///< an attached level is ignored: it could only ask for less than is shown
 };
 
 // The status is printed once, always has inactive resources and pending operations, and never has tickets. Of past

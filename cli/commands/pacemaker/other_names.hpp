@@ -10,8 +10,8 @@
 
 namespace duet::cli {
 
-/// The arguments of duet that do what these do for cibadmin, crm_mon, crm_verify or stonith_admin; for any other
-/// program the same ones. Error 64: an option that has no counterpart.
+/// Translates the arguments of cibadmin, crm_mon, crm_verify or stonith_admin into those of duet. For any other program
+/// they are returned unchanged. Error 64: an option has no counterpart.
 [[nodiscard]] Outcome<std::vector<std::string>> own_arguments(std::string_view program,
                                                               const std::vector<std::string>& arguments);
 

@@ -40,7 +40,7 @@ std::vector<std::string> attribute_command(const AgentValue& value, const std::s
 }
 
 Outcome<std::vector<Managers>> managers_now(Shell& shell) {
-  // Later it would refuse the orders to the nodes, with Pacemaker already in maintenance.
+  // Reject the option now. Otherwise the requests to the nodes would fail later, with Pacemaker already in maintenance.
   if (shell.confirm_within) return usage_failure("--confirm-within does not apply to a change of the cluster manager");
   const auto result = order(shell, DescribeNodes{{}, ExamineMachine{{"pacemaker.service", "duetd.service"}, {}}});
   if (!result) {
@@ -157,7 +157,7 @@ Outcome<void> Pacemaker::probe_again() {
 Outcome<void> Pacemaker::suspend() {
   const auto root = cib();
   if (!root) return tl::unexpected(root.error());
-  // An interrupted takeover has recorded it already.
+  // An interrupted takeover has already recorded the original maintenance-mode.
   const std::string before =
       cib_property(*root, takeover_property).value_or(cib_property(*root, "maintenance-mode").value_or("false"));
   if (auto noted = write({AttributeKind::cluster, "", takeover_property, before}); !noted) return noted;
@@ -167,7 +167,7 @@ Outcome<void> Pacemaker::suspend() {
 /// What Pacemaker's scheduler would do outside maintenance, other than to start or promote something.
 Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& cib_text) {
   std::string managed;
-  for (const std::string_view line : split(cib_text, '\n')) {  // cibadmin prints one element in each
+  for (const std::string_view line : split(cib_text, '\n')) {  // cibadmin prints one element per line
     if (line.find("name=\"maintenance-mode\"") == std::string_view::npos) managed.append(line).push_back('\n');
   }
   const auto plan =

@@ -22,7 +22,7 @@ struct Managers {
 
   [[nodiscard]] bool has_only_pacemaker() const { return pacemaker.active && !duetd.active; }
 };
-/// Of both nodes, which get some time to agree. Error: one of them does not answer.
+/// The cluster managers of both nodes. Waits briefly while duetd runs on only one. Fails if a node does not answer.
 [[nodiscard]] Outcome<std::vector<Managers>> find_managers(Shell& shell);
 
 /// A value that an agent has written. `node` is empty for a cluster property.
@@ -33,7 +33,6 @@ struct AgentValue {
   std::string value;
 };
 
-/// The value of a cluster property in a CIB.
 [[nodiscard]] std::optional<std::string> cib_property(const XmlElement& root, std::string_view name);
 
 class Pacemaker {
@@ -41,22 +40,22 @@ class Pacemaker {
   explicit Pacemaker(Shell& shell) : shell_{shell} {}
 
   [[nodiscard]] Outcome<XmlElement> cib();
-  /// From the disk, if Pacemaker does not run.
+  /// The live CIB, or the CIB on disk if Pacemaker is not running.
   [[nodiscard]] Outcome<XmlElement> last_cib();
-  /// Until both nodes are online and nothing is under way.
+  /// Waits until both nodes are online and no transition is in progress.
   [[nodiscard]] Outcome<void> wait_until_idle();
   [[nodiscard]] Outcome<void> write(const AgentValue& value);
   [[nodiscard]] Outcome<void> erase(const AgentValue& value);
   /// Sets a property on this node's disk while Pacemaker does not run; an empty value deletes it.
   [[nodiscard]] Outcome<void> store(const AgentValue& property);
-  /// Also on the disk. At the next start both nodes take the CIB with the higher admin_epoch, whatever their epochs.
+  /// Sets admin_epoch on disk. At the next start both nodes take the CIB with the higher value, whatever their epochs.
   [[nodiscard]] Outcome<void> store_admin_epoch(std::uint64_t admin_epoch);
   /// Forgets all results, and waits for new probes.
   [[nodiscard]] Outcome<void> probe_again();
 
   /// Sets maintenance-mode, so that Pacemaker leaves the resources running when it stops.
   [[nodiscard]] Outcome<void> suspend();
-  /// Takes that back. Error: Pacemaker would then interrupt a resource; it stays in maintenance.
+  /// Reverts suspend(). Fails, leaving maintenance mode on, if Pacemaker would otherwise interrupt a resource.
   [[nodiscard]] Outcome<void> resume();
 
  private:

@@ -26,7 +26,7 @@ constexpr Duration takeover_patience = 3min;  // for each of: the join, and the 
 
 enum class TakeoverStage : std::uint8_t { not_begun, interrupted, finished };
 
-/// Error: neither manager is in charge, and going back to Pacemaker could discard a configuration of Duet.
+/// Fails if neither manager is in charge and going back to Pacemaker could discard a configuration of Duet.
 Outcome<TakeoverStage> takeover_stage(Shell& shell) {
   const auto managers = find_managers(shell);
   if (!managers) return tl::unexpected(managers.error());
@@ -54,7 +54,7 @@ class Takeover {
  public:
   Takeover(Shell& shell, const Invocation& call) : shell_{shell}, call_{call} {}
 
-  /// Changes nothing.
+  /// Checks the preconditions of the takeover without changing the cluster.
   Outcome<void> check() {
     auto found = find_managers(shell_);
     if (!found) return tl::unexpected(found.error());
@@ -72,7 +72,7 @@ class Takeover {
     ClusterView empty = inherited_.view;
     empty.effective = {};
     empty.effective.nodes = config().nodes;
-    Invocation without_trials = call_;  // they need duetd
+    Invocation without_trials = call_;  // device tests need duetd
     without_trials.options.emplace_back("no-proof", "");
     if (auto good = review_change(shell_, call_, empty.effective, config()); !good) return good;
     return check_changed_objects(shell_, without_trials, empty, config());
@@ -83,7 +83,7 @@ class Takeover {
     shell_.note("Putting Pacemaker in maintenance...\n");
     auto done = pacemaker.suspend();
     if (done) done = pacemaker.wait_until_idle();
-    if (done) done = read_pacemaker();  // only from now on nothing changes there
+    if (done) done = read_pacemaker();  // read again: only now is Pacemaker's state stable
     if (done) done = pacemaker.write(handover_record({nodes_at_boot(), inherited_.values}));
     if (done) done = control_managers(shell_, ClusterVerb::stop_pacemaker);
     if (done) done = start_duetd();
@@ -119,7 +119,7 @@ class Takeover {
     return nodes;
   }
 
-  /// `missing` says what a view lacks; nothing ends the wait.
+  /// Waits until `missing`, which describes what a view still lacks, returns an empty string.
   Outcome<const ClusterView*> await(const std::function<std::string(const ClusterView&)>& missing) {
     const Instant deadline = shell_.machine().now() + takeover_patience;
     for (Duration wait{0};; wait = 1s) {
@@ -138,7 +138,7 @@ class Takeover {
     return view.map([](const ClusterView*) {});
   }
 
-  /// The values come first: the agents read them in their probes, and may write newer ones.
+  /// Loads the agents' values before the configuration: the agents read them in their probes and may write newer ones.
   Outcome<void> load() {
     const auto view = shell_.view();
     if (!view) return tl::unexpected(view.error());

@@ -16,7 +16,7 @@ namespace duet::cli {
 
 namespace {
 
-/// `restart ID NODE` needs it to run there. Returns that node if another instance is to keep running.
+/// For `restart ID NODE`, the resource must run on NODE. Returns NODE if another clone instance is to keep running.
 Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, const std::vector<std::string>& args) {
   if (args.size() < 2) return std::optional<NodeId>{};
   auto node = find_node(view.effective, args[1]);

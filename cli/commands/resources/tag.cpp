@@ -16,7 +16,7 @@ namespace duet::cli {
 
 namespace {
 
-/// Without names: all.
+/// Returns the tags in `names`, or all tags if `names` is empty.
 Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());

@@ -21,7 +21,7 @@ namespace duet::cli {
 
 namespace {
 
-/// The id that the cluster has for it; else corosync's, which the CIB has since Pacemaker 1.1.10; else a free one.
+/// The node's id in the cluster; else its corosync id, which the CIB has since Pacemaker 1.1.10; else a free id.
 NodeId cib_node_id(const XmlElement& element, const ClusterConfig& base, const ClusterConfig& read) {
   if (const Node* known = base.node(element["uname"])) return known->id;
   const std::uint64_t number = whole_number(element["id"]).value_or(1);
@@ -76,7 +76,7 @@ bool has_room_everywhere(const ClusterConfig& config) {
   });
 }
 
-/// A strategy that cannot keep anything from running only chooses between nodes that are otherwise equal.
+/// Drops a placement-strategy that cannot keep any resource from running: it would only break ties between nodes.
 void drop_idle_strategy(CibReading& reading, const XmlElement& section) {
   Attributes& properties = reading.cib.config.properties;
   const auto strategy = properties.find("placement-strategy");

@@ -13,8 +13,8 @@ namespace duet::cli {
 
 enum class Fate : std::uint8_t {
   carried_over,
-  no_effect,    ///< it is stored without an effect, or left out because it has none
-  unsupported,  ///< without it the cluster would behave differently
+  no_effect,    ///< the item is stored but has no effect, or is omitted because it has none
+  unsupported,  ///< the cluster would behave differently without the item
 };
 
 struct CibNote {
@@ -26,13 +26,13 @@ struct CibNote {
 struct CibContext {
   ClusterConfig base = {};   ///< gives the ids of its nodes, and the sections that are not read
   std::string scope = {};    ///< the only section to read; empty: all that the root element stands for
-  std::int64_t unix_ms = 0;  ///< the present, for what expires
+  std::int64_t unix_ms = 0;  ///< the current time, for expiring constraints
 };
 
 struct Cib {
   ClusterConfig config;
   std::vector<CibNote> notes;
-  std::optional<ConfigPosition> commit;  ///< of a file that Duet has written
+  std::optional<ConfigPosition> commit;  ///< set only if Duet wrote the file
   bool is_partial = false;               ///< only one section was read
 
   [[nodiscard]] std::vector<std::string> texts(Fate fate) const;
@@ -53,7 +53,7 @@ void review_cib(Cib& cib);
   return name.ends_with("_REPL_INFO") || name.starts_with("hana_");
 }
 
-/// The present, or the date for which a saved scheduler input was made.
+/// The execution date of a saved scheduler input, or else `unix_ms`.
 [[nodiscard]] std::int64_t cib_unix_ms(const XmlElement& root, std::int64_t unix_ms);
 
 }  // namespace duet::cli

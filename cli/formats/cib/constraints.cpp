@@ -23,7 +23,7 @@ std::optional<OrderAction> cib_action(CibReading& reading, const XmlElement& ele
   return action;
 }
 
-/// Without fence devices, which are neither started nor placed.
+/// The resources that `id` stands for. Fence devices are omitted, because they are neither started nor placed.
 std::vector<ObjectId> cib_members(CibReading& reading, const XmlElement& constraint, const std::string& id) {
   std::vector<ObjectId> ids = constrained_by(reading, constraint, id);
   std::erase_if(ids, [&](const ObjectId& member) {
@@ -149,7 +149,7 @@ void read_cib_colocation(CibReading& reading, const XmlElement& element) {
   }
   const auto score = element.attributes.contains("score") ? cib_score(reading, element) : Score{0};
   if (!score) return;
-  // A resource that would rather be apart from another never moves that one.
+  // With a finite negative score the dependent never moves the primary, so influence makes no difference.
   const bool could_draw = *score > Score{0} || score->is_minus_infinity();
   if (parse_bool(element["influence"]) == false && could_draw) {
     reading.note(Fate::unsupported, element, "influence=false: set the meta attribute critical=false on the resource");

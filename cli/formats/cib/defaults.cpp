@@ -10,7 +10,7 @@ namespace duet::cli {
 
 namespace {
 
-/// It holds or not whatever the node and the time are.
+/// Whether the rule's result is independent of the node and the time.
 bool is_static_rule(const XmlElement& rule) {
   return !rule.children.empty() && std::ranges::all_of(rule.children, [](const XmlElement& part) {
     return part.name == "rule" ? is_static_rule(part) : part.name == "rsc_expression" || part.name == "op_expression";
@@ -43,7 +43,7 @@ void give_meta(ClusterConfig& config, Primitive& primitive, const XmlElement& ru
   }
 }
 
-/// `wanted` has the options to give.
+/// Copies timeout and on-fail from `wanted` to the operations that `rule` selects, unless they have their own.
 void fill_operations(std::vector<Operation>& operations, const AgentRef& agent, const XmlElement& rule,
                      const Operation& wanted) {
   for (Operation& operation : operations) {

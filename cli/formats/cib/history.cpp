@@ -52,8 +52,8 @@ OpStatus recorded_status(const std::string& number) {
   return number == "7" ? OpStatus::not_installed : OpStatus::done;
 }
 
-/// In the order in which they ran. The last failure is recorded a second time, and a monitor keeps its call id when
-/// it fails.
+/// Returns the operations in the order in which they ran. Pacemaker records the last failure a second time, and a
+/// monitor keeps its call id when it fails.
 std::vector<RecordedOperation> recorded_operations(const XmlElement& resource) {
   std::map<std::tuple<std::uint64_t, bool, std::string>, RecordedOperation> by_call;
   for (const XmlElement& element : resource.children) {
@@ -76,11 +76,11 @@ std::vector<RecordedOperation> recorded_operations(const XmlElement& resource) {
   return operations;
 }
 
-/// What it leaves behind, as an action of duetd.
+/// The action of duetd that leaves the resource in the same state as the recorded operation.
 std::optional<Action> action_instead_of(const RecordedOperation& operation) {
   if (operation.name == "migrate_from" || operation.name.starts_with("reload")) return Action::start;
   if (operation.name != "monitor") return enum_from_text<Action>(operation.name);
-  // A monitor that is content has only observed, whichever role it was configured for at that time.
+  // A monitor with the expected result counts as a probe, whichever role it was configured for at that time.
   return operation.interval == Duration{0} || operation.is_as_expected() ? Action::probe : Action::monitor;
 }
 
@@ -98,7 +98,7 @@ void replay_operation(const ClusterView& view, const Node& node, const Primitive
     if (operation.name != "monitor") place.pending = PendingOp{{}, *action, ""};
     return;
   }
-  // Only the monitor that has failed can tell that the failure is over.
+  // Only a success of the same monitor that failed shows that the failure is over.
   const auto is_its_own = [&](const FailureRecord& record) { return record.interval == operation.interval; };
   if (operation.interval > Duration{0} && operation.is_as_expected() && place.needs_stop && !place.failures.empty() &&
       std::ranges::none_of(place.failures, is_its_own)) {
@@ -116,7 +116,7 @@ void replay_operation(const ClusterView& view, const Node& node, const Primitive
   const FailureEffect effect = classify(view.effective, primitive, *action, interval, operation.outcome, circumstances);
   apply_effect(resource, node.id, *action, interval, operation.outcome, effect);
   if (effect.applies && !effect.failure && (*action == Action::stop || *action == Action::start)) {
-    // It was not blocked any longer when that was ordered.
+    // Pacemaker ran this stop or start, so the resource was no longer blocked.
     place.stop_failed = false;
     std::erase_if(place.failures, [&](const FailureRecord& record) {
       return record.action == Action::stop ||
@@ -140,7 +140,7 @@ std::vector<std::string> values_about(const Attributes& attributes, const std::s
   return values;
 }
 
-/// The history has only the last failure; the attributes count all.
+/// Takes the fail count from the node attributes, because the history has only the last failure.
 void count_failures(const ClusterView& view, NodeId node, const Primitive& primitive, const Attributes& attributes,
                     ResourceState& resource) {
   ResourceOnNode& place = resource.on[node];

@@ -15,8 +15,8 @@ namespace duet::cli {
 /// A migration that has failed or is not complete may have left the resource active on its target.
 void mark_migration_targets(ClusterView& view, const XmlElement& status);
 
-/// Pacemaker does not draw a resource back to where it was stopped or demoted, and the history of two nodes has no
-/// common order that would tell where that was last.
+/// Forgets where resources ran earlier. Pacemaker does not prefer the node where a resource was stopped or demoted, and
+/// the histories of two nodes have no common order that would show which node was last.
 void forget_past_places(ClusterState& state);
 
 }  // namespace duet::cli

@@ -10,7 +10,7 @@ namespace duet::cli {
 /// Duet keeps no history of operations, so each resource has one record that stands for its state on the node.
 void write_live_status(const ClusterView& view, XmlWriter& out);
 
-/// With the cluster's name and what agents have written permanently, which Pacemaker keeps in its configuration.
+/// The configuration plus the cluster name and the agents' permanent attributes, which Pacemaker stores there.
 [[nodiscard]] ClusterConfig with_agents_values(const ClusterView& view);
 
 }  // namespace duet::cli

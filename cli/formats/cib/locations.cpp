@@ -50,7 +50,7 @@ std::optional<Rule> read_cib_rule(CibReading& reading, const XmlElement& element
   return rule.parts.size() == 1 ? rule.parts.front() : rule;
 }
 
-/// As crm_resource writes it: "2026-01-31 12:00:00 +01:00", or with "Z".
+/// Parses a time as crm_resource writes it: "2026-01-31 12:00:00 +01:00", or with "Z".
 std::optional<std::int64_t> ban_end_ms(std::string text) {
   std::ranges::replace(text, 'T', ' ');
   std::tm parts{};
@@ -86,7 +86,7 @@ void add_cib_location(CibReading& reading, const XmlElement& element, const std:
   config.locations.push_back(std::move(constraint));
 }
 
-/// The rule of a ban or move with a lifetime: "#uname eq NODE and date lt END". False if it is another one.
+/// Imports the rule of a ban or move with a lifetime: "#uname eq NODE and date lt END". Returns false for other rules.
 bool add_expiring_location(CibReading& reading, const XmlElement& rule, LocationConstraint constraint) {
   const XmlElement& node = rule.child("expression");
   const XmlElement& date = rule.child("date_expression");
@@ -152,14 +152,14 @@ bool uses_submatch(const XmlElement& element) {
          std::ranges::any_of(element.children, uses_submatch);
 }
 
-/// `cluster cib` has it in a comment, for the schema has no place for it: "ID ends TIME after it was made".
+/// `cluster cib` writes the lifetime as a comment, "ID ends TIME after it was made": the schema has no field for it.
 Duration lifetime_in_comment(const XmlElement& location) {
   const auto words = split(location.comment, ' ');
   const bool is_lifetime = words.size() == 7 && words[1] == "ends" && words.back() == "made";
   return is_lifetime ? parse_duration(words[2]).value_or(Duration{0}) : Duration{0};
 }
 
-/// With the resources and roles of the constraint.
+/// Returns one constraint for each resource that `element` applies to, with only the id, resource and role set.
 std::vector<LocationConstraint> located(CibReading& reading, const XmlElement& element) {
   std::vector<LocationConstraint> found;
   const auto add = [&](const std::vector<ObjectId>& ids, const XmlElement& with_role) {
@@ -226,7 +226,7 @@ void add_exclusive_bans(CibReading& reading, const XmlElement& constraints) {
       };
       if (std::ranges::any_of(config.rules, is_known)) continue;
       rule.id = cib_constraint_id(reading, exclusive_id(one.id));
-      if (!rule.id.ends_with(exclusive_id(""))) rule.id = exclusive_id(rule.id);  // it has been numbered
+      if (!rule.id.ends_with(exclusive_id(""))) rule.id = exclusive_id(rule.id);  // a number was appended to the id
       reading.note(Fate::carried_over, *location, "resource-discovery=exclusive becomes the rule " + rule.id);
       config.rules.push_back(std::move(rule));
     }

@@ -56,7 +56,7 @@ std::optional<bool> is_level_target(const XmlElement& level, const Node& node) {
 
 void read_cib_level(CibReading& reading, const XmlElement& element) {
   reading.only(element, {"target", "target-pattern", "target-attribute", "target-value", "index", "devices"}, {});
-  // Validation refuses 0.
+  // An invalid index becomes 0, which validation refuses.
   const auto index =
       static_cast<std::uint32_t>(std::min<std::uint64_t>(whole_number(element["index"]).value_or(0), 99));
   ClusterConfig& config = reading.cib.config;

@@ -30,7 +30,7 @@ CibReading::CibReading(const XmlElement& root, const CibContext& context)
 }
 
 void CibReading::index(const XmlElement& element) {
-  // These repeat the id of what they refer to.
+  // Skip the elements that repeat the id of the object that they refer to.
   if (element.name == "status" || element.name == "resource_ref" || element.name == "obj_ref") return;
   if (element.attributes.contains("id")) by_id_.emplace(element["id"], &element);
   for (const XmlElement& child : element.children) index(child);
@@ -132,7 +132,7 @@ bool CibReading::may_copy(const Attributes& values, std::size_t times) {
 }
 
 bool CibReading::is_too_large() const {
-  // A group's parameters are counted for the group and for its member.
+  // The byte limit is doubled because a group's parameters are counted for both the group and its member.
   return std::max(added_, noted_.size()) > most_values_and_constraints || copied_bytes_ > 2 * limits::config_size;
 }
 

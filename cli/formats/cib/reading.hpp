@@ -18,26 +18,26 @@ class CibReading {
 
   CibReading(const XmlElement& root, const CibContext& context);
 
-  /// Duet has not written it, so its names and values mean what they do in Pacemaker.
+  /// Whether the CIB was not written by Duet, so that its names and values have Pacemaker's meaning.
   [[nodiscard]] bool is_foreign() const { return !cib.commit; }
   /// The note begins with the element's name and id.
   void note(Fate fate, const XmlElement& about, std::string_view text);
   /// Notes the other attributes and children as unsupported, besides `id` and `description`. True if there are none.
   bool only(const XmlElement& element, Names attributes, Names children);
 
-  /// What its id-ref names, or the element itself.
+  /// The element that the id-ref of `element` names, or `element` itself if it has no id-ref.
   [[nodiscard]] const XmlElement& resolved(const XmlElement& element);
   [[nodiscard]] const XmlElement* with_id(const std::string& id) const;
   /// The name-value pairs of the owner's sets of that kind. The set with the highest score wins, then the first.
   [[nodiscard]] Attributes values(const XmlElement& owner, std::string_view kind);
-  // The steps of values().
+  // This function and the next two are the steps of values().
   [[nodiscard]] std::vector<const XmlElement*> ranked_sets(const XmlElement& owner, std::string_view kind);
-  /// False, with a note, if it has a rule.
+  /// Returns false, and adds a note, if the set has a rule.
   [[nodiscard]] bool is_unconditional(const XmlElement& set);
   void add_values(const XmlElement& set, Attributes& values);
-  /// References and sets can make a small file stand for a huge configuration. False once it has become too large.
+  /// Counts added items; false once there are too many. References and sets can expand a small file enormously.
   [[nodiscard]] bool may_add(std::size_t count = 1);
-  /// Counts the bytes of the values, but not their number.
+  /// Like may_add(), but counts the bytes of the values instead of their number.
   [[nodiscard]] bool may_copy(const Attributes& values, std::size_t times = 1);
   [[nodiscard]] bool is_too_large() const;
 
@@ -46,7 +46,7 @@ class CibReading {
   bool is_before_pacemaker_2 = false;
   /// Templates, tags, and the groups and clones of fence devices: what a constraint on them applies to.
   std::map<std::string, std::vector<ObjectId>> stands_for;
-  std::map<std::string, std::size_t> constraint_ids;  ///< how often each has been asked for
+  std::map<std::string, std::size_t> constraint_ids;  ///< how often each id has been requested
 
  private:
   void index(const XmlElement& element);
@@ -68,7 +68,7 @@ void add_exclusive_bans(CibReading& reading, const XmlElement& constraints);
 void read_cib_levels(CibReading& reading, const XmlElement& section);
 void read_cib_alerts(CibReading& reading, const XmlElement& section);
 void replace_sbd_plugin(CibReading& reading, const XmlElement& element, FenceDevice& device);
-/// Only beside a device with disks.
+/// Drops the property have-watchdog, but only if an sbd device with disks is configured.
 void drop_have_watchdog(CibReading& reading, const XmlElement& section);
 
 /// The resources and fence devices that `id` in the constraint stands for; empty, with a note, if there are none.
@@ -76,7 +76,7 @@ void drop_have_watchdog(CibReading& reading, const XmlElement& section);
                                                    const std::string& id);
 /// `wanted`, or a valid constraint id like it that no other has.
 [[nodiscard]] ObjectId cib_constraint_id(CibReading& reading, std::string wanted);
-/// Empty, with a note, if the attribute is no score, or no role.
+/// Both functions return nullopt, and add a note, if the attribute is not a valid score or role.
 [[nodiscard]] std::optional<Score> cib_score(CibReading& reading, const XmlElement& element);
 [[nodiscard]] std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& element,
                                                    const std::string& attribute);

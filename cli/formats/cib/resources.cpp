@@ -18,7 +18,7 @@ namespace duet::cli {
 
 namespace {
 
-/// What a resource costs of the budget of a reading, so that a few thousand end it.
+/// The weight of one resource in CibReading::may_add(), chosen so that a few thousand resources reach the limit.
 constexpr std::size_t resource_cost = 10;
 
 bool is_same_operation(const Operation& a, const Operation& b) {
@@ -91,7 +91,7 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   for (const auto& [name, value] : reading.values(element, "utilization")) meta["utilization." + name] = value;
   if (!element["description"].empty()) meta.emplace("description", element["description"]);
   if (!reading.is_foreign()) return meta;
-  // Heartbeat wrote "1.0", of which Pacemaker reads the whole number.
+  // Heartbeat wrote priorities such as "1.0", of which Pacemaker reads the integer part.
   if (meta.contains("priority") && meta["priority"].ends_with(".0"))
     meta["priority"].resize(meta["priority"].size() - 2);
   const auto refuse = [&](const std::string& name, std::string_view why) {
@@ -107,7 +107,7 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   return meta;
 }
 
-/// Pacemaker 1.1 also finds these among the parameters.
+/// Moves meta attributes out of the parameters, where Pacemaker 1.1 also accepts them.
 void move_old_options(const CibReading& reading, Attributes& parameters, Attributes& meta) {
   if (!reading.is_before_pacemaker_2) return;
   for (const AttributeInfo& option : known_meta_attributes()) {
@@ -116,7 +116,7 @@ void move_old_options(const CibReading& reading, Attributes& parameters, Attribu
   }
 }
 
-/// What the primitive has already takes precedence.
+/// Merges `element` into `primitive`. Values that the primitive already has take precedence.
 void fill_primitive(CibReading& reading, const XmlElement& element, Primitive& primitive) {
   reading.only(element, {"class", "provider", "type", "template"},
                {"instance_attributes", "meta_attributes", "utilization", "operations"});
@@ -129,7 +129,7 @@ void fill_primitive(CibReading& reading, const XmlElement& element, Primitive& p
   add_cib_operations(reading, element, primitive.operations);
 }
 
-/// False if it is a fence device. `inherited`: the parameters of its group and clone.
+/// Returns false if the primitive is a fence device. `inherited`: the parameters of its group and clone.
 bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attributes inherited) {
   Primitive primitive{element["id"], {}, {}, {}, {}};
   fill_primitive(reading, element, primitive);
@@ -188,7 +188,7 @@ void hand_down_target_role(CibReading& reading, const XmlElement& element, Attri
 /// The ids of the children that are resources; fence devices are taken out.
 std::vector<ObjectId> read_cib_children(CibReading& reading, const XmlElement& element, const Attributes& inherited);
 
-/// False if it holds only fence devices.
+/// Reads a group or clone. Returns false if it is empty or holds only fence devices.
 bool read_cib_container(CibReading& reading, const XmlElement& element, Attributes inherited) {
   const bool is_group = element.name == "group";
   reading.only(element, {},
@@ -261,7 +261,7 @@ void read_cib_resources(CibReading& reading, const XmlElement& section) {
 
 void read_cib_tags(CibReading& reading, const XmlElement& section) {
   reading.only(section, {}, {"tag"});
-  // In a CIB that duet has written, they are meta attributes.
+  // In a CIB that duet has written, tags are meta attributes.
   for (auto& [tag, members] : tags_of(reading.cib.config)) {
     if (reading.with_id(tag) == nullptr) reading.stands_for.emplace(tag, std::move(members));
   }

@@ -17,7 +17,7 @@ namespace {
 
 enum class CibPresence : std::uint8_t { online, joining, offline, lost };
 
-/// Pacemaker writes a word, or since 2.1.7 the time since which it holds.
+/// Pacemaker writes a word or, from 2.1.7 on, the timestamp at which the state began.
 bool is_up(const std::string& value) {
   return value == "online" || parse_bool(value).value_or(whole_number(value).value_or(0) > 0);
 }
@@ -102,7 +102,7 @@ ClusterView cib_view(const XmlElement& root, const Cib& cib, std::int64_t unix_m
   view.effective = cib.config;
   view.now_unix_ms = cib_unix_ms(root, unix_ms);
   const bool is_cold_start = root.child("status").name.empty() || (cib.commit && root.child("status").children.empty());
-  // Pairs ignored quorum before corosync had two_node, with which a node of duet keeps it.
+  // Two-node clusters ignored quorum before corosync had two_node. Under duet, two_node keeps the survivor quorate.
   view.quorate = is_cold_start || cluster_options(cib.config).no_quorum_policy == NoQuorumPolicy::ignore ||
                  parse_bool(root["have-quorum"]).value_or(true);
   if (is_cold_start) simulation.notes.emplace_back("the file has no status: both nodes start with nothing running");
@@ -133,7 +133,7 @@ ClusterView cib_view(const XmlElement& root, const Cib& cib, std::int64_t unix_m
   forget_past_places(view.state);
   const bool is_anyone_there = away.size() < view.effective.nodes.size();
   if (!is_anyone_there) simulation.notes.emplace_back("the status shows no node online");
-  // Nobody is left to fence.
+  // If no node is online, none can fence, so lost nodes count as offline.
   for (const auto& [node, presence] : away) {
     take_away(view, *node, is_anyone_there ? presence : CibPresence::offline, simulation);
   }

@@ -8,8 +8,8 @@
 
 namespace duet::cli {
 
-/// `cib` is read from `root`. What is due at once goes into `simulation`: the fencing of lost nodes, and the stop of
-/// what is no longer configured. Fence devices are taken to work.
+/// `cib` must have been read from `root`. Adds the immediate actions to `simulation`: fencing lost nodes and stopping
+/// resources that are no longer configured. Fence devices are assumed to work.
 [[nodiscard]] ClusterView cib_view(const XmlElement& root, const Cib& cib, std::int64_t unix_ms,
                                    Simulation& simulation);
 
