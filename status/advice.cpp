@@ -13,7 +13,7 @@ namespace duet::cli {
 
 namespace {
 
-/// With lone-start, a node that is rebooted behind a cut would fence this one.
+/// With lone-start the advice is --off: a node that reboots during a network split would fence this one.
 std::string fence_command(const ClusterView& view, const Node& node) {
   return fmt::format("duet stonith fence {}{}", node.name, allows_lone_start(view.effective) ? " --off" : "");
 }
@@ -56,7 +56,7 @@ std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId nod
   const auto state = view.state.nodes.find(node);
   if (config == nullptr || state == view.state.nodes.end()) return {};
   if (state->second.membership != Membership::absent && !state->second.unclean) return {};
-  // Nothing is known of the peer then, and it may well be serving.
+  // Without corosync the peer's state is unknown, and the peer may well be running the services.
   if (!view.corosync_connected) return {fmt::format("to resolve: on {}: systemctl start corosync", view.node_name)};
   if (node == view.self) return {};
   if (is_being_fenced(view, node)) {

@@ -12,8 +12,8 @@ namespace duet::cli {
 /// The first attempt to fence the node is running or waits for its delay. `stonith confirm` would be unsafe advice.
 [[nodiscard]] bool is_being_fenced(const ClusterView& view, NodeId node);
 
-/// Lines without indentation. Each is a way out by itself, and its command ends it. Empty for a node that is in the
-/// cluster.
+/// Returns unindented lines. Each is a complete remedy and ends with its command, if it has one. Empty for a node that
+/// is in the cluster.
 [[nodiscard]] std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId node);
 
 }  // namespace duet::cli

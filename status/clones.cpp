@@ -53,7 +53,7 @@ std::string why_not_promoted(const ClusterView& view, const Plan& plan, const Ob
   return role.node ? fmt::format("it is being promoted on {}", view.effective.node_name(*role.node)) : role.why.text;
 }
 
-/// The pair looks healthy, and yet the next failure would leave it without a promoted instance.
+/// Warns of an instance that cannot be promoted: the pair looks healthy, but the next failure would lose the role.
 std::optional<HealthReason> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
   const ItemStatus& item = instance.items.front();
   if (!item.active() || item.promoted) return std::nullopt;

@@ -17,7 +17,7 @@ namespace duet::cli {
 /// The entries from `first` on that belong together: all instances of a clone, or one group or resource.
 [[nodiscard]] std::span<const GroupStatus> entries_at(const StatusModel& model, std::size_t first);
 
-/// In the layout of Pacemaker 2.1, or with `classic` of 1.1.
+/// Formats a clone in the layout of Pacemaker 2.1, or of Pacemaker 1.1 if `classic` is set.
 [[nodiscard]] std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic);
 
 /// DOWN if no instance runs, or none is promoted (UNKNOWN if a lost node may have one); WARNING if one that could run

@@ -12,7 +12,7 @@
 
 namespace duet::sbd {
 
-/// Slots are taken from the front. This many bytes hold 15 with the largest sectors, and a pair needs two.
+/// sbd allocates slots from the front. This many bytes hold 15 slots with the largest sectors; a pair needs two.
 inline constexpr std::size_t disk_front = 128UL * 1024;
 /// Seconds after which sbd gives up a read, unless it is started with -I.
 inline constexpr std::uint32_t default_io_s = 3;
@@ -35,12 +35,12 @@ struct DiskContent {
   std::uint32_t msgwait_s = 0;
   std::vector<Slot> slots = {};
 
-  /// Null if there is none. sbd compares names without case.
+  /// Null if no slot has that name. sbd compares names case-insensitively.
   [[nodiscard]] const Slot* slot_of(std::string_view name) const;
 };
 
 [[nodiscard]] bool has_header(std::string_view bytes);
-/// Of the first bytes of a disk. Error: malformed, with a text that fits behind the disk's path.
+/// Parses the first bytes of a disk. Error: malformed, with a text that is worded to follow the disk's path.
 [[nodiscard]] Result<DiskContent> parse_disk(std::string_view bytes);
 
 /// Seconds from a message to the reset of a node that can no longer read it: sbd trusts its last read for one loop and
@@ -50,11 +50,11 @@ struct DiskContent {
   return watchdog_s + loop_s + io_s;
 }
 
-/// Of so many disks, a message must reach this many.
+/// The number of disks that a message must reach.
 [[nodiscard]] constexpr std::size_t write_quorum(std::size_t disks) {
   return disks / 2 + 1;
 }
-/// And a node that reads fewer than this many resets.
+/// A node that can read fewer disks than this resets itself.
 [[nodiscard]] constexpr std::size_t read_quorum(std::size_t disks) {
   return disks > 2 ? write_quorum(disks) : 1;
 }

@@ -13,9 +13,9 @@
 namespace duet::sbd {
 
 [[nodiscard]] bool is_sbd_device(const FenceDevice& device);
-/// Some enabled device has that agent.
+/// Whether an enabled fence device uses fence_sbd.
 [[nodiscard]] bool is_configured(const ClusterConfig& config);
-/// And fencing is enabled.
+/// Whether an enabled fence device uses fence_sbd and fencing is enabled.
 [[nodiscard]] bool is_relied_on(const ClusterConfig& config);
 
 [[nodiscard]] std::vector<std::string> disk_paths(const SbdReport& report);
@@ -28,7 +28,7 @@ namespace duet::sbd {
 
 /// The nodes are known to watch different disks, whatever their paths are.
 [[nodiscard]] bool watch_different_disks(const SbdReport& one, const SbdReport& other);
-/// They are known to share enough disks for a message.
+/// The nodes are known to share enough disks to deliver a message.
 [[nodiscard]] bool share_enough_disks(const SbdReport& one, const SbdReport& other);
 
 /// The disks that the daemon does not read now; only a warning while it reads enough of the others.

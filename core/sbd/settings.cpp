@@ -41,7 +41,7 @@ void take_option(char letter, std::string_view value, DaemonSettings& settings) 
   if (letter == 'T') settings.fault = "it does not set the watchdog's timeout (-T)";
 }
 
-/// As getopt(3) reads them.
+/// Parses sbd's command-line options as getopt(3) does.
 void take_options(std::string_view options, DaemonSettings& settings) {
   const std::vector<std::string_view> words = parts_of(options, " \t");
   for (std::size_t i = 0; i < words.size(); ++i) {

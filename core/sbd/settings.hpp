@@ -26,7 +26,7 @@ struct DaemonSettings {
 };
 [[nodiscard]] DaemonSettings daemon_settings(std::string_view file);
 
-/// The process that reads one disk. It has its title only while it can.
+/// The sbd process that reads one disk. It has a watcher's process title only while the disk is readable.
 struct Watcher {
   std::string disk;
   std::size_t slot = 0;

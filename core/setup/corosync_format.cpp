@@ -11,7 +11,7 @@ namespace duet::setup {
 
 namespace {
 
-/// corosync 3 ignores these, so they matter only in a file without the nodelist that it requires.
+/// corosync 3 ignores these entries, so they matter only in a file that lacks the required nodelist.
 constexpr auto marks_of_corosync_1 = std::to_array<std::string_view>(
     {"compatibility", "service", "aisexec", "amf", "totem.interface.member", "totem.interface.bindnetaddr"});
 

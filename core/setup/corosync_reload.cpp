@@ -55,7 +55,7 @@ ConfEntry with_link(ConfEntry conf, const ConfEntry& source, unsigned number, un
     ConfEntry options = *section;
     set_option(options, "linknumber", std::to_string(as));
     if (as != number) remove_option(options, "mcastport");
-    set_option(conf, "totem.version", "2");  // the section totem exists from here on
+    set_option(conf, "totem.version", "2");  // creates the totem section if it is missing
     find_sections(conf, "totem").front()->entries.push_back(std::move(options));
   }
   return conf;
@@ -131,7 +131,7 @@ Result<std::vector<ConfEntry>> reload_steps(const ConfEntry& before, const ConfE
   ConfEntry now = before;
   const auto go_to = [&](ConfEntry next) { now = steps.emplace_back(std::move(next)); };
   const auto moved = moved_links(before, after);
-  // The spare link of an interrupted move goes first, or it would be left without its mark.
+  // Drop the spare link of an interrupted move first, because the new move would overwrite its mark.
   if (!moved.empty()) drop_spare_link(now);
   if (now != before) steps.push_back(now);
   for (const unsigned link : moved) {

@@ -19,9 +19,9 @@ namespace {
 
 constexpr std::uint32_t corosync_default_token = 3000;  // ms, since corosync 3.1
 constexpr std::uint32_t shortest_pair_consensus = 300;  // ms; several of corosync's join messages fit into it
-constexpr std::uint32_t shortest_ping_interval = 200;   // ms; knet looks at its links no more often
+constexpr std::uint32_t shortest_ping_interval = 200;   // ms; knet does not check its links more often
 
-constexpr std::uint32_t link_change = 400;  // ms for knet's next look at its links, and for a new ring on the other one
+constexpr std::uint32_t link_change = 400;  // ms for knet's next link check, and for a new ring on the other link
 
 std::optional<std::uint32_t> number_in(const std::string* text) {
   std::uint32_t value = 0;
@@ -42,7 +42,7 @@ bool uses_knet(const ConfEntry& conf) {
   return transport == nullptr || *transport == "knet";
 }
 
-/// corosync reads the mode only when it starts, and does not tell which one it uses. So the file remembers the change.
+/// Marks a changed link mode in the file: corosync reads the mode only at startup and does not report the one in use.
 constexpr std::string_view pending_mode = "duet.link_mode_pending";
 
 bool names_active_mode(const ConfEntry& conf) {
@@ -55,7 +55,7 @@ void forget_pending_mode(ConfEntry& conf) {
   std::erase_if(conf.entries, [](const ConfEntry& entry) { return entry.name == "duet" && entry.entries.empty(); });
 }
 
-/// Several links, of which each packet may take only one.
+/// Whether there are several links and knet may be sending each packet over only one of them.
 bool switches_links(const ConfEntry& conf) {
   return uses_knet(conf) && links_of(conf).size() > 1 && (!names_active_mode(conf) || link_mode_is_pending(conf));
 }
@@ -110,7 +110,7 @@ std::string pair_hold(const ConfEntry& conf) {
   return has_short_consensus(conf) && token_of(conf) >= fast_token && !chosen ? "100" : "";
 }
 
-/// Replaces a hold that is absent or was derived as `before`.
+/// Updates totem.hold if it is absent or still has the previously derived value `before`.
 void follow_hold(ConfEntry& conf, const std::string& before) {
   const std::string* written = find_option(conf, "totem.hold");
   const std::string needed = pair_hold(conf);
@@ -181,7 +181,7 @@ std::uint32_t pair_consensus(const ConfEntry& conf) {
   const std::uint32_t shortest = shortest_consensus(conf);
   const std::uint64_t token = token_of(conf);
   if (!switches_links(conf) || flap_outage({shortest_ping_interval, token / 2, 1}) <= token + shortest) return shortest;
-  // corosync's default consensus and pings, unless even those are not enough.
+  // Allow the detection time of corosync's default consensus, or more if a flap with the default pings lasts longer.
   const std::uint64_t detection = std::max(2 * token + token / 5, flap_outage({token / 4, token / 2, 2}));
   return std::max(shortest, static_cast<std::uint32_t>(detection - token));
 }
@@ -193,7 +193,7 @@ std::uint32_t effective_consensus(const ConfEntry& conf) {
 OptionPairs pair_pings(const ConfEntry& conf) {
   const std::uint32_t token = token_of(conf);
   if (!uses_knet(conf) || !has_short_consensus(conf)) return {};
-  // The timeout is corosync's default, which it would derive differently from this pong_count.
+  // ping_timeout keeps its usual default. It is explicit because corosync would derive another from pong_count=1.
   return {{"ping_interval", std::to_string(std::clamp(token / 4, 1U, shortest_ping_interval))},
           {"ping_timeout", std::to_string(token / 2)},
           {"pong_count", "1"}};
@@ -218,7 +218,7 @@ bool has_link_priorities(const ConfEntry& conf) {
 }
 
 void tune_new_pair(ConfEntry& conf) {
-  // Also with one link, because corosync takes another mode only when it starts.
+  // Set the mode even with a single link, because corosync reads it only at startup.
   if (uses_knet(conf) && find_option(conf, "totem.link_mode") == nullptr && !has_link_priorities(conf)) {
     set_option(conf, "totem.link_mode", "active");
   }
@@ -238,7 +238,7 @@ Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
   if (!names("consensus") && (fast || consensus_is_derived(before))) {
     set_pair_consensus(conf);
   }
-  // This is how the administrator says that corosync has been restarted.
+  // By setting the shortest consensus, the administrator confirms that corosync has been restarted.
   if (names("consensus") && milliseconds_at(conf, "totem.consensus") == shortest_consensus(conf) &&
       shortest_consensus(conf) < pair_consensus(conf)) {
     forget_pending_mode(conf);

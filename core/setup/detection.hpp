@@ -12,14 +12,14 @@ namespace duet::setup {
 
 inline constexpr std::uint32_t fast_token = 1000;  ///< ms; `token=fast`
 
-/// `token=fast` and `token=default` replaced by what they stand for.
+/// Replaces `token=fast` and `token=default` with the values that they stand for.
 [[nodiscard]] OptionPairs with_token_profile(OptionPairs totem);
 
 /// The consensus timeout in ms that suits this file's token. corosync's own default, 1.2 times the token, lets many
-/// nodes agree on a new membership; the survivor of a pair has nobody to agree with.
+/// nodes agree on a new membership; the survivor of a pair has no other node to agree with.
 [[nodiscard]] std::uint32_t shortest_consensus(const ConfEntry& conf);
 
-/// The same, but longer where knet needs time to leave a link that flaps.
+/// Like shortest_consensus(), but longer if knet needs time to switch away from a flapping link.
 [[nodiscard]] std::uint32_t pair_consensus(const ConfEntry& conf);
 
 /// The consensus timeout in ms that corosync would use with this file.
@@ -34,32 +34,32 @@ inline constexpr std::uint32_t fast_token = 1000;  ///< ms; `token=fast`
 /// The links that need pair_pings() and have no ping option at all.
 [[nodiscard]] std::vector<unsigned> links_without_pings(const ConfEntry& conf);
 
-/// Gives pair_pings() to links_without_pings().
+/// Sets pair_pings() on each of links_without_pings().
 void add_missing_pings(ConfEntry& conf);
 
-/// They take effect only with link_mode=passive.
+/// Link priorities take effect only with link_mode=passive.
 [[nodiscard]] bool has_link_priorities(const ConfEntry& conf);
 
 /// Adds the link mode, the consensus, the hold and the pings that the administrator has not chosen.
 void tune_new_pair(ConfEntry& conf);
 
-/// update_options() for the section totem, with `token=fast` and `token=default`. The consensus, the hold and the pings
-/// follow, unless `totem` names them or they differ from what Duet had derived.
+/// update_options() for the totem section, with `token=fast` and `token=default`. Also derives consensus, hold and
+/// pings again, unless `totem` names them or they differ from what Duet had derived.
 [[nodiscard]] Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem);
 
-/// link_mode=active was set on an existing pair, whose corosync may still use the former mode. It then gives no
-/// protection, until update_totem() is given the shortest_consensus() that depends on it.
+/// Whether link_mode=active was set on an existing pair, whose corosync may still use the former mode. The new mode
+/// does not count as protection against flaps until update_totem() is given shortest_consensus(), which relies on it.
 [[nodiscard]] bool link_mode_is_pending(const ConfEntry& conf);
 void record_link_mode(const ConfEntry& before, ConfEntry& conf);
 
-/// After a change of the links or their mode: a consensus that Duet had derived follows, and with it hold and pings.
+/// Call after a change of the links or their mode. Updates consensus, hold and pings if Duet had derived the consensus.
 [[nodiscard]] Result<void> follow_links(const ConfEntry& before, ConfEntry& conf);
 
 struct TimeoutMisfit {
   std::string text;
   std::string fix;
 };
-/// The timeouts that do not fit together, whoever has set them.
+/// The timeouts that conflict with each other, whether Duet or the administrator set them.
 [[nodiscard]] std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf);
 
 }  // namespace duet::setup

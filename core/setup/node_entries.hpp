@@ -23,12 +23,12 @@ namespace duet::setup {
 /// Like entry_for_corosync(), but the address of any other link counts as a last resort.
 [[nodiscard]] std::optional<std::size_t> entry_of(const std::vector<CorosyncNode>& nodes, const NodeFacts& machine);
 
-/// `first`, then the rest of `others`, cut to what a message can carry.
+/// `first` followed by `others`, without duplicates, truncated to what a message can carry.
 [[nodiscard]] std::vector<std::string> merged_addresses(const std::vector<std::string>& first,
                                                         const std::vector<std::string>& others);
 
-/// The paired machines with the names and addresses of their entries. An entry without a machine of its name is the
-/// machine with its fingerprint, if it has one, else the only machine that was known at one of its addresses.
+/// Updates the paired machines with the names and addresses of their entries. An entry is matched by name. Failing
+/// that, it is matched by its fingerprint if it has one, or else to the only machine known at one of its addresses.
 [[nodiscard]] std::vector<KnownNode> follow_entries(std::vector<KnownNode> paired,
                                                     const std::vector<KnownNode>& entries);
 

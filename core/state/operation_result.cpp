@@ -23,7 +23,7 @@ namespace {
 /// With the default timeout, a node that is busy booting has 100 s to answer a probe.
 constexpr std::uint32_t probe_attempts = 5;
 
-/// A result that counts, with the state that it concerns.
+/// An accepted result, with the state that it changes.
 struct Applied {
   ClusterState& state;
   const ClusterConfig& config;
@@ -40,7 +40,7 @@ struct Applied {
 
 bool is_outdated(const ResourceOnNode& on, const OpResult& result) {
   if (result.id.valid()) return (!on.pending || on.pending->id != result.id) && !mutant::active("PM2");
-  // An order has overtaken this monitor. Or a probe must come first: in maintenance it may have been moved (S11).
+  // A monitor is outdated by a newer operation, or while a probe is due: maintenance may have moved the resource (S11).
   return on.pending || result.highest < on.highest_op || !on.probed;
 }
 
@@ -48,7 +48,7 @@ Circumstances circumstances_of(const ClusterState& state, const ClusterConfig& c
                                NodeId node) {
   const ResourceOnNode& on = resource.on.at(node);
   const Node* configured = config.node(node);
-  // Of a node that joins anew only the last place is known; two copies may have been seen running.
+  // For a rejoining node only `last_node` is known. Otherwise use the activity, since both nodes may have run a copy.
   const bool seen_up = on.activity == Activity::unknown ? resource.last_node == node : on.activity != Activity::stopped;
   return {.unmanaged = configured != nullptr && node_options(*configured).maintenance,
           .ran = on.may_run && (seen_up || on.stop_failed),
@@ -76,7 +76,7 @@ void settle_role_change(ResourceState& resource, NodeId node, const OpResult& re
   }
 }
 
-/// Of the operations that change a running resource without a restart.
+/// Handles the end of a migration or reload, the operations that change a running resource without a restart.
 void settle_live_change(const ClusterState& state, ResourceState& resource, NodeId node, Action action,
                         const FailureEffect& meaning) {
   if (action == Action::migrate_to) {
@@ -88,7 +88,7 @@ void settle_live_change(const ClusterState& state, ResourceState& resource, Node
   if (action == Action::reload) resource.on[node].needs_stop = true;
 }
 
-/// Whatever the target of a migration sees may have changed by now. Its join needs a probe all the same.
+/// A probe or monitor on the target of a migration may already be stale. It still counts as the probe for a join.
 bool is_premature(ResourceOnNode& on, const OpResult& result) {
   if (on.transit < Transit::expected || (result.action != Action::probe && result.action != Action::monitor)) {
     return false;
@@ -152,7 +152,7 @@ void count_quick_failure(Applied& at) {
   at.on.quick_failures = quick ? std::min<std::uint32_t>(at.on.quick_failures + 1, Score::infinite) : 0;
 }
 
-/// What a probe missed on that node may have come with the resource that has started there, such as a file system.
+/// Reprobes unavailable dependants: the started resource, such as a file system, may provide what their probes lacked.
 void probe_dependants_again(const Applied& at) {
   const auto probe_again = [&](const ObjectId& id) {
     ResourceOnNode& on = at.state.resources[id].on[at.node];
@@ -169,7 +169,7 @@ void probe_dependants_again(const Applied& at) {
   }
 }
 
-/// Evidence E1 and E2: an ordered stop or probe, newer than the last order to start, has found it stopped.
+/// Evidence E1 and E2: a requested stop or probe, newer than the last start request, found the resource stopped.
 void accept_proof_of_stop(Applied& at) {
   if (!at.found(Activity::stopped) || !at.was_ordered() || at.on.transit == Transit::expected) return;
   if (!at.on.may_run || at.result.highest >= at.on.may_run->since || mutant::active("PM2")) {
@@ -177,7 +177,7 @@ void accept_proof_of_stop(Applied& at) {
     at.on.stop_failed = false;
     at.effects.stop_failed = false;
   }
-  // It was looked for as it had been started. Somebody may have started it by hand as it is configured now.
+  // The check used the last start's parameters. The resource may have been started manually with the current ones.
   if (at.outcome.other_parameters && exited_with(at.outcome, static_cast<int>(OcfExit::not_running))) {
     at.on.probed = false;
   }
@@ -198,7 +198,7 @@ void after_stop(Applied& at) {
 
 void after_probe(Applied& at) {
   accept_proof_of_stop(at);
-  // It was cleaned up, probed again, and runs: it may be stopped once more. It stays in the may-run set (S2).
+  // The resource runs after a cleanup and a new probe, so its stop may be retried. It stays in the may-run set (S2).
   if (at.was_ordered() && at.on.failures.empty() && at.on.stop_failed && at.found(Activity::running)) {
     at.on.stop_failed = false;
     at.effects.stop_failed = false;
@@ -217,8 +217,8 @@ bool has_lower_promotion_score(const Applied& at) {
   return std::ranges::any_of(at.config.nodes, [&](const Node& node) { return own < score_on(node); });
 }
 
-/// Agents may raise the score of the new promoted instance only in its first monitor, or never. Until then the role
-/// would move back.
+/// Whether a move is complete. Agents may raise the score of the new promoted instance only in its first monitor, or
+/// never. Dropping the move's preference before then would let the role move back.
 bool has_arrived(const Applied& at) {
   if (!is_promotable(at.config, at.result.resource)) return true;
   if (at.state.allows(Feature::lasting_moves) && has_lower_promotion_score(at)) return false;
@@ -229,13 +229,13 @@ bool has_arrived(const Applied& at) {
 }
 
 void after_any_action(Applied& at) {
-  // It is down, but nothing proves that: it died while unmanaged, or its agent is missing. No stop follows, so a probe
-  // must tell, or it could run nowhere else.
+  // The resource is down without proof: it died while unmanaged, or its agent is missing. No stop follows, so a probe
+  // must supply the proof, or the resource could not start on any other node.
   if (at.on.activity == Activity::stopped && at.on.may_run && !at.on.needs_stop) at.on.probed = false;
   if ((at.found(Activity::running) || at.found(Activity::failed)) && !at.on.may_run) {
     at.on.may_run = MayRun{at.state.nodes[at.node].incarnation.boot, at.on.highest_op};
   }
-  // A role that has been there and leaves again is not drawn back.
+  // Drop the move's preference when the promoted role leaves the preferred node, so that the role does not return.
   const bool leaves =
       at.result.action == Action::demote || (at.effects.meaning.failure && at.effects.meaning.promoted_expected);
   if (leaves && at.resource.preferred == at.node && at.state.allows(Feature::lasting_moves))

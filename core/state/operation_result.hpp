@@ -9,11 +9,11 @@
 
 namespace duet {
 
-/// What the caller must do besides.
+/// The effects of a result that the caller must handle.
 struct ResultEffects {
   FailureEffect meaning;
   bool restarts = false;            ///< the failure leads to a restart on that node, which may be delayed
-  std::optional<bool> stop_failed;  ///< the new value of that node's durable mark (S2); empty: it stays
+  std::optional<bool> stop_failed;  ///< the new value of that node's durable mark (S2); empty: unchanged
 };
 
 /// Empty if the result says nothing: it is outdated, or its operation was voided. `config` is the committed one.

@@ -27,8 +27,8 @@ void StateWriter::load_members(const StoreImage& stored, NodeId self) {
   }
 }
 
-/// Since that boot the peer may have returned and continued alone, and its duetd may be away just now: corosync sees
-/// its machine, so there is quorum, and nobody speaks.
+/// Since the boot that recorded the evidence, the peer may have returned and continued alone. Its duetd may be down
+/// just now: corosync then sees the machine and grants quorum, but no message from the peer arrives.
 std::optional<Evidence> StateWriter::doubt_old_evidence(NodeId self, const BootId& boot) {
   std::optional<Evidence> doubted;
   for (auto& [id, node] : edit().nodes) {
@@ -39,8 +39,8 @@ std::optional<Evidence> StateWriter::doubt_old_evidence(NodeId self, const BootI
   return doubted;
 }
 
-/// This node was set up alone. A boot of the peer may have got the configuration all the same and continued alone: E7
-/// is about a boot that was heard.
+/// This node was set up alone. The peer may still have received the configuration and continued alone: E7 applies only
+/// to a boot from which this node has received a message.
 void StateWriter::doubt_unknown_boot(NodeId id) {
   const NodeState& node = read().node(id);
   if (node.in_ledger || node.evidence) return;

@@ -44,7 +44,7 @@ void StateWriter::look_after_maintenance(const ClusterConfig& before, const Clus
 }
 
 /// A resource runs with the parameters of its start, and duet-execd stops it with them too, so a change restarts it.
-/// A node that is away reports by the probes of its join what it still runs with.
+/// The probes of an absent node's next join report whether it still uses the old parameters.
 void StateWriter::note_changed_resources(const ClusterConfig& before, const ClusterConfig& now) {
   ClusterState& state = edit();
   for (const Primitive& primitive : now.primitives) {
@@ -55,8 +55,8 @@ void StateWriter::note_changed_resources(const ClusterConfig& before, const Clus
     if (changed && state.allows(Feature::refined_results)) resource->second.unproven = true;
     if (was == nullptr) continue;
     if (changed) forget_changed(resource->second);
-    // Another service has the old name, and nobody has looked whether it runs (S10). Or it may have been promoted all
-    // along.
+    // Reprobe: a new agent means another service under the old name, whose state is unknown (S10). A resource that has
+    // become promotable may have been promoted all along.
     if (was->agent != primitive.agent || (is_promotable(now, primitive.id) && !is_promotable(before, primitive.id))) {
       for (auto& [node, place] : resource->second.on) place.probed = false;
     }
@@ -73,7 +73,7 @@ void StateWriter::apply_order(const Order& order) {
   note_transit_order(state, resource, order.node, order.action);
   if (order.action == Action::reload) on.needs_stop = false;
   if (local_effect(order.action) == Action::start) {
-    on.needs_stop = false;  // from here on it refers to what this start makes
+    on.needs_stop = false;  // from now on the flag refers to the instance that this start creates
     on.may_run = MayRun{state.node(order.node).incarnation.boot, order.id};
   }
   on.pending = PendingOp{order.id, order.action, order.why};

@@ -27,7 +27,7 @@ class StateWriter {
 
   // ---- nodes, evidence and epochs (write_members.cpp)
 
-  /// A boot that has joined and has no evidence against it may run everything.
+  /// Loads joins and evidence. A boot that has joined may be running any resource, unless there is evidence of its end.
   void load_members(const StoreImage& stored, NodeId self);
   /// Drops the evidence that an earlier boot of `self` has recorded (S3e), and returns it.
   [[nodiscard]] std::optional<Evidence> doubt_old_evidence(NodeId self, const BootId& boot);
@@ -42,22 +42,22 @@ class StateWriter {
   void set_solo(bool solo);
 
   std::optional<BootId> begin_incarnation(NodeId node, const Incarnation& incarnation);
-  /// Unless the node has one already.
+  /// Does nothing if the node already has a join number.
   void assign_join_number(NodeId id);
   /// From now on E7 does not hold for the node's boot.
   void enter_in_ledger(NodeId node);
-  /// The same for each node that is ready to join.
+  /// Calls enter_in_ledger() for each node that is ready to join, or that cannot join but may run a resource.
   void enter_probed_in_ledger();
-  /// The donor's state becomes the common one, under the rules that both nodes know.
+  /// Makes the donor's state the shared one, at the feature level that both nodes support.
   void begin_common_state(std::uint16_t level);
-  /// What a joiner knows of its donor until the snapshot arrives.
+  /// Records what a joining node knows of its donor until the snapshot arrives.
   void await_donor(NodeId donor, const Incarnation& incarnation);
   void install_snapshot(ClusterState snapshot, std::uint16_t level);
   void apply_join_report(NodeId node, const JoinReport& report);
   /// True: every member has recorded the join, which is now complete.
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
   void set_awaits_unfencing(NodeId node, bool awaits);
-  /// Returns whether that is a change.
+  /// Returns whether the stored fitness has changed.
   bool set_fitness(NodeId node, const Fitness& reported);
   void set_provisional_standby(NodeId node, std::optional<bool> standby);
 
@@ -75,7 +75,7 @@ class StateWriter {
   void look_after_maintenance(const ClusterConfig& before, const ClusterConfig& now);
   /// Forgets what was known of resources whose agent, parameters or roles a commit has changed.
   void note_changed_resources(const ClusterConfig& before, const ClusterConfig& now);
-  /// For a known resource without a pending operation on that node.
+  /// The resource must be known and have no pending operation on the order's node.
   void apply_order(const Order& order);
   [[nodiscard]] std::optional<ResultEffects> apply_result(const ClusterConfig& config, NodeId node,
                                                           const OpResult& result);
@@ -91,7 +91,7 @@ class StateWriter {
   // ---- the prepared entry, a fork, fencing history, fence devices and attributes (write_records.cpp)
 
   void prepare(PreparedEntry prepared);
-  /// These two need a prepared entry.
+  /// acknowledge_prepared() and take_prepared() require a prepared entry.
   void acknowledge_prepared(NodeId sender);
   [[nodiscard]] PreparedEntry take_prepared();
   void set_fork(std::optional<std::string> text);
@@ -101,14 +101,14 @@ class StateWriter {
   void record_fencing(const FenceEvent& event);
   void clear_fencing_history(std::optional<NodeId> target);
 
-  /// True: it had not been verified before (S18).
+  /// Returns true if the device had not been verified before (S18).
   bool verify_device(const ObjectId& device);
   void note_device_seen(const ObjectId& device, NodeId node, const DeviceSeen& seen);
   void forget_deleted_devices(const ClusterConfig& committed);
 
   [[nodiscard]] bool merge_attribute(const AttributeWrite& write);
   void settle_attribute(const std::string& name);
-  /// Both disks have that deletion. False if the attribute has been written since.
+  /// Drops the record of a deletion that both nodes have stored. False if the attribute has been written since.
   [[nodiscard]] bool forget_deletion(const AttributeKey& key, AttributeStamp stamp);
 
  private:
@@ -116,7 +116,7 @@ class StateWriter {
     changed_();
     return state_;
   }
-  /// Ticks and device reports mostly repeat what is known. They are compared first, so that they cost no new plan.
+  /// Heartbeats and device reports mostly repeat known values. Comparing through read() first avoids a new plan.
   [[nodiscard]] const ClusterState& read() const { return state_; }
 
   ClusterState& state_;

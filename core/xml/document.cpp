@@ -27,7 +27,7 @@ constexpr int different_names_limit = 10'000;
 struct TreeBuilder {
   XmlKind kind{};
   xmlParserCtxt* parser = nullptr;
-  std::vector<XmlElement> open{1};  ///< the first one gets the root as its child
+  std::vector<XmlElement> open{1};  ///< unclosed elements; the first is a placeholder parent of the root
   std::size_t elements = 0;
   std::size_t attributes = 0;
   std::size_t depth = 0;
@@ -35,7 +35,7 @@ struct TreeBuilder {
   XmlQuotas counted = {};
   std::optional<Error> refusal = {};
   std::string comment = {};
-  std::set<std::string> escaped = {};  ///< attributes of the next element
+  std::set<std::string> escaped = {};  ///< names of the next element's escaped attributes
 
   void refuse(Errc code, std::string why) {
     if (!refusal) refusal = fail(code, std::move(why)).value();
@@ -154,7 +154,7 @@ void free_parser(xmlParserCtxt* parser) {
   xmlFreeParserCtxt(parser);
 }
 
-/// The parser holds a tag back until its end has arrived, so a long one is seen here before it costs time.
+/// The parser buffers a tag until its end arrives, so an oversized tag is refused here before it is parsed.
 void check_parser_load(TreeBuilder& builder) {
   const xmlParserInput* input = builder.parser->input;
   if (input != nullptr && input->end - input->cur > tag_size_limit) {

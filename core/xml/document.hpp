@@ -20,12 +20,12 @@ struct XmlElement {
   std::string name;
   std::map<std::string, std::string> attributes = {};
   std::vector<XmlElement> children = {};
-  std::string comment = {};  ///< the one just before it
-  std::string text = {};     ///< with that of its descendants; only of XmlKind::prose
+  std::string comment = {};  ///< the XML comment directly before the element
+  std::string text = {};     ///< includes the text of descendants; filled only for XmlKind::prose
 
-  /// Empty if it is missing.
+  /// Empty if the attribute is missing.
   [[nodiscard]] const std::string& operator[](const std::string& attribute) const;
-  /// The first one of that name; an element without name or content if there is none.
+  /// The first child of that name; an element without name or content if there is none.
   [[nodiscard]] const XmlElement& child(std::string_view wanted) const;
   [[nodiscard]] std::vector<const XmlElement*> all(std::string_view wanted) const;
 };

@@ -64,7 +64,7 @@ Result<std::vector<std::string>> xml_matches(std::string_view document, const st
 Result<std::string> xml_without(std::string_view document, const std::string& path) {
   const auto found = select_elements(document, path);
   if (!found) return tl::unexpected{found.error()};
-  // One match may contain another.
+  // Unlink all matches before freeing any, because one match may contain another.
   for (xmlNode* element : found->elements) xmlUnlinkNode(element);
   for (xmlNode* element : found->elements) xmlFreeNode(element);
   return element_text(xmlDocGetRootElement(found->document.get()));

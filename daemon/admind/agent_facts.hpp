@@ -10,7 +10,7 @@
 
 namespace duet::admind {
 
-/// Where duet-execd looks.
+/// The places where duet-execd searches for agents.
 struct AgentDirectories {
   std::string ocf = "/usr/lib/ocf/resource.d";
   std::string own_fence = "/usr/libexec/duet";
@@ -19,8 +19,8 @@ struct AgentDirectories {
   std::string alert_runner = alert_runner_socket_path;
 };
 
-/// `agent` as AgentRef::text(); it may come from the other node. Nothing is executed. No fact for what is not a file's
-/// name, for a unit, and where only root may look. An alert agent is named by alert_agent_prefix and its path.
+/// `agent` is an AgentRef::text(), or alert_agent_prefix and a path; it may come from the other node. Nothing is
+/// executed. Empty for an invalid file name, a systemd unit, or a path that only root can inspect.
 [[nodiscard]] std::optional<AgentFact> describe_agent(const std::string& agent, const AgentDirectories& directories);
 
 }  // namespace duet::admind

@@ -27,7 +27,7 @@ using LinkSet = std::set<unsigned>;
 constexpr Duration link_up_limit{15s};  // knet needs up to three pings, by default a quarter of the token apart
 constexpr Duration corosync_poll{100ms};
 
-/// A running corosync reads the file at once, and tells that of the other node to do so.
+/// The local corosync rereads the file immediately, and makes the other node's corosync do the same.
 Result<void> reload_corosync() {
   const Instant deadline = boot_now() + question_limit;
   while (true) {
@@ -119,7 +119,7 @@ class Transition {
     return live_ || moved_.empty() ? check_own_entries() : Result<void>{};
   }
 
-  /// `former`: the files to go back to.
+  /// `former`: the files that a rollback restores.
   SetupResult run(const std::vector<NodeFile>& former, const StageChange& wanted) {
     trusted_ = wanted.nodes;
     files_ = {former};
@@ -135,7 +135,7 @@ class Transition {
       if (auto up = await_links(step - 1, step); !up) return go_back(step - 1, up.error());
       tools_.progress.say({"", last ? "Sending updated corosync.conf to nodes..." : step_text(step)});
       result = install(step, last);
-      if (result.error && result.error->code == Errc::unknown_result) {  // the files follow, corosync does not
+      if (result.error && result.error->code == Errc::unknown_result) {  // the files arrive later, without a reload
         warn("corosync has not reloaded the configuration; once all nodes have it: duet cluster reload corosync");
         if (!last) warn("the change is unfinished: repeat the command after that");
         return result;
@@ -229,7 +229,7 @@ class Transition {
     for (Instant down = began; down - began < link_up_limit; std::this_thread::sleep_for(corosync_poll)) {
       const LinkSet up = working_links(tools_.nodes, names_, confs_[from]);
       if (std::ranges::find_first_of(needed, up) == needed.end()) down = boot_now();
-      // The other node judges the link by its own pings, so it gets as long again as this node has needed.
+      // The other node tests the link with its own pings, so wait as long again as this node has needed.
       if (boot_now() - down > std::max<Duration>(down - began, 500ms)) return {};
     }
     return fail(Errc::refused, fmt::format("{} does not answer on link {}", *peer, fmt::join(needed, " or ")),
@@ -247,7 +247,7 @@ class Transition {
                         names_, std::move(change));
   }
 
-  /// Takes the steps up to `installed` back, the last one first.
+  /// Rolls back the steps up to `installed`, in reverse order.
   [[nodiscard]] SetupResult go_back(std::size_t installed, Error cause) const {
     for (std::size_t step = installed; step > 0; --step) {
       const bool safe = step > loaded_ || await_links(step, step - 1);
@@ -270,7 +270,7 @@ class Transition {
   std::size_t loaded_ = 0;           ///< the last step that corosync has loaded
 };
 
-/// `cluster sync` spreads a file that was edited here, so only the other node still has the one to go back to.
+/// `cluster sync` distributes a file that was edited here, so only the other node has the version for a rollback.
 std::vector<NodeFile> files_before_sync(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& own,
                                         std::vector<NodeFile> files) {
   for (const std::string& name : names) {
@@ -297,7 +297,7 @@ void expect_addresses(const Tools& tools, std::string_view conf) {
 }
 
 Result<void> check_reloadable(Nodes& nodes) {
-  if (call_within(question_limit, corosync::is_running) != true) return {};  // the reload explains that
+  if (call_within(question_limit, corosync::is_running) != true) return {};  // the reload reports this error
   const auto file = own_corosync_conf(nodes);
   if (!file) return tl::unexpected{file.error()};
   const auto conf = setup::read_conf(file->content.view());
@@ -321,7 +321,7 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
   if (const auto good = check_against_ring(tools.nodes, names, *before); !good) return failed(good.error());
   Transition transition{tools, names, *before, *after};
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
-  // The file of a node outside the ring may be the reason why it is outside.
+  // Do not roll back to the file of a node outside the ring: that file may be the reason why the node is outside.
   const bool syncs_members = *before == *after && !working_links(tools.nodes, names, *before).empty();
   return transition.run(syncs_members ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
 }

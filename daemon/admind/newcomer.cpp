@@ -20,7 +20,7 @@ std::string cluster_name_on(Nodes& nodes, const std::string& name) {
 }
 
 enum class Standing : std::uint8_t {
-  established,  ///< it has the key, or corosync.conf and another key: `cluster sync` repairs the other file
+  established,  ///< the node has the key, or corosync.conf and another key: `cluster sync` repairs the other file
   keyless,      ///< a node that has lost its key, or a new machine to which corosync.conf was copied
   newcomer,
 };
@@ -59,7 +59,7 @@ Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& 
   const auto self = std::ranges::find_if(names, is_self);
   const auto peer = std::ranges::find_if_not(names, is_self);
   const auto known = peer == names.end() ? std::nullopt : tools.memory.find(*peer);
-  if (self == names.end() || !known) return {};  // change_files() explains these
+  if (self == names.end() || !known) return {};  // change_files() reports these errors
   const auto standing = standing_of(tools.nodes, *peer);
   if (!standing) return tl::unexpected{standing.error()};
   if (*standing == Standing::established) return {};

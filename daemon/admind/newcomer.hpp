@@ -6,8 +6,8 @@
 
 namespace duet::admind {
 
-/// If one of `names` is such a machine: refuses while duetd knows of a predecessor that may still run, and else adds
-/// the nodes' names and keys to `change`, because the machine may know only host names.
+/// If one of `names` is a new machine, refuses while duetd knows of a predecessor that may still run. Otherwise adds
+/// the nodes' names and keys to `change`, because the new machine may know only host names.
 [[nodiscard]] Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& names,
                                           StageChange& change);
 

@@ -35,7 +35,7 @@ Result<void> supply_secrets(Nodes& nodes, Machine& machine, const std::string& p
   return {};
 }
 
-/// Never in place of another key: nothing tells which of two the fence host has.
+/// Never replaces an existing key, because it is unknown which of the two keys the fence host has.
 Result<void> supply_fence_key(Nodes& nodes, Machine& machine, Changes& changes, const std::string& self,
                               const std::string& peer) {
   const auto theirs = digest_on(nodes, peer, FileKind::fence_key);

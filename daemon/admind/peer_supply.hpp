@@ -11,8 +11,8 @@ namespace duet::admind {
 /// An AskChange with this id says "I am back: send what I lack". Every version answers it.
 inline constexpr const char* return_notice = "00000000000000000000000000000000";
 
-/// Blocks. With `announce`, the other node is asked to do the same for this one. A machine that is not paired, or not
-/// in this cluster, gets nothing. After an error it is to be tried again.
+/// Blocks. With `announce`, the other node is asked to supply this node in return. A machine that is not paired, or not
+/// in this cluster, gets nothing. The caller should retry after an error.
 [[nodiscard]] Result<void> supply_peer(Nodes& nodes, Machine& machine, Changes& changes, bool announce);
 
 /// The SHA-256 of a node's file; empty if it has none.

@@ -46,7 +46,7 @@ void add_members(const units::UnitDescription& unit, const UnitLookup& lookup, U
   }
   for (const std::string& wanted : unit.wants) {
     if (!wanted.ends_with(".service") || names_unit(unit.parts, wanted)) continue;
-    // One that starts at boot is meant to run on both nodes.
+    // A wanted service that starts at boot is meant to run on both nodes.
     const auto other = lookup(wanted);
     if (other && other->load_state == "loaded" && starter_at_boot(*other, lookup).empty())
       add_related(fact.strays, wanted);

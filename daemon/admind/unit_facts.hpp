@@ -12,7 +12,7 @@ namespace duet::admind {
 
 using units::UnitLookup;
 
-/// Nothing if systemd does not answer.
+/// Empty if systemd does not answer.
 [[nodiscard]] std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& lookup);
 
 }  // namespace duet::admind

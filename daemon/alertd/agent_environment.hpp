@@ -12,7 +12,7 @@ namespace duet::alertd {
 /// strftime(3) in local time, and %N for nanoseconds; %06N gives the first six digits.
 [[nodiscard]] std::string format_timestamp(const std::string& format, std::int64_t unix_ms);
 
-/// Without PATH and HOME, which the runner adds. `sequence` counts the agents that this node has run.
+/// Omits PATH and HOME, which the runner adds. `sequence` counts the agents that this node has run.
 [[nodiscard]] Attributes agent_environment(const AlertDestination& to, const Notification& notification,
                                            const Origin& origin, std::uint64_t sequence);
 

@@ -20,7 +20,7 @@ namespace duet::alertd {
 namespace {
 
 constexpr std::size_t output_kept = 2048;
-constexpr int reads_per_turn = 16;  // empties a full pipe, and leaves the loop to others if the output never ends
+constexpr int reads_per_turn = 16;  // enough to drain a full pipe; endless output cannot starve the loop
 constexpr int kill_wait_ms = 200;   // a process in an uninterruptible sleep must not hold up the others
 
 std::string last_line_of(const std::string& output) {
@@ -39,7 +39,7 @@ ChildRun::ChildRun(Loop& loop, const Call& call, std::function<void(const ChildE
 
 ChildRun::~ChildRun() {
   if (child_.pid == 0) return;
-  kill(-child_.pid, SIGKILL);  // not reaped yet, so the id is still its own
+  kill(-child_.pid, SIGKILL);  // the child is not reaped yet, so its pid cannot have been reused
   pollfd gone{child_.pidfd.get(), POLLIN, 0};
   poll(&gone, 1, kill_wait_ms);
   static_cast<void>(reap(child_.pidfd));

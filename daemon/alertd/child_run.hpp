@@ -12,16 +12,16 @@
 namespace duet::alertd {
 
 struct ChildEnd {
-  int exit_code = -1;       ///< -1: it did not exit by itself
+  int exit_code = -1;       ///< -1: the program did not exit by itself
   std::string what = {};    ///< "exit status 3", "timed out after 30s"
-  std::string output = {};  ///< its last line on standard output or error, not escaped
+  std::string output = {};  ///< the last line on standard output or error, not escaped
 };
 
 class ChildRun {
  public:
   struct Call {
     std::string program;
-    Attributes environment;  ///< complete
+    Attributes environment;  ///< the whole environment; nothing is inherited
     std::string input;
     Duration timeout{0};
   };

@@ -21,9 +21,9 @@ namespace {
 
 using Done = std::function<void(const DeliveryResult&)>;
 
-constexpr Duration runner_start = 10s;  // beyond the agent's timeout, which the runner enforces
+constexpr Duration runner_start = 10s;  // added to the agent's timeout, which the runner enforces
 
-/// Reports the last result that it was given, from a timer, so that no handler is running when `done` destroys it.
+/// Reports the last given result from a timer, so that no handler is running when `done` destroys this object.
 class LaterResult {
  public:
   LaterResult(Loop& loop, Done done)

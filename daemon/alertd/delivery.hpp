@@ -11,7 +11,7 @@
 
 namespace duet::alertd {
 
-/// Destroying it ends the attempt.
+/// Destroying the handle ends the attempt.
 using Attempt = std::shared_ptr<void>;
 
 /// `done` is called once, from the loop, and may destroy the attempt.

@@ -30,7 +30,7 @@ constexpr std::size_t health_reasons_max = 10;
 constexpr std::size_t details_max = 7000;  // an environment variable has at most limits::parameter_value_length
 constexpr const char* pacemaker_generic_error = "-201";
 
-/// Adds the id and the body. `tag` tells it from others of the same moment.
+/// Adds the id and the body. `tag` distinguishes notifications that have the same time.
 Notification completed(Notification made, const Origin& origin, std::string_view tag, const char* key, Body part) {
   made.id = fmt::format("{}-{}-{}", origin.node, made.unix_ms, tag);
   Body body{{"schema", "duet.alert/1"},       {"id", made.id},

@@ -25,21 +25,21 @@ struct Origin {
 
 struct Notification {
   AlertKind kind{};
-  std::string id = {};  ///< the same in every attempt to deliver it
+  std::string id = {};  ///< the same in every delivery attempt
   std::int64_t unix_ms = 0;
   std::uint64_t event = 0;    ///< number of the event that it reports; 0: none
   std::string text = {};      ///< one line
-  Attributes variables = {};  ///< Pacemaker's, without the prefix CRM_alert_
-  std::string details = {};   ///< of a summary or a health change: a line for each event or reason
+  Attributes variables = {};  ///< Pacemaker's alert variables, without the prefix CRM_alert_
+  std::string details = {};   ///< in a summary or a health change: one line for each event or reason
   std::string body = {};      ///< JSON, schema duet.alert/1
 };
 
-/// For the events that Pacemaker has an alert for: the end of an operation, a node that is a member or lost, and the
-/// result of a fencing.
+/// Empty unless Pacemaker has an alert for the event: the end of an operation, a node that becomes a member or is lost,
+/// or the result of a fencing.
 [[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view);
 [[nodiscard]] Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
                                                cli::Health health, const std::vector<cli::HealthReason>& reasons);
-/// An empty value: the attribute was removed.
+/// An empty `value` means that the attribute was removed.
 [[nodiscard]] Notification attribute_notification(const ClusterView& view, const Node& node, const std::string& name,
                                                   const std::string& value);
 [[nodiscard]] Notification test_notification(const Origin& origin, std::int64_t unix_ms);
@@ -48,10 +48,10 @@ struct Notification {
 struct Burst {
   Origin origin = {};
   std::vector<Notification> items = {};
-  std::string failover = {};                   ///< the sentence of `duet events`, if a node was fenced or was to be
-  std::optional<std::int64_t> served_ms = {};  ///< likewise: how long the service took to return
+  std::string failover = {};                   ///< the sentence of `duet events`, if a fencing was done or due
+  std::optional<std::int64_t> served_ms = {};  ///< in a failover: how long the service took to return
 };
-/// One notification for the items of these kinds; none if there are none. A single item stands for itself.
+/// One notification for the items of these kinds, if any. A single item outside a failover is returned unchanged.
 [[nodiscard]] std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKind>& kinds);
 
 }  // namespace duet::alertd

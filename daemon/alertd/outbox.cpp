@@ -48,7 +48,7 @@ void Outbox::enqueue(const ObjectId& destination, const Notification& notificati
   if (total > total_max || length(*longest) > queue_max) drop_one(longest->first);
 }
 
-/// The oldest notification that is not about a fencing, if there is one. The first may be on its way.
+/// Drops the oldest notification, preferring one that is not about a fencing. Skips one that is being delivered.
 void Outbox::drop_one(const ObjectId& destination) {
   Queue& queue = queues_.at(destination);
   const auto first = queue.waiting.begin() + (routes_.at(destination).busy ? 1 : 0);
@@ -78,7 +78,7 @@ void Outbox::finished(const ObjectId& destination, const DeliveryResult& result,
   if (found == routes_.end() || !std::exchange(found->second.busy, false)) return;
   Route& route = found->second;
   Queue& queue = queues_.at(destination);
-  // A failure makes the health WARNING, and the notification of that must not erase the failure again.
+  // A failed delivery makes the health WARNING. Delivering that health notification must not clear the failure.
   const bool proves_nothing = queue.waiting.front().kind == AlertKind::health && !queue.failure_is_retried;
   if (!result.error.empty() || !proves_nothing) {
     queue.failure = result.error;

@@ -14,16 +14,16 @@ namespace duet::alertd {
 
 struct DeliveryResult {
   std::string error = {};  ///< empty: delivered
-  bool retry = false;      ///< otherwise the notification is discarded
-  Duration pause{0};       ///< before the retry, as the receiver asks
+  bool retry = false;      ///< false: the notification is removed from the queue
+  Duration pause{0};       ///< the delay that the receiver requests before the retry
 };
 
-/// What is stored of one destination.
+/// The persistent state of one destination.
 struct Queue {
   std::deque<Notification> waiting = {};
   std::string failure = {};
   bool failure_is_retried = false;
-  bool overflowed = false;  ///< since it was last empty
+  bool overflowed = false;  ///< a notification was dropped since the queue was last empty
 };
 using Queues = std::map<ObjectId, Queue>;
 
@@ -41,16 +41,16 @@ class Outbox {
     Notification notification;
   };
 
-  /// Discards the queues of destinations that are gone or disabled. A changed one starts again without its failure.
+  /// Discards the queues of removed or disabled destinations. Clears the failure and backoff of changed destinations.
   void configure(const std::vector<Alert>& alerts);
-  /// After the first configure().
+  /// Call after the first configure().
   void restore(Queues queues);
   void add(const News& news);
 
   /// The deliveries to begin now, one at a time for each destination, so that their order is kept.
   [[nodiscard]] std::vector<Delivery> take_due(Instant now);
   void finished(const ObjectId& destination, const DeliveryResult& result, Instant now);
-  /// The result of `duet alert test`.
+  /// Records the result of `duet alert test`.
   void tested(const ObjectId& destination, const std::string& error);
 
   [[nodiscard]] const Queues& queues() const { return queues_; }

@@ -17,7 +17,7 @@ using ProgramBody = std::function<Result<void>(Loop& loop, UniqueFd listener, co
 /// Handles --help, --version and signals, opens the log, and returns the exit status.
 [[nodiscard]] int run_program(int argc, char** argv, const char* name, const char* purpose, const ProgramBody& body);
 
-/// Root, and those of these users that exist.
+/// The user ids of root and of each of `users` that exists.
 [[nodiscard]] std::vector<uid_t> root_and(const std::vector<std::string>& users);
 
 }  // namespace duet::alertd

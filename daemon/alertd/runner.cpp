@@ -16,7 +16,7 @@ namespace duet::alertd {
 
 namespace {
 
-/// Empty: it can be run.
+/// Why the agent cannot be run; empty if it can.
 std::string agent_refusal(const std::string& path) {
   if (!path.starts_with('/')) return "the agent's path is not absolute";
   const auto file = open_unprivileged_agent(path);

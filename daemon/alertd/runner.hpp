@@ -16,7 +16,7 @@ namespace duet::alertd {
 
 class Runner {
  public:
-  /// `clients`: the users that may ask. `environment`: of every agent, unless its options override it.
+  /// `clients`: the users that may send requests. Every agent gets `environment`, unless its options override it.
   static Result<std::unique_ptr<Runner>> create(Loop& loop, UniqueFd listener, std::vector<uid_t> clients,
                                                 Attributes environment);
   [[nodiscard]] bool is_idle() const { return server_->connections() == 0; }

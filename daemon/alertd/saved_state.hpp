@@ -31,7 +31,7 @@ struct SavedState {
 
 [[nodiscard]] std::string to_text(const AlertSetup& setup);
 [[nodiscard]] std::string to_text(const SavedState& state);
-/// Error of both: malformed. It does not repeat the text, which holds secrets.
+/// Both parsers fail with malformed. The error does not quote the text, which holds secrets.
 [[nodiscard]] Result<AlertSetup> parse_setup(std::string_view text);
 [[nodiscard]] Result<SavedState> parse_state(std::string_view text);
 

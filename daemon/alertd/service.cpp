@@ -21,7 +21,7 @@ namespace {
 constexpr const char* state_file = "state.json";
 constexpr std::size_t state_file_max = std::size_t{96} * 1024 * 1024;  // full queues of the longest summaries
 constexpr Duration fetch_retry = 5s;
-constexpr Duration recheck = 30s;  // of an agent that cannot run, or a secret that is missing
+constexpr Duration recheck = 30s;  // interval for rechecking an unusable agent or a missing secret
 constexpr Duration check_timeout = 5s;
 
 std::string sentence(const Error& error) {
@@ -149,7 +149,7 @@ void Service::fetch_setup() {
     next_fetch_ = boot_now() + fetch_retry;
     return;
   }
-  // It is at least as new as the view.
+  // The fetched setup is at least as new as the view.
   if (follower_.live()) setup_of_ = follower_.view()->committed.position;
   const bool first = std::exchange(fetched_at_, boot_now()) == Instant{};
   if (*setup == setup_ && !first) return;
@@ -166,7 +166,7 @@ void Service::adopt(AlertSetup setup) {
   changed();
 }
 
-/// So that an agent that is missing on this node shows before it is needed.
+/// Checks the agents in advance, so that one that is missing on this node is reported before an alert needs it.
 void Service::check_agents() {
   next_check_ = boot_now() + recheck;
   unusable_agents_.clear();
@@ -261,7 +261,7 @@ void Service::publish() {
   }
   if (problems == published_) return;
   published_ = std::move(problems);
-  // A copy, because sending to a client that has gone removes it.
+  // Iterate over a copy, because sending to a disconnected client removes it from `watchers_`.
   for (const ipc::ConnectionId client : std::set{watchers_}) server_->send(client, encode(AlertReply{published_}));
 }
 

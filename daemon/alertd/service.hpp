@@ -17,7 +17,7 @@ namespace duet::alertd {
 
 class Service {
  public:
-  /// Stops the loop when no alert is configured and no client is connected. Errors: of the directory and the listener.
+  /// The service stops the loop when it has no alert and no client. Fails if the directory or the listener is unusable.
   static Result<std::unique_ptr<Service>> create(Loop& loop, UniqueFd listener, Settings settings);
   Service(const Service&) = delete;
   Service& operator=(const Service&) = delete;
@@ -62,7 +62,7 @@ class Service {
   std::string storage_error_;
   std::vector<AlertResult> published_;
   Instant next_fetch_;
-  Instant next_check_;  ///< of agents that cannot run
+  Instant next_check_;  ///< when the unusable agents are checked again
   Instant fetched_at_;
   Instant needed_at_;
   std::unique_ptr<ipc::Server> server_;

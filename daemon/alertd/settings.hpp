@@ -17,17 +17,17 @@ namespace duet::alertd {
 struct Settings {
   FollowOptions follow = {};
   std::string state_directory = "/var/lib/duet-alertd";
-  /// Without it the cluster has been destroyed, and so have its alerts.
+  /// If this file is missing, the cluster has been destroyed and its alerts are discarded.
   std::string corosync_conf = "/etc/corosync/corosync.conf";
   std::string runner_socket = alert_runner_socket_path;
   std::string webhook_program = "/usr/libexec/duet/duet-webhook";
   Attributes webhook_environment = {};  ///< the proxy settings
-  std::vector<uid_t> trusted = {0};     ///< these own the runner's socket, and may connect to ours
+  std::vector<uid_t> trusted = {0};     ///< users that may own the runner's socket and connect to duet-alertd
   gid_t admin_group = static_cast<gid_t>(-1);
   /// Blocks, for a few seconds at most.
   std::function<Result<AlertSetup>()> fetch_setup = {};
   Duration tick = 1s;
-  /// From a change to the write of the state. A crash in between only repeats notifications.
+  /// The delay between a change and the write of the state. A crash in between only repeats notifications.
   Duration save_delay = 2s;
   Duration idle_exit = 5s;
 };

@@ -12,10 +12,10 @@ namespace duet::alertd {
 
 namespace {
 
-/// The first alert's commit starts this daemon, and what follows from that commit is reported already.
+/// The commit of the first alert starts this daemon. Reporting begins after the last commit if it is this recent.
 constexpr std::int64_t recent_commit_ms = 60'000;
 
-/// The coordinator, unless it is leaving and the other node stays.
+/// The node that reports for the whole cluster: the coordinator, unless it is leaving and the other node stays.
 std::optional<NodeId> speaker_of(const ClusterState& state) {
   const auto coordinator = state.coordinator();
   if (!coordinator || !state.nodes.at(*coordinator).leaving) return coordinator;
@@ -25,7 +25,7 @@ std::optional<NodeId> speaker_of(const ClusterState& state) {
   return coordinator;
 }
 
-/// A fencing that has failed is retried without end, which must not hold back the news of it.
+/// A failed fencing counts as rest: it is retried indefinitely, and the retries must not delay its notification.
 bool is_at_rest(const ClusterView& view) {
   const auto first_attempt = [](const FencingProgress& fencing) { return fencing.last_error.empty(); };
   if (!view.fencing.empty()) return std::ranges::none_of(view.fencing, first_attempt);
@@ -91,7 +91,7 @@ void Tracker::place_cursor(const ClusterView& view, const std::vector<ClusterEve
     const ClusterEvent* same = find_event(history, progress_.event);
     const bool dropped = same == nullptr && !history.empty() && history.back().number > progress_.event;
     if (dropped || (same != nullptr && same->unix_ms == progress_.event_ms)) return;
-    // A power cut took the end of the history, so its numbers are used again.
+    // A power cut has truncated the history and event numbers are being reused, so find the position by time.
     for (const ClusterEvent& event : history) {
       if (event.unix_ms <= progress_.event_ms) last = &event;
     }
@@ -100,12 +100,12 @@ void Tracker::place_cursor(const ClusterView& view, const std::vector<ClusterEve
   progress_.event_ms = last != nullptr ? last->unix_ms : 0;
 }
 
-/// An operation is reported by the node that ran it, a node by the other node, and a fencing by the node that fenced,
-/// which is the only one that has its events.
+/// An operation is reported by the node that ran it, and a node's membership by its peer. A fencing is reported by the
+/// node that fenced, because only that node has the fencing's events.
 void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std::vector<ClusterEvent>& history) {
   const bool own = event.node == view.self;
   if (event.step == EventStep::to_be_fenced && !own) {
-    // The node whose failure has it fenced may be off before it can report that failure.
+    // A node that is fenced for a resource failure may be powered off before it can report that failure.
     const ClusterEvent* cause = find_event(history, event.cause);
     const bool failure = cause != nullptr && cause->kind == EventKind::resource && cause->node == event.node;
     if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt) each_.push_back(std::move(*repeated));

@@ -15,11 +15,11 @@ namespace duet::alertd {
 /// What has been reported so far. It is stored, so that a restart neither repeats nor skips anything.
 struct Progress {
   bool started = false;
-  std::uint64_t event = 0;      ///< the last one that was looked at
-  std::int64_t event_ms = 0;    ///< its time, which shows whether that number still means the same event
+  std::uint64_t event = 0;      ///< number of the last processed event
+  std::int64_t event_ms = 0;    ///< time of that event, to detect a reused number
   std::string peer_state = {};  ///< "member", "lost", or empty
   std::string health = {};
-  bool sent_unknown = false;  ///< then this node also sends the end of that state
+  bool sent_unknown = false;  ///< this node has reported health UNKNOWN, so it also reports the end of that state
   bool handed_over = false;   ///< this node left the cluster cleanly, and the other one reports that
   std::map<std::string, Attributes> attributes = {};  ///< by node
   friend bool operator==(const Progress&, const Progress&) = default;
@@ -27,29 +27,29 @@ struct Progress {
 
 struct News {
   std::vector<Notification> each = {};  ///< for destinations that get every notification
-  std::optional<Burst> burst = {};      ///< for those that get summaries
+  std::optional<Burst> burst = {};      ///< for destinations that get summaries
 };
 
 class Tracker {
  public:
-  /// A health must last this long to be reported. UNKNOWN is normal while duetd restarts or the node boots.
+  /// A health state must last this long to be reported. UNKNOWN is normal while duetd restarts or the node boots.
   static constexpr Duration health_hold = 3s;
   static constexpr Duration unknown_hold = 15s;
-  /// A burst ends when the cluster is at rest and has had no event for so long, but no later than the second time.
+  /// A burst ends when the cluster is at rest and has had no event for `burst_quiet`, or after `burst_max`.
   static constexpr Duration burst_quiet = 3s;
   static constexpr Duration burst_max = 60s;
 
   Tracker() = default;
   Tracker(Progress progress, std::vector<Notification> pending, Instant now);
 
-  /// `history` is all that duetd keeps. `reconnected`: it may not be the history of the previous call.
+  /// `history`: all events that duetd keeps. If `reconnected`, it may not continue the history of the previous call.
   [[nodiscard]] News see(Instant now, const ClusterView& view, const std::vector<ClusterEvent>& history,
                          bool reconnected);
   /// To be called about once a second while duetd cannot be reached.
   [[nodiscard]] News miss(Instant now, WallTime wall, const Origin& origin);
 
   [[nodiscard]] const Progress& progress() const { return progress_; }
-  /// The burst so far.
+  /// The notifications of the unfinished burst.
   [[nodiscard]] const std::vector<Notification>& pending() const { return burst_.items; }
 
  private:
@@ -63,11 +63,11 @@ class Tracker {
 
   Progress progress_;
   Instant now_;
-  bool speaks_ = true;  ///< for the cluster as a whole
+  bool speaks_ = true;  ///< this node reports for the cluster as a whole
   std::optional<Instant> health_differs_since_;
   bool differs_as_unknown_ = false;
   Burst burst_;
-  bool burst_is_own_ = false;  ///< it has a health change that only this node sees
+  bool burst_is_own_ = false;  ///< the burst has a health change that only this node sees
   Instant burst_began_;
   Instant last_event_;
   std::vector<Notification> each_;

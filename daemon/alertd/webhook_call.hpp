@@ -8,7 +8,7 @@
 
 namespace duet::alertd {
 
-// The environment, which other users cannot read. All but the URL may be missing.
+// Parameters are passed in the environment, which other users cannot read. Only the URL is required.
 inline constexpr const char* webhook_url = "DUET_WEBHOOK_URL";
 inline constexpr const char* webhook_secret = "DUET_WEBHOOK_SECRET";
 inline constexpr const char* webhook_token = "DUET_WEBHOOK_TOKEN";

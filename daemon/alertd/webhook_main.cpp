@@ -64,7 +64,7 @@ std::size_t keep_error_body(char* data, std::size_t /*size*/, std::size_t count,
   return status_of(answer->curl) < 300 || answer->body.size() >= answer_read ? 0 : count;
 }
 
-/// One line. Error pages repeat the request, and the health shows this text to everyone.
+/// A one-line excerpt without credentials: error pages echo the request, and every reader of the health sees this text.
 std::string excerpt(std::string body) {
   const std::string url = setting(webhook_url);
   const std::string path = url.substr(std::min(url.find_first_of("/?", url.find("//") + 2), url.size()));
@@ -114,7 +114,7 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
   };
   set(CURLOPT_ERRORBUFFER, error.data());
   set(CURLOPT_URL, setting(webhook_url).c_str());
-#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates the other form
+#if LIBCURL_VERSION_NUM >= 0x075500  // 7.85 deprecates CURLOPT_PROTOCOLS
   set(CURLOPT_PROTOCOLS_STR, "http,https");
 #else
   set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});

@@ -19,9 +19,9 @@ class CrashLoop {
   [[nodiscard]] Duration wait(Instant now) const;
   /// This process counts as a crash from here on, unless clear() follows.
   void begin_attempt(Instant now);
-  /// The peer is in the group. `time_to_fence`: what it needs for a node whose duetd stays away.
+  /// Call when the peer is in the group. `time_to_fence`: how long the peer takes to fence a node without duetd.
   void met_peer(Instant now, Duration time_to_fence);
-  /// This process has done its work, or ends on request.
+  /// Resets the crash count. Call when this process has done its work, or ends on request.
   void clear();
   void stay_out_until(Instant end);
 
@@ -29,7 +29,7 @@ class CrashLoop {
   void store();
 
   RunRecord record_;
-  std::uint32_t attempts_ = 0;  ///< in a row
+  std::uint32_t attempts_ = 0;  ///< consecutive attempts since the last reset
   Instant first_attempt_;
   Instant last_attempt_;
   Instant out_until_;

@@ -55,7 +55,7 @@ Fitness check_disks(const std::string& state_directory, bool writes) {
 }  // namespace
 
 std::optional<Impairment> judge_space(Ability ability, const std::string& path, const struct statvfs& space) {
-  // The unit's sandbox makes all other folders read-only.
+  // Only the state directory is tested for this, because the unit's sandbox makes all others read-only.
   if (ability == Ability::store && (space.f_flag & ST_RDONLY) != 0) return Impairment{ability, path + " is read-only"};
   // A total of 0 means that the file system has no such limit.
   const auto bytes_below = [&](std::uint64_t limit) {
@@ -64,7 +64,7 @@ std::optional<Impairment> judge_space(Ability ability, const std::string& path, 
   const auto inodes_below = [&](std::uint64_t limit) {
     return space.f_favail < std::min<std::uint64_t>(limit, space.f_files / 10);
   };
-  const bool needed_later = ability == Ability::join;  // by corosync, for its next ring or client
+  const bool needed_later = ability == Ability::join;  // corosync needs the space for its next ring or client
   if (bytes_below(bytes_when_full)) return Impairment{ability, path + " is full", needed_later};
   if (inodes_below(inodes_when_full)) return Impairment{ability, path + " has no free inodes", needed_later};
   if (bytes_below(bytes_enough)) return Impairment{ability, path + " is almost full", true};
@@ -90,7 +90,7 @@ void DiskWatch::poll() {
   const auto task = std::make_shared<std::packaged_task<Fitness()>>(
       [directory = state_directory_, writes] { return check_disks(directory, writes); });
   check_ = task->get_future();
-  static WorkerPool* const checker = new WorkerPool{1, 1};  // never taken down: it may hang with the disk
+  static WorkerPool* const checker = new WorkerPool{1, 1};  // never destroyed: its thread may hang on the disk
   if (!checker->run([task] { (*task)(); })) check_ = {};
 }
 

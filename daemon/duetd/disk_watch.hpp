@@ -31,7 +31,7 @@ class DiskWatch {
   std::function<void(const Fitness&)> changed_;
   Timer timer_;
   std::future<Fitness> check_;
-  int polls_waited_ = 0;  ///< for `check_`; counted, because a pause of the whole machine is no fault of the disk
+  int polls_waited_ = 0;  ///< polls spent on `check_`; not a time, so that a paused machine is not a disk fault
   int checks_until_write_ = 0;
   Fitness reported_;
 };

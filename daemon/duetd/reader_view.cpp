@@ -13,7 +13,7 @@ ClusterView reader_view(ClusterView view) {
         primitive.agent.text() == "ocf:pacemaker:attribute";  // the health needs its attribute's name
     std::erase_if(primitive.parameters, [&](const auto& parameter) { return !is_marker || parameter.first != "name"; });
   }
-  // The other parameters say which nodes a device can fence.
+  // Devices keep their non-secret parameters, which say which nodes they can fence.
   const auto secret = [](const auto& attribute) { return is_secret(attribute.first); };
   for (FenceDevice& device : view.effective.devices) std::erase_if(device.parameters, secret);
   for (Node& node : view.effective.nodes) std::erase_if(node.attributes, secret);
@@ -24,7 +24,7 @@ ClusterView reader_view(ClusterView view) {
   for (auto& [id, node] : view.state.nodes) {
     if (node.fitness.readiness) node.fitness.readiness->files.clear();  // a digest would confirm a guess of a key
   }
-  view.committed.config = view.effective;                               // equal ones are sent once
+  view.committed.config = view.effective;                               // equal configurations are sent only once
   view.committed.command = hide_webhook_paths(view.committed.command);  // an older version may have made the commit
   view.committed.hash.clear();
   view.committed.previous_hash.clear();

@@ -28,7 +28,7 @@ std::vector<const ConfigEntry*> usable_entries(const StoreImage& image) {
   return entries;
 }
 
-/// Only corosync knows the own node id. Until it answers, the host name is the best guess, and only for display.
+/// Only corosync knows the local node id. Until it answers, the node is guessed from the host name, for display only.
 const Node* node_of_host(const ClusterConfig& config, std::string_view host_name) {
   if (const Node* const exact = config.node(host_name)) return exact;
   const auto first_label = [](std::string_view name) { return name.substr(0, name.find('.')); };

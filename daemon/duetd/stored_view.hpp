@@ -11,7 +11,7 @@
 
 namespace duet {
 
-/// The newest `count` commits, newest last. None of a store that is corrupt or whose branch was discarded.
+/// The newest `count` commits, newest last. Empty if the store is corrupt or its branch was discarded.
 [[nodiscard]] HistoryReply stored_history(const StoreImage& image, const GetHistory& wanted);
 
 /// The stored configuration with its emergency changes; the state of every node and resource is unknown. If

@@ -26,7 +26,7 @@ constexpr const char* main_unit = "duetd.service";
 constexpr const char* executor_unit = "duet-execd.service";
 constexpr const char* executor_socket = "duet-execd.socket";
 
-/// Returns the process, or nothing if it has ended. systemd sets MAINPID only while it runs.
+/// Returns a pidfd of duetd, which is empty if duetd has ended. systemd sets MAINPID only while duetd runs.
 UniqueFd signal_duetd(int signal) {
   const char* const text = std::getenv("MAINPID");
   const auto pid = parse_number<unsigned>(text == nullptr ? "" : text);
@@ -70,7 +70,7 @@ void reload_duetd() {
   units::DirectManager{}.queue("RestartUnit", main_unit, "fail");
 }
 
-/// A running duetd goes on serving the socket, and would be unreachable without the file.
+/// Removes the socket file unless duetd runs: it still serves the socket, and would be unreachable without the file.
 void stop_socket(const char* path) {
   const std::string state = units::DirectManager{}.active_state(main_unit);
   if (state == "active") {

@@ -34,7 +34,7 @@ log::Level level_of_line(const AgentLine& line, bool failed) {
   return failed ? log::Level::warning : log::Level::info;
 }
 
-/// Without digits: times and process ids differ in every call.
+/// The hash ignores digits, because times and process ids differ in every call.
 std::size_t hash_of_call(const std::vector<AgentLine>& lines, bool failed) {
   std::string text{failed ? "!" : ""};
   for (const AgentLine& line : lines) text += line.text;

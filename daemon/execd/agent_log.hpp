@@ -19,12 +19,12 @@ class AgentLog {
     std::string subject;  ///< resource or fence agent
     std::string action;
     bool recurring = false;  ///< the same output as last time is not logged again
-    bool failed = false;     ///< has an allowance of its own, which a talkative monitor does not use up
+    bool failed = false;     ///< failed calls have their own rate limit, which a verbose monitor does not use up
   };
   using Sink = std::function<void(log::Level, std::string_view)>;
   explicit AgentLog(Sink sink = log::write) : sink_{std::move(sink)} {}
 
-  /// `output` must be free of secrets. At most 40 lines of a call, and 100 a minute of a subject.
+  /// `output` must be free of secrets. Logs at most 40 lines per call, and 100 lines a minute per subject.
   void write(const Call& call, std::string_view output, Instant now);
 
  private:

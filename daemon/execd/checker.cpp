@@ -94,7 +94,7 @@ void Checker::read_reports() {
 void Checker::take(const CheckReport& report) {
   const CheckTally before = tally_;
   tally_.take(report);
-  // First, so that duetd knows whether the check has ever passed when the monitor fails.
+  // Report the warning before the verdict, so that duetd knows whether the check ever passed when the monitor fails.
   if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready() ||
       tally_.has_passed() != before.has_passed() || tally_.failure() != before.failure())
     hooks_.warning_changed();
@@ -106,7 +106,7 @@ void Checker::expect_report() {
   silence_.arm_in(check_->interval + check_->timeout);
 }
 
-/// In two steps, because the whole machine may have been paused during the first.
+/// The timeout has two stages, because the whole machine may have been paused during the first.
 void Checker::notice_silence() {
   if (std::exchange(overdue_, true)) return retry_later("duet-service-check reports nothing");
   silence_.arm_in(checker_slack);

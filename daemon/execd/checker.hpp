@@ -11,7 +11,7 @@
 
 namespace duet::execd {
 
-/// Pure.
+/// Derives the state of a service from the reports of its check. Pure.
 class CheckTally {
  public:
   CheckTally(const ServiceCheck& check, Instant now)
@@ -22,7 +22,7 @@ class CheckTally {
   [[nodiscard]] bool has_passed() const { return has_passed_; }
   /// Why the service counts as failed; empty if it does not.
   [[nodiscard]] const std::string& failure() const { return failure_; }
-  /// Why nothing is known about it; empty if the check works.
+  /// Why the check cannot run; empty if it can.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
   /// Why the attempts fail; empty once one has passed.
   [[nodiscard]] const std::string& not_ready() const { return not_ready_; }
@@ -45,7 +45,7 @@ class Checker {
     std::function<void()> warning_changed;
     std::function<void(UniqueFd pidfd)> killed;  ///< the process is still to be reaped
   };
-  /// Begins from the loop. The hooks must not destroy the object.
+  /// The check is started later, from the loop. The hooks must not destroy the object.
   Checker(Loop& loop, const std::string& program, const Attributes& settings, Hooks hooks);
   Checker(const Checker&) = delete;
   Checker& operator=(const Checker&) = delete;

@@ -28,7 +28,7 @@ CorosyncKeeper::CorosyncKeeper(Loop& loop, units::UnitManager& units, std::funct
                               .lost = [] {}});
 }
 
-/// Whoever stops corosync on purpose stops duetd with it.
+/// A deliberate stop of corosync stops duetd too, so corosync is restarted only while duetd is active.
 void CorosyncKeeper::check() {
   if (held_back_()) return check_.arm_in(corosync_restart_delay);
   if_settled(corosync_unit, true, [this] { if_settled(duetd_unit, false, [this] { start(); }); });

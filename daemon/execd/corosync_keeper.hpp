@@ -12,12 +12,12 @@ namespace duet::execd {
 
 class CorosyncKeeper {
  public:
-  /// Nothing is started while `held_back` says so.
+  /// corosync is not started while `held_back` returns true.
   CorosyncKeeper(Loop& loop, units::UnitManager& units, std::function<bool()> held_back);
 
  private:
   void check();
-  /// Calls `then` if the unit has no job, and is down or active as `down` says.
+  /// Calls `then` if the unit has no job and is in the wanted state: down if `down` is set, otherwise active.
   void if_settled(const char* unit, bool down, const std::function<void()>& then);
   void start();
 

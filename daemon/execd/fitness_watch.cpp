@@ -11,7 +11,7 @@ namespace duet::execd {
 namespace {
 
 constexpr Duration execution_test_pause = 1s;
-constexpr Duration routine_test_interval = 10s;  ///< an idle node must know before something is moved to it
+constexpr Duration routine_test_interval = 10s;  ///< an idle node must find a fault before a resource moves to it
 constexpr Duration execution_test_timeout = 10s;
 constexpr Duration ping_interval = 2s;
 constexpr int pings_until_unreachable = 2;
@@ -73,7 +73,7 @@ void FitnessWatch::end_test(const std::string& fault) {
 
 void FitnessWatch::ping_systemd() {
   next_ping_.arm_in(ping_interval);
-  changed_(fitness_);  // a sign of life for duetd
+  changed_(fitness_);  // serves as a heartbeat to duetd
   if (unanswered_ < pings_until_unreachable) {
     ++unanswered_;
   } else {

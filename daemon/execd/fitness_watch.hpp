@@ -15,7 +15,7 @@ namespace duet::execd {
 
 class FitnessWatch {
  public:
-  /// All that is given must outlive the object.
+  /// All reference arguments must outlive the object.
   FitnessWatch(Loop& loop, const Settings& settings, Places& places, units::UnitManager& units,
                std::function<void(const Fitness&)> changed);
 
@@ -26,7 +26,7 @@ class FitnessWatch {
   void set_checks(const Fitness& checks);
   void set_readiness(const std::optional<Readiness>& readiness);
   void set_sbd(const std::optional<SbdReport>& report);
-  /// An agent could not be launched. A trivial program shows whether that holds for all; it is tried until it runs.
+  /// Call when an agent could not be launched. Retries a trivial program until it runs, to see if all launches fail.
   void test_execution();
   [[nodiscard]] bool doubts_execution() const { return test_ || fitness_.lacks(Ability::execute); }
 
@@ -43,7 +43,7 @@ class FitnessWatch {
   std::function<void(const Fitness&)> changed_;
   Fitness fitness_;
   std::unique_ptr<Supervised> test_;
-  int unanswered_ = 0;  ///< counted, not timed: a pause of the whole machine is not systemd's silence
+  int unanswered_ = 0;  ///< pings are counted, not timed, so that a paused machine is not blamed on systemd
   Timer next_test_;
   Timer next_ping_;
 };

@@ -8,7 +8,7 @@ namespace duet::execd {
 
 namespace {
 
-/// systemctl has queued all of its jobs by then. If it has not, duet-unit-hook starts another executor.
+/// One systemctl command queues all of its jobs within this time. If not, duet-unit-hook starts another executor.
 constexpr Duration same_command = 300ms;
 constexpr Duration duetd_poll = 50ms;
 constexpr Duration systemd_patience = 5s;

@@ -24,21 +24,21 @@ class LostCarriers {
                Duration grace = usual_grace)
       : loop_{loop}, returns_{returns}, hint_{std::move(hint)}, read_{std::move(read)}, grace_{grace} {}
 
-  /// No address ends the watch.
+  /// An empty `address` ends the watch of the resource.
   void set(const ObjectId& resource, const std::optional<net::IpAddress>& address);
   void clear();
-  /// Links or addresses have changed.
+  /// Call when links or addresses have changed.
   void look();
-  /// Why this operation fails although its agent is content; empty if it does not.
+  /// Why this operation must fail even if its agent reports success; empty if there is no reason.
   [[nodiscard]] std::string objection(const RunAgent& order);
-  /// After NetworkReturns has been told, which only guesses the interface.
+  /// Call after NetworkReturns::operation_ended(): this replaces the interface guessed there with the actual one.
   void operation_ended(const RunAgent& order);
 
  private:
   struct Failure {
     net::IpAddress address;
     std::string link;
-    bool fresh = true;  ///< of the operation that is ending
+    bool fresh = true;  ///< the failure belongs to the operation that is ending
   };
 
   Loop& loop_;
@@ -47,9 +47,9 @@ class LostCarriers {
   NetworkReturns::Reader read_;
   Duration grace_;
   std::map<ObjectId, net::IpAddress> watched_;
-  std::map<std::string, Instant> dead_since_;  ///< by link, so that a restart of the address earns no new grace
-  std::map<ObjectId, Timer> lost_;             ///< armed during the grace
-  std::map<ObjectId, Failure> failed_;         ///< until the next start has ended
+  std::map<std::string, Instant> dead_since_;  ///< by link, so that restarting an address does not renew the grace
+  std::map<ObjectId, Timer> lost_;             ///< each timer is armed during the grace period
+  std::map<ObjectId, Failure> failed_;         ///< kept until the resource's next start has ended
 };
 
 }  // namespace duet::execd

@@ -24,11 +24,11 @@ class NetworkReturns {
 
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
-  /// It has failed for want of this interface.
+  /// Waits for the interface `nic`, whose loss has made the resource fail.
   void await(const ObjectId& resource, const net::IpAddress& address, const std::string& nic);
-  /// It has failed here, perhaps before this process began.
+  /// Waits for the network, if it is missing, of a resource that has failed here, perhaps before this process began.
   void await_if_missing(const WatchResource& failed);
-  /// Links or addresses have changed.
+  /// Call when links or addresses have changed.
   void look();
   /// The caller must watch the network while this is true.
   [[nodiscard]] bool is_waiting() const { return !awaited_.empty(); }
@@ -43,7 +43,7 @@ class NetworkReturns {
 
   Hint hint_;
   Reader read_;
-  std::set<ObjectId> missing_at_begin_;  ///< it may be back before the agent has ended
+  std::set<ObjectId> missing_at_begin_;  ///< recorded because the network may return before the agent ends
   std::map<ObjectId, Needed> awaited_;
 };
 

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-// After sys/mount.h, which before glibc 2.36 cannot follow it.
+// This header must come after sys/mount.h: the reverse order does not compile before glibc 2.36.
 #include <linux/mount.h>
 
 #include <cerrno>
@@ -23,7 +23,7 @@ namespace duet::execd {
 
 namespace {
 
-/// Only a limit: memory is taken as it is used. A thousand results with the longest output need half of it.
+/// The size is only a limit: tmpfs allocates on use. A thousand results with the longest output need half of it.
 constexpr const char* own_space_size = "256m";
 
 // The mount API is called through syscall(): glibc has its wrappers from 2.36 on, and RHEL 9 has 2.34.

@@ -8,10 +8,10 @@
 
 namespace duet::execd {
 
-/// Does nothing if `directory` is a mount point. Its files move along, in one step. Errors: busy (it has a
-/// subdirectory, in which a supervisor may still write), storage.
+/// Mounts a tmpfs on `directory`, unless it is a mount point. Its files move to the tmpfs atomically. Errors: busy (it
+/// has a subdirectory, in which a supervisor may still write), storage.
 [[nodiscard]] Result<void> give_own_space(const std::string& directory);
-/// The same for the temporary files of agents, but only while there are none: others may have them open.
+/// Mounts a tmpfs for the agents' temporary files, but only while there are none: other processes may have them open.
 [[nodiscard]] Result<void> give_agents_own_space();
 
 }  // namespace duet::execd

@@ -14,7 +14,7 @@ namespace duet::execd {
 
 class PausedTriggers {
  public:
-  /// No resource id begins with a dot, so the directory takes the place of no record of LastStarts.
+  /// No resource id begins with a dot, so the directory's name cannot collide with a record of LastStarts.
   explicit PausedTriggers(const Settings& settings) : directory_{settings.services() + "/.paused/"} {}
 
   /// Records that `trigger` is about to be stopped for the sake of `unit`. A failure is only logged.

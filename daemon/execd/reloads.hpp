@@ -21,13 +21,13 @@ namespace duet::execd {
 class Reloads {
  public:
   using Reply = std::function<void(const ExecReply&)>;
-  /// Everything must outlive the object.
+  /// All reference arguments must outlive the object.
   Reloads(Loop& loop, const Settings& settings, Places& places, const LastStarts& starts, Operations& operations,
           Reply reply);
 
-  /// Runs it as an operation, or answers `not_supported`.
+  /// Runs the reload as an operation, or answers `not_supported`.
   void run(const RunAgent& order);
-  /// The connection has gone. duetd orders again what has not become an operation yet.
+  /// Call when the connection is lost. duetd repeats the reloads that have not become operations yet.
   void end_all();
 
  private:

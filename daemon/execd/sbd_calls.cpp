@@ -17,7 +17,7 @@ namespace duet::execd {
 namespace {
 
 constexpr Duration sbd_call_poll = 50ms;
-constexpr Duration wait_for_all_disks = 1s;  ///< then enough disks will do
+constexpr Duration wait_for_all_disks = 1s;  ///< after this time a write quorum of disks is enough
 constexpr Duration wait_for_enough_disks = 5s;
 constexpr Duration message_search_interval = 500ms;
 
@@ -95,7 +95,7 @@ void SbdCalls::poll() {
     if (auto answer = was_launched ? confirm(call) : prepare(call)) answers.push_back(std::move(*answer));
     if (call.launched && !was_launched) ready.push_back(call.order);
   }
-  // After the loop, because either may end a call.
+  // Reply and launch outside the loop over `calls_`, because either may erase a call.
   for (const RunEnded& answer : answers) {
     calls_.erase(answer.run);
     reply_(answer);
@@ -107,7 +107,7 @@ void SbdCalls::poll() {
 /// The disks are read first: one of them may have died with the target.
 std::optional<RunEnded> SbdCalls::prepare(Call& call) {
   std::vector<std::string> readable;
-  std::optional<Instant> last_asked;  // of the disks that have not answered
+  std::optional<Instant> last_asked;  // start of the latest read that is still unanswered
   for (const SbdDisk& disk : call.report.disks) {
     SbdDiskReader& reader = watch_.reader(disk.path);
     reader.refresh(call.began);

@@ -17,37 +17,37 @@ namespace duet::execd {
 
 class SbdCalls {
  public:
-  /// `watch` must outlive the object. What the agent that `launch` starts replies must be given to pass().
+  /// `watch` must outlive the object. The replies of agents that `launch` starts must be given to pass().
   SbdCalls(Loop& loop, SbdWatch& watch, std::function<void(const RunFenceAgent&)> launch,
            std::function<void(const ExecReply&)> reply);
 
-  /// Any other agent is launched as it is.
+  /// A request for an agent other than fence_sbd is launched unchanged.
   void run(RunFenceAgent order);
   void pass(const ExecReply& reply);
   /// False if there is no such call, or if its agent runs and so must be cancelled too.
   bool cancel(std::uint64_t run);
-  /// Nothing is answered.
+  /// Drops all calls without answering them.
   void end_all() { calls_.clear(); }
 
  private:
   struct Call {
     RunFenceAgent order;
-    SbdReport report;  ///< when the call began
+    SbdReport report;  ///< the state of sbd when the call began
     sbd::Delivery delivery;
     Instant began;
     bool launched = false;
-    std::optional<RunEnded> success = {};  ///< of the agent; held back
+    std::optional<RunEnded> success = {};  ///< the agent's success, withheld until the reset is certain
     Instant succeeded = {};
   };
   void poll();
-  /// These return the answer once there is one.
+  /// prepare() and confirm() return the call's answer once there is one.
   [[nodiscard]] std::optional<RunEnded> prepare(Call& call);
   [[nodiscard]] std::optional<RunEnded> confirm(Call& call);
 
   SbdWatch& watch_;
   std::function<void(const RunFenceAgent&)> launch_;
   std::function<void(const ExecReply&)> reply_;
-  std::map<std::uint64_t, Call> calls_;  ///< that send a message
+  std::map<std::uint64_t, Call> calls_;  ///< only the calls that send a message (reboot, off)
   Timer next_poll_;
 };
 

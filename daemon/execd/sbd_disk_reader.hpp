@@ -18,7 +18,7 @@ class SbdDiskReader {
   struct Reading {
     Instant began;
     Instant ended;
-    Result<sbd::DiskContent> content;  ///< the text of an error fits behind the path
+    Result<sbd::DiskContent> content;  ///< an error's text is worded to follow the disk's path
   };
 
   /// `done` is called from the loop after each read.

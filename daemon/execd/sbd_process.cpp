@@ -75,7 +75,7 @@ std::optional<std::string> sbd_settings_at_start(const Settings& settings, const
   std::error_code error;
   const auto written = std::filesystem::last_write_time(file, error);
   if (!just_started && written > std::filesystem::last_write_time(settings.sbd_pid_file, error)) return std::nullopt;
-  static_cast<void>(replace_file(AT_FDCWD, copy, text));  // without it, only a later change is taken for a fault
+  static_cast<void>(replace_file(AT_FDCWD, copy, text));  // if this fails, a later change merely counts as a fault
   return text;
 }
 

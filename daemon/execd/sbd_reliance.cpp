@@ -28,13 +28,14 @@ void SbdReliance::set(bool relied_on) {
   look();
 }
 
-/// A new sbd does not help: it clears its slot when it starts.
+/// A restarted sbd counts as ended, because it clears its slot at startup and so may miss a message.
 void SbdReliance::look() {
   if (daemon_.empty()) return;
   next_look_.arm_in(1s);
   const auto running = find_sbd(settings_);
   if (running && running->identity == daemon_) return;
-  if (!running && lacks_descriptors() && access(settings_.sbd_pid_file.c_str(), F_OK) == 0) return;  // unreadable only
+  // sbd may still be running: without free descriptors its files cannot be read.
+  if (!running && lacks_descriptors() && access(settings_.sbd_pid_file.c_str(), F_OK) == 0) return;
   if (hooks_.has_duetd()) {
     if (running) remember(running->identity);
   } else if (hooks_.runs_resources()) {

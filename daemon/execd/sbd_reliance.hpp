@@ -14,15 +14,15 @@ namespace duet::execd {
 class SbdReliance {
  public:
   struct Hooks {
-    std::function<bool()> has_duetd;  ///< which tells the peer what has become of sbd
+    std::function<bool()> has_duetd;  ///< a running duetd reports the state of sbd to the peer
     std::function<bool()> runs_resources;
     std::function<void()> reset_node;
   };
-  /// Continues with what an earlier process of this boot was told. `settings` must outlive the object.
+  /// Restores the reliance that an earlier process of this boot recorded. `settings` must outlive the object.
   SbdReliance(Loop& loop, const Settings& settings, Hooks hooks);
 
   void set(bool relied_on);
-  /// Now, and each second while the peer relies on sbd.
+  /// Checks sbd now, and every second while the peer relies on it.
   void look();
 
  private:

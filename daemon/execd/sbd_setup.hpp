@@ -8,7 +8,7 @@
 
 namespace duet::execd {
 
-/// Blocks as long as a disk does. Opens no watchdog.
+/// Blocks while a disk hangs. Opens no watchdog.
 [[nodiscard]] Result<FileState> set_up_sbd(const Settings& settings, const ControlSbd& order);
 
 }  // namespace duet::execd

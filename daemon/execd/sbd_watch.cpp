@@ -12,7 +12,7 @@ namespace duet::execd {
 namespace {
 
 constexpr Duration sbd_look_interval = 1s;
-constexpr Duration sbd_search_interval = 10s;  ///< while it does not run: it starts only with corosync, before duetd
+constexpr Duration sbd_search_interval = 10s;  ///< used while sbd is down; it starts only with corosync, before duetd
 constexpr Duration sbd_read_interval = 10s;    ///< a watcher ends sooner than that when it loses its disk
 constexpr Duration sbd_read_limit = 5s;
 
@@ -50,7 +50,7 @@ void SbdWatch::follow(SbdProcess process) {
     if (!text) daemon_->settings.fault = sbd_settings_changed;
     for (const std::string& path : daemon_->settings.disks) daemon_->disks.push_back({SbdDisk{path}});
   }
-  // That watcher is started anew whenever Pacemaker stops.
+  // Keep the flag once it is set: sbd restarts its Pacemaker watcher whenever Pacemaker stops.
   process.watches_pacemaker = process.watches_pacemaker || daemon_->process.watches_pacemaker;
   daemon_->process = std::move(process);
   const Instant now = boot_now();
@@ -89,7 +89,7 @@ std::string SbdWatch::daemon_fault() const {
   const SbdProcess& process = daemon_->process;
   if (!daemon_->settings.fault.empty()) return daemon_->settings.fault;
   if (process.watchdog.empty()) return "it has no watchdog open";
-  // Beside Pacemaker's watcher, which never finds Pacemaker, corosync's has no effect.
+  // The corosync watcher has no effect if sbd also runs the Pacemaker watcher, which never finds Pacemaker.
   if (process.watches_corosync && !process.watches_pacemaker) {
     return "it watches corosync alone (-c), which keeps a node running that cannot read its disks";
   }

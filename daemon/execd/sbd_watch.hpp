@@ -15,16 +15,16 @@ namespace duet::execd {
 
 class SbdWatch {
  public:
-  /// `settings` must outlive the object. Nothing is looked at before the first look().
+  /// `settings` must outlive the object. Watching begins with the first look().
   SbdWatch(Loop& loop, const Settings& settings, std::function<void(const std::optional<SbdReport>&)> changed);
 
-  /// Now, and from then on regularly.
+  /// Checks sbd now, and periodically from then on.
   void look();
-  /// The same for a duetd that has just started, perhaps right after sbd: it must not get a report from before that.
+  /// Like look(), but drops the last report: a duetd that started right after sbd must not get an older one.
   void look_afresh();
-  /// Empty until it is known.
+  /// Empty until the state of sbd is known.
   [[nodiscard]] const std::optional<SbdReport>& report() const { return report_; }
-  /// It lives as long as this object.
+  /// The reader lives as long as this object.
   [[nodiscard]] SbdDiskReader& reader(const std::string& path);
 
  private:
@@ -40,7 +40,7 @@ class SbdWatch {
     std::vector<Disk> disks = {};
   };
   void follow(SbdProcess process);
-  /// False while the first read for its watcher is under way.
+  /// Returns false while the first read since the disk's watcher appeared is still running.
   bool update(Disk& disk);
   [[nodiscard]] std::string daemon_fault() const;
   void make_report();

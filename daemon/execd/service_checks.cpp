@@ -104,7 +104,7 @@ void ServiceChecks::operation_began(const RunAgent& order) {
   if (order.action == Action::stop || order.action == Action::demote) help_to_stop(order);
 }
 
-/// Whether the service has stopped is still for its agent or systemd to say.
+/// Only sends signals. The agent or systemd still decides whether the service has stopped.
 void ServiceChecks::help_to_stop(const RunAgent& order) {
   const auto check = parse_check(order.meta);
   if (!check) return;

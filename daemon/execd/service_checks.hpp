@@ -19,19 +19,19 @@ class ServiceChecks {
   struct Hooks {
     std::function<void(const ResourceHint&)> hint;
     std::function<void(const Fitness&)> fitness;              ///< the verdicts, and the checks that cannot run
-    std::function<void(const RunAgent&, int signal)> signal;  ///< to all processes of the service
+    std::function<void(const RunAgent&, int signal)> signal;  ///< signals all processes of the service
   };
   ServiceChecks(Loop& loop, std::string program, Hooks hooks);
 
-  /// Empty settings end the check; the same as before change nothing. `unanswered_starts` lengthens the start
+  /// Empty settings end the check, and unchanged settings have no effect. `unanswered_starts` lengthens the start
   /// period of a check that begins now.
   void set(const ObjectId& resource, const Attributes& settings, std::uint32_t unanswered_starts = 0);
   void clear();
-  /// A service is not checked while somebody else restarts it, and gets a new start period afterwards.
+  /// A service is not checked while it is restarted outside the cluster, and gets a new start period afterwards.
   void set_interrupted(const ObjectId& resource, bool interrupted);
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
-  /// Why this operation fails although its agent is content; empty if it does not.
+  /// Why this operation must fail even if its agent reports success; empty if there is no reason.
   [[nodiscard]] std::string objection(const RunAgent& order) const;
 
  private:
@@ -52,7 +52,7 @@ class ServiceChecks {
   Fitness reported_{.checks = std::vector<ServiceNote>{}};
   std::vector<UniqueFd> killed_;
   Timer reap_;
-  std::map<ObjectId, Checker> checkers_;  ///< last: their ends use the others
+  std::map<ObjectId, Checker> checkers_;  ///< declared last: a Checker's destructor uses the members above
 };
 
 }  // namespace duet::execd

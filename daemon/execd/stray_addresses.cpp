@@ -11,7 +11,7 @@ void StrayAddresses::watch(const WatchResource& request) {
   if (name == nullptr) return;
   Attributes parameters = request.parameters;
   const auto address = net::IpAddress::parse(parameters[name]);
-  // In a namespace of its own, it does not collide with the same address in ours.
+  // An address in another network namespace does not collide with the same address in this one.
   if (!address || !parameters["network_namespace"].empty()) return;
   watched_.insert_or_assign(request.resource, Watched{*address, parameters["nic"]});
   look();

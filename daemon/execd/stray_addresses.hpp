@@ -14,7 +14,7 @@ namespace duet::execd {
 
 class StrayAddresses {
  public:
-  /// Gets the finding after each look; empty if there is none.
+  /// Receives the description of a stray address after each check; empty if there is none.
   using Report = std::function<void(const std::string&)>;
 
   /// `pause` gathers changes, and lets duetd end the watch of an address that it starts here.
@@ -23,11 +23,11 @@ class StrayAddresses {
                                                                                         report_(find());
                                                                                       }} {}
 
-  /// Ignores resources of other kinds.
+  /// Ignores resources that are not IP addresses.
   void watch(const WatchResource& request);
   void unwatch(const ObjectId& resource);
   void clear();
-  /// Links or addresses have changed.
+  /// Call when links or addresses have changed.
   void look();
 
  private:

@@ -54,7 +54,7 @@ class FamilyReader : public std::enable_shared_from_this<FamilyReader> {
       add(Relation::triggered, state.triggers);
     }
     if (gets_stop) add(Relation::trigger, state.triggered_by);
-    // A unit whose processes systemd has given up is failed, so the other relatives need no further question.
+    // systemd marks a unit failed if it cannot kill its processes, so only failed relatives are checked for remains.
     if (is_self ? !state.is_down() : state.phase() != units::Phase::failed) return read_next();
     units_.has_remains(member.name, state.path, [self = shared_from_this()](const Result<bool>& remains) {
       if (!remains && remains.error().code == Errc::try_again) return self->done_(tl::unexpected{remains.error()});

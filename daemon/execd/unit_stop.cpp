@@ -11,7 +11,7 @@ namespace duet::execd {
 
 namespace {
 
-constexpr Duration stop_look_pause{200ms};  ///< for errors, and for changes that end no job
+constexpr Duration stop_look_pause{200ms};  ///< polling interval, for errors and for changes that end no job
 constexpr Duration release_wait{1s};  ///< even a busy systemd has begun a job by then, unless the job is held back
 
 /// The stop of an automount detaches its file system even if that is in use, and the mount would then look stopped.
@@ -101,8 +101,8 @@ void UnitStop::release_jobs() {
   }
 }
 
-/// A released job no longer holds back the jobs that should follow it. If there are such, systemd first gets time to
-/// begin the job by itself. The stop of a target takes no time, so nothing can overtake it.
+/// A released job no longer holds back the jobs that should follow it. If such jobs exist, systemd first gets time to
+/// begin the job by itself. The stop of a target takes no time, so no job can overtake it.
 bool UnitStop::may_release(const FamilyMember& member) {
   const bool is_followed = std::ranges::any_of(family_, [&](const FamilyMember& other) {
     return other.state.has_job && std::ranges::count(member.state.after, other.name) > 0;

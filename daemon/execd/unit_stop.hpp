@@ -43,11 +43,11 @@ class UnitStop {
   std::function<void()> done_;
   UnitFamily family_;
   std::set<std::string> queued_;               ///< the members that have had their first job
-  std::set<std::string> jobs_;                 ///< object paths
-  std::string refusal_;                        ///< systemd's last one
-  std::map<std::string, Instant> next_since_;  ///< when it became the turn of each member
+  std::set<std::string> jobs_;                 ///< object paths of the members' jobs
+  std::string refusal_;                        ///< systemd's last error for a requested job
+  std::map<std::string, Instant> next_since_;  ///< when each member became the next one to stop
   bool looking_ = false;
-  bool outdated_ = false;  ///< a job has ended during the present look
+  bool outdated_ = false;  ///< a job has ended while the family was being read
   Timer again_;
   std::shared_ptr<const units::UnitManager::Observers> observer_;
 };

@@ -32,7 +32,7 @@ Result<TcpListener> TcpListener::open(const xvm::Address& address, std::uint16_t
     return setsockopt(fd.get(), level, option, &on, sizeof on) == 0;
   };
   const net::SocketAddress local = net::socket_address(to_net(address), port, 0);
-  // IPV6_V6ONLY: a group does not list an IPv4 peer in the form that such a socket would report.
+  // IPV6_V6ONLY: a dual-stack socket reports IPv4 peers as mapped addresses, which would not match those of a group.
   const bool listens = fd && enable(SOL_SOCKET, SO_REUSEADDR) && enable(IPPROTO_IP, IP_FREEBIND) &&
                        (address.family == xvm::Family::ipv4 || enable(IPPROTO_IPV6, IPV6_V6ONLY)) &&
                        bind(fd.get(), reinterpret_cast<const sockaddr*>(&local.storage), local.length) == 0 &&
@@ -65,7 +65,7 @@ void TcpListener::remember(const xvm::Address& node) {
 
 void TcpListener::notify(const std::vector<xvm::Address>& to, ByteView datagram) const {
   for (const xvm::Address& node : to.empty() ? std::vector<xvm::Address>(nodes_.begin(), nodes_.end()) : to) {
-    // A socket that stayed open would be a UDP port that nobody reads. What cannot be sent is lost, as on the way.
+    // Use a temporary socket, so that no unread UDP port stays open. A failed send is treated like packet loss.
     const UniqueFd fd = open_socket(node, SOCK_DGRAM);
     const net::SocketAddress target = net::socket_address(to_net(node), port_, 0);
     if (!fd) continue;

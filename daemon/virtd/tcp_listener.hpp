@@ -27,14 +27,14 @@ class TcpListener {
   };
   /// Readable when a connection waits.
   [[nodiscard]] int fd() const { return socket_.get(); }
-  /// nullopt if none waits, or if it was reset meanwhile.
+  /// nullopt if no connection is waiting, or if it was reset meanwhile.
   [[nodiscard]] std::optional<Accepted> accept() const;
   /// Agents are refused from now on, and so try again until the next daemon listens.
   void close() { socket_.reset(); }
 
-  /// This node has shown the key.
+  /// Records a node that has proved that it has the key, as a receiver for notify().
   void remember(const xvm::Address& node);
-  /// One datagram for each address, to the UDP port with this listener's number. No address: the remembered nodes.
+  /// Sends the datagram to each address, on this listener's port number. An empty `to` means the remembered nodes.
   void notify(const std::vector<xvm::Address>& to, ByteView datagram) const;
 
  private:
@@ -42,7 +42,7 @@ class TcpListener {
 
   UniqueFd socket_;
   std::uint16_t port_;
-  std::deque<xvm::Address> nodes_;  ///< the latest last
+  std::deque<xvm::Address> nodes_;  ///< remembered nodes, the most recent last
 };
 
 }  // namespace duet::virtd

@@ -20,14 +20,14 @@ Access::Access(const std::string& token, std::vector<std::string> allowed_hosts)
 
 bool Access::allows_host(const std::string& header) const {
   if (token_ && allowed_hosts_.empty()) return true;
-  // A numeric address cannot be rebound. Any port will do: a tunnel has its own.
+  // A numeric address cannot be rebound. Any port is accepted, because a tunnel may use a different one.
   if (http::ListenAddress::parse(header, 1)) return true;
   const std::string name = ascii_lower(header.substr(0, header.find(':')));
   return name == "localhost" || std::find(allowed_hosts_.begin(), allowed_hosts_.end(), name) != allowed_hosts_.end();
 }
 
 std::optional<http::Response> Access::refusal(const http::Request& request) const {
-  // Browsers always send the header; health checks in HTTP/1.0 do not.
+  // Browsers always send the Host header; health checks in HTTP/1.0 do not.
   if (request.host && !allows_host(*request.host)) {
     return http::plain_response(403,
                                 "duet-webd does not answer to this host name. Use localhost or a numeric address, or "

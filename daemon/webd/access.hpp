@@ -22,7 +22,7 @@ class Access {
  private:
   [[nodiscard]] bool allows_host(const std::string& header) const;
 
-  /// Digests are compared, so the time that this takes says nothing about the token.
+  /// Tokens are compared by digest, so the time of the comparison reveals nothing about the token.
   std::optional<Sha256> token_;
   std::vector<std::string> allowed_hosts_;
 };

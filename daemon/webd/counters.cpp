@@ -27,7 +27,7 @@ bool is_at_rest(const ClusterView& view) {
          });
 }
 
-/// That of its first fencing. A node that is known to be down without one was simply lost.
+/// The cause of the failover's first fencing. A node that is known to be down without a fencing counts as lost.
 CauseKind cause_of(const cli::FailOver& failover, const ClusterView& view) {
   for (const FenceEvent& fencing : view.state.fencing) {
     const auto follows = [&fencing](const ClusterEvent& event) {
@@ -67,7 +67,7 @@ void Counters::update(const ClusterView& view, const std::vector<ClusterEvent>& 
 void Counters::count_failovers(const ClusterView& view, const std::vector<ClusterEvent>& events) {
   for (const cli::FailOver& failover : cli::all_fail_overs(events)) {
     if (failover.idle) continue;
-    // It is recognised by any of its fencing events, because its first events leave the history before the others.
+    // A failover is recognised by any of its fencing events, because its oldest events leave the history first.
     bool known = false;
     for (const ClusterEvent& event : failover.events) {
       if (event.kind != EventKind::fencing) continue;

@@ -21,7 +21,7 @@ inline constexpr std::array<std::int64_t, 9> failover_buckets{500,    1'000,  2'
 
 struct Counts {
   std::map<CauseKind, std::uint64_t> failovers;
-  std::array<std::uint64_t, failover_buckets.size()> within{};  ///< cumulative
+  std::array<std::uint64_t, failover_buckets.size()> within{};  ///< cumulative count for each bucket
   std::uint64_t restored = 0;                                   ///< failovers that have a duration
   std::int64_t restored_ms = 0;
   std::map<std::pair<NodeId, FenceOutcome>, std::uint64_t> fencings;
@@ -32,7 +32,7 @@ class Counters {
   /// What happened before `started_unix_ms` is not counted.
   explicit Counters(std::int64_t started_unix_ms) : started_ms_{started_unix_ms} {}
 
-  /// For each view. A failover is counted when its last resource has started or failed to.
+  /// Call for each view. A failover is counted when its last resource has started or failed to start.
   void update(const ClusterView& view, const std::vector<ClusterEvent>& events, bool has_news);
   [[nodiscard]] const Counts& counts() const { return counts_; }
 

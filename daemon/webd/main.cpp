@@ -23,7 +23,7 @@
 namespace duet::web {
 namespace {
 
-/// systemd does not restart the daemon after these two: only an administrator can correct them.
+/// systemd does not restart the daemon after these exit codes: only an administrator can correct their causes.
 constexpr int bad_options = 64;
 constexpr int bad_files = 78;
 
@@ -57,7 +57,7 @@ int serve(Loop& loop, const Options& options, Credentials credentials) {
     if (first) log::write(log::Level::info, "connected to duetd");
     if (first) notifier.status("serving " + url);
     site.update(*follower->view(), follower->events(), !news.empty());
-    malloc_trim(0);  // what a crowd of clients or a large answer needed goes back to the system
+    malloc_trim(0);  // returns the memory that many clients or a large answer needed to the system
   };
   const auto lost = [&](const std::string& why) {
     log::write(log::Level::notice, "waiting for duetd: " + why);

@@ -52,7 +52,7 @@ class Exposition {
     char separator = '{';
     for (const auto& [label, content] : labels) {
       text_.append(1, std::exchange(separator, ',')).append(label).append("=\"");
-      // Prometheus discards a whole scrape for one byte that is not UTF-8, and people read it on terminals.
+      // Escape the value: one non-UTF-8 byte makes Prometheus discard the scrape, and operators read it on terminals.
       if (printable_length(content, "\t\n") == content.size()) {
         quote(content);
       } else {
@@ -189,7 +189,7 @@ void corosync_metrics(const Snapshot& snapshot, Exposition& out) {
                 {"node_id", std::to_string(node.id.get())}},
                1);
   }
-  if (snapshot.quorum_device) return;  // duetd does not report its vote
+  if (snapshot.quorum_device) return;  // duetd does not report the quorum device's vote
   out.family("ha_cluster_corosync_quorum_votes", "The votes that are expected, present and needed.");
   out.sample({{"type", "expected_votes"}}, view.effective.nodes.size());
   out.sample({{"type", "highest_expected"}}, view.effective.nodes.size());
@@ -276,7 +276,7 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
   out.gauge("duet_config_commit", "The number of the last configuration change.", snapshot.model.commit.index);
   if (!snapshot.view.state.joined().empty()) {
     out.family("duet_resource_down", "1 if the resource should run and does not.");
-    std::map<std::string_view, std::pair<bool, bool>> resources;  // of a clone: any instance should run, any does
+    std::map<std::string_view, std::pair<bool, bool>> resources;  // {any instance should run, any instance runs}
     for_each_item(snapshot, false, [&](const cli::ItemStatus& item) {
       resources[item.id].first |= item.should_run;
       resources[item.id].second |= item.active();

@@ -9,7 +9,7 @@
 
 namespace duet::web {
 
-/// `snapshot`: null while duetd does not answer. Nothing is then claimed about the cluster but that it is unknown.
+/// `snapshot`: null while duetd does not answer. The metrics then report the cluster's state only as unknown.
 [[nodiscard]] std::string metrics_text(const Snapshot* snapshot, const Counts& counts);
 
 }  // namespace duet::web

@@ -11,9 +11,9 @@
 
 namespace duet::web {
 
-/// That of ha_cluster_exporter, so that existing scrape configurations keep working.
+/// The port of ha_cluster_exporter, so that existing scrape configurations keep working.
 inline constexpr std::uint16_t default_port = 9664;
-/// Guesses are not rate-limited, so the token itself must be out of their reach.
+/// Guesses are not rate-limited, so the token must be long enough to resist brute force.
 inline constexpr std::size_t shortest_token = 16;
 
 struct Options {

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t failovers_shown = 5;
 constexpr std::size_t events_shown = 8;
-/// Of a failover with many resources: its first and last steps.
+/// A failover with many resources shows only this many of its first and last steps.
 constexpr std::size_t first_steps = 10;
 constexpr std::size_t last_steps = 4;
 

@@ -36,7 +36,7 @@ class Site {
   [[nodiscard]] http::Response answer(const http::Request& request);
 
  private:
-  /// Made when first needed, so an unvisited server computes nothing. Null without a view.
+  /// The snapshot is built on first use, so a server without requests computes nothing. Null without a view.
   [[nodiscard]] const Snapshot* snapshot();
   [[nodiscard]] http::Response render(const std::string& path);
   [[nodiscard]] http::Response api(const std::string& path);
@@ -48,7 +48,7 @@ class Site {
   std::string outage_ = "duetd has not answered yet";  ///< empty: the view is current
   std::string outage_cause_;
   std::optional<Snapshot> snapshot_;
-  std::map<std::string, http::Response> rendered_;  ///< until the next view: a flood costs one rendering of each path
+  std::map<std::string, http::Response> rendered_;  ///< cache, so that each path is rendered only once per view
 };
 
 }  // namespace duet::web

@@ -27,7 +27,7 @@ struct Snapshot {
   const std::vector<ClusterEvent>& events;
   Plan plan;
   cli::StatusModel model;
-  std::vector<Link> links;  ///< ascending
+  std::vector<Link> links;  ///< sorted by link number
   bool quorum_device = false;
 };
 

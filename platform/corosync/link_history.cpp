@@ -14,7 +14,7 @@ LinkQuality LinkHistory::add(Instant now, const LinkCounters& counters) {
     return LinkQuality::good;
   }
   Interval interval{now, static_cast<std::int64_t>(counters.failures - before->failures)};
-  if (before->connected && counters.connected) {  // what a long outage loses is part of that one failure
+  if (before->connected && counters.connected) {  // pings lost in an outage count only as that one failure
     interval.pings = static_cast<std::int64_t>(counters.pings - before->pings);
     interval.lost = interval.pings - static_cast<std::int64_t>(counters.answers - before->answers);
   }

@@ -10,7 +10,7 @@
 
 namespace duet::corosync {
 
-/// Since the link was configured.
+/// knet's totals since the link was configured.
 struct LinkCounters {
   bool connected = false;
   std::uint64_t failures = 0;
@@ -22,7 +22,7 @@ enum class LinkQuality : std::uint8_t { good, flapping, lossy };
 
 class LinkHistory {
  public:
-  /// Two failures may be one piece of work, such as a cable that is moved and moved back.
+  /// Two failures may come from one maintenance task, such as moving a cable and moving it back.
   static constexpr std::int64_t flapping_failures = 3;
   static constexpr Duration flapping_within = 5min;
   static constexpr std::int64_t lossy_percent = 10;
@@ -41,7 +41,7 @@ class LinkHistory {
   [[nodiscard]] LinkQuality quality(Instant now) const;
 
   std::optional<LinkCounters> last_;
-  std::deque<Interval> intervals_;  ///< of the last `flapping_within`
+  std::deque<Interval> intervals_;  ///< covers the last `flapping_within`
 };
 
 }  // namespace duet::corosync

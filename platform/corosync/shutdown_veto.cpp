@@ -25,7 +25,7 @@ struct ShutdownVeto::Connection {
   int fd = -1;
   UniqueFd ended{eventfd(0, EFD_CLOEXEC)};
   std::mutex mutex;
-  std::function<void()> refused;  ///< under the mutex
+  std::function<void()> refused;  ///< guarded by `mutex`
 
   /// libcfg passes no context to its callback, which runs in the thread that dispatches.
   static inline thread_local std::optional<corosync_cfg_shutdown_flags_t> request;
@@ -46,7 +46,7 @@ struct ShutdownVeto::Connection {
     if (!forced && refused) refused();
   }
 
-  /// Until the veto ends or corosync does. Session notices the latter on its other connections.
+  /// Runs until the veto is destroyed or corosync ends. Session notices the latter on its other connections.
   void serve() {
     for (;;) {
       std::array<pollfd, 2> events{{{ended.get(), POLLIN, 0}, {fd, POLLIN, 0}}};

@@ -19,10 +19,10 @@ class ShutdownVeto {
   [[nodiscard]] static Result<std::unique_ptr<ShutdownVeto>> open();
   ShutdownVeto(const ShutdownVeto&) = delete;
   ShutdownVeto& operator=(const ShutdownVeto&) = delete;
-  /// Waits for nothing; the thread closes the connection.
+  /// Does not block; the thread closes the connection.
   ~ShutdownVeto();
 
-  /// Called from the veto's thread after each refusal, and never once the destructor has returned.
+  /// `refused` is called from the veto's thread after each refusal, and never once the destructor has returned.
   void on_refusal(std::function<void()> refused);
 
  private:

@@ -20,16 +20,16 @@ struct FollowOptions {
   std::vector<uid_t> owners{0};                    ///< as in ipc::connect_checked()
   /// The view is fetched at least this often, because ages and link states change without a new generation.
   Duration refresh{1s};
-  /// Between two rounds. A failover changes the view hundreds of times, and duetd must not spend it on encoding views.
+  /// The pause between rounds. A failover changes the view hundreds of times, and encoding each would slow duetd down.
   Duration pause{100ms};
-  Duration answer_timeout{3s};  ///< after which duetd counts as lost; a wait for a change comes on top
+  Duration answer_timeout{3s};  ///< duetd counts as lost after this time, plus any requested wait for a change
 };
 
 struct FollowHandlers {
-  /// After each round, also if nothing changed. `news`: the events that are new on this connection, ascending. In the
-  /// `first` round of a connection that is duetd's whole history, whose numbers may have started again.
+  /// Called after each round, even if nothing changed. `news`: the events that are new on this connection, ascending.
+  /// In a connection's `first` round, `news` is duetd's whole history, whose numbers may have started again.
   std::function<void(std::span<const ClusterEvent> news, bool first)> updated;
-  /// duetd cannot be reached or does not answer. It may be called again with another reason.
+  /// Called when duetd cannot be reached or does not answer, and possibly again with another reason.
   std::function<void(const std::string& why)> lost;
 };
 

@@ -20,12 +20,12 @@
 namespace duet::http {
 namespace {
 
-/// Of one connection, most of it for the request's header. The library touches all of it, so a crowd multiplies it.
-/// A sign-on proxy's cookie of 4 KiB must fit twice, because the library copies it.
+/// Memory per connection, mostly for the request's header. The library touches all of it, so each client costs this
+/// much. A sign-on proxy's cookie of 4 KiB must fit twice, because the library copies it.
 constexpr std::size_t connection_memory = std::size_t{12} * 1024;
 /// Displaced connections that the library has not closed yet; it accepts about ten in one run.
 constexpr std::size_t closing_connections = 64;
-constexpr unsigned content_too_large = 413;  ///< the library's name for it differs between its versions
+constexpr unsigned content_too_large = 413;  ///< the library's name for this status differs between versions
 constexpr const char* tls_versions = "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2";
 
 std::optional<std::string> header(MHD_Connection* connection, const char* name) {
@@ -56,7 +56,7 @@ std::optional<Response> refusal(MHD_Connection* connection, std::string_view met
   return std::nullopt;
 }
 
-/// The library notices it in its next run, and closes the descriptor itself.
+/// The library notices the shutdown in its next run, and closes the descriptor itself.
 void hang_up(MHD_Connection* connection) {
   const MHD_ConnectionInfo* info = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
   if (info != nullptr) shutdown(info->connect_fd, SHUT_RDWR);
@@ -110,7 +110,7 @@ struct Server::Callbacks {
     self.deadlines_.erase(connection);
   }
 
-  /// Once the server runs, these are about single clients, and any client could fill the journal with them.
+  /// Logs at debug level: after startup the library's messages concern single clients, which could flood the journal.
   [[gnu::format(printf, 2, 0)]] static void message(void* server, const char* format, va_list arguments) noexcept {
     Server& self = *static_cast<Server*>(server);
     std::array<char, 256> buffer{};
@@ -168,7 +168,7 @@ Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, Se
 void Server::run() {
   close_overdue();
   MHD_run(daemon_);
-  // The library has no timeouts here, so it names one only if it has work left.
+  // No timeouts are configured in the library, so it returns a timeout only if it has work left.
   MHD_UNSIGNED_LONG_LONG wait_ms = 0;
   if (MHD_get_timeout(daemon_, &wait_ms) == MHD_YES) return next_run_.arm_in(std::chrono::microseconds{50});
   if (!deadlines_.empty()) next_run_.arm_in(options_.deadline / 10);

@@ -22,11 +22,11 @@ namespace duet::http {
 struct Request {
   std::string path;
   bool has_query = false;
-  std::optional<std::string> host = {};    ///< the header, with its port
+  std::optional<std::string> host = {};    ///< the Host header, with its port
   std::optional<std::string> secret = {};  ///< a bearer token, or the password of basic authentication
 };
 
-using Headers = std::vector<std::pair<const char*, const char*>>;  ///< constants, so no client's text gets into one
+using Headers = std::vector<std::pair<const char*, const char*>>;  ///< constants, so that clients cannot inject text
 
 struct Response {
   unsigned status = 200;
@@ -41,10 +41,10 @@ struct Response {
 struct ServerOptions {
   std::string certificate = {};  ///< PEM, with its chain; empty: no TLS
   std::string key = {};          ///< PEM
-  Headers headers = {};          ///< of every response
-  /// One more displaces the connection that is nearest to its deadline, so a crowd cannot lock a new client out.
+  Headers headers = {};          ///< added to every response
+  /// At this limit a new connection displaces the one nearest to its deadline, so new clients are never locked out.
   std::size_t connections = 256;
-  /// For a whole request, and again for its whole answer. A limit on silence would not end a client that trickles.
+  /// The time limit for a whole request, and again for its answer. An idle timeout would not stop a trickling client.
   Duration deadline{12s};
 };
 

@@ -14,7 +14,7 @@ namespace duet::net {
 struct Listener {
   std::string endpoint;  ///< "0.0.0.0:80", "[::1]:80", or "*:80" for all addresses of both families
   std::uint16_t port = 0;
-  std::uint64_t cgroup = 0;  ///< the inode of its cgroup (version 2); 0 before Linux 5.8
+  std::uint64_t cgroup = 0;  ///< the inode of the socket's cgroup (version 2); 0 before Linux 5.8
 };
 
 /// Error: backend.

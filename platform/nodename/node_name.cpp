@@ -46,7 +46,7 @@ std::vector<setup::CorosyncNode> listed_nodes() {
 std::optional<std::size_t> own_entry(const std::vector<setup::CorosyncNode>& nodes) {
   NodeFacts machine;
   machine.name = host_name();
-  // The host name nearly always decides, which spares each command the rest.
+  // The host name nearly always matches, which saves reading the addresses and /etc/hosts for each command.
   if (const auto found = setup::entry_of(nodes, machine); found || nodes.empty()) return found;
   const net::Network network = net::read_network().value_or(net::Network{});
   for (const net::Address& own : network.addresses) {

@@ -10,7 +10,7 @@
 
 namespace duet {
 
-/// As hostname(1) says.
+/// The name that hostname(1) prints.
 [[nodiscard]] std::string host_name();
 
 /// The node list of this machine's corosync.conf; empty if the machine is in no cluster.

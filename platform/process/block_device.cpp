@@ -42,7 +42,7 @@ bool read_direct(const UniqueFd& disk, std::uint64_t at, std::size_t length, std
 }  // namespace
 
 Result<DiskEnds> read_disk_ends(const std::string& path, std::size_t length, bool exclusive) {
-  // Before it is opened: that alone would arm a watchdog.
+  // Check the file type first: if the path is a watchdog device, merely opening it would arm the watchdog.
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) return disk_failure(path);
   if (!S_ISBLK(status.st_mode)) return fail(Errc::invalid_argument, path + " is not a block device");
@@ -51,7 +51,7 @@ Result<DiskEnds> read_disk_ends(const std::string& path, std::size_t length, boo
   if (size < 0) return disk_failure(path);
   DiskEnds ends{static_cast<std::uint64_t>(size), {}, {}};
   length = std::min<std::uint64_t>(length, ends.size);
-  errno = EIO;  // for a short read
+  errno = EIO;  // a short read sets no errno
   if (!read_direct(disk, 0, length, ends.front) || !read_direct(disk, ends.size - length, length, ends.back)) {
     return disk_failure(path);
   }

@@ -17,11 +17,11 @@ struct DiskEnds {
   std::string back;
 };
 
-/// At most `length` bytes, a multiple of 4096, of each end. `exclusive`: error busy if it is mounted or otherwise
-/// claimed on this machine. Other errors: not_found, invalid_argument (no block device), not_permitted, storage.
+/// Reads at most `length` bytes, a multiple of 4096, from each end. With `exclusive`, a disk that is mounted or claimed
+/// on this machine gives busy. Other errors: not_found, invalid_argument (no block device), not_permitted, storage.
 [[nodiscard]] Result<DiskEnds> read_disk_ends(const std::string& path, std::size_t length, bool exclusive = false);
 
-/// Whether the kernel refuses writes to it. This does not touch the disk, and so never blocks.
+/// Whether the kernel refuses writes to the disk. The check does not touch the disk, and so never blocks.
 [[nodiscard]] bool is_read_only_disk(const std::string& path);
 
 }  // namespace duet

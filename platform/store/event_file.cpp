@@ -60,7 +60,7 @@ EventFile::EventFile(Loop& loop, std::string directory, Handlers handlers, Times
 EventFile::~EventFile() {
   if (writer_.joinable()) writer_.join();
   if (!write_error_.empty()) replace_ = true;
-  sync_due_ = false;  // the next duetd must not wait for that, and a shutdown syncs anyway
+  sync_due_ = false;  // the next duetd must not wait for a sync, and a shutdown syncs anyway
   if (const Write write = next_write(); !write.events.empty()) static_cast<void>(perform(write));
 }
 

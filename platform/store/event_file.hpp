@@ -26,7 +26,7 @@ class EventFile {
     std::function<void(const std::string& why)> problem;
   };
   struct Times {
-    /// From a write to its sync. The delay keeps the sync away from the ledger's during a failover.
+    /// The delay between a write and its sync, so that the sync does not compete with the ledger's during a failover.
     Duration sync = 5s;
     Duration retry = 5s;
   };
@@ -34,12 +34,12 @@ class EventFile {
   EventFile(Loop& loop, std::string directory, Handlers handlers, Times times);
   EventFile(const EventFile&) = delete;
   EventFile& operator=(const EventFile&) = delete;
-  /// Writes what is still missing, so `events` must remain callable.
+  /// Writes the remaining events, so Handlers::events must still be callable.
   ~EventFile();
 
   /// What earlier incarnations wrote, as far as it is intact. Blocks; call it once, before changed().
   [[nodiscard]] std::vector<ClusterEvent> load();
-  /// There may be new events. Never blocks.
+  /// Call when there may be new events. Never blocks.
   void changed();
 
  private:
@@ -49,7 +49,7 @@ class EventFile {
     bool sync = false;
   };
   [[nodiscard]] Write next_write();
-  /// The error, or an empty text.
+  /// Returns the error text, which is empty on success.
   [[nodiscard]] std::string perform(const Write& write) const;
   void written(bool synced);
   void report(const std::string& why);
@@ -67,7 +67,7 @@ class EventFile {
   bool sync_due_ = false;
   Timer sync_;
   Timer retry_;
-  std::shared_ptr<int> life_ = std::make_shared<int>(0);  ///< for work that was posted and comes too late
+  std::shared_ptr<int> life_ = std::make_shared<int>(0);  ///< lets posted callbacks detect that the object is gone
 };
 
 }  // namespace duet

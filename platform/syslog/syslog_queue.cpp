@@ -40,7 +40,7 @@ struct SyslogQueue::Shared {
   }
 
   Sink sink;
-  std::mutex mutex;  ///< for all below; never held during a call of the sink
+  std::mutex mutex;  ///< guards all members below; never held during a call of the sink
   std::condition_variable changed;
   std::deque<std::pair<int, std::string>> lines;
   std::size_t bytes = 0;

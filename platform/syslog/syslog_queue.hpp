@@ -15,7 +15,7 @@ namespace duet {
 class SyslogQueue {
  public:
   using Sink = std::function<void(int priority, const std::string& line)>;
-  /// Some thousand lines. Later ones are counted, and their number is logged when the queue has been written.
+  /// Room for a few thousand lines. Further lines are dropped, and their number is logged once the queue is empty.
   static constexpr std::size_t bytes_max = std::size_t{512} * 1024;
 
   /// The destructor waits for unwritten lines for `patience`. `sink` may outlive the queue.
@@ -31,7 +31,7 @@ class SyslogQueue {
   static void to_syslog(int priority, const std::string& line);
 
   Duration patience_;
-  std::shared_ptr<Shared> shared_;  ///< with the thread, which nothing can wake from syslog(3)
+  std::shared_ptr<Shared> shared_;  ///< shared with the thread, which may stay blocked in syslog(3)
 };
 
 }  // namespace duet

@@ -43,7 +43,7 @@ std::optional<std::string> boot_cause(const UnitDescription& unit, const UnitLoo
   if (unit.file_state == "enabled") return "";
   const std::string starter = starter_at_boot(unit, lookup);
   if (starter.empty()) return std::nullopt;
-  if (is_init_script(unit) && is_boot_target(starter)) return "";  // systemctl disables those, too
+  if (is_init_script(unit) && is_boot_target(starter)) return "";  // systemctl can disable init scripts too
   return is_boot_target(starter) && !unit.source_path.empty() ? unit.source_path : starter;
 }
 

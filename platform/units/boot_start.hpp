@@ -15,7 +15,7 @@ using UnitLookup = std::function<std::optional<UnitDescription>(const std::strin
 
 /// The unit through which a boot starts this one; empty if there is none.
 [[nodiscard]] std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& lookup);
-/// Absent if no boot starts it. Otherwise the file or unit that does, or empty where `systemctl disable` would help.
+/// The file or unit that starts `unit` at boot; empty if `systemctl disable` would help; absent if no boot starts it.
 [[nodiscard]] std::optional<std::string> boot_cause(const UnitDescription& unit, const UnitLookup& lookup);
 [[nodiscard]] bool is_init_script(const UnitDescription& unit);
 

@@ -29,7 +29,7 @@ inline int read_names(sd_bus_message* message, std::vector<std::string>& out) {
   return rc < 0 ? rc : sd_bus_message_exit_container(message);
 }
 
-/// a{sv}; `take` reads or skips the value of the name that it gets.
+/// Reads an a{sv} dictionary. `take` gets each name, and must read or skip its value.
 template <class Take>
 bool read_dictionary(sd_bus_message* message, Take take) {
   if (sd_bus_message_enter_container(message, 'a', "{sv}") < 0) return false;

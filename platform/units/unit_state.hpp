@@ -40,7 +40,7 @@ struct UnitChange {
 };
 
 struct UnitState : UnitChange {
-  std::string name;        ///< by which other units list this one, even if it was asked for by an alias
+  std::string name;        ///< the name by which other units list this one, even if it was queried by an alias
   std::string load_state;  ///< loaded, masked, not-found, ...
   std::string description;
   bool needs_reload = false;

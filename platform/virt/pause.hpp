@@ -8,7 +8,7 @@
 
 namespace duet::virt {
 
-/// `state`, `reason`: as virDomainGetState gives them. Pause::unknown only without `job`.
+/// `state` and `reason` come from virDomainGetState. Returns Pause::unknown only if `job` is empty.
 [[nodiscard]] Pause judge_pause(int state, int reason, const std::optional<JobSeen>& job, bool has_saved_image);
 
 }  // namespace duet::virt

@@ -8,8 +8,8 @@
 
 namespace duet::virt {
 
-/// `xml`: of a running domain, as libvirt formats it. True if it has interfaces, and each has its link set down or a
-/// host device of which `is_down` says so. False with a device that is passed through, which may be a network card.
+/// `xml` is libvirt's description of a running domain. True if it has interfaces, and each has its link set down or a
+/// host device for which `is_down` is true. False with a passed-through device, which may be a network card.
 [[nodiscard]] bool all_ports_down(std::string_view xml, const std::function<bool(const std::string&)>& is_down);
 
 /// Whether a network device of this machine exists, and is down or without a carrier.

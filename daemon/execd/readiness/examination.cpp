@@ -25,7 +25,7 @@ namespace duet::execd {
 
 namespace {
 
-/// From here on the kernel chooses ports, so the service would get another one on the other node.
+/// The first ephemeral port. The kernel chooses such ports, so the service would get a different one on the other node.
 constexpr std::uint16_t first_chosen_port = 32768;
 
 std::string value_in(const Attributes& attributes, const char* name) {
@@ -37,7 +37,7 @@ bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
 }
 
-/// The inodes of a cgroup and of those below it; none unless it is of version 2.
+/// The inodes of a cgroup and its descendants; empty unless the hierarchy is cgroup v2.
 std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
   struct statfs kind {};
   if (statfs(directory.c_str(), &kind) != 0 || kind.f_type != CGROUP2_SUPER_MAGIC) return {};
@@ -55,7 +55,7 @@ std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
   return ids;
 }
 
-/// As haproxy reads them: of a directory, the files that end in .cfg, in order.
+/// Concatenates the files as haproxy reads them: a directory stands for its .cfg files, sorted by name.
 std::string content_of_configuration(const std::vector<std::string>& paths) {
   std::string content;
   for (const std::string& path : paths) {
@@ -122,7 +122,7 @@ class Examiner {
     return !name.empty() && describe(name) ? &*describe(name) : nullptr;
   }
 
-  /// What each resource means for the others: the paths that it provides, and the ports that it holds.
+  /// Records how a resource affects the others: the paths that it provides and the ports that it holds.
   void survey(const ReadinessSubject& subject) {
     const units::UnitDescription* unit = unit_of(subject);
     if (!subject.active) {
@@ -214,7 +214,7 @@ class Examiner {
     if (!tested && tested.error().code != Errc::not_found) fault(subject, tested.error().what);
   }
 
-  /// nginx binds its addresses in a test, and the floating ones are on the other node.
+  /// Excuses missing floating addresses (nginx binds them even in a test) and paths that a later start provides.
   [[nodiscard]] Excuse excuse() const {
     return [this](std::string_view complaint) {
       const auto is_bound = [&](const ReadinessSubject& one) {

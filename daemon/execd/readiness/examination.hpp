@@ -21,12 +21,12 @@ struct ReadinessMachine {
   std::function<Result<void>(const ServiceTest&, const Excuse&)> test;
   Result<net::Network> network = net::Network{};
   std::vector<net::Listener> listeners = {};
-  std::map<ObjectId, std::string> agent_cgroups = {};  ///< of what agents have started here
+  std::map<ObjectId, std::string> agent_cgroups = {};  ///< cgroups of the services that agents have started here
   std::string etc_directory = "/etc";
   std::string program_directory = "/usr/sbin";
-  std::string root_directory = {};  ///< of the programs of units
+  std::string root_directory = {};  ///< prefix for the paths that units need
   std::string cgroup_mount = "/sys/fs/cgroup";
-  std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< names a resource on which it hangs
+  std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< progress callback, to locate a hang
 };
 
 /// Finds the faults, listeners and file digests. The caller sets `round`.

@@ -19,10 +19,11 @@ struct ReadinessList {
 
 /// Pure. Error: invalid_config, with the number of the line.
 [[nodiscard]] Result<ReadinessList> parse_readiness_list(std::string_view text);
-/// Errors: as above and as read_without_links(); not_permitted if anybody but root can change the file or its folder.
+/// Errors: as parse_readiness_list() and read_without_links(); not_permitted if a user other than root can change the
+/// file or its directory.
 [[nodiscard]] Result<ReadinessList> read_readiness_list(const std::string& path);
-/// A regular file of at most 16 MiB. No part of the path may be a symbolic link: whoever may write a folder on it could
-/// otherwise choose what root reads. Errors: not_found, not_permitted, limit, backend.
+/// Reads a regular file of at most 16 MiB. No part of the path may be a symbolic link, or a user who can write to a
+/// directory on the path could choose what root reads. Errors: not_found, not_permitted, limit, backend.
 [[nodiscard]] Result<std::string> read_without_links(const std::string& path);
 
 }  // namespace duet::execd

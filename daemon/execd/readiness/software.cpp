@@ -67,7 +67,7 @@ struct KnownProgram {
   Software software;
   std::string_view test_options;
   std::string_view file_option;
-  std::string_view kept_options;  ///< with their values, because they change what is read
+  std::string_view kept_options;  ///< passed to the test with their values, because they change what is read
 };
 
 constexpr std::array known_programs{
@@ -117,7 +117,7 @@ std::optional<ConfigTest> test_of_command(const std::string& program, const Word
 std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit) {
   if (unit.programs.empty() || unit.arguments.empty() || (!unit.user.empty() && unit.user != "root"))
     return std::nullopt;
-  if (!test_of_command(unit.programs.front(), {"-f", "/"})) return std::nullopt;  // before any file is read for it
+  if (!test_of_command(unit.programs.front(), {"-f", "/"})) return std::nullopt;  // read no files for unknown programs
   const Attributes variables = variables_of(unit);
   auto found = test_of_command(unit.programs.front(), expanded(unit.arguments, variables));
   if (found) found->test.variables = variables;

@@ -14,13 +14,13 @@ namespace duet::execd {
 
 struct ConfigTest {
   ServiceTest test;
-  std::vector<std::string> files;  ///< the files and directories that its arguments name
+  std::vector<std::string> files;  ///< the files and directories that the test's arguments name
 };
 
-/// By the program that the unit runs, with the files and variables that the unit gives it. Absent for other programs,
-/// and for a unit that runs as another user: root's test could leave files that this user cannot write.
+/// The configuration test for the unit's program, with the unit's files and variables. Absent for an unknown program,
+/// and for a unit that does not run as root: a test by root could leave files that the unit's user cannot write.
 [[nodiscard]] std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit);
-/// Absent for other agents, and where the parameters choose another program or other options.
+/// The configuration test for an agent. Absent if it is unknown, or its parameters choose another program or options.
 [[nodiscard]] std::optional<ConfigTest> config_test_of(const ReadinessSubject& subject,
                                                        const std::string& program_directory);
 

@@ -49,7 +49,7 @@ void LaterPaths::add(const std::string& path) {
 }
 
 bool LaterPaths::contain(const fs::path& path) const {
-  constexpr int links_max = 40;  // as the kernel
+  constexpr int links_max = 40;  // the kernel's limit on symbolic links in a path
   fs::path rest = plain_path(path).relative_path();
   fs::path walked = "/";
   for (int links = 0; !rest.empty() && links < links_max;) {
@@ -95,7 +95,7 @@ std::string fstab_fault(const ReadinessSubject& file_system, const std::string& 
 
 std::string device_fault(const std::string& device, const LaterPaths& later) {
   const fs::path path = device_path(device);
-  // A share has two slashes, and without udev no label or UUID has a path.
+  // Skip network shares (//host/name), and labels and UUIDs if there is no udev to create their paths.
   std::error_code error;
   if (!path.is_absolute() || device.starts_with("//") || later.contain(path)) return {};
   if (path != device && !fs::exists("/dev/disk", error)) return {};

@@ -11,11 +11,11 @@
 
 namespace duet::execd {
 
-/// What is missing below these paths says nothing about the node: a start mounts or creates it.
+/// Paths that a resource's start mounts or creates. A file that is missing below them is not a fault of the node.
 class LaterPaths {
  public:
   void add(const std::string& path);
-  /// Whether the path is at or below one of these, also through symbolic links whose targets do not exist.
+  /// Whether `path` is at or below an added path, also through symbolic links whose targets do not exist.
   [[nodiscard]] bool contain(const std::filesystem::path& path) const;
   [[nodiscard]] bool are_named_in(std::string_view text) const;
 

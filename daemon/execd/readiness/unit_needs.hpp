@@ -13,7 +13,7 @@ struct UnitSurroundings {
   units::UnitLookup unit;
   LaterPaths later;
   std::string root_directory;
-  bool has_storage_elsewhere = false;  ///< a unit's file can be on it
+  bool has_storage_elsewhere = false;  ///< a file system resource that is not mounted here may hold unit files
   bool follows_provider = false;       ///< an earlier resource may provide whatever is missing now
 };
 

@@ -24,7 +24,7 @@ constexpr Duration examination_hang = 25s;
 constexpr Duration repair_interval = 3s;
 constexpr Duration examination_retry = 1s;
 
-/// Never taken down: a file system that hangs holds its thread for ever.
+/// The pool is never destroyed, because a hung file system can block its thread forever.
 WorkerPool& readiness_worker() {
   static auto* const worker = new WorkerPool{1, 1};
   return *worker;
@@ -73,7 +73,7 @@ void ReadinessWatch::begin() {
   ExamineReadiness order = *order_;
   for (ReadinessSubject& subject : order.subjects) {
     const LastStarts::Start* const start = starts_.find(subject.resource);
-    subject.active = subject.active || start != nullptr;  // duetd tells of a start a second later
+    subject.active = subject.active || start != nullptr;  // duetd reports a start only a second later
     if (start != nullptr) machine.agent_cgroups.emplace(subject.resource, start->cgroup);
   }
   const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });
@@ -92,7 +92,7 @@ void ReadinessWatch::begin() {
         machine.listeners = net::read_listeners().value_or(std::vector<net::Listener>{});
         Readiness found = examine_readiness(order.subjects, machine);
         found.round = order.round;
-        progress.reset();  // from here on only the watch keeps it, if that still exists
+        progress.reset();  // from here on `life` expires when the watch is destroyed
         loop.post([this, life, found = std::move(found)] {
           if (!life.expired()) end(found);
         });
@@ -110,10 +110,10 @@ void ReadinessWatch::end(Readiness found) {
   hang_.cancel();
   if (!order_) return;
   if (is_outdated_) return begin();
-  // A repair shows soon, at a cost of at most a twentieth of a core.
+  // Repeat sooner after a fault so that a repair shows quickly, but use at most a twentieth of a core.
   const Duration after_fault = std::max<Duration>(repair_interval, (boot_now() - began_) * 20);
   if (!found.faults.empty() && after_fault < examination_interval) next_.arm_in(after_fault);
-  if (!next_.armed()) next_.arm_in(examination_retry);  // it has taken longer than its interval
+  if (!next_.armed()) next_.arm_in(examination_retry);  // the examination took longer than its interval
   report_(std::move(found));
 }
 

@@ -20,9 +20,9 @@ class ReadinessWatch {
   ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report);
 
   void set(ExamineReadiness order);
-  /// duetd has gone; it will ask again.
+  /// Call when duetd has disconnected; it repeats its request when it returns.
   void clear();
-  /// An examination during a start could take the resource's own port for a fault.
+  /// A start invalidates the running examination, which could report the resource's own port as taken.
   void operation_began(const RunAgent& order);
 
  private:
@@ -36,8 +36,8 @@ class ReadinessWatch {
   const LastStarts& starts_;
   Report report_;
   std::optional<ExamineReadiness> order_;
-  std::shared_ptr<Progress> progress_;  ///< of the examination that is under way
-  bool is_outdated_ = false;            ///< that examination
+  std::shared_ptr<Progress> progress_;  ///< set while an examination runs
+  bool is_outdated_ = false;            ///< the running examination must be repeated
   Instant began_;
   Timer next_;
   Timer hang_;
