@@ -23,18 +23,18 @@ enum class EventAction : std::uint8_t {
   join,
   leave,
   boot,
-  membership,  ///< of a node in corosync
+  membership,  ///< a node's membership in corosync
   daemon,      ///< the duetd of a node
   power,       ///< a node was reported as off, and its fence device agrees
   unfence,
   quorum,
-  corosync,  ///< this node's connection to it
+  corosync,  ///< this node's connection to corosync
   fence,
   power_off,
   power_status,
   power_on,
   down,     ///< evidence that a node runs nothing
-  confirm,  ///< the same, by `stonith confirm`
+  confirm,  ///< such evidence from `stonith confirm`
   self_fence,
   commit,
   request,  ///< an administrator's command that is not a commit
@@ -62,11 +62,11 @@ struct EventFacts {
   EventAction action{};
   EventResult result{};
   std::string detail = {};           ///< the reason, an agent's message, or the command
-  OpStatus status = OpStatus::done;  ///< of an operation
-  std::int32_t exit_code = 0;        ///< likewise
+  OpStatus status = OpStatus::done;  ///< only for an operation
+  std::int32_t exit_code = 0;        ///< only for an operation
   Duration interval{0};              ///< of a recurring monitor
-  FenceAction fence_action{};        ///< of fence
-  std::uint64_t commit = 0;          ///< its index
+  FenceAction fence_action{};        ///< only for EventAction::fence
+  std::uint64_t commit = 0;          ///< the index of the commit
   std::string author = {};           ///< of a commit or request: user@node
   bool promoted_role = false;        ///< the monitor is that of the promoted role
   friend bool operator==(const EventFacts&, const EventFacts&) = default;
@@ -81,7 +81,7 @@ struct EventFacts {
   return action <= EventAction::probe || action >= EventAction::promote;
 }
 
-/// What follows the names of node and resource: "monitor failed: not running".
+/// The text that follows the names of node and resource: "monitor failed: not running".
 [[nodiscard]] std::string event_text(const EventFacts& facts);
 
 }  // namespace duet

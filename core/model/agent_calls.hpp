@@ -9,15 +9,15 @@
 
 namespace duet {
 
-/// Of the names under which a node's or a resource's utilization is kept.
+/// Prefix of the attribute names that store the utilization of a node or resource.
 inline constexpr std::string_view utilization_prefix = "utilization.";
 
-/// Agents ignore exit codes, so the last call that was refused to a resource's agent is kept for the health.
+/// Agents ignore exit codes, so an agent's last refused call is stored under this key for the health report.
 [[nodiscard]] inline AttributeKey refused_call_key(const ObjectId& resource, NodeId node) {
   return {AttributeKind::hidden, node, "#refused-" + resource};
 }
 
-/// As agents are told: a node whose duetd restarts is still a member.
+/// Membership as reported to agents: a node whose duetd restarts is still a member.
 [[nodiscard]] inline bool is_in_partition(const ClusterState& state, NodeId self, NodeId id) {
   const NodeState& node = state.node(id);
   return id == self || node.membership != Membership::absent || (node.in_corosync && !node.unclean && !node.evidence);

@@ -132,7 +132,7 @@ class AlertCheck {
   }
 
   void text(std::string_view what, std::string_view value) {
-    constexpr std::size_t framing = 6;  // at most, around each text of the stored form
+    constexpr std::size_t framing = 6;  // the most bytes that the stored form adds to a text
     size_ += value.size() + framing;
     if (is_utf8(value) && value.find_first_of(std::string_view{"\n\r\0", 3}) == std::string_view::npos) return;
     refuse(fmt::format("{} is not one line of UTF-8 text", escape_line(what, 80)), {});
@@ -179,7 +179,7 @@ class AlertCheck {
     refuse(fmt::format("a webhook has no option '{}'", escape_line(name, 80)), "url, format, secret, token or ca-file");
   }
 
-  /// The URL is not repeated: it may hold a password.
+  /// Error messages do not quote the URL, because it may contain a password.
   void url(std::string_view value) {
     const bool scheme = value.starts_with("https://") || value.starts_with("http://");
     const std::string_view rest = scheme ? value.substr(value.find("//") + 2) : std::string_view{};

@@ -24,7 +24,7 @@ struct AlertDestination {
   ObjectId id;  ///< of the recipient, else of the alert
   ObjectId alert;
   std::string path;       ///< empty: a webhook
-  std::string recipient;  ///< its value; of a webhook, the URL
+  std::string recipient;  ///< the recipient's value; for a webhook, the URL
   Attributes options;
   Duration timeout = 30s;
   std::string timestamp_format = "%H:%M:%S.%06N";
@@ -35,7 +35,8 @@ struct AlertDestination {
   friend bool operator==(const AlertDestination&, const AlertDestination&) = default;
 };
 
-/// One for each recipient, and one for an agent without recipients or a webhook's own `url`. Disabled ones included.
+/// Returns a destination for each recipient, and one for an agent without recipients or for a webhook's own `url`.
+/// Disabled destinations are included.
 [[nodiscard]] std::vector<AlertDestination> destinations_of(const Alert& alert);
 
 /// The alert that has this recipient, or nullptr.

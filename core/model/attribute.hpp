@@ -19,7 +19,7 @@ enum class AttributeKind : std::uint8_t {
   permanent,
   transient,  ///< ends with the boot of its node
   hidden,     ///< attrd_updater --private: transient, and not seen by rules
-  cluster,    ///< permanent, and of no node
+  cluster,    ///< permanent and cluster-wide
 };
 
 [[nodiscard]] constexpr bool ends_with_boot(AttributeKind kind) {
@@ -37,7 +37,7 @@ struct AttributeKey {
 /// The greater stamp wins.
 struct AttributeStamp {
   std::uint32_t epoch = 0;  ///< the writer's solo epoch, so that the survivor of a fencing beats its target
-  std::uint64_t clock = 0;  ///< above that of every write that the writer knew; 0: no write
+  std::uint64_t clock = 0;  ///< greater than that of every write known to the writer; 0: no write
   NodeId writer;            ///< the lower id wins
   friend bool operator==(const AttributeStamp&, const AttributeStamp&) = default;
   friend std::strong_ordering operator<=>(const AttributeStamp& a, const AttributeStamp& b) {
@@ -50,7 +50,7 @@ struct AttributeWrite {
   AttributeKey key;
   std::optional<std::string> value;  ///< empty: deleted
   AttributeStamp stamp = {};
-  BootId boot = {};   ///< of `key.node`, if the attribute ends with it
+  BootId boot = {};   ///< the boot of `key.node`, if the attribute ends with that boot
   Duration delay{0};  ///< dampening: the policy sees the value only after this time without another change
   friend bool operator==(const AttributeWrite&, const AttributeWrite&) = default;
 };

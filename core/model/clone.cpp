@@ -35,7 +35,7 @@ std::uint32_t instance_count(const std::string* text, std::uint32_t otherwise) {
   return std::min(count, 2U);
 }
 
-/// Agents compare an empty list with one space.
+/// An empty list is a single space, because agents test for that value.
 template <class Word>
 std::string list_of(const ClusterConfig& config, const NodeList& nodes, Word word) {
   std::string text;

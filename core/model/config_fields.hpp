@@ -36,7 +36,7 @@ struct Ids {};
 struct Pairs {
   bool has_secrets = false;
 };
-/// Of structs that have a list here, or of operations.
+/// A list of operations, or of structs that have a field list in this file.
 struct List {
   std::size_t limit = 0;
 };
@@ -211,7 +211,7 @@ struct Fields<Alert> {
       DUET_FIELD(description, description, Text{}, ""),
       DUET_FIELD(options, options, Pairs{true}),
       DUET_FIELD(meta, meta, Pairs{}),
-      // Above the limit, so that validation explains the refusal.
+      // The bound exceeds the real limit, so that validation can explain the refusal.
       DUET_FIELD(recipients, recipients, List{2 * limits::alert_recipients})};
 };
 // clang-format on
@@ -223,7 +223,6 @@ concept Listed = requires {
   Fields<Struct>::list;
 };
 
-/// Calls `visit(field)` for each field of the struct.
 template <Listed Struct, class Visit>
 constexpr void for_each(Visit visit) {
   std::apply([&](const auto&... field) { (visit(field), ...); }, Fields<Struct>::list);

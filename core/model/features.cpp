@@ -27,7 +27,7 @@ bool has_escaped_unit_names(const ClusterConfig& config) {
   });
 }
 
-/// Version 0.1.0 appends ".service" to these, and so would probe and stop another unit.
+/// Version 0.1.0 appends ".service" to such unit names, and so would probe and stop another unit.
 bool has_further_unit_types(const ClusterConfig& config) {
   return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
     const AgentRef& agent = primitive.agent;

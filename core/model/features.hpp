@@ -10,7 +10,7 @@
 
 namespace duet {
 
-/// What this version speaks. Once a release has spoken it, it is frozen (proto/frozen.txt).
+/// The minor version of the stream in this build. A released minor version is frozen (proto/frozen.txt).
 inline constexpr std::uint16_t stream_minor = 4;
 
 enum class Feature : std::uint8_t {
@@ -22,7 +22,7 @@ enum class Feature : std::uint8_t {
   wider_digest,
   empty_epoch_yields,  ///< in the choice of the donor
   unclone_refuses_starts,
-  fitness,  ///< and the provisional standby
+  fitness,  ///< includes the provisional standby
   large_changes,
   lasting_moves,
   forgotten_deletions,
@@ -49,7 +49,7 @@ enum class Feature : std::uint8_t {
 
 /// What a node that does not know a feature does with a configuration that uses it.
 enum class OlderNode : std::uint8_t {
-  keeps,  ///< it carries the feature through its own changes
+  keeps,  ///< the node preserves the feature in its own changes
   cannot_join,
 };
 
@@ -57,11 +57,11 @@ struct FeatureInfo {
   Feature feature;
   std::string_view name;  ///< fits "cannot handle ..." and "the configuration has ..."
   std::uint16_t first_minor;
-  bool (*used_by)(const ClusterConfig&) = nullptr;  ///< null: it is no part of a configuration
+  bool (*used_by)(const ClusterConfig&) = nullptr;  ///< null: not a configuration feature
   OlderNode older = OlderNode::cannot_join;
 };
 
-/// In the order of Feature.
+/// All features, in the order of the enumeration.
 [[nodiscard]] std::span<const FeatureInfo> feature_table();
 [[nodiscard]] const FeatureInfo& feature_info(Feature feature);
 [[nodiscard]] bool minor_knows(std::uint16_t minor, Feature feature);

@@ -16,17 +16,17 @@ namespace duet {
 
 /// The numbers are on the wire.
 enum class Ability : std::uint8_t {
-  execute,  ///< without it, not even a monitor runs
+  execute,  ///< without this ability, not even a monitor runs
   start,    ///< agents and services need space in /run
   reach_systemd,
   store,
   join,
   fence,
   unfence,
-  check,  ///< the TCP or HTTP check of a resource
-  serve,  ///< that check has not passed yet
+  check,  ///< run the TCP or HTTP check of a resource
+  serve,  ///< lacking while a service check has not passed yet
   use_sbd,
-  keep_stopped,  ///< another program has added the address of a resource
+  keep_stopped,  ///< lacking if another program has added the address of a resource
 };
 
 struct Impairment {
@@ -46,7 +46,7 @@ struct ServiceNote {
 
 struct FileDigest {
   ObjectId resource;
-  std::string name;  ///< in the node's list; empty: the service's own configuration, which only doctor compares
+  std::string name;  ///< as in readiness.conf; empty: the service's own configuration, which only doctor compares
   std::string digest;
   friend bool operator==(const FileDigest&, const FileDigest&) = default;
 };
@@ -58,26 +58,26 @@ struct Readiness {
   static constexpr std::size_t files_max = 64;
   static constexpr std::size_t name_length = 64;
 
-  std::uint32_t round = 0;  ///< changes when a command has had it renewed; 0: nothing has been examined yet
+  std::uint32_t round = 0;  ///< changes when a command requests a new report; 0: nothing has been examined yet
   std::vector<ServiceNote> faults = {};
-  /// Of the resources that run there: "0.0.0.0:80", "[::1]:80", or "*:80" for both address families.
+  /// Where the node's running resources listen: "0.0.0.0:80", "[::1]:80", or "*:80" for both address families.
   std::vector<ServiceNote> listeners = {};
   std::vector<FileDigest> files = {};
   friend bool operator==(const Readiness&, const Readiness&) = default;
 };
 
 struct Fitness {
-  /// It travels with each heartbeat, which must stay small.
+  /// The fitness is sent with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
   static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
   static constexpr std::size_t checks_max = 100;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
-  /// Each service check that has a verdict, and why it does not pass; without text it has passed since the resource's
-  /// start. Absent: the node does not report them, or has too many.
+  /// Each service check that has a verdict, with the reason for its failure. An empty text means that the check has
+  /// passed since the resource's start. Absent: the node does not report checks, or has too many.
   std::optional<std::vector<ServiceNote>> checks = {};
-  std::optional<Readiness> readiness = {};  ///< absent: the node does not examine it
+  std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);
@@ -87,7 +87,7 @@ struct Fitness {
   [[nodiscard]] bool lacks(Ability ability) const { return lack_of(ability) != nullptr; }
   /// Null if the check has no verdict.
   [[nodiscard]] const ServiceNote* check_of(std::string_view resource) const;
-  /// Without what Feature::service_reports has added.
+  /// A copy without the fields that Feature::service_reports added.
   [[nodiscard]] Fitness without_services() const { return {impairments, sbd}; }
   friend bool operator==(const Fitness&, const Fitness&) = default;
 };

@@ -14,9 +14,9 @@ namespace duet {
 struct KnownAgent {
   std::string_view types;
   std::string_view units;
-  std::string_view parameter;      ///< that chooses the instance
+  std::string_view parameter;      ///< the parameter that selects the instance
   std::string_view packaged;       ///< its values for the instance that the units start
-  std::string_view programs = {};  ///< that can test the configuration, the best first
+  std::string_view programs = {};  ///< programs that can test the configuration, the best first
 };
 
 /// Returns the agent's entry in the table of known agents, or null if it has none.

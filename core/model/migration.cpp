@@ -29,7 +29,7 @@ void note_transit_order(const ClusterState& state, ResourceState& resource, Node
   ResourceOnNode& place = resource.on[node];
   if (place.transit == Transit::none || place.transit == Transit::leaving || may_still_arrive(resource, node)) return;
   place.transit = Transit::none;
-  if (action == Action::probe) place.probed = false;  // so that it is ordered again if it is never begun
+  if (action == Action::probe) place.probed = false;  // so that the probe is requested again if it never begins
 }
 
 void end_migration(const ClusterState& state, ResourceState& resource, NodeId source, MigrationEnd end) {

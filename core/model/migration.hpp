@@ -9,20 +9,20 @@
 
 namespace duet {
 
-/// `node` is the target, and its source has not been stopped or probed since it began to send.
+/// Whether `node` is the target of a migration whose source has not been stopped or probed since it began to send.
 [[nodiscard]] bool may_still_arrive(const ResourceState& resource, NodeId node);
 
 /// `source` runs migrate_to, or has run it without its result being applied. The other node joins the may-run set,
 /// unless it is known to be down.
 void expect_migration(const ClusterState& state, ResourceState& resource, NodeId source);
 
-/// An order of any action has been delivered.
+/// Updates the migration state when a request for any action has been delivered.
 void note_transit_order(const ClusterState& state, ResourceState& resource, NodeId node, Action action);
 
 enum class MigrationEnd : std::uint8_t {
   succeeded,
   failed,
-  unknown,  ///< it was never begun, or its result was lost
+  unknown,  ///< migrate_to never began, or its result was lost
 };
 
 /// migrate_to has ended on `source`.

@@ -35,9 +35,9 @@ void begin_move(const ClusterConfig& config, ClusterState& state, const ObjectId
   }
   const auto members = primitives_of(config, id);
   for (const ObjectId& member : members) {
-    // A preference for the node where it already runs would move it back after a failover.
+    // A preference for the node where the member already runs would move it back after a failover.
     const bool there = is_in_place(config, state, member, target);
-    // One for a member that alone is disabled would move its group again when it is enabled.
+    // A preference for a disabled member of an enabled group would move the group again when the member is enabled.
     const bool idle = is_disabled(member) && !std::ranges::all_of(members, is_disabled);
     state.resources[member].preferred = there || idle ? std::nullopt : std::optional{target};
   }

@@ -6,13 +6,13 @@
 
 namespace duet {
 
-/// It runs on that node; a promotable one, in the promoted role.
+/// Whether the resource runs on `node`. A promotable resource must also be promoted there.
 [[nodiscard]] bool is_in_place(const ClusterConfig& config, const ClusterState& state, const ObjectId& id, NodeId node);
 
-/// The promoted role was moved to that node and is there, but its agent's scores may still favour the other node.
+/// Whether the promoted role has arrived on `node` after a move. The agent's scores may still favour the other node.
 [[nodiscard]] bool holds_moved_role(const ResourceState& resource, NodeId node);
 
-/// What runs and is tied to `id` takes part: its stickiness would otherwise draw back those that arrive first.
+/// Running resources tied to `id` move too: their stickiness would otherwise pull back the ones that arrive first.
 void begin_move(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId target);
 
 /// A move is one decision and not a rule: it is not tried again when the failure of `id` on `target` is forgotten.

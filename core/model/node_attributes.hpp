@@ -13,9 +13,9 @@ namespace duet {
 /// What rules see: a transient value, else a permanent one of an agent, else the configured one.
 [[nodiscard]] std::optional<std::string> node_attribute(const ClusterConfig& config, const ClusterState& state,
                                                         const Node& node, std::string_view name);
-/// All of them, without the built-in ones.
+/// All attributes of the node except the built-in ones.
 [[nodiscard]] Attributes node_attributes(const ClusterState& state, const Node& node);
-/// Null if it is not set, or not in force yet.
+/// Null if the attribute is not set, or not in force yet.
 [[nodiscard]] const std::string* attribute_in_force(const ClusterState& state, const AttributeKey& key);
 
 /// The node attribute in which an agent says how suitable its instance is for promotion.
@@ -29,8 +29,8 @@ namespace duet {
   return "promote-only-" + std::string{primitive};
 }
 
-/// Enters a write into the shared state, unless that has a newer one or the write belongs to another boot.
-/// True if the state has changed.
+/// Merges a write into the shared state, unless the state has a newer write or this one belongs to another boot.
+/// Returns true if the state has changed.
 bool merge_attribute(ClusterState& state, const AttributeWrite& write);
 /// Ends the dampening of that name on all nodes together.
 void settle_attribute(ClusterState& state, std::string_view name);

@@ -13,12 +13,12 @@ namespace duet {
 inline constexpr std::string_view health_prefix = "#health";
 
 struct NodeHealth {
-  Score score;             ///< is added to each resource's score on the node
+  Score score;             ///< added to each resource's score on the node
   std::string worst = {};  ///< the attribute with the lowest score: "#health-cpu is red"
 };
 
 [[nodiscard]] bool is_health_strategy(std::string_view word);
-/// One other than "none".
+/// Whether node-health-strategy has a value other than "none".
 [[nodiscard]] bool has_health_strategy(const ClusterConfig& config);
 /// A score, or red, yellow or green as the strategy values them. Anything else counts as 0.
 [[nodiscard]] Score attribute_score(const ClusterConfig& config, std::string_view value);

@@ -64,7 +64,7 @@ class OptionReview {
   }
 
  private:
-  /// `owner` is empty for what belongs to the whole cluster. The text begins as validate()'s for the same value does.
+  /// `owner` is empty for cluster-wide options. The message begins like validate()'s message for the same value.
   void unreadable(std::string_view owner, std::string_view name, std::string_view value, std::string_view allowed) {
     found_.push_back(
         {true, std::string{owner.empty() ? name : owner},
@@ -133,7 +133,7 @@ class OptionReview {
     no_effect(owner, what, "stonith-enabled is false, so the resource is stopped or blocked instead");
   }
 
-  /// Descriptions and tags are for people, and `resource utilization` has its own warning.
+  /// Descriptions and tags are only informational, and `resource utilization` has its own warning.
   static bool is_note(std::string_view name) {
     return name == "description" || name.starts_with("utilization.") || name.starts_with("tag.");
   }

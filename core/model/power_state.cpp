@@ -13,7 +13,7 @@ namespace duet {
 
 namespace {
 
-/// No error or unknown state becomes "off". Those after fence_ipmilan are other names of it.
+/// These agents never report an error or unknown state as "off". The names after fence_ipmilan are its aliases.
 constexpr auto exact_off_agents = std::to_array<std::string_view>(
     {"fence_aws", "fence_gce", "fence_openstack", "fence_pve", "fence_redfish", "fence_ipmilan", "fence_ipmilanplus",
      "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm"});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a fence device's answer "off" shows by itself that a machine has no power. Many agents also give it for a
-// state that they do not know, and their `off` then succeeds without a command, so that it is no second proof.
+// Whether a fence device's answer "off" alone proves that a machine has no power. Many agents also answer "off" for an
+// unknown state. Their `off` action then succeeds without sending a command, so its success is no second proof.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ enum class OffTrust : std::uint8_t {
   full,
 };
 
-/// What is known of the agent with these parameters.
+/// How far "off" can be trusted, given the device's agent and parameters.
 [[nodiscard]] OffTrust known_off_trust(const FenceDevice& device);
 
 /// power-state-check=true is set: the administrator vouches for all devices.

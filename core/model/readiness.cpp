@@ -33,8 +33,8 @@ constexpr auto examined_parameters = std::to_array<std::string_view>(
      "httpd", "ip", "ipv6addr", "link", "named_config", "nic", "options", "pgdata"});
 constexpr std::size_t examined_value_length = 255;
 
-/// A device or an interface. Addresses, file systems and the common servers make none; of other resources it is
-/// unknown.
+/// Whether the resource may provide a device or a network interface. Addresses, file systems and the common servers do
+/// not; any other resource might.
 bool may_provide(const Primitive& primitive) {
   constexpr auto servers = std::to_array<std::string_view>(
       {"Filesystem", "apache",  "apache2",    "exportfs",  "galera", "haproxy", "httpd",
@@ -45,7 +45,7 @@ bool may_provide(const Primitive& primitive) {
          std::ranges::count(servers, type.substr(0, type.find_first_of(".@"))) == 0;
 }
 
-/// The primitives that start, by any chain of groups and orders, after one that may provide something.
+/// The primitives that start, by any chain of groups and orders, after one that may provide a device or an interface.
 std::set<ObjectId> followers_of_providers(const ClusterConfig& config) {
   std::multimap<ObjectId, ObjectId> next;
   for (const Group& group : config.groups) {

@@ -16,7 +16,7 @@ namespace duet {
 inline constexpr const char* readiness_name = "readiness";
 inline constexpr const char* ready_test_name = "ready-test";
 inline constexpr const char* ready_files_name = "ready-files";
-/// On each node, the tests and files that those names stand for. Only root writes it.
+/// This file on each node defines the names used in ready-test and ready-files. Only root writes it.
 inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 
 /// The meta attributes that configure readiness.
@@ -27,16 +27,16 @@ inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 [[nodiscard]] bool is_list_name(std::string_view name);
 [[nodiscard]] bool has_readiness_settings(const ClusterConfig& config);
 
-/// A resource, as much as duet-execd needs to examine it on one node.
+/// The data that duet-execd needs to examine a resource on one node.
 struct ReadinessSubject {
   ObjectId resource;
   AgentRef agent;
   Attributes parameters = {};               ///< only those that name files, devices and addresses
   Attributes settings = {};                 ///< readiness_options(), and check-carrier
-  bool active = false;                      ///< it may be running on this node
-  bool on_both = false;                     ///< it may run on both nodes at once, so a start at boot is harmless
-  bool follows = false;                     ///< a resource that starts before it may provide its device or interface
-  std::vector<std::string> listeners = {};  ///< where it listens on the other node
+  bool active = false;                      ///< the resource may be running on this node
+  bool on_both = false;                     ///< the resource may run on both nodes, so a start at boot is harmless
+  bool follows = false;                     ///< an earlier resource may provide this one's device or interface
+  std::vector<std::string> listeners = {};  ///< where the resource listens on the other node
   friend bool operator==(const ReadinessSubject&, const ReadinessSubject&) = default;
 };
 

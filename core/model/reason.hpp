@@ -11,7 +11,7 @@ enum class Reason : std::uint8_t {
   // The state of a node.
   node_down,
   node_unclean,
-  node_absent,  ///< it is not in the cluster, and is not known to be down
+  node_absent,  ///< the node is not in the cluster, and is not known to be down
   node_joining,
   node_leaving,
   standby,
@@ -27,52 +27,52 @@ enum class Reason : std::uint8_t {
   start_failed,
   migration_threshold,
   on_fail_ban,
-  unavailable,  ///< a probe found its software missing
+  unavailable,  ///< a probe found the resource's software missing
   caused_fencing,
   crash_loop,
   // A resource must run nowhere.
   disabled,
   stop_all,
-  fatal,  ///< an operation failed with 6, or multiple-active=stop_only
+  fatal,  ///< an operation failed with exit code 6, or multiple-active=stop_only
   on_fail_stop,
   no_quorum,
   no_node,
   // A resource is left to the administrator.
   unmanaged,
   stop_failed,
-  not_executed,  ///< its stop could not be run
+  not_executed,  ///< the resource's stop could not be run
   on_fail_block,
   multiple_active,
-  second_copy,  ///< it may be active on a node that has not joined, too
+  second_copy,  ///< the resource may also be active on a node that has not joined
   // Why a node was chosen.
   moved,
   only_node,
   score,
-  active,   ///< it is there, and no node is better
+  active,   ///< the resource is already there, and no node is better
   company,  ///< no colocated resource has to move
   balance,
   lowest_id,
-  stays_for_now,  ///< it would move, but could not start at once
-  held,           ///< it is on a node that is joining
-  priority,       ///< of the preferred survivor
+  stays_for_now,  ///< the resource would move, but could not start immediately
+  held,           ///< the resource is on a node that is joining
+  priority,       ///< in the choice of the preferred survivor
   // Why an operation is needed, or waits.
   probe,
   recover,
-  changed,  ///< its parameters were changed
-  stop,     ///< it must be stopped first
-  may_run,  ///< it is not confirmed to be stopped on the other node (S1)
+  changed,  ///< the resource's parameters were changed
+  stop,     ///< the resource must be stopped first
+  may_run,  ///< the resource is not confirmed to be stopped on the other node (S1)
   no_fencing,
   unsafe,  ///< corosync is configured unsafely
   fork,
   deletion,
-  // Another resource.
+  // A dependency on another resource.
   group,
   order,
   colocation,
   serialize,
   // Clones.
-  instance,   ///< it runs on each node that allows it
-  clone_max,  ///< or promoted-max
+  instance,   ///< a clone runs on each node that allows it
+  clone_max,  ///< the limit clone-max or promoted-max
   promotion_score,
   promotion_lock,  ///< only the other node has current data
   phase,           ///< the instances are demoted, stopped, started and promoted in this order

@@ -11,14 +11,14 @@
 
 namespace duet {
 
-/// In the order in which they run. The numbers are on the wire.
+/// The phases, in execution order. The numbers are on the wire.
 enum class Phase : std::uint8_t { demote, stop, start, promote };
 inline constexpr std::array all_phases{Phase::demote, Phase::stop, Phase::start, Phase::promote};
 
-/// Of each phase, in this order. The numbers are on the wire.
+/// The stages of each phase, in execution order. The numbers are on the wire.
 enum class Stage : std::uint8_t { pre, action, post };
 
-/// Ascending.
+/// Node ids in ascending order.
 using NodeList = std::vector<NodeId>;
 
 struct RoleLists {
@@ -39,15 +39,15 @@ struct RoleStep {
 };
 
 struct RoleChange {
-  RoleStep step;     ///< of the newest order
-  NodeList ordered;  ///< the nodes that have got the order of that step
+  RoleStep step;     ///< the step of the newest action request
+  NodeList ordered;  ///< the nodes to which that step has been dispatched
   friend bool operator==(const RoleChange&, const RoleChange&) = default;
 };
 
 /// The coordinator's decision that a role change is complete, or that its lists no longer describe what is needed.
 struct RoleChangeEnd {
   ObjectId resource;
-  NodeList reported;  ///< fenced nodes of which the other instance has been told
+  NodeList reported;  ///< fenced nodes about which the other instance has been notified
   friend bool operator==(const RoleChangeEnd&, const RoleChangeEnd&) = default;
 };
 

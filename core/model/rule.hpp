@@ -16,8 +16,8 @@ namespace duet {
 struct Rule {
   enum class Kind : std::uint8_t { all, any, defined, not_defined, eq, ne, lt, lte, gt, gte };
   Kind kind{};
-  std::vector<Rule> parts = {};  ///< of `all` and `any`: at least two
-  std::string attribute = {};    ///< of the others
+  std::vector<Rule> parts = {};  ///< the operands of `all` and `any`: at least two
+  std::string attribute = {};    ///< the attribute that the other kinds test
   std::string type = {};         ///< of a comparison: string, integer, number, version, or empty for the default
   std::string value = {};
   friend bool operator==(const Rule&, const Rule&) = default;

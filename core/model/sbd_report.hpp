@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node knows about its sbd daemon. It travels with the node's fitness; core/sbd judges it.
+// What a node knows about its sbd daemon. The report is sent with the node's fitness; core/sbd evaluates it.
 #pragma once
 
 #include <cstddef>
@@ -15,8 +15,8 @@ inline constexpr const char* sbd_unit = "sbd.service";
 
 struct SbdDisk {
   std::string path;
-  std::string fault = {};  ///< why sbd does not read it now; fits behind the path
-  // As last read while this daemon watched the disk, so they outlast a fault. Empty if it never did.
+  std::string fault = {};  ///< why sbd does not read the disk now; worded to follow the path
+  // The values last read while this daemon watched the disk. They outlast a fault; empty if it was never watched.
   std::string uuid = {};
   std::string slot = {};  ///< the name of the slot in which the daemon looks for messages
   std::uint32_t watchdog_s = 0;
@@ -30,7 +30,7 @@ struct SbdReport {
 
   bool running = false;
   std::string fault = {};     ///< why the running daemon might not reset its node
-  std::string watchdog = {};  ///< the device that it has open
+  std::string watchdog = {};  ///< the watchdog device that sbd has open
   std::uint32_t reset_s = 0;  ///< see sbd::longest_reset()
   std::vector<SbdDisk> disks = {};
   friend bool operator==(const SbdReport&, const SbdReport&) = default;

@@ -49,7 +49,7 @@ bool is_url_host(std::string_view host) {
   return !name.empty() && name.find_first_not_of(allowed) == std::string::npos;
 }
 
-/// No user and password: the URL appears in the status, the log and the process list.
+/// A user or password is refused, because the URL appears in the status, the log and the process list.
 bool read_check_url(std::string_view text, ServiceCheck& into) {
   into.url = text;
   if (!into.is_tcp() && !text.starts_with("http://") && !text.starts_with("https://")) return false;

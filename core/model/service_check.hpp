@@ -47,19 +47,19 @@ struct CheckOption {
   [[nodiscard]] bool allows(std::string_view value) const;
 };
 [[nodiscard]] std::span<const CheckOption> check_options();
-/// Null if there is none of that name.
+/// Null if no option has that name.
 [[nodiscard]] const CheckOption* check_option(std::string_view name);
 
 /// Those of a resource's meta attributes that configure its TCP or HTTP check; none without a URL.
 [[nodiscard]] Attributes check_settings(const Attributes& meta);
-/// The same for the resource as it runs on one node; none if only the other role of a promotable clone is checked.
+/// check_settings() for the resource in one role; empty if only the other role of a promotable clone is checked.
 [[nodiscard]] Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& primitive, bool promoted);
 /// The start period doubles with each start after which the check has never passed: a service that is slow on both
 /// nodes is better left running.
 [[nodiscard]] Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_starts);
 /// Error: invalid_argument.
 [[nodiscard]] Result<ServiceCheck> parse_check(const Attributes& settings);
-/// Whether duet-execd watches the carrier for an address agent that does not look at it.
+/// Whether duet-execd watches the link's carrier because the address agent does not check it.
 [[nodiscard]] bool checks_carrier(const Primitive& primitive);
 /// Why the option `name` does nothing on the object `owner`; empty if it has an effect.
 [[nodiscard]] std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view owner,
@@ -82,7 +82,7 @@ struct CheckReport {
   std::string why;
 };
 [[nodiscard]] std::string check_report_line(const CheckReport& report);
-/// Removes the first complete line from `output`. One that cannot be read is reported as `impossible`.
+/// Removes the first complete line from `output` and parses it. An unreadable line is reported as `impossible`.
 [[nodiscard]] std::optional<CheckReport> take_check_report(std::string& output);
 
 }  // namespace duet

@@ -14,9 +14,9 @@
 namespace duet {
 
 inline constexpr const char* temporary_stop_name = "temporary-stop";
-/// `resource disable` writes "Stopped", so somebody else's disable meanwhile is a change, which is then left in place.
+/// `resource disable` writes "Stopped", so a disable during the temporary stop changes the value and is preserved.
 inline constexpr const char* temporarily_stopped = "stopped";
-/// Ends the id of the ban that stops one instance of a clone, so that a ban of the promoted role can exist too.
+/// Suffix of the id of the ban that stops one clone instance, so that a ban of the promoted role can exist too.
 inline constexpr const char* temporary_ban_suffix = "-restart";
 
 struct StopOwner {

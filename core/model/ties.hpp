@@ -16,7 +16,7 @@ namespace duet {
 /// The primitives that any chain of orders and colocations connects with one of `ids`, their own included.
 [[nodiscard]] std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids);
 
-/// The primitives that the change can start, stop or move. Absent: all.
+/// The primitives that the change can start, stop or move; nullopt means all primitives.
 [[nodiscard]] std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& before,
                                                                     const ClusterConfig& after);
 

@@ -12,7 +12,7 @@ namespace duet {
   return agent == "fence_xvm" || agent == "fence_virt";
 }
 
-/// By multicast or TCP, with the fence key. The other modes of fence_virt cannot reach duet-virtd.
+/// duet-virtd is reached by multicast or TCP, with the fence key. The other modes of fence_virt cannot reach it.
 [[nodiscard]] inline bool may_reach_duet_virtd(const FenceDevice& device) {
   if (device.agent != "fence_virt") return device.agent == "fence_xvm";
   return !device_parameter(device, "ipaddr").empty() && !device.parameters.contains("vsock");

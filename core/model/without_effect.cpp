@@ -72,7 +72,7 @@ const Group* group_around(const ClusterConfig& config, std::string_view id) {
   return group != nullptr ? group : config.group_of(id);
 }
 
-/// Version 0.1.0 takes only a later member with an earlier one.
+/// Within a group, version 0.1.0 accepts only the colocation of a later member with an earlier one.
 bool follows_earlier_member(const Group& group, const ColocationConstraint& colocation) {
   const auto follower = std::ranges::find(group.members, colocation.resource);
   return follower != group.members.end() && std::ranges::find(group.members, colocation.with) < follower;
@@ -107,7 +107,7 @@ bool repeats_group(const ClusterConfig& config, const OrderConstraint& order) {
 }
 
 bool has_tuning_properties(const ClusterConfig& config) {
-  // Version 0.2.0 counts those of the node health among them.
+  // Version 0.2.0 treats the node-health properties as tuning properties.
   const auto is_tuning = [](const auto& property) {
     return tuning_property(property.first) != nullptr || property.first.starts_with("node-health-");
   };

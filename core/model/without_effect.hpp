@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What scripts for Pacemaker configure, and Duet stores although it changes nothing. Version 0.1.0 refuses all of it.
+// Settings from Pacemaker scripts that Duet stores although they have no effect. Version 0.1.0 refuses all of them.
 #pragma once
 
 #include <string_view>
@@ -10,18 +10,18 @@ namespace duet {
 
 struct TuningProperty {
   std::string_view name;
-  std::string_view why;         ///< it has no effect
+  std::string_view why;         ///< why the property has no effect
   std::string_view only = {};   ///< if not empty, any other value asks for a feature that Duet lacks
-  std::string_view lacks = {};  ///< that feature
+  std::string_view lacks = {};  ///< the name of the missing feature
   [[nodiscard]] bool accepts(std::string_view value) const;
 };
 
-/// Null for any other name.
+/// Null if `name` is not a tuning property.
 [[nodiscard]] const TuningProperty* tuning_property(std::string_view name);
 
-/// It keeps together what one group keeps together anyway.
+/// Whether the colocation only keeps together resources that a group already keeps together.
 [[nodiscard]] bool repeats_group(const ClusterConfig& config, const ColocationConstraint& colocation);
-/// It orders a group after its own first member, or before its own last one.
+/// Whether the constraint orders a group after its own first member, or before its own last one.
 [[nodiscard]] bool repeats_group(const ClusterConfig& config, const OrderConstraint& order);
 
 [[nodiscard]] bool has_tuning_properties(const ClusterConfig& config);

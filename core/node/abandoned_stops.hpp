@@ -23,7 +23,7 @@ class AbandonedStops : public Component {
 
   RequestTable& requests_;
   std::vector<std::pair<ObjectId, StopOwner>> stops_;
-  std::set<std::uint32_t> ended_;  ///< processes of this node that own one of them
+  std::set<std::uint32_t> ended_;  ///< local processes that own one of `stops_` and have ended
   Instant due_;
 };
 

@@ -17,7 +17,7 @@ class AgentCatalog : public Component {
       : Component{services}, fencer_{services.fencer}, runs_{services.fence_runs} {}
 
   void poll();
-  /// The first request for the agent's metadata has not ended yet.
+  /// Whether the first request for the agent's metadata is still outstanding.
   [[nodiscard]] bool awaits(const std::string& agent) const;
 
   void on_executor_connected(const ExecWelcome& /*welcome*/) override { asked_.clear(); }
@@ -27,8 +27,8 @@ class AgentCatalog : public Component {
   Fencer& fencer_;
   FenceRuns& runs_;
   std::map<std::uint64_t, std::string> running_;  ///< the agent of each run
-  std::set<std::string> asked_;                   ///< through the current duet-execd, and not failed since
-  std::map<std::string, Instant> retry_at_;       ///< agents that have failed; until then all their actions are tried
+  std::set<std::string> asked_;                   ///< agents queried through this duet-execd, unless they failed
+  std::map<std::string, Instant> retry_at_;       ///< retry times of failed queries; meanwhile all actions are tried
 };
 
 }  // namespace duet::node

@@ -11,12 +11,12 @@ namespace duet {
 
 class AlertProblems {
  public:
-  /// Keeps as much as a heartbeat can carry. These two return whether anything has changed.
+  /// set_own() keeps as many problems as a heartbeat can carry. Both setters return whether anything has changed.
   bool set_own(std::vector<std::string> problems);
   bool set_peer(NodeId peer, const std::vector<std::string>& problems);
 
   [[nodiscard]] const std::vector<std::string>& own() const { return own_; }
-  /// The own ones, and those of the peer while it is in the cluster.
+  /// This node's problems, and the peer's while the peer is in the cluster.
   [[nodiscard]] std::vector<std::string> current(const ClusterState& state) const;
 
  private:

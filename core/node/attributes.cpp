@@ -132,7 +132,8 @@ void AttributeStore::apply(StateWriter& writer, const AttributeSettled& settled)
   writer.settle_attribute(settled.name);
 }
 
-/// Of what follows from it. A score that is written during a failover or an operation belongs to the cause of that.
+/// Logs the write as the cause of the operations that follow from it. A promotion score that is written during a
+/// failover or an operation is not logged, because it belongs to the cause of that failover or operation.
 void AttributeStore::record_as_cause(const AttributeWrite& write) {
   const ClusterConfig& config = config_.committed();
   const AttributeKey& key = write.key;
@@ -175,8 +176,8 @@ bool AttributeStore::is_crowded() const {
   return registers_.size() > limits::attributes / 2 && state_.allows(Feature::forgotten_deletions);
 }
 
-/// Once both disks have a deletion, no older value can return. The deletion itself can, from a disk that had not
-/// removed it yet, so later writes must beat it: the newest deletion of each kind and node stays, and keeps the clock.
+/// Once both disks have a deletion, no older value can return. The deletion itself can return from a disk that still
+/// has it, so later writes must supersede it. The newest deletion of each kind and node is kept to preserve the clock.
 void AttributeStore::release_deletions() {
   std::map<std::pair<AttributeKind, NodeId>, Register*> newest;
   std::size_t under_way = 0;
@@ -300,7 +301,7 @@ void AttributeStore::add_unpublished(ClusterState& copy) const {
 void AttributeStore::on_new_epoch() {
   for (auto& [key, known] : registers_) {
     known.sent = known.released = {};
-    known.owes_receipt = known.write.stamp.writer != self() && needs_receipt(known.write);  // its duetd may be new
+    known.owes_receipt = known.write.stamp.writer != self() && needs_receipt(known.write);  // peer's duetd may be new
   }
   in_step_ = false;
 }

@@ -22,12 +22,12 @@ class AttributeStore : public Component {
   void apply(StateWriter& writer, const AttributeWrite& write);
   void apply(StateWriter& writer, NodeId sender, const AttributeStored& stored);
   void apply(StateWriter& writer, const AttributeSettled& settled);
-  /// Before the join report and before any result, so that both nodes have a write before what follows from it.
+  /// Call before the join report and any result are sent, so that both nodes receive a write before its effects.
   void poll();
   /// For a clean leave: deletes this node's transient and private attributes. False while it is worth waiting for the
   /// disk, from which the next duetd would read them again.
   [[nodiscard]] bool clear_transient();
-  /// Adds the writes that the shared state lacks, so that an agent reads its own.
+  /// Adds the writes that the shared state lacks, so that an agent can read its own writes.
   void add_unpublished(ClusterState& copy) const;
 
   void on_boot_known() override { in_step_ = false; }
@@ -38,17 +38,17 @@ class AttributeStore : public Component {
  private:
   struct Register {
     AttributeWrite write;
-    AttributeStamp stored = {};       ///< of the newest write on this disk
-    AttributeStamp sent = {};         ///< in the current epoch
-    AttributeStamp peer_stored = {};  ///< of the newest write that the peer has reported as durable
-    bool owes_receipt = false;        ///< the peer wrote it, and waits for AttributeStored
-    AttributeStamp released = {};     ///< of the deletion that both were told to forget in the current epoch
+    AttributeStamp stored = {};       ///< the newest write on this node's disk
+    AttributeStamp sent = {};         ///< the newest write sent in the current epoch
+    AttributeStamp peer_stored = {};  ///< the newest write that the peer has reported as durable
+    bool owes_receipt = false;        ///< the peer made the write, and waits for AttributeStored
+    AttributeStamp released = {};     ///< the deletion that both nodes were asked to forget in this epoch
   };
   struct Caller {
     ClientId client = 0;
     AttributeKey key;
     AttributeStamp stamp;
-    Instant peer_deadline;  ///< until then it also waits for the peer's copy
+    Instant peer_deadline;  ///< until then the caller also waits for the peer to store the write
   };
 
   [[nodiscard]] std::optional<Error> refusal(const WriteAttribute& request) const;
@@ -65,14 +65,14 @@ class AttributeStore : public Component {
   void answer_callers();
 
   std::map<AttributeKey, Register> registers_;  ///< each at least as new as the shared state's, once `in_step_`
-  std::vector<AttributeWrite> ended_;           ///< forgotten, or of boots that are over; still on the disk
-  std::vector<Caller> callers_;                 ///< of permanent writes
+  std::vector<AttributeWrite> ended_;           ///< writes still on disk that are forgotten or from ended boots
+  std::vector<Caller> callers_;                 ///< clients that wait for a permanent write
   std::uint64_t clock_ = 0;                     ///< the highest of all stamps that were seen
   bool in_step_ = false;                        ///< nothing has changed since compare_with_state() sent everything
   bool unstored_ = false;                       ///< a register may be newer than the disk
   bool writing_ = false;
   std::optional<Instant> retry_at_;        ///< after a failed write
-  std::optional<Instant> clearing_until_;  ///< clear_transient() waits no longer
+  std::optional<Instant> clearing_until_;  ///< the deadline of clear_transient()
 };
 
 }  // namespace duet::node

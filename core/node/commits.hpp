@@ -15,7 +15,7 @@
 
 namespace duet::node {
 
-/// Resources that may be running, and that `after` deletes or gives another agent: nobody could stop them any more.
+/// Resources that may be running, and that `after` deletes or gives another agent. Duet could no longer stop them.
 [[nodiscard]] std::vector<ObjectId> running_without(const ClusterConfig& now, const ClusterState& state,
                                                     const ClusterConfig& after);
 
@@ -28,27 +28,27 @@ class ConfigReplicator : public Component {
         overrides_{overrides},
         failed_stops_{stops} {}
 
-  /// A prepared entry on the disk may have been acknowledged. It is committed when that is possible again, or given up
-  /// if the peer has continued without it.
+  /// A prepared entry on the disk may have been acknowledged. It is committed when commits are possible again, or
+  /// discarded if the peer has continued without it.
   void load(StateWriter& writer, const StoreImage& stored);
   /// Why the change to `after` must wait until something has been stopped.
   [[nodiscard]] std::optional<Error> running_obstacle(const ClusterConfig& after) const;
 
-  /// For a proposal of edits.
+  /// Applies a proposal that contains configuration edits.
   void apply(StateWriter& writer, NodeId origin, const Propose& proposal);
   void apply(StateWriter& writer, NodeId sender, const Prepared& prepared);
   /// Writes the prepared entry, and then reports that to the stream.
   void poll();
-  /// Call it after every applied message, so that both nodes commit at the same place of the stream.
+  /// Call after every applied message, so that both nodes commit at the same position in the stream.
   void try_commit(StateWriter& writer);
-  /// Without waiting for any node.
+  /// Commits the prepared entry without waiting for any node.
   void commit_prepared(StateWriter& writer);
 
   /// Replaces the chain with that of a snapshot. Returns what must be stored.
   [[nodiscard]] std::vector<StoreRecord> adopt(const Snapshot& snapshot);
-  /// The shared state was replaced or begun, so everything that is derived from it is rebuilt.
+  /// Rebuilds everything that is derived from the shared state, after the state was replaced or initialized.
   void state_replaced(StateWriter& writer);
-  /// For the status.
+  /// A warning for the status, if there is one.
   [[nodiscard]] std::optional<std::string> warning() const;
 
   void on_new_epoch() override { reported_.clear(); }

@@ -15,7 +15,7 @@ class CommonHostCheck : public Component {
   explicit CommonHostCheck(Services& services)
       : Component{services}, fencer_{services.fencer}, runs_{services.fence_runs} {}
 
-  /// A host says that a machine runs on it.
+  /// Handles a host's notice that a machine runs on that host.
   void noticed(const xvm::Notice& notice) {
     if (proof_) proof_->heard(notice);
   }

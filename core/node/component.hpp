@@ -39,7 +39,7 @@ struct Services {
   CorosyncView view;
   GroupChannel channel{observers, step, state, view};
   PeerTracker peer{observers, step};
-  // A component that needs one of these keeps a reference of its own.
+  // A component that needs one of the following services keeps its own reference.
   Executor executor;
   Fencer fencer;
   Unfencer unfencer;
@@ -47,7 +47,7 @@ struct Services {
 };
 
 /// A part of a node with one job and private state. Apart from the services, it calls only components that were
-/// constructed before it (core/node/parts.hpp). What concerns a later one is a return value or a hook of Observer.
+/// constructed before it (core/node/parts.hpp). It reaches later components through return values or Observer hooks.
 class Component : public Observer {
  protected:
   explicit Component(Services& services)

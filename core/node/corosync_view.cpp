@@ -31,7 +31,7 @@ void CorosyncView::set_quorum(const QuorumChanged& quorum, Instant now) {
 }
 
 void CorosyncView::machine_left_group(NodeId node) {
-  quorum_lags_ = has_machine(node) && quorum_ring_ < ring_;  // in a ring that is not older, it is back already
+  quorum_lags_ = has_machine(node) && quorum_ring_ < ring_;  // if the quorum's ring is not older, the node is back
 }
 
 void CorosyncView::restart_quorum_time(Instant now) {

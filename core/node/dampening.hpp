@@ -22,7 +22,7 @@ class Dampening : public Component {
   struct Timer {
     std::uint64_t clock = 0;  ///< summed over the attributes of that name, so each write restarts the timer
     Instant due;
-    bool sent = false;  ///< in the current epoch
+    bool sent = false;  ///< AttributeSettled was sent in the current epoch
   };
   void follow_state();
 

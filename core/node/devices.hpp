@@ -31,7 +31,7 @@ class DeviceMonitor : public Component {
   void check_now(const ObjectId& id);
   /// S18 requires an answer to the device's own check before anything starts.
   void check_unverified_now();
-  /// By its last check on this node.
+  /// Whether the device's last check on this node failed.
   [[nodiscard]] bool fails_here(const ObjectId& id) const;
   [[nodiscard]] std::vector<DeviceHealth> health(Instant now) const;
 
@@ -43,14 +43,14 @@ class DeviceMonitor : public Component {
 
  private:
   struct Device {
-    std::uint64_t fingerprint = 0;                ///< of the settings that all other fields are about
-    Instant due;                                  ///< of the next check
+    std::uint64_t fingerprint = 0;                ///< hash of the settings to which all other fields apply
+    Instant due;                                  ///< when the next check is due
     DeviceHealth health = {};                     ///< from the last check
-    Instant checked = {};                         ///< when that ended
-    Duration retry{0};                            ///< the pause after the last failure; 0: it has answered
+    Instant checked = {};                         ///< when the last check ended
+    Duration retry{0};                            ///< the pause after the last failure; 0: the device has answered
     std::uint64_t run = 0;                        ///< 0: no agent runs
-    bool listing = false;                         ///< `run` asks for its machines, after a good check
-    std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs were in a list of it
+    bool listing = false;                         ///< `run` lists the device's machines, after a successful check
+    std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs the device has listed
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
   };
@@ -69,7 +69,7 @@ class DeviceMonitor : public Component {
   const AgentCatalog& agents_;
   RefutedDevices& refuted_;
   std::map<ObjectId, Device> devices_;                         ///< of the effective configuration
-  std::map<std::pair<ObjectId, NodeId>, Instant> checked_on_;  ///< from each node's reports, on this node's clock
+  std::map<std::pair<ObjectId, NodeId>, Instant> checked_on_;  ///< check times that each node reported, on our clock
   std::set<ObjectId> stored_verified_;                         ///< in the ledger, or in the write queue
 };
 

@@ -31,32 +31,32 @@ class EvidenceLog : public Component {
 
   void load(const StoreImage& stored);
 
-  /// Never used twice, not by another incarnation either, because records cite it.
+  /// The id of the evidence is unique, even across incarnations, because records cite it.
   [[nodiscard]] Evidence create(EvidenceKind kind, NodeId node, const BootId& boot, std::string detail);
-  /// Stores it and then applies it. `client` is answered with the outcome. Only while nothing is pending.
+  /// Stores the evidence, applies it, and answers `client` with the outcome. Requires that no evidence is pending.
   void record(Evidence evidence, std::optional<ClientId> client = std::nullopt);
   /// The event enters the fencing history when the evidence that is recorded next is applied.
   void publish_with_evidence(FenceEvent event) { unpublished_ = std::move(event); }
-  /// E4: a hello of a newer boot proves that this one has ended.
+  /// E4: a hello from a newer boot proves that `boot` has ended.
   void record_ended_boot(NodeId node, const BootId& boot);
-  /// For evidence that is durable, and that the stream has announced.
+  /// The evidence must be durable, and must have been announced on the stream.
   void apply_clean_leave(const Evidence& evidence);
-  /// False: the node has another boot by now, about which the evidence says nothing.
+  /// Returns false if the node has another boot by now, to which the evidence does not apply.
   bool apply(const Evidence& evidence);
-  /// The peer is back and knows nothing of the epoch on this disk, with which a restart would be ahead of it.
+  /// The peer is back and does not know the solo epoch on this disk, which would put this node ahead after a restart.
   void withdraw_solo_record();
   /// The group has gained a member.
   void group_grew();
 
   /// A disk that does not answer must not keep the survivor from serving.
   void poll_slow_disk();
-  /// Writes again what is relied on but was refused by the disk: without it no change is possible alone (L10).
+  /// Retries writing applied evidence that the disk refused. Until it is stored, this node cannot commit alone (L10).
   void poll_refused();
 
   [[nodiscard]] bool is_pending() const { return pending_.has_value(); }
   [[nodiscard]] std::optional<Instant> retry_at() const { return retry_at_; }
   [[nodiscard]] bool may_be_on_disk() const { return may_be_on_disk_; }
-  /// The newest fencing of that node. A boot that is alive in spite of it must be told (S6).
+  /// The newest fencing of `node`. A boot that has survived its fencing must be notified (S6).
   [[nodiscard]] std::optional<Evidence> last_fencing_of(NodeId node);
 
   /// Decides which of the loaded evidence still counts.
@@ -68,7 +68,7 @@ class EvidenceLog : public Component {
     Evidence evidence;
     Instant asked;
     std::optional<ClientId> client;
-    bool applied = false;  ///< before the disk answered
+    bool applied = false;  ///< the evidence was applied before the disk answered
     bool stale = false;    ///< the node is back in the group, and its hello decides
   };
   [[nodiscard]] bool opens_solo(EvidenceKind kind) const;
@@ -87,10 +87,10 @@ class EvidenceLog : public Component {
   ConfigReplicator& commits_;
   FencingCauses& causes_;
   FenceHistory& history_;
-  std::uint64_t serial_ = 0;               ///< of the last id
-  bool may_be_on_disk_ = false;            ///< evidence of this boot: the next duetd may find it, whatever is known now
+  std::uint64_t serial_ = 0;               ///< the serial number of the last evidence id
+  bool may_be_on_disk_ = false;            ///< the next duetd may find evidence of this boot, even if outdated
   std::optional<Pending> pending_;         ///< being written; the write queue is held meanwhile
-  std::optional<Instant> retry_at_;        ///< the last write failed or was stale: no other begins before this
+  std::optional<Instant> retry_at_;        ///< the earliest next write, after a failed or stale one
   std::optional<FenceEvent> unpublished_;  ///< see publish_with_evidence()
   StoreSolo loaded_solo_;                  ///< as found at the start
   std::optional<Evidence> doubted_;        ///< recorded by an earlier boot of this node, so it proves nothing (S3e)

@@ -12,7 +12,7 @@
 namespace duet::node {
 
 [[nodiscard]] bool is_failed_stop(Action action, const OpOutcome& outcome);
-/// According to the shared state.
+/// The resources whose stop has failed on `node`, according to the shared state.
 [[nodiscard]] std::vector<ObjectId> failed_stops_on(const ClusterState& state, NodeId node);
 
 class FailedStopLedger : public Component {

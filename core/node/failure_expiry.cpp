@@ -50,7 +50,7 @@ void FailureExpiry::advance(const ObjectId& resource, NodeId node, const Resourc
 
 void FailureExpiry::apply(StateWriter& writer, const FailureExpired& expired) {
   if (!writer.expire_failures(expired)) return;
-  if (expired.node == self()) executor_.tell_again(expired.resource);  // it may still be failing
+  if (expired.node == self()) executor_.tell_again(expired.resource);  // the resource may still be failing
   const bool network = expired.cause == FailureExpired::Cause::network_back;
   events_.record_trigger({.kind = EventKind::resource, .node = expired.node, .subject = expired.resource},
                          {network ? EventAction::clear : EventAction::expire, EventResult::ok},

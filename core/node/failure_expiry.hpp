@@ -21,7 +21,7 @@ class FailureExpiry : public Component {
 
  private:
   struct Timer {
-    std::int64_t failures = 0;  ///< changes with each new failure, which prolongs all of them
+    std::int64_t failures = 0;  ///< changes with each new failure, which postpones the expiry of all failures
     Instant since;
   };
   void advance(const ObjectId& resource, NodeId node, const ResourceOnNode& on, Duration timeout);

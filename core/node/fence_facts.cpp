@@ -27,8 +27,8 @@ FenceTarget FenceFacts::of_target(NodeId id, const NodeState& node) const {
 }
 
 FenceObserver FenceFacts::of_this_node() const {
-  // The loss that a power-off causes may reach the group before the quorum service. An attempt that ended in between
-  // would switch the target's supplies on again, against the attempt that follows it.
+  // The group may report the loss from a power-off before the quorum service does. An attempt that ended in between
+  // would turn the target's power supplies on again, and so counteract the next attempt.
   const bool quorate = view_.may_decide() || (view_.is_quorate() && fencer_.begun());
   return {.receives_snapshot = channel_.receives_snapshot(),
           .awaits_hellos = channel_.awaits_hellos(),

@@ -26,11 +26,11 @@ class FenceFacts : public Component {
         power_{power},
         join_{join} {}
 
-  /// The cause that holds against the peer now.
+  /// The current cause for fencing the peer, if any.
   [[nodiscard]] std::optional<FenceRequest> cause();
   /// The rest of startup-fence-wait, if a fencing will follow it.
   [[nodiscard]] std::optional<FencingProgress> startup_wait(Instant at) const;
-  /// All but the race and the causes that other components find. Empty without a peer.
+  /// The fencing inputs, except the race and the causes that other components find. Empty without a peer.
   [[nodiscard]] std::optional<FenceInputs> membership_inputs() const;
   /// Asks for a step at each time at which a cause may arise.
   void wake_for_causes(NodeId target);

@@ -11,7 +11,7 @@ void FenceHistory::publish(const FenceEvent& event) {
 
 void FenceHistory::apply(const FenceEvent& event) {
   writer_.record_fencing(event);
-  // An administrator's order ends with its first outcome. A lost node is still fenced, for its own cause.
+  // An administrator's request ends with its first outcome. A lost node is still fenced, because it is lost.
   if (event.outcome == FenceOutcome::failed || event.outcome == FenceOutcome::succeeded) manual_.ended(event.target);
   requests_.fencing_ended(event);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FenceHistory: puts the outcome of each fencing into the shared state and onto the disk, and answers who waits for it.
+// FenceHistory: records the outcome of each fencing in the shared state and on disk, and answers the waiting clients.
 #pragma once
 
 #include "core/node/manual_fencing.hpp"
@@ -12,7 +12,7 @@ class FenceHistory : public Component {
   FenceHistory(Services& services, StateWriter& writer, RequestTable& requests, ManualFencing& manual)
       : Component{services}, writer_{writer}, requests_{requests}, manual_{manual} {}
 
-  /// For a fencing by this node.
+  /// Stores and announces a fencing by this node.
   void publish(const FenceEvent& event);
   void apply(const FenceEvent& event);
 

@@ -16,11 +16,11 @@ class FencingCauses : public Component {
   FencingCauses(Services& services, const Planner& planner) : Component{services}, planner_{planner} {}
 
   void load(StateWriter& writer, const StoreImage& stored);
-  /// Call it before the peer's boot is forgotten with its failures. The peer learns of the marks when it joins.
+  /// Call before the peer's boot and its failures are forgotten. The peer learns of the marks when it joins.
   void mark(StateWriter& writer, NodeId node);
   /// Keeps the ledger equal to the shared state.
   void poll();
-  /// For the join report.
+  /// The resources that caused a fencing of the peer, for the join report.
   [[nodiscard]] std::vector<ObjectId> against_peer() const;
 
  private:

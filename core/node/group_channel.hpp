@@ -26,7 +26,7 @@ class GroupChannel : public Observer {
       : Observer{observers}, observers_{observers}, step_{step}, state_{state}, view_{view} {}
 
   [[nodiscard]] bool can_send() const;
-  /// False if it cannot be sent now. Also a message that was sent is lost if its epoch ends first.
+  /// Returns false if the message cannot be sent now. A sent message is still lost if its epoch ends before delivery.
   bool send(StreamBody body);
   /// The messages that were sent in solo, for delivery.
   [[nodiscard]] std::vector<StreamMessage> take_local() { return std::exchange(local_, {}); }
@@ -37,14 +37,14 @@ class GroupChannel : public Observer {
   [[nodiscard]] bool is_solo() const { return phase_ == StreamPhase::solo; }
   [[nodiscard]] bool awaits_hellos() const { return phase_ == StreamPhase::awaiting_hellos; }
   [[nodiscard]] bool receives_snapshot() const { return phase_ == StreamPhase::receiving_snapshot; }
-  /// The two nodes have no common state yet.
+  /// Whether the two nodes still lack a common state.
   [[nodiscard]] bool is_merging() const { return awaits_hellos() || receives_snapshot(); }
-  /// Solo may be kept this way, but begins only with begin_solo().
+  /// `phase` may be solo only if the channel is in solo already; begin_solo() enters that phase.
   void enter(StreamPhase phase);
   void begin_solo();
 
   void next_epoch(StateWriter& writer);
-  /// For a caller that has changed the epoch in the shared state itself.
+  /// Call after changing the epoch in the shared state without next_epoch().
   void epoch_changed();
 
   void add_use(ResourceUse& use) const override { use.messages += local_.size(); }
@@ -57,7 +57,7 @@ class GroupChannel : public Observer {
   const CorosyncView& view_;
   StreamPhase phase_ = StreamPhase::agreed;
   std::vector<StreamMessage> local_;  ///< empty between two steps, unless the process has stopped
-  std::uint64_t sequence_ = 0;        ///< of the last message of this process
+  std::uint64_t sequence_ = 0;        ///< the number of this process's last message
   std::uint64_t settled_ = 0;         ///< messages up to this one were delivered, or their epoch has ended
 };
 

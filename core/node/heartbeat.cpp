@@ -19,7 +19,7 @@ namespace {
 constexpr std::size_t ticks_kept = 16;    ///< the peer's comparison arrives within a few ticks
 constexpr Duration tick_soon = 50ms;      ///< so that many results at once cause only one early tick
 constexpr Duration peer_stall = 1500ms;   ///< longer than a slow network can spread ticks that were sent together
-constexpr Duration lasting_silence = 3s;  ///< of the peer, while own ticks are delivered
+constexpr Duration lasting_silence = 3s;  ///< the peer's silence while this node's heartbeats are delivered
 constexpr Duration lasting_stall = 4s;    ///< longer than a change of links, or the usual detection of a loss
 
 }  // namespace
@@ -55,12 +55,12 @@ void Heartbeat::send_soon() {
 }
 
 void Heartbeat::note_delivery() {
-  // A message that has waited for this process, or in a corosync that stood still, may be of any age.
+  // A message that was queued for this process, or in a stalled corosync, may be of any age.
   if (fresh_ && !is_stalled() && view_.ring_is_confirmed()) last_delivery_ = now();
 }
 
 void Heartbeat::note_own_message(const StreamMessage& message) {
-  // Nobody could join during the stall. The first message after it need not be the tick.
+  // No node could join during the stall. The first message after the stall need not be the heartbeat.
   if (is_stalled()) {
     stalled_until_ = now();
     peer_.restart_absence();
@@ -95,7 +95,7 @@ void Heartbeat::note_peer_position(const Tick& tick) {
   peer_position_ = {tick.digest_sender, tick.digest_number, same ? peer_position_.first : now(), now()};
 }
 
-/// An agreement outlasts the ticks that showed it, however long the peer confirms no newer one.
+/// An agreement on the preferred survivor outlasts the heartbeats that showed it, even if the peer confirms no more.
 void Heartbeat::drop_oldest_tick() {
   const AppliedTick& oldest = ticks_.front();
   if (oldest.favoured != agreed_before_) agreed_before_ = oldest.peer_has_it ? oldest.favoured : NodeId{};
@@ -199,7 +199,7 @@ void Heartbeat::on_pause() {
 
 void Heartbeat::on_new_epoch() {
   proving_tick_ = 0;
-  if (!fresh_) send_now();  // the tick that would have been the proof is lost
+  if (!fresh_) send_now();  // the heartbeat that would have proved freshness is lost
 }
 
 void Heartbeat::check() const {

@@ -19,14 +19,14 @@ class Heartbeat : public Component {
 
   void poll();
   void send_now() { due_ = now(); }
-  /// Who is favoured changes with what runs where, and a cut costs more time until ticks have settled that.
+  /// The preferred survivor changes with the placement, and a split costs more time until heartbeats have confirmed it.
   void send_soon();
   [[nodiscard]] std::uint64_t next_number() const { return last_number_ + 1; }
   void stream_opened() { unanswered_.reset(); }
 
-  /// For each admitted message from corosync.
+  /// Call for each admitted message from corosync.
   void note_delivery();
-  /// For each message of this process, whether or not it is applied.
+  /// Call for each message of this process, whether or not it is applied.
   void note_own_message(const StreamMessage& message);
   void apply(NodeId sender, const Tick& tick);
 
@@ -35,25 +35,25 @@ class Heartbeat : public Component {
   [[nodiscard]] bool is_fresh() const { return fresh_; }
   /// A node that has just been paused may be out of date about everything (S12).
   [[nodiscard]] bool allows_starts() const;
-  /// Not even this node's own tick comes back, so the peer's silence says nothing.
+  /// Whether even this node's own heartbeat is not delivered. The peer's silence then proves nothing.
   [[nodiscard]] bool is_stalled() const;
-  /// The peer's ticks arrive, but show that it receives nothing: it waits for a message that the network keeps losing.
+  /// Whether the peer's heartbeats show that it receives nothing: it waits for a message that the network keeps losing.
   [[nodiscard]] bool peer_is_stalled() const;
-  /// For the health, once a stall of either node or the silence of the peer has lasted.
+  /// The health warning about a lasting stall of either node, or a lasting silence of the peer; otherwise empty.
   [[nodiscard]] const std::string& stall_warning() const { return stall_warning_; }
   [[nodiscard]] Instant stalled_until() const { return stalled_until_; }
   [[nodiscard]] Instant last_delivery() const { return last_delivery_; }
-  /// How long corosync has not heard a node that it gives up now.
+  /// How long a node had been silent when corosync declared it lost.
   [[nodiscard]] Duration silence_of(NodeId lost) const;
 
-  /// The favoured node has been this one since the newest tick that the peer is known to have received.
+  /// Whether `favoured` has been the preferred survivor since the newest heartbeat that the peer is known to have.
   [[nodiscard]] bool is_agreed(NodeId favoured) const;
-  /// A node that has fenced its peer multicasts nothing more. So a recent tick of the peer that follows an own one,
-  /// sent since the last pause, shows that it had not fenced this node by then.
+  /// A node that has fenced its peer multicasts nothing more. So if a recent heartbeat of the peer follows one that
+  /// this node sent since its last pause, the peer had not fenced this node by then.
   [[nodiscard]] bool is_accepted_by(NodeId other) const;
   void forget_ticks();
 
-  /// These travel with the ticks.
+  /// The following reports are sent with the heartbeats.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
   void report_fitness(const Fitness& fitness);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
@@ -73,14 +73,14 @@ class Heartbeat : public Component {
   struct AppliedTick {
     NodeId sender;
     std::uint64_t number = 0;
-    std::uint64_t digest = 0;  ///< of the shared state right after it
-    NodeId favoured;           ///< at that point
-    bool peer_has_it = false;  ///< a tick of the peer has named it
+    std::uint64_t digest = 0;  ///< the shared state's digest right after this heartbeat
+    NodeId favoured;           ///< the preferred survivor at that point
+    bool peer_has_it = false;  ///< a heartbeat of the peer has referred to this one
   };
   struct PeerPosition {
-    NodeId sender;  ///< of the newest tick that the peer has
+    NodeId sender;  ///< the sender of the newest heartbeat that the peer has received
     std::uint64_t number = 0;
-    Instant first;  ///< when it first said so
+    Instant first;  ///< when the peer first reported this position
     Instant last;
   };
   void send_tick();
@@ -91,15 +91,15 @@ class Heartbeat : public Component {
   void compare_digests(NodeId sender, const Tick& tick);
 
   Planner& planner_;
-  Instant due_;  ///< of the next tick
+  Instant due_;  ///< when the next heartbeat is due
   std::uint64_t last_number_ = 0;
   std::optional<SentTick> unanswered_;  ///< the oldest tick that has not been delivered
   Instant stalled_until_;               ///< when the last stall ended
-  Instant last_delivery_;               ///< of any message that was certainly recent; a pause does not move it
+  Instant last_delivery_;               ///< last delivery of a certainly recent message; unchanged by a pause
   bool fresh_ = false;
-  std::uint64_t proving_tick_ = 0;  ///< its delivery makes this node fresh; 0: none has been sent yet
-  std::vector<AppliedTick> ticks_;  ///< the newest of both nodes, in stream order
-  NodeId agreed_before_;            ///< the node for which is_agreed() held just before the oldest of them
+  std::uint64_t proving_tick_ = 0;  ///< the heartbeat whose delivery sets `fresh_`; 0: none sent yet
+  std::vector<AppliedTick> ticks_;  ///< the newest heartbeats of both nodes, in stream order
+  NodeId agreed_before_;            ///< the node for which is_agreed() held before the oldest of `ticks_`
   PeerPosition peer_position_;
   std::string stall_warning_;
   AlertProblems alert_problems_;

@@ -35,7 +35,7 @@ class JoinProtocol : public Component {
   /// Forgets the join of the previous view.
   void abort();
   void abort_snapshot() { snapshots_.abort(); }
-  /// In a view with the peer it says hello; a node that is alone is its own donor.
+  /// Sends a hello if the view contains the peer. A node that is alone is its own donor.
   void begin(StateWriter& writer);
   void apply(StateWriter& writer, const StreamMessage& message, const Hello& hello);
   [[nodiscard]] bool has_hello_of(NodeId node) const { return hellos_.contains(node); }
@@ -54,7 +54,7 @@ class JoinProtocol : public Component {
     Hello hello;
   };
   [[nodiscard]] Hello own_hello();
-  /// True: the own incarnation is new in the shared state.
+  /// Returns true if this node's incarnation is new in the shared state.
   bool enter_own_incarnation(StateWriter& writer);
   [[nodiscard]] NodeId choose_donor() const;
   [[nodiscard]] std::uint16_t common_level() const;

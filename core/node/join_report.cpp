@@ -59,7 +59,7 @@ JoinReport JoinReporter::whole_report() const {
     if (op.outcome && is_failed_stop(op.action, *op.outcome)) failed.insert(op.resource);
   }
   report.stop_failed.assign(failed.begin(), failed.end());
-  // Only evidence removes a mark from the ledger, so here it came while the donor could not hear of it.
+  // Only evidence removes a mark from the ledger, so a missing mark was cleared while the donor was out of contact.
   for (const ObjectId& resource : failed_stops_on(state_, self())) {
     if (!failed.contains(resource)) report.failures.push_back({resource, {{Action::stop, Duration{0}, 0, {}}}, false});
   }
@@ -78,8 +78,8 @@ void JoinReporter::send_report() {
   }
 }
 
-/// Whoever relies on this node relies on its disk. That must have the peer's boot and no evidence against it, with
-/// which the next duetd would start the same resources alone.
+/// A peer that relies on this node relies on its disk. The disk must record the peer's boot and hold no evidence
+/// against that boot; with such evidence the next duetd would start the same resources alone.
 bool JoinReporter::can_vouch_without_disk() const {
   const auto other = config_.peer();
   return other && !writes_.fault().empty() && writes_.has_join_of(*other, state_.node(*other).incarnation.boot);
@@ -104,7 +104,7 @@ void JoinReporter::poll(bool agent_may_still_strike) {
   }
 }
 
-/// Durable on every member before it counts (S20): a boot that is not in the ledger never ran anything (E7).
+/// A join counts only once it is durable on every member (S20): a boot missing from the ledger ran nothing (E7).
 void JoinReporter::record_join(NodeId member) {
   const Incarnation incarnation = state_.node(member).incarnation;
   if (!recording_.insert(incarnation).second) return;

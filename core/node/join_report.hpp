@@ -16,9 +16,9 @@ class JoinReporter : public Component {
   JoinReporter(Services& services, FailedStopLedger& stops, const FencingCauses& causes)
       : Component{services}, executor_{services.executor}, failed_stops_{stops}, causes_{causes} {}
 
-  /// Call it before a snapshot replaces the state: only this node knows what failed here while the peer was away.
+  /// Call before a snapshot replaces the state: only this node knows what failed here while the peer was away.
   void keep_own_failures();
-  /// A fence agent that may still strike must not find its target serving (S8), so no join completes meanwhile.
+  /// No join completes while a fence agent may still act, because its target must not be running resources then (S8).
   void poll(bool agent_may_still_strike);
   void apply(StateWriter& writer, NodeId sender, const JoinReport& report);
   void apply(StateWriter& writer, NodeId sender, const JoinRecorded& recorded);
@@ -36,13 +36,13 @@ class JoinReporter : public Component {
   Executor& executor_;
   FailedStopLedger& failed_stops_;
   const FencingCauses& causes_;
-  bool report_sent_ = false;                           ///< in the current epoch, and not delivered yet
-  std::map<ObjectId, ReportedFailures> own_failures_;  ///< until the report has been delivered
+  bool report_sent_ = false;                           ///< sent in the current epoch, and not delivered yet
+  std::map<ObjectId, ReportedFailures> own_failures_;  ///< kept until the report has been delivered
   std::set<Incarnation> recording_;                    ///< joins in the write queue
   std::set<Incarnation> recorded_;                     ///< joins that are durable and were announced in this epoch
 };
 
-/// For the checkers.
+/// Traces a stage of a join for the invariant checkers.
 void trace_join(StepContext& step, NodeId member, const BootId& boot, const char* stage);
 
 }  // namespace duet::node

@@ -10,7 +10,7 @@
 
 namespace duet::node {
 
-/// The proposal itself, or its chunks. Errors: it is too large, or too large for an older peer.
+/// Returns the proposal itself or its chunks. Fails if the proposal is too large, or too large for an older peer.
 [[nodiscard]] Result<std::vector<StreamBody>> messages_for(const ClusterState& state, const Propose& proposal);
 
 /// Both nodes get the same chunks of an epoch, so both complete a proposal at the same place in the stream.
@@ -23,7 +23,7 @@ class ProposalAssembler : public Component {
   void on_new_epoch() override { received_.clear(); }
 
  private:
-  std::map<NodeId, ProposalChunk> received_;  ///< of each sender, from offset 0
+  std::map<NodeId, ProposalChunk> received_;  ///< each sender's data so far, from offset 0
 };
 
 }  // namespace duet::node

@@ -25,16 +25,16 @@ class ShutdownProtocol : public Component {
   void apply(const LeaveRecorded& recorded);
   /// If the peer's clean leave is durable here, only the message that says so was lost with the ring.
   void peer_left_group(NodeId node);
-  /// The peer is back and may run things again, and its join removes the record of its leave from the disk.
+  /// The peer is back and may run resources again. Its join removes the record of its leave from the disk.
   void peer_returned();
 
   void on_new_epoch() override;
-  /// It went down during its leave, and that evidence is newer.
+  /// The peer went down during its leave, so this evidence supersedes the recorded leave.
   void on_peer_down(const Evidence& /*evidence*/) override { recorded_.reset(); }
   void check() const override;
 
  private:
-  /// False: the process has ended.
+  /// Returns false if the process has ended.
   [[nodiscard]] bool keeps_trying();
   void send_clean_leave();
   void record_leave(NodeId node, const CleanLeave& leave);
@@ -44,10 +44,10 @@ class ShutdownProtocol : public Component {
   EvidenceLog& evidence_;
   // This node's leave.
   Instant began_;
-  Instant deadline_;               ///< at which the process ends without a clean leave
-  bool wish_sent_ = false;         ///< LeaveWanted, in the current epoch
-  bool clean_leave_sent_ = false;  ///< CleanLeave, in the current epoch
-  bool left_first_ = false;        ///< its CleanLeave came before the peer's, so it records none for the peer
+  Instant deadline_;               ///< when the process ends without a clean leave
+  bool wish_sent_ = false;         ///< LeaveWanted was sent in the current epoch
+  bool clean_leave_sent_ = false;  ///< CleanLeave was sent in the current epoch
+  bool left_first_ = false;        ///< this node's CleanLeave came first, so it does not record the peer's
   // The peer's leave.
   std::string recording_;             ///< the id of the evidence that is in the write queue
   std::optional<Evidence> recorded_;  ///< durable and announced, but not applied yet

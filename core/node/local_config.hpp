@@ -16,10 +16,10 @@ class LocalConfig : public Observer {
   LocalConfig(Observers& observers, StepContext& step, PlanStatus& plan, const ClusterState& state, WriteQueue& writes,
               const StoreImage& stored);
 
-  /// Whoever commits to the chain or replaces it calls refresh() afterwards.
+  /// A caller that commits to the chain or replaces it must call refresh() afterwards.
   [[nodiscard]] ConfigChain& chain() { return chain_; }
   [[nodiscard]] const ConfigEntry& entry() const { return chain_.committed(); }
-  /// The same on both nodes. Everything that changes the shared state must use this one.
+  /// The configuration that is equal on both nodes. All code that changes the shared state must use it.
   [[nodiscard]] const ClusterConfig& committed() const { return entry().config; }
   /// The committed configuration with the overrides of this node.
   [[nodiscard]] const ClusterConfig& effective() const { return effective_; }
@@ -39,10 +39,10 @@ class LocalConfig : public Observer {
   void keep_branch();
 
   [[nodiscard]] const std::vector<AdminRequest>& overrides() const { return overrides_; }
-  /// For an override that the caller has just stored.
+  /// The caller must already have stored the override.
   void add_override(const AdminRequest& request);
   void remove_oldest_overrides(std::size_t count);
-  /// An administrator has cancelled the fencing of the target's current boot.
+  /// Whether an administrator has cancelled the fencing of the target's current boot.
   [[nodiscard]] bool fencing_is_cancelled(NodeId target) const;
   void resume_fencing();
 
@@ -56,7 +56,7 @@ class LocalConfig : public Observer {
   const ClusterState& state_;
   WriteQueue& writes_;
   ConfigChain chain_;
-  std::string damage_;                   ///< why the chain does not count: a corrupt store, or it was given up
+  std::string damage_;                   ///< why the chain is unusable: a corrupt store, or a discarded branch
   std::vector<AdminRequest> overrides_;  ///< oldest first; each is durable. Also marks such as StopFencing
   ClusterConfig effective_;              ///< as of the last refresh()
   ClusterOptions options_;               ///< of `effective_`

@@ -42,7 +42,7 @@ void LocalResources::on_config_changed() {
   for (const Primitive& primitive : config_.effective().primitives) {
     agents_.insert_or_assign(primitive.id, primitive.agent);
   }
-  std::erase_if(orphans_, [this](const ObjectId& id) { return is_configured(id); });  // a probe finds it
+  std::erase_if(orphans_, [this](const ObjectId& id) { return is_configured(id); });  // a probe finds them now
 }
 
 }  // namespace duet::node

@@ -16,8 +16,8 @@ class LocalResources : public Component {
   explicit LocalResources(Services& services) : Component{services} {}
 
   [[nodiscard]] bool is_configured(const ObjectId& resource) const { return agents_.contains(resource); }
-  /// Call it before `adopted` replaces the shared state. An orphan was started here under an outdated configuration,
-  /// and deleted by the peer meanwhile.
+  /// Call before `adopted` replaces the shared state. An orphan is a resource that was started here under an outdated
+  /// configuration, and that the peer has deleted meanwhile.
   void find_orphans(const ClusterState& adopted);
   [[nodiscard]] const std::set<ObjectId>& orphans() const { return orphans_; }
   void forget_orphans() { orphans_.clear(); }
@@ -31,7 +31,7 @@ class LocalResources : public Component {
   [[nodiscard]] std::string orphan_text() const;
 
   std::map<ObjectId, AgentRef> agents_;  ///< of the effective configuration at its last change
-  std::set<ObjectId> orphans_;           ///< may run here, and are not configured
+  std::set<ObjectId> orphans_;           ///< resources that may run here but are not configured
 };
 
 }  // namespace duet::node

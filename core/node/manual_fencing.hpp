@@ -13,7 +13,7 @@ class ManualFencing : public Component {
  public:
   explicit ManualFencing(Services& services) : Component{services} {}
 
-  /// Both nodes apply the order. It is valid only as long as the administrator waits.
+  /// Both nodes apply the request. It is valid only as long as the administrator waits.
   void order(const FenceNode& request, Instant until) {
     if (request.target == self()) {
       targeted_until_ = until;
@@ -24,7 +24,7 @@ class ManualFencing : public Component {
   /// The fencing of that node has succeeded or failed.
   void ended(NodeId target) {
     if (order_ && order_->request.target == target) order_.reset();
-    if (target == self()) targeted_until_ = now() + fence_delay(config_.options());  // its last query may be due yet
+    if (target == self()) targeted_until_ = now() + fence_delay(config_.options());  // a last query may follow
   }
   void peer_rebooted() { order_.reset(); }
 
@@ -42,10 +42,10 @@ class ManualFencing : public Component {
  private:
   struct Ordered {
     FenceNode request;
-    BootId boot;  ///< of the target at the delivery; no later one is fenced for it
+    BootId boot;  ///< the target's boot at delivery; the request does not apply to a later boot
     Instant until;
   };
-  std::optional<Ordered> order_;  ///< against the peer
+  std::optional<Ordered> order_;  ///< the request to fence the peer
   Instant targeted_until_;        ///< the peer may fence this node on request until then
 };
 

@@ -30,7 +30,7 @@ class MembershipChanges : public Component {
 
   /// This node cannot read the peer's messages.
   void block(StateWriter& writer, NodeId sender, const std::string& why);
-  /// Parts from a peer that would take a clone for an ordinary resource, or ignore a rule.
+  /// Blocks a peer whose version would treat a clone as an ordinary resource, or ignore a rule.
   [[nodiscard]] bool refuses_version(StateWriter& writer, NodeId sender, const Hello& hello);
   /// The peer cannot read this node's messages.
   void blocked_by(StateWriter& writer, NodeId sender, const std::string& why);
@@ -55,7 +55,7 @@ class MembershipChanges : public Component {
   EvidenceLog& evidence_;
   ShutdownProtocol& shutdown_;
   JoinProtocol& join_;
-  std::set<Incarnation> announced_;  ///< those for which NodeLost was sent in the current epoch
+  std::set<Incarnation> announced_;  ///< incarnations for which NodeLost was sent in the current epoch
 };
 
 }  // namespace duet::node

@@ -14,9 +14,9 @@ namespace duet::node {
 
 namespace {
 
-/// Two ticks. With the half second between two polls it stays below the time that duet-execd waits for a carrier.
+/// Two heartbeat intervals. Even with the 500 ms between polls, this is less than duet-execd waits for a carrier.
 constexpr Duration carrier_silence = 2s;
-/// Of the monitor of a unit that runs on the other node. It exists for hints, which run it at once.
+/// The monitor interval of a unit that runs on the other node. That monitor exists only for hints to trigger it.
 constexpr Duration stray_interval = 24h;
 
 }  // namespace
@@ -45,7 +45,7 @@ void MonitorScheduler::poll() {
   executor_.want_monitors(std::move(wanted), now());
 }
 
-/// In a role change, or demoted and about to be stopped.
+/// Whether the local instance is in a role change, or is demoted and about to be stopped.
 bool MonitorScheduler::is_between_roles(const ObjectId& id) {
   const ResourceState& resource = state_.resources.at(id);
   if (is_changing_role(resource, self())) return true;
@@ -61,8 +61,8 @@ bool MonitorScheduler::is_between_roles(const ObjectId& id) {
   });
 }
 
-/// A lost carrier counts only while the peer is heard. If the cluster's own cable was pulled, a failure would count
-/// against this node in the choice of the survivor; and without a peer the address has nowhere to go.
+/// A lost carrier counts only while the peer's messages arrive. If the cluster's own cable was pulled, a failure would
+/// count against this node in the choice of the survivor; and without a peer the address cannot move.
 bool MonitorScheduler::hears_peer() const {
   const auto other = config_.peer();
   const auto heard = other ? peer_.last_heard(*other) : std::nullopt;
@@ -82,9 +82,9 @@ MonitorScheduler::Watches MonitorScheduler::watches_of_active(const std::vector<
     const Primitive& primitive = *config_.effective().primitive(monitor.resource);
     const ResourceOnNode& on = *state_.find(primitive.id, self());
     Attributes check = check_of(primitive, on);
-    // One that has failed is monitored only if it is unmanaged. Without its check it would seem to have recovered.
+    // A failed resource is monitored only if it is unmanaged. Without its check it would seem to have recovered.
     if (on.activity != Activity::running && (on.activity != Activity::failed || check.empty())) continue;
-    // A migration-threshold counts failures at the pace that the administrator has set.
+    // With a migration-threshold the start period is not lengthened, so failures count at the configured rate.
     const bool slows_down =
         on.unanswered_starts > 0 && !resource_options(config_.effective(), primitive).has_migration_threshold;
     watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, std::move(check),
@@ -102,7 +102,7 @@ bool MonitorScheduler::would_be_second_copy(const Primitive& primitive) const {
          !node_options(*config_.effective().node(*other)).maintenance;
 }
 
-/// Units and addresses that somebody might start a second time, and failed addresses whose network might return.
+/// Watches units and addresses that might be started a second time, and failed addresses whose network might return.
 void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& monitors) const {
   for (const Primitive& primitive : config_.effective().primitives) {
     const bool unit = primitive.agent.may_be_unit();

@@ -73,7 +73,7 @@ class Observers {
 
  private:
   friend class Observer;
-  std::vector<Observer*> all_;  ///< they all live as long as the node
+  std::vector<Observer*> all_;  ///< every observer lives as long as the node
 };
 
 inline Observer::Observer(Observers& observers) {

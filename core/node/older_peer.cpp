@@ -41,7 +41,7 @@ std::optional<Error> too_new_to_commit(const ClusterState& state, const ClusterC
     if (!edited || state.allows(info.feature) || info.used_by == nullptr || !info.used_by(*edited)) continue;
     // An older node tolerates what is already there, but refuses the change that adds it.
     if (info.older != OlderNode::keeps || !info.used_by(before)) return older_peer_error(info.name);
-    // It knows this property, so its complaint has the value, and another value is a new complaint.
+    // An older node knows this property, so its finding quotes the value, and another value counts as a new finding.
     const char* strategy = "node-health-strategy";
     if (info.feature == Feature::node_health && before.properties.at(strategy) != edited->properties.at(strategy))
       return older_peer_error(info.name);

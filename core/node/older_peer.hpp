@@ -15,13 +15,13 @@ namespace duet::node {
 
 [[nodiscard]] Error older_peer_error(std::string_view what);
 
-/// The commit gate. Both nodes read the edits and validate the result, so both must know all that they use.
+/// The commit gate. Both nodes read the edits and validate the result, so both must know every feature used.
 [[nodiscard]] std::optional<Error> too_new_to_commit(const ClusterState& state, const ClusterConfig& before,
                                                      const std::vector<ConfigEdit>& edits,
                                                      const Result<ClusterConfig>& edited);
 
-/// The join gate. It also covers what comes into force without a further request: the prepared entry, and the
-/// configuration to which a change on trial falls back.
+/// The join gate. It also covers what takes effect without a further request: the prepared entry, and the configuration
+/// to which an unconfirmed commit rolls back.
 [[nodiscard]] const FeatureInfo* too_new_to_join(const ClusterState& state, const ConfigEntry& committed,
                                                  std::uint16_t minor);
 

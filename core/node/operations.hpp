@@ -25,7 +25,7 @@ class OperationRunner : public Component {
         sbd_{sbd},
         retries_{retries} {}
 
-  /// For an order that has become pending, on whichever node.
+  /// Call for each action request that has become pending, on either node.
   void run(const Order& order);
   void apply(StateWriter& writer, NodeId sender, const OpResult& result);
   void hinted(const ResourceHint& hint);

@@ -52,7 +52,7 @@ const char* OrderDispatcher::obstacle_to_start(const Order& order) {
     if (on.pending || state_.node(id).membership != Membership::joined) return "its target is not ready";
     target = id;
   }
-  // Its sender did not know yet that the node is leaving, and nothing may begin there after the clean leave.
+  // The coordinator did not know yet that the node is leaving. Nothing may start there after the clean leave.
   if (state_.node(target).leaving) return "the node is leaving";
   if (state_.allows(Feature::unclone_refuses_starts) &&
       policy::is_being_uncloned(state_, config_.committed(), order.resource)) {

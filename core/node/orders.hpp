@@ -19,10 +19,10 @@ class OrderDispatcher : public Component {
                   RetryTimers& retries)
       : Component{services}, filter_{filter}, planner_{planner}, heartbeat_{heartbeat}, retries_{retries} {}
 
-  /// The orders of one round are given together. The next round waits until all have been delivered, so no decision is
-  /// made beside an order that is on its way.
+  /// The requests of one round are sent together. The next round waits until all have been delivered, so no decision is
+  /// made while a request is in flight.
   void poll();
-  /// True: the operation is pending now.
+  /// Returns true if the operation has become pending.
   [[nodiscard]] bool apply(StateWriter& writer, const StreamMessage& message, const Order& order);
   void apply(StateWriter& writer, NodeId sender, const RoleChangeEnd& end);
 
@@ -33,15 +33,15 @@ class OrderDispatcher : public Component {
  private:
   [[nodiscard]] bool may_give(const PlannedOp& op);
   void give(const PlannedOp& op);
-  /// Null: there is none.
+  /// Why the requested start must be rejected; null if nothing blocks it.
   [[nodiscard]] const char* obstacle_to_start(const Order& order);
 
   MessageFilter& filter_;
   Planner& planner_;
   const Heartbeat& heartbeat_;
   RetryTimers& retries_;
-  std::uint32_t sequence_ = 0;                         ///< of the last order in the current epoch
-  std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< of the current epoch; no node: a RoleChangeEnd
+  std::uint32_t sequence_ = 0;                         ///< the number of the last request in the current epoch
+  std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< requests of this epoch; without a node: a RoleChangeEnd
 };
 
 }  // namespace duet::node

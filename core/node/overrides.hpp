@@ -18,14 +18,14 @@ class OverrideCommitter : public Component {
 
   /// Whether this change, which leads to `edited`, is allowed on this node alone.
   [[nodiscard]] bool allows(const AdminRequest& request, const ClusterConfig& edited) const;
-  /// Stores it, applies it and answers the client.
+  /// Stores the override, applies it and answers the client.
   void add(ClientId client, const AdminRequest& request, const ClusterConfig& edited);
 
   /// Proposes all overrides as one commit.
   void poll();
   void expire_proposal();
   [[nodiscard]] bool is_proposal(std::uint64_t number) const { return proposal_ && proposal_->number == number; }
-  /// Another change was prepared first. Which overrides still fit is examined again after it.
+  /// Another change was prepared first. After that change, the overrides are checked again to see which still apply.
   void defer(std::uint64_t number);
   void accept(std::uint64_t number);
   void finish(std::uint64_t number, const std::optional<Error>& error);
@@ -36,9 +36,9 @@ class OverrideCommitter : public Component {
  private:
   struct Proposal {
     std::uint64_t number = 0;
-    std::size_t count = 0;  ///< it carries so many of the oldest overrides
-    Instant deadline;       ///< after which they are proposed again
-    bool sent = false;      ///< in the current epoch; no other proposal is made meanwhile
+    std::size_t count = 0;  ///< how many of the oldest overrides the proposal contains
+    Instant deadline;       ///< when the overrides are proposed again
+    bool sent = false;      ///< sent in the current epoch; no other proposal is made meanwhile
     bool accepted = false;  ///< prepared, so it may still be committed in a later epoch
   };
   void apply_stored(const AdminRequest& request);

@@ -14,7 +14,7 @@ namespace duet::node {
 
 namespace {
 
-constexpr Duration executor_restart = 3s;  ///< far more than systemd needs for one
+constexpr Duration executor_restart = 3s;  ///< far more than systemd needs to restart duet-execd
 constexpr Duration executor_silence = 3500ms;
 constexpr Duration executor_deadline = 15s;
 constexpr int executor_loop_ends = 10;
@@ -123,7 +123,7 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
   }
 }
 
-/// Resources may run here unobserved, or the peer waits for an operation here, and the peer could do better.
+/// Whether resources may run here unmonitored or the peer waits for an operation here, and the peer could take over.
 bool OwnFitness::holds_up_peer() const {
   const PolicyInput input{config_.effective(), state_, view_.may_decide(), {}};
   return policy::can_be_replaced(input, self()) && may_run_anything(state_, self(), left_running(input, self()));
@@ -133,7 +133,7 @@ void OwnFitness::on_executor_connected(const ExecWelcome& welcome) {
   executor_lost_.reset();
   executor_heard_.reset();
   of_executor_ = {};
-  if (welcome.examines_readiness) of_executor_.checks.emplace();  // it lists them too, and none has passed yet
+  if (welcome.examines_readiness) of_executor_.checks.emplace();  // such a version lists checks; none passed yet
 }
 
 void OwnFitness::on_executor_lost() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// OwnFitness: judges what this node cannot do, and gives that to the heartbeat.
+// OwnFitness: determines which abilities this node lacks, and passes the result to the heartbeat.
 #pragma once
 
 #include <optional>
@@ -50,14 +50,14 @@ class OwnFitness : public Component {
   Fitness of_executor_;
   Fitness of_disks_;
   std::optional<Instant> executor_lost_;
-  std::optional<Instant> executor_heard_;  ///< empty if it sends no signs of life
+  std::optional<Instant> executor_heard_;  ///< empty if duet-execd sends no periodic reports
   std::optional<Instant> joining_since_;
   struct Interruptions {
     int count = 0;
     Instant first;
     Instant last;
   };
-  Interruptions interruptions_;  ///< the ends of duet-execd in a row at which a result was outstanding
+  Interruptions interruptions_;  ///< consecutive exits of duet-execd while a result was outstanding
 };
 
 }  // namespace duet::node

@@ -10,7 +10,7 @@ namespace duet::node {
 
 namespace {
 
-/// From a change to the examination, which thus does not compete with a failover and covers many changes at once.
+/// The delay from a change to the examination, so that it does not compete with a failover and covers many changes.
 constexpr Duration examination_delay = 1s;
 /// Time for an administrator, or a tool, to copy a file to the second node.
 constexpr Duration file_grace = 2min;
@@ -63,7 +63,7 @@ void OwnReadiness::compare_files() {
   differs_since_ = std::move(since);
 }
 
-/// The node that runs a resource alone has the file that counts.
+/// If only one node runs a resource, that node's file is the reference, and only the other node reports a fault.
 std::optional<Readiness> OwnReadiness::report() const {
   const auto runs_on = [this](const ObjectId& resource, NodeId node) {
     const ResourceOnNode* on = state_.find(resource, node);

@@ -15,7 +15,7 @@ class OwnReadiness : public Component {
  public:
   explicit OwnReadiness(Services& services) : Component{services} {}
 
-  /// A command wants a report that was made after its request.
+  /// Requests a new examination, for a command that needs a report newer than its own request.
   void renew();
   void reported(const std::optional<Readiness>& readiness);
   void poll();
@@ -28,7 +28,7 @@ class OwnReadiness : public Component {
  private:
   void compare_files();
 
-  bool is_examined_ = false;  ///< a duet-execd that can do so is connected
+  bool is_examined_ = false;  ///< the connected duet-execd can examine readiness
   std::uint32_t round_ = 1;
   std::optional<ExamineReadiness> asked_;
   std::optional<Instant> ask_at_;

@@ -17,14 +17,14 @@ class PeerTracker : public Observer {
   PeerTracker(Observers& observers, const StepContext& step) : Observer{observers}, step_{step} {}
 
   void heard(NodeId node) { heard_[node] = step_.now(); }
-  /// Also of this node: its own messages show that the stream works.
+  /// Also works for this node, whose own messages show that the stream works.
   [[nodiscard]] std::optional<Instant> last_heard(NodeId node) const {
     const auto found = heard_.find(node);
     return found == heard_.end() ? std::nullopt : std::optional{found->second};
   }
 
   void daemon_left() { absent_since_ = step_.now(); }
-  /// Until now the peer's duetd could not have returned, or this node could not have heard it.
+  /// Restarts the absence timer: until now the peer's duetd could not have returned, or could not have been noticed.
   void restart_absence() {
     if (absent_since_) absent_since_ = step_.now();
   }
@@ -45,7 +45,7 @@ class PeerTracker : public Observer {
     return found == stream_minors_.end() ? std::uint16_t{0} : found->second;
   }
 
-  /// A paused process hears nobody, so silence is counted anew.
+  /// A paused process receives nothing, so the silence timers restart.
   void on_pause() override {
     for (auto& [node, at] : heard_) at = step_.now();
     restart_absence();

@@ -17,8 +17,8 @@ class Planner : public Component {
       : Component{services}, fencer_{services.fencer}, transport_{transport} {}
 
   [[nodiscard]] PolicyInput input() const;
-  /// A plan costs time for every resource. In a large configuration, one therefore serves many orders and successes
-  /// while enough else is under way. A failure is never routine.
+  /// Planning takes time for every resource. In a large configuration, one plan therefore covers many requests and
+  /// successful results while enough other operations are pending. A failure is never routine.
   [[nodiscard]] bool is_routine(const StreamMessage& message) const;
   /// Discards the answers if the input has changed.
   void poll();
@@ -30,7 +30,7 @@ class Planner : public Component {
     return plan_ && plan_->operations.empty() && plan_->ended_changes.empty();
   }
   [[nodiscard]] const FenceDemand* demand_against(NodeId node) const;
-  /// The peer's order to fence this node may be in the device, even if the failure has been cleaned up since.
+  /// The peer's request to fence this node may have reached the device, even if the failure has been cleaned up since.
   [[nodiscard]] bool is_targeted() const;
   /// The preferred survivor according to the shared state; no node unless both are joined.
   [[nodiscard]] NodeId favoured();
@@ -45,7 +45,7 @@ class Planner : public Component {
   std::vector<FenceDemand> demands_;  ///< the part of the plan that both nodes need; as of the last poll()
   Instant targeted_until_;            ///< F_max after the plan last demanded the fencing of this node
   Instant renewed_at_;
-  // These three are empty until they are asked for.
+  // The next three members are computed on first use.
   std::optional<Plan> plan_;
   std::optional<NodeId> favoured_;
   std::optional<DelaySpread> device_delays_;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr Duration standby_commit_retry = 2s;
 
-/// Null if the request does more, or needs a commit: to be taken back, or as one of several steps.
+/// Null if the request changes more than standby, or needs a commit: for a rollback, or as one of several steps.
 const SetNodeAttributes* standby_edit(const AdminRequest& request) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body);
   if (edits == nullptr || edits->size() != 1 || request.based_on || request.confirm_within ||
@@ -33,7 +33,7 @@ std::optional<NodeId> member_without_store(const ClusterState& state) {
 
 bool is_provisional(const ClusterState& state, const AdminRequest& request) {
   // The state of a node that is alone may be replaced by its peer's. A fit node that is still joining may be waiting
-  // for the sick disk, and could not take over.
+  // for the failing disk, and could not take over.
   const auto is_member = [](const auto& node) {
     const NodeState& one = node.second;
     return one.membership == Membership::joined ||
@@ -83,7 +83,7 @@ void ProvisionalStandby::yield_to(StateWriter& writer, const std::vector<ConfigE
 }
 
 void ProvisionalStandby::settle(StateWriter& writer) {
-  if (state_.prepared) return;  // it may say the opposite
+  if (state_.prepared) return;  // the prepared entry may set the opposite standby value
   for (const Node& node : config_.committed().nodes) {
     const auto& wanted = state_.node(node.id).provisional_standby;
     if (!wanted || *wanted != node_options(node).standby) continue;

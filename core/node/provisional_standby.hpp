@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// ProvisionalStandby: a node with a sick disk blocks every commit, and is the very node that must be put in standby.
+// ProvisionalStandby: a node with a failing disk blocks every commit, and is the very node that must be put in standby.
 // Such a change is therefore kept in the shared state, and is committed when both nodes can store it.
 #pragma once
 
@@ -8,21 +8,21 @@
 
 namespace duet::node {
 
-/// The request changes only the standby of nodes, and a member cannot store it.
+/// Whether the request changes only the standby of nodes while a member cannot store changes.
 [[nodiscard]] bool is_provisional(const ClusterState& state, const AdminRequest& request);
-/// The request changes only the standby of nodes, and must not overtake one that has yet to be committed (S21).
+/// Whether the request changes only standby, and must not overtake an uncommitted provisional standby (S21).
 [[nodiscard]] bool follows_provisional(const ClusterState& state, const AdminRequest& request);
 
 class ProvisionalStandby : public Component {
  public:
   ProvisionalStandby(Services& services, RequestTable& requests) : Component{services}, requests_{requests} {}
 
-  /// For a proposal that is_provisional().
+  /// Applies a proposal for which is_provisional() holds.
   void apply(StateWriter& writer, NodeId origin, const Propose& proposal);
-  /// For any other proposal. If it says the opposite, it wins, although the committed configuration may have it
-  /// already.
+  /// Call for any other proposal. An edit that sets the opposite value ends the provisional standby, even if the
+  /// committed configuration has that value already.
   void yield_to(StateWriter& writer, const std::vector<ConfigEdit>& edits);
-  /// Forgets what the committed configuration has by now. Call it at the same place of the stream on both nodes.
+  /// Drops provisional values that have been committed. Call at the same position in the stream on both nodes.
   void settle(StateWriter& writer);
   void poll();
 

@@ -69,7 +69,7 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
   }
   const bool edit = waiting.is_edit();
   if (config_.overrides().empty() && is_provisional(state_, waiting.request)) {
-    // Also if it has been prepared: it may be this very write that has revealed the fault.
+    // Send the request even if it has been prepared: its own write may have revealed the disk fault.
     const bool due = waiting.accepted ? !waiting.repeated : !waiting.sent;
     if (due && !channel_.is_merging() && propose(number, waiting.request).value_or(false)) {
       waiting.sent = true;
@@ -154,7 +154,7 @@ void RequestTable::give_up_sent() {
   });
 }
 
-/// An entry that an earlier incarnation has prepared, or a trial that it asked for, must answer no client of this one.
+/// Each incarnation uses its own request numbers, so an earlier one's prepared entry or device test answers no client.
 void RequestTable::on_boot_known() {
   QuickDigest incarnation;
   incarnation.add(step_.incarnation().boot.get());

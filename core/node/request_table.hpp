@@ -23,18 +23,18 @@ class RequestTable : public Component {
   struct Withdrawn {
     std::string hash;
     Error error;
-    std::set<NodeId> holders;  ///< the nodes whose disks may still have it
+    std::set<NodeId> holders;  ///< the nodes whose disks may still have the entry
   };
 
   explicit RequestTable(Services& services) : Component{services} {}
 
-  /// Also for proposals and trials that are not in the table.
+  /// Also numbers the proposals and device tests that are not in the table.
   [[nodiscard]] std::uint64_t take_number() { return ++last_number_; }
   void add(ClientId client, const AdminRequest& request);
   [[nodiscard]] bool may_commit() const { return !state_.prepared && !config_.commit_obstacle(); }
-  /// This node is the coordinator, and a commit is possible now.
+  /// Whether this node is the coordinator and a commit is possible now.
   [[nodiscard]] bool may_propose_unattended() const;
-  /// A commit that no client waits for. If it is lost, the caller finds that it is still due.
+  /// Proposes a commit that no client waits for. If the proposal is lost, the caller finds the change still due.
   void propose_unattended(std::string command, std::vector<ConfigEdit> edits, Verdict verdict);
   /// Proposes what may be proposed now, and answers what has timed out.
   void poll();
@@ -50,7 +50,7 @@ class RequestTable : public Component {
   void entry_removed(NodeId node, const std::string& hash);
   void fencing_ended(const FenceEvent& event);
   void refuse_unsent_edits(const Error& error);
-  /// Nobody here can know whether a node that has left received what was on its way.
+  /// Answers requests in flight with "result unknown": the node that has left may or may not have received them.
   void give_up_sent();
 
   void on_boot_known() override;
@@ -63,7 +63,7 @@ class RequestTable : public Component {
     ClientId client = 0;
     AdminRequest request;
     Instant deadline;
-    bool sent = false;             ///< in the current epoch
+    bool sent = false;             ///< sent in the current epoch
     bool accepted = false;         ///< prepared, or waiting for a fencing
     std::optional<NodeId> fences;  ///< the target of that fencing; only if accepted
     std::optional<Withdrawn> withdrawn;
@@ -71,9 +71,9 @@ class RequestTable : public Component {
     [[nodiscard]] bool is_edit() const { return std::holds_alternative<std::vector<ConfigEdit>>(request.body); }
   };
   [[nodiscard]] Waiting* find(std::uint64_t number);
-  /// False: it cannot be sent now.
+  /// Returns false if the request cannot be sent now.
   [[nodiscard]] Result<bool> propose(std::uint64_t number, const AdminRequest& request);
-  /// True: it has been answered.
+  /// Returns true if the request has been answered.
   bool advance(std::uint64_t number, Waiting& waiting);
 
   std::map<std::uint64_t, Waiting> waiting_;

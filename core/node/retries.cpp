@@ -15,7 +15,7 @@ namespace duet::node {
 
 namespace {
 
-/// For the failed result, which duet-execd sent before its hint, to come back through the stream.
+/// Time for the failed result, which duet-execd sent before its hint, to come back through the stream.
 constexpr Duration network_hint_lasts = 10s;
 constexpr Duration resend_after = 5s;
 

@@ -21,9 +21,10 @@ class RetryTimers : public Component {
   void network_is_back(const ObjectId& resource);
 
   [[nodiscard]] bool is_soon_after_start(const ObjectId& resource) const;
-  /// Its service check is failing, and has not passed since this process has seen it start.
+  /// Whether the resource's service check is failing, and has not passed since this process saw the resource start.
   [[nodiscard]] bool has_never_answered(const ObjectId& resource) const;
-  /// Only the coordinator's clock decides: the delay is not part of the shared state. Asks for a step at its end.
+  /// Whether the start must wait; schedules a wakeup for the end of the delay. Only the coordinator's clock decides,
+  /// because the delay is not part of the shared state.
   [[nodiscard]] bool delays(const PlannedOp& start);
   void poll();
 
@@ -33,10 +34,10 @@ class RetryTimers : public Component {
 
   std::map<ObjectId, Instant> started_;                    ///< when the last start on this node ended
   std::map<std::pair<ObjectId, NodeId>, Instant> failed_;  ///< the last failure that leads to a restart
-  std::map<ObjectId, Instant> stable_at_;                  ///< runs here after quick failures, which end then
+  std::map<ObjectId, Instant> stable_at_;                  ///< when a running resource's quick failures expire
   std::map<ObjectId, Instant> network_back_;               ///< hints of duet-execd, and when they lapse
   std::set<ObjectId> unanswered_;                          ///< started here, and no check has passed since
-  std::set<ObjectId> silent_;                              ///< their checks do not pass now
+  std::set<ObjectId> silent_;                              ///< resources whose checks do not pass now
 };
 
 }  // namespace duet::node

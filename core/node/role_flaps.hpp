@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// RoleFlaps: warns of a promoted role that keeps changing sides although nobody has asked for that.
+// RoleFlaps: warns of a promoted role that keeps moving between the nodes without an administrator's request.
 #pragma once
 
 #include <map>
@@ -17,14 +17,14 @@ class RoleFlaps : public Component {
   void poll();
   [[nodiscard]] std::vector<std::string> warnings() const;
 
-  // A commit, or a node that comes or goes, explains a change.
+  // A commit, or a node that joins or leaves, explains a role change, so counting restarts.
   void on_config_changed() override { roles_.clear(); }
   void on_new_epoch() override { roles_.clear(); }
 
  private:
   struct Role {
     NodeId holder;
-    std::vector<Instant> changes = {};  ///< the most recent ones, oldest first
+    std::vector<Instant> changes = {};  ///< the most recent role changes, oldest first
   };
   void follow(const ObjectId& id, const ResourceState& resource);
 

@@ -33,7 +33,7 @@ void SbdGuard::poll() {
   }
 }
 
-/// Empty: as before. A peer that is out of contact goes by the last report that it has heard.
+/// Returns nullopt if the previous answer stands. A peer that is out of contact relies on the last report it received.
 std::optional<bool> SbdGuard::is_relied_on_by(const NodeState& peer) const {
   if (!own_) return std::nullopt;
   if (peer.evidence || (peer.unclean && mutant::active("PM36"))) return false;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// SbdGuard: with a fence_sbd device, this node starts nothing unless its sbd would reset it, and believes that device
-// only if the peer has last said the same of its own.
+// SbdGuard: with a fence_sbd device, this node starts nothing unless its sbd would reset it. It trusts the device only
+// if the peer's last report says that the peer's sbd would reset the peer.
 #pragma once
 
 #include <optional>
@@ -14,18 +14,18 @@ class SbdGuard : public Component {
  public:
   explicit SbdGuard(Services& services) : Component{services} {}
 
-  /// From duet-execd. sbd outlasts a restart of that, so the last report stays until there is another.
+  /// Takes duet-execd's report. sbd outlasts a restart of duet-execd, so the last report stays until the next one.
   void reported(const std::optional<SbdReport>& report);
   void poll();
 
-  /// Adds the report and what follows from it.
+  /// Adds the sbd report, and any impairment that follows from it, to `fitness`.
   void judge(Fitness& fitness) const;
   [[nodiscard]] bool bars_starts() const;
-  /// The peer is a member, and this device could not fence it.
+  /// Whether the peer is a member that this sbd device could not fence.
   [[nodiscard]] bool is_useless(const FenceDevice& device) const;
   /// Why no message may be sent to the target; empty if one may.
   [[nodiscard]] std::string obstacle(NodeId target) const;
-  /// Why one that was sent has proved nothing: the target has reported a flaw meanwhile.
+  /// Why a sent sbd message proves nothing: the flaw that the target has reported meanwhile. Empty if there is none.
   [[nodiscard]] std::string reported_flaw(NodeId target) const;
   [[nodiscard]] bool saw_daemon_leave() const { return peer_left_group_; }
 
@@ -40,8 +40,8 @@ class SbdGuard : public Component {
 
   std::optional<SbdReport> own_;
   std::optional<bool> told_;            ///< the last RelyOnSbd
-  std::optional<Instant> waits_since_;  ///< for the first report
-  bool peer_left_group_ = false;        ///< its duetd has gone while its corosync ran on
+  std::optional<Instant> waits_since_;  ///< when the wait for the first report began
+  bool peer_left_group_ = false;        ///< the peer's duetd ended while its corosync kept running
 };
 
 }  // namespace duet::node

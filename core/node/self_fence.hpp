@@ -13,10 +13,10 @@ class SelfFence : public Component {
  public:
   explicit SelfFence(Services& services) : Component{services} {}
 
-  /// Nothing else is done from now on.
+  /// Begins the reboot. The node makes no further decisions.
   void begin(const std::string& why);
   [[nodiscard]] bool has_begun() const { return why_.has_value(); }
-  /// Repeats the order, because duet-execd may be restarting and nothing else ends what runs here.
+  /// Repeats the reboot request, because duet-execd may be restarting and nothing else stops the local resources.
   void poll();
 
   void on_executor_connected(const ExecWelcome& /*welcome*/) override { due_ = now(); }
@@ -24,7 +24,7 @@ class SelfFence : public Component {
 
  private:
   std::optional<std::string> why_;  ///< never reset
-  Instant due_;                     ///< of the next order
+  Instant due_;                     ///< when the next reboot request is due
 };
 
 }  // namespace duet::node

@@ -16,12 +16,12 @@ class SnapshotTransfer : public Component {
   SnapshotTransfer(Services& services, FailedStopLedger& stops, ConfigReplicator& commits, LocalResources& resources)
       : Component{services}, failed_stops_{stops}, commits_{commits}, resources_{resources} {}
 
-  /// Refuses the joiner instead if its configuration has forked from this one.
+  /// Sends the snapshot, or refuses the joiner if its configuration has forked from this node's.
   void send(StateWriter& writer, NodeId joiner, const Hello& hello);
   /// `level`: see ClusterState; an older donor does not send it.
   void expect(NodeId donor, std::uint16_t level);
   [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
-  /// The messages that follow the snapshot's place in the stream wait for it. None may be dropped.
+  /// Buffers a message that follows the snapshot's position in the stream. No such message may be dropped.
   void hold_back(const StreamMessage& message);
   /// After the last chunk it returns the messages that were held back, for delivery.
   [[nodiscard]] std::vector<StreamMessage> apply(StateWriter& writer, const SnapshotChunk& chunk);
@@ -32,7 +32,7 @@ class SnapshotTransfer : public Component {
   void add_use(ResourceUse& use) const override { use.messages += held_back_.size(); }
 
  private:
-  /// False: the process has ended.
+  /// Returns false if the process has ended.
   [[nodiscard]] bool install(StateWriter& writer, const Bytes& bytes);
   void note_fork(StateWriter& writer, const std::string& text);
 
@@ -40,10 +40,10 @@ class SnapshotTransfer : public Component {
   ConfigReplicator& commits_;
   LocalResources& resources_;
   std::uint64_t sent_ = 0;  ///< the number of this process's last snapshot
-  // Of the snapshot that is expected.
+  // The state of the expected snapshot.
   NodeId donor_;
   std::uint16_t level_ = 0;
-  Bytes received_;  ///< its chunks so far, without a gap
+  Bytes received_;  ///< the chunks so far, without a gap
   std::vector<StreamMessage> held_back_;
 };
 

@@ -18,7 +18,7 @@ bool SoloWatch::disproves_evidence(const StreamMessage& message) {
   const auto& evidence = state_.node(message.sender).evidence;
   if (!channel_.is_solo() || !evidence || evidence->boot != message.incarnation.boot) return false;
   if (!first_message_) first_message_ = now();
-  // What it sent before its end may arrive late, but then all at once.
+  // Messages that the peer sent before it went down may arrive late, but then they arrive together.
   return now() - *first_message_ > 2 * limits::tick_interval;
 }
 

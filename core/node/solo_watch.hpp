@@ -13,9 +13,10 @@ class SoloWatch : public Component {
  public:
   explicit SoloWatch(Services& services) : Component{services} {}
 
-  /// For each message of the peer. True: the boot that was declared down keeps talking.
+  /// Call for each message of the peer. Returns true if the boot that was declared down keeps sending.
   [[nodiscard]] bool disproves_evidence(const StreamMessage& message);
-  /// If a device has called both nodes off, both are silent. But corosync would give up a machine that is off.
+  /// If a device has wrongly reported both nodes as off, neither sends messages. Corosync would drop a machine that is
+  /// really off, so this checks whether the fenced peer stays a member.
   void poll();
 
   void on_solo() override { first_message_.reset(); }
@@ -24,7 +25,7 @@ class SoloWatch : public Component {
  private:
   [[nodiscard]] std::optional<NodeId> fenced_member();
 
-  std::optional<Instant> first_message_;  ///< of that boot since solo began
+  std::optional<Instant> first_message_;  ///< the first message, since solo began, of the boot declared down
   std::optional<Instant> member_since_;   ///< the fenced peer has been in the group since then, without a pause here
 };
 

@@ -28,7 +28,7 @@ class StepContext {
   [[nodiscard]] std::vector<Command> take_commands() { return std::exchange(commands_, {}); }
   [[nodiscard]] Instant now() const { return now_; }
   [[nodiscard]] WallTime wall() const { return wall_; }
-  /// More than limits::loop_gap has passed since the previous step.
+  /// Whether more than limits::loop_gap has passed since the previous step.
   [[nodiscard]] bool follows_pause() const;
 
   void emit(Command command) { commands_.push_back(std::move(command)); }
@@ -36,7 +36,7 @@ class StepContext {
   void log(Level level, std::string text) { emit(LogLine{level, std::move(text)}); }
   void trace(TraceKind kind, TraceText text);
 
-  /// A time that has passed is ignored: every step examines everything, so what is overdue waits for something else.
+  /// A past time is ignored: every step polls everything, so overdue work must be waiting for another event.
   void wake_at(Instant at);
   void forget_wakeup() { wakeup_.reset(); }
   [[nodiscard]] std::optional<Instant> wakeup() const { return wakeup_; }
@@ -60,7 +60,7 @@ class StepContext {
   WallTime wall_;                  ///< for display only (S13)
   Instant previous_step_;          ///< zero in the first step
   std::vector<Command> commands_;  ///< empty between two steps
-  std::optional<Instant> wakeup_;  ///< the earliest that was asked for; later than `now_`
+  std::optional<Instant> wakeup_;  ///< the earliest requested wakeup; later than `now_`
   std::uint64_t generation_ = 1;   ///< grows with each change of the view or the events
   bool shutting_down_ = false;     ///< a clean leave was requested; never reset
   bool stopped_ = false;           ///< no component is polled any more; never reset
@@ -71,9 +71,9 @@ class StepContext {
 class PlanStatus {
  public:
   void invalidate() { (is_routine_ ? postponed_ : outdated_) = true; }
-  /// Changes meanwhile need no new plan at once (Planner::is_routine).
+  /// While `routine` is set, changes need no immediate new plan (Planner::is_routine).
   void set_routine(bool routine) { is_routine_ = routine; }
-  /// The plan lacks such changes, so nothing may be ordered by it.
+  /// Whether the plan lacks routine changes. No action may be dispatched from such a plan.
   [[nodiscard]] bool is_postponed() const { return postponed_; }
   [[nodiscard]] bool is_outdated() const { return outdated_; }
   void renewed() {
@@ -92,7 +92,7 @@ class PlanStatus {
   bool is_new_ = true;  ///< the plan was renewed in the current round of polls
 };
 
-/// Numbers the runs of fence agents. They contain duetd's start counter, so no two processes of a boot share one.
+/// Numbers the runs of fence agents. A number contains duetd's start counter, so it is unique within a boot.
 class FenceRuns {
  public:
   /// The executor numbers the runs of resource agents, without this bit.

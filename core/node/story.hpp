@@ -25,8 +25,8 @@ class EventLog : public Observer {
 
   /// Returns the event's number.
   std::uint64_t record(ClusterEvent event, EventFacts facts);
-  /// For an event that changes what should run where: it is the cause of the operations that are ordered next
-  /// for the `affected` primitives; absent: for all.
+  /// Records an event that changes what should run where. It becomes the cause of the next operations of the `affected`
+  /// primitives, or of all primitives if `affected` is absent.
   void record_trigger(ClusterEvent event, EventFacts facts, const std::optional<std::set<ObjectId>>& affected = {});
 
   /// `silence`: how long the node had not been heard.
@@ -41,7 +41,7 @@ class EventLog : public Observer {
   void ordered(const Order& order);
   void outcome(const ClusterConfig& config, NodeId node, const OpResult& result, const FailureEffect& effect);
   void hint(const ResourceHint& hint);
-  /// For actions and emergency changes; a commit has its own event.
+  /// Records an action or an emergency change; a commit has its own event.
   void request(const ClusterConfig& config, NodeId origin, const AdminRequest& request);
   void resource_deleted(const ObjectId& resource);
 
@@ -51,8 +51,8 @@ class EventLog : public Observer {
  private:
   /// Event numbers since the node last joined; 0: there is none.
   struct NodeEvents {
-    std::uint64_t lost = 0;     ///< its loss, or its request to leave
-    std::uint64_t fencing = 0;  ///< the decision to fence it
+    std::uint64_t lost = 0;     ///< the node's loss, or its request to leave
+    std::uint64_t fencing = 0;  ///< the decision to fence the node
   };
   [[nodiscard]] std::uint64_t trigger_of(const ObjectId& resource) const;
   void lost(NodeId node, Duration took, EventFacts facts);
@@ -60,8 +60,8 @@ class EventLog : public Observer {
   StepContext& step_;
   Timeline timeline_;
   std::uint64_t trigger_ = 0;                       ///< the last event of record_trigger()
-  std::uint64_t general_trigger_ = 0;               ///< the last of those that affected all resources
-  std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later ones
+  std::uint64_t general_trigger_ = 0;               ///< the last trigger that affected all resources
+  std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later triggers, by affected resource
   std::map<NodeId, NodeEvents> nodes_;
   std::map<std::pair<ObjectId, NodeId>, std::uint64_t> orders_;  ///< the cause of each operation in progress
   std::map<ObjectId, std::pair<std::uint64_t, Instant>> hints_;  ///< number and time of each resource's last hint

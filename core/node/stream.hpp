@@ -30,10 +30,10 @@ class StreamReceiver : public Component {
         members_{members},
         route_{std::move(route)} {}
 
-  /// From corosync.
+  /// Handles a message from corosync.
   void receive(StateWriter& writer, const StreamMessage& message);
   void receive_unreadable(StateWriter& writer, const MessageRefused& refused);
-  /// For a message that was sent in solo, or that was received earlier and had to wait.
+  /// Delivers a message that was sent in solo, or that was received earlier and had to wait.
   void deliver(StateWriter& writer, const StreamMessage& message);
 
  private:

@@ -15,8 +15,8 @@ constexpr Duration handover_renewal = 250ms;
 /// A node that has been without duetd for longer may have been taken for stopped.
 constexpr Duration handover_gap_max = 60s;
 
-/// An administrator may confirm a stopped node as down, and the peer then starts and commits alone. The loss stays
-/// true.
+/// An administrator may confirm a stopped node as down, and the peer then starts resources and commits alone. Only the
+/// record of the peer's loss stays valid.
 void keep_only_loss(Handover& handover) {
   handover.not_on_peer.clear();
   handover.had_common_join = false;
@@ -28,7 +28,7 @@ void keep_only_loss(Handover& handover) {
 void allow_for_unseen_loss(Handover& handover, const FenceRace& race, Instant now) {
   Handover::Turn& turn = handover.turn;
   const bool knows_loss = turn.lost_at && !turn.seen_since_loss;
-  if (knows_loss || now - handover.written <= race.delay * 2 / 5) return;  // a slot has that much room
+  if (knows_loss || now - handover.written <= race.delay * 2 / 5) return;  // within a slot's margin
   turn.lost_at = now + 4 * slot_length(race);
   turn.in_time_until = {};
   turn.seen_since_loss = false;
@@ -39,7 +39,7 @@ void allow_for_unseen_loss(Handover& handover, const FenceRace& race, Instant no
 void Succession::inherit(StateWriter& writer, Handover handover) {
   const auto other = config_.peer();
   if (!other || !config_.is_usable() || handover.author.boot != step_.incarnation().boot) return;
-  // A later join is that of a version which keeps no handover, and resources may have moved under it.
+  // A join after the handover was made by a version that writes no handover, and resources may have moved meanwhile.
   const Incarnation& last_joined = state_.node(self()).incarnation;
   if (last_joined.boot != handover.author.boot || last_joined.start > handover.author.start) return;
   const NodeState& peer = state_.node(*other);
@@ -52,7 +52,7 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   writer.recall_peer(*other, handover);
   allow_for_unseen_loss(handover, turns_.race_against(*other), now());
   turns_.inherit(handover.turn);
-  // The peer's duetd gets its full time again, because nobody here could hear it since the last process ended.
+  // The timeout for the peer's duetd restarts, because this node received nothing since the last process ended.
   peer_.daemon_left();
   peer_.set_machine_lost(handover.machine_lost);
   if (handover.had_common_join) peer_.note_common_join();
@@ -62,8 +62,8 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   }
 }
 
-/// If corosync has restarted too, this node starts alone, and the peer may be serving behind a cut. An unblocked quorum
-/// must then lead to startup-fence-wait, and a lone start must leave the peer off (S4e).
+/// If corosync has restarted too, this node starts alone, and the peer may be serving behind a network split. An
+/// unblocked quorum must then lead to startup-fence-wait, and a lone start must leave the peer off (S4e).
 void Succession::poll() {
   has_had_quorum_ = has_had_quorum_ || view_.is_quorate();
   if (has_inherited_ && !has_had_quorum_ && view_.waits_for_all() && peer_.saw_machine_loss()) peer_.end_absence();

@@ -18,7 +18,7 @@ class Succession : public Component {
   Succession(Services& services, FenceTurns& turns, const SbdGuard& sbd, const UnfenceController& unfencing)
       : Component{services}, unfencer_{services.unfencer}, turns_{turns}, sbd_{sbd}, unfencing_{unfencing} {}
 
-  /// Call it when the own boot has become known. A handover that the ledger contradicts is ignored.
+  /// Call when this node's boot id has become known. A handover that the ledger contradicts is ignored.
   void inherit(StateWriter& writer, Handover handover);
   void poll();
   /// What the next duetd may rely on if this one ends now.
@@ -36,7 +36,7 @@ class Succession : public Component {
   const UnfenceController& unfencing_;
   bool has_inherited_ = false;
   bool has_had_quorum_ = false;
-  std::optional<std::set<ObjectId>> left_alone_;  ///< on either node; computed once for each configuration
+  std::optional<std::set<ObjectId>> left_alone_;  ///< caches left_alone() for the current configuration
 };
 
 }  // namespace duet::node

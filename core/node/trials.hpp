@@ -39,7 +39,7 @@ class DeviceTester : public Component {
   struct Trial {
     DeviceTrial machine;
     NodeId origin;
-    std::uint64_t request = 0;  ///< of the origin
+    std::uint64_t request = 0;  ///< the request number on `origin`
     std::uint64_t run = 0;      ///< 0: no agent runs
     Instant began;
     Duration limit{0};
@@ -49,16 +49,16 @@ class DeviceTester : public Component {
     ClientId client = 0;
     Instant began;
     Duration limit{0};
-    std::uint32_t epoch = 0;  ///< when it ends, the request or the report may be lost
+    std::uint32_t epoch = 0;  ///< when this epoch ends, the request or the report may be lost
     std::set<NodeId> awaited;
     std::map<NodeId, TrialFinding> findings;
   };
   /// The members whose machines are certainly up, including this one.
   [[nodiscard]] std::set<NodeId> alive_nodes() const;
-  /// Empty: the member can be asked.
+  /// Why the member cannot be asked to run the test; empty if it can.
   [[nodiscard]] std::string obstacle_of(NodeId node) const;
   void begin(NodeId origin, std::uint64_t request, const FenceDevice& device);
-  /// These two return whether it has ended.
+  /// Both overloads return whether the device test has ended.
   bool advance(Trial& trial);
   bool advance(Asked& asked);
   void note_false_off(const FenceDevice& device, const std::string& target);

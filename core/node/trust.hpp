@@ -20,24 +20,24 @@ class MessageFilter : public Component {
 
   explicit MessageFilter(Services& services) : Component{services} {}
 
-  /// For each message from corosync, before anything else is remembered of it: a foreign sender leaves no trace, and no
-  /// message counts twice. False: it was rejected.
+  /// Call for each message from corosync before anything else records it, so that a foreign sender leaves no trace and
+  /// no message counts twice. Returns false if the message was rejected.
   [[nodiscard]] bool admit(const StreamMessage& message);
-  /// Whether it belongs to the current view, epoch and incarnation. False: it was rejected.
+  /// Whether the message belongs to the current view, epoch and incarnation. If not, it is rejected.
   [[nodiscard]] bool is_current(const StreamMessage& message);
   void reject(const StreamMessage& message, const std::string& why);
-  /// Its next incarnation may have the same number, because a reinstalled duetd counts its starts from the beginning.
+  /// The sender's next incarnation may reuse a number, because a reinstalled duetd resets its start counter.
   void sender_left(NodeId node) { newest_.erase(node); }
 
-  /// True: that was one too many, and the sender must be blocked.
+  /// Returns true if the sender has sent too many unreadable messages and must be blocked.
   [[nodiscard]] bool count_unreadable(NodeId sender);
   [[nodiscard]] bool had_unreadable_in_this_view(NodeId sender) const;
   void block(NodeId node, Block block);
-  /// A node that has left or joined anew gets a new chance. Returns the view without the nodes that stay blocked.
+  /// Unblocks the nodes that have left or rejoined. Returns the view without the nodes that stay blocked.
   [[nodiscard]] ViewChanged without_blocked(const ViewChanged& view);
   void unblock_all();
   [[nodiscard]] const std::map<NodeId, Block>& blocked() const { return blocked_; }
-  /// A node says no hello to one that it blocks. So its block was meant for an earlier duetd, and arrived late.
+  /// A node sends no hello to a node that it blocks. After a hello, its block was a late one for an earlier duetd.
   [[nodiscard]] bool lifts_block(const StreamMessage& message) const;
 
   void check() const override;
@@ -48,12 +48,12 @@ class MessageFilter : public Component {
     std::uint64_t sequence = 0;
   };
   [[nodiscard]] bool is_duplicate(const StreamMessage& message);
-  /// Null: there is no reason.
+  /// Null if the message is acceptable.
   [[nodiscard]] const char* reason_to_reject(const StreamMessage& message);
 
-  /// The newest message of each sender's last incarnations, applied or not. The one that spoke last is at the end.
+  /// The newest message, applied or not, of each sender's recent incarnations. The latest to send is at the end.
   std::map<NodeId, std::vector<Newest>> newest_;
-  std::map<NodeId, std::vector<Instant>> unreadable_;  ///< when such messages arrived; no list is empty
+  std::map<NodeId, std::vector<Instant>> unreadable_;  ///< when unreadable messages arrived; no list is empty
   std::map<NodeId, Block> blocked_;                    ///< until the node leaves the group
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// TrialRollback: takes back a change made with --confirm-within that nobody has confirmed, by an ordinary commit. The
-// coordinator's boot clock decides (S13), and a restart of its duetd begins the time anew.
+// TrialRollback: rolls back an unconfirmed change made with --confirm-within, by an ordinary commit. The coordinator's
+// boot clock decides (S13), and a restart of its duetd restarts the timer.
 #pragma once
 
 #include <optional>

@@ -12,7 +12,7 @@
 
 namespace duet::node {
 
-/// Without fencing nobody closes a port, and the devices are not touched.
+/// With fencing disabled no node closes a port, so the devices are not touched.
 void UnfenceController::follow_own_ports() {
   const ClusterConfig& config = config_.effective();
   std::vector<DeviceStep> steps;
@@ -56,7 +56,7 @@ void UnfenceController::poll(NodeId other) {
     devices_.check_now(note.device);
   }
   if (wanted != Unfencer::Mode::watch) return;
-  // What still runs here, an address for example, is about to start on the peer too.
+  // If this node is cut off, resources that still run here, such as an address, are about to start on the peer too.
   const ClusterConfig& config = config_.effective();
   const auto levels = device_levels(config, *config.node(self()), {}, state_, fencer_.agents());
   const auto cut =

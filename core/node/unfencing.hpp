@@ -26,7 +26,7 @@ class UnfenceController : public Component {
         devices_{devices} {}
 
   void poll(NodeId other);
-  /// No resource may start on this node yet.
+  /// Whether unfencing is incomplete, so that no resource may start on this node yet.
   [[nodiscard]] bool is_pending() const;
 
   void on_executor_lost() override { unfencer_.executor_lost(); }

@@ -26,9 +26,9 @@ class WriteQueue : public Observer {
       : Observer{observers}, step_{step}, state_{state} {}
 
   void load(const StoreImage& stored);
-  /// Is not queued, so it may overtake the queue.
+  /// Tries the write once. It is not queued, so it may overtake queued writes.
   void write_once(std::vector<StoreRecord> records, Completion done);
-  /// Stored in the order of the calls, and repeated until the disk accepts it. Then `durable` is called.
+  /// Writes the records in the order of the calls, and retries until the disk accepts them. Then calls `durable`.
   void enqueue(std::vector<StoreRecord> records, std::function<void()> durable = {});
   /// As enqueue(), for configuration entries that are committed already.
   void enqueue_committed(std::vector<StoreRecord> records, std::function<void()> durable = {});
@@ -42,9 +42,9 @@ class WriteQueue : public Observer {
   [[nodiscard]] bool lacks_committed_entry() const { return committed_entries_ > 0; }
   /// Nothing may rely on a disk that lacks a committed entry or refuses writes.
   [[nodiscard]] bool is_behind() const { return lacks_committed_entry() || retry_at_.has_value(); }
-  /// Why the disk takes no writes: it has refused one lately, or is overdue with one. Empty if it works.
+  /// Why the disk is unusable: a write has failed recently or is overdue. Empty if the disk works.
   [[nodiscard]] std::string fault() const;
-  /// The join of that boot is durable, and no evidence against it is on the disk or on its way there.
+  /// Whether the join of `boot` is durable, and no evidence against that boot is stored or being written.
   [[nodiscard]] bool has_join_of(NodeId node, const BootId& boot) const;
 
   void on_pause() override { awaited_since_ = step_.now(); }
@@ -64,15 +64,15 @@ class WriteQueue : public Observer {
   const ClusterState& state_;
   std::uint64_t last_token_ = 0;
   std::map<std::uint64_t, Completion> completions_;  ///< of the writes that the driver has not answered, by token
-  std::deque<Queued> queue_;                         ///< an entry leaves it only when it is durable
+  std::deque<Queued> queue_;                         ///< an entry is removed only when it is durable
   bool writing_first_ = false;                       ///< the first entry of the queue is among `completions_`
   bool held_ = false;                                ///< evidence is being written, which must not be overtaken
   std::optional<Instant> retry_at_;                  ///< set from a failure of the first entry until its success
   std::size_t committed_entries_ = 0;                ///< entries of the queue from enqueue_committed()
-  Instant awaited_since_;                            ///< the next answer of the disk, while there are `completions_`
+  Instant awaited_since_;                            ///< start of the wait for the disk's next answer, if one is due
   std::string last_error_;
   Instant refusing_until_;
-  std::map<NodeId, BootId> joins_;  ///< durable, and without evidence against them
+  std::map<NodeId, BootId> joins_;  ///< durable joins without evidence against them
 };
 
 }  // namespace duet::node

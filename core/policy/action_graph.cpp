@@ -15,11 +15,11 @@ namespace duet::policy {
 namespace {
 
 void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
-  if (facts.picture.resources[i].is_role) return;  // the probe of the instance finds it
+  if (facts.picture.resources[i].is_role) return;  // the instance's probe also finds the role
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const NodeInfo& node = facts.picture.nodes[n];
     const Copy& copy = facts.at(i, n);
-    // A node that is to be fenced may complete its join: if the fencing fails, only a commit removes its cause.
+    // A node that is to be fenced may complete its join: if the fencing fails, only a commit can remove the cause.
     if (!copy.needs_probe || copy.state->pending || (facts.nodes[n].to_be_fenced && node.joined)) continue;
     graph.push_back({{i, Action::probe}, n, {Reason::probe, fmt::format("its state on {} is unknown", node.name)}});
   }

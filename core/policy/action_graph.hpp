@@ -33,7 +33,7 @@ enum class EdgeKind : std::uint8_t {
 
 struct Edge {
   EdgeKind kind{};
-  std::optional<Step> after;  ///< what must end first; empty if that is no operation, but a join for example
+  std::optional<Step> after;  ///< the step that must end first; empty for other waits, such as for a join
   Why why;
   std::optional<std::size_t> on = {};  ///< the node of `after`; empty: every node that has that step
 };
@@ -46,7 +46,7 @@ struct Vertex {
   bool deferred = false;
   std::vector<Edge> edges = {};
   bool held_up = false;                    ///< ActionProgress::held_up
-  std::optional<RoleStep> role_step = {};  ///< of a clone with notifications, if its turn has come
+  std::optional<RoleStep> role_step = {};  ///< set for a clone with notifications when this step is due
 };
 
 /// Probes in configuration order, then stops (what starts last stops first), then starts and reloads.

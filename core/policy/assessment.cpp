@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// First what was observed, then what failures demand (trouble.cpp), then what follows from both.
+// Assesses the observed state first, then the failures (trouble.cpp), then the consequences of both.
 #include "core/policy/assessment.hpp"
 
 #include "core/base/mutant.hpp"
@@ -66,7 +66,7 @@ void locate(Assessment& facts, std::size_t i) {
 }
 
 std::optional<std::size_t> pinned_node(const Assessment& facts, std::size_t i) {
-  std::optional<std::size_t> banned;  // a copy there must not draw its group away from the node that serves
+  std::optional<std::size_t> banned;  // a copy there must not pull its group away from the serving node
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const Copy& copy = facts.at(i, n);
     if (!copy.is_manual() || !copy.is_active() || facts.nodes[n].to_be_fenced) continue;

@@ -16,10 +16,10 @@ namespace duet::policy {
 /// What the node's last operations found.
 enum class Presence : std::uint8_t {
   unreported,  ///< the node is absent or has not reported yet, so what was found earlier does not count
-  stopped,     ///< or not probed yet
-  leftover,    ///< seen stopped, but a stop must run before it starts again
+  stopped,     ///< seen stopped, or not probed yet
+  leftover,    ///< seen stopped, but a stop must run before the next start
   running,
-  degraded,  ///< it runs, but with old parameters, after a failed stop, or while a stop is in progress
+  degraded,  ///< running, but with old parameters, after a failed stop, or while a stop is in progress
   failed,
 };
 
@@ -27,19 +27,19 @@ enum class Presence : std::uint8_t {
 enum class Control : std::uint8_t {
   unmanaged,  ///< is-managed=false, or maintenance
   blocked,
-  node_being_fenced,  ///< its stop is implied, and never attempted
+  node_being_fenced,  ///< the fencing implies the stop, which is never attempted
   managed,
 };
 
 /// Why a copy keeps the resource from starting on another node (S1, S10).
 enum class Claim : std::uint8_t {
   none,
-  active,       ///< or being started or stopped
+  active,       ///< active, starting or stopping
   unconfirmed,  ///< not seen active, but not proven stopped
-  unreachable,  ///< the same on a node that cannot be probed
-  unprobed,     ///< it may have run while that node was alone
+  unreachable,  ///< not proven stopped, on a node that cannot be probed
+  unprobed,     ///< the resource may have run while that node was alone
   unreported,
-  to_be_fenced,  ///< of an instance for another node: shared storage must not be used until then
+  to_be_fenced,  ///< blocks another node's instance: shared storage must not be used before the fencing
 };
 
 /// Why the resource cannot start on this very node, in the order in which they are reported.
@@ -62,13 +62,13 @@ struct Copy {
   const ResourceOnNode* state = nullptr;  ///< never null
   Presence presence = Presence::unreported;
   Control control = Control::managed;
-  /// On a node that reports. A live migration is a stop on its source and a start on its target.
+  /// Set only if the node has reported. A live migration is a stop on its source and a start on its target.
   std::optional<Action> in_progress;
-  bool needs_reload = false;  ///< it runs with old parameters, and its agent may be able to take the new ones
-  bool needs_probe = false;   ///< on a node that reports; independent of `presence`
-  /// What needs it may run: it is running, or it is degraded and nobody is going to restart it.
+  bool needs_reload = false;  ///< the copy runs with old parameters, and its agent may be able to reload them
+  bool needs_probe = false;   ///< set only if the node has reported; independent of `presence`
+  /// Dependent resources may run: the copy is running, or is degraded and will not be restarted.
   bool serves = false;
-  /// It is active or starting here, or was here last and is nowhere else. For stickiness and ties.
+  /// The resource is active or starting here, or ran here last and is nowhere else. Used for stickiness and ties.
   bool is_current = false;
   bool is_suspected = false;  ///< is_suspected_copy(): the copy is stopped without effect on the other node
   Claim claim = Claim::none;
@@ -78,29 +78,29 @@ struct Copy {
   /// A stop must run here before the resource can start anywhere.
   [[nodiscard]] bool occupies() const { return presence >= Presence::leftover; }
   [[nodiscard]] bool is_unmanaged() const { return control == Control::unmanaged; }
-  /// Only an administrator can make it stop.
+  /// Whether only an administrator can stop the copy.
   [[nodiscard]] bool is_manual() const { return control <= Control::blocked; }
   /// A start or stop was ordered and has not ended, whether or not the node reports.
   [[nodiscard]] bool is_changing() const { return state->pending && state->pending->action != Action::probe; }
 };
 
 struct NodeStatus {
-  bool to_be_fenced = false;    ///< no operation runs there, and its resources end with it
+  bool to_be_fenced = false;    ///< no operation runs on the node; the fencing stops its resources
   std::optional<Why> obstacle;  ///< why nothing may be placed there
-  std::string obstacle_fix;     ///< the command that ends it; may be empty
+  std::string obstacle_fix;     ///< the command that removes the obstacle; may be empty
 };
 
 struct ResourceStatus {
-  std::optional<Why> nowhere;  ///< why it must not run on any node
+  std::optional<Why> nowhere;  ///< why the resource must not run on any node
   std::string nowhere_fix;
   std::optional<Why> blocked;        ///< why no operation runs until an administrator acts
   bool is_manual = false;            ///< blocked, or unmanaged on all nodes
   bool is_active = false;            ///< on any node
   bool is_active_on_member = false;  ///< on a node that has joined
-  /// A node that has not joined, and where it was seen running, or ran last and may still run. It counts as being there
-  /// until a probe or evidence says otherwise. Empty if a joined node runs or starts it.
+  /// A node that has not joined, and where the resource was seen running, or ran last and may still run. The resource
+  /// counts as being there until a probe or evidence says otherwise. Empty if a joined node runs or starts it.
   std::optional<std::size_t> holder;
-  /// The node that the policy cannot move it from: it is active and manual there, or that node is its holder.
+  /// The node from which the policy cannot move the resource: `holder`, or where it is active and unmanaged or blocked.
   std::optional<std::size_t> pinned;
 
   [[nodiscard]] bool is_blocked_by(Reason reason) const { return blocked && blocked->reason == reason; }
@@ -118,7 +118,7 @@ struct Assessment {
     return copies[resource * nodes.size() + node];
   }
   [[nodiscard]] Copy& at(std::size_t resource, std::size_t node) { return copies[resource * nodes.size() + node]; }
-  /// On any node.
+  /// Whether the action is in progress on any node.
   [[nodiscard]] bool is_in_progress(std::size_t resource, Action action) const;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See colocation_filter.hpp. A colocation with a group may concern several of its members, because a group can be torn
-// apart where a member is unmanaged, blocked or on a node that has not joined.
+// See colocation_filter.hpp. A colocation with a group may concern several of its members, because a group can be split
+// across nodes where a member is unmanaged, blocked or on a node that has not joined.
 #include "core/policy/colocation_filter.hpp"
 
 #include <fmt/core.h>
@@ -48,7 +48,7 @@ class ColocationFilter {
     return first_of(board_.unit_of(edge_.with).members, is_up).value_or(edge_.with);
   }
 
-  /// A resource that must be with a group has no node if the group's last member is apart from one in front.
+  /// A resource colocated with a group has no node if the group's last member is placed apart from an earlier member.
   [[nodiscard]] std::optional<std::size_t> member_apart_from_last() const {
     const auto last = board_.placed[edge_.with].node;
     return first_of(edge_.front, [&](std::size_t m) {
@@ -65,14 +65,14 @@ class ColocationFilter {
     });
   }
 
-  /// It is not there, and cannot be started there now.
+  /// Whether the leader is not on `node` and cannot be started there now.
   [[nodiscard]] bool is_only_planned(std::size_t leader, std::size_t node) const {
     const Copy& copy = facts_.at(leader, node);
     if (copy.occupies() || copy.is_changing() || copy.in_progress == Action::start) return false;
     return board_.stays_down[leader] || !start_obstacles(facts_, leader, node, migration_source(leader)).empty();
   }
 
-  /// A leader that migrates is never stopped in between, so its target must be cleared while it still runs here.
+  /// A migrating leader is never stopped, so its target must be cleared while the leader still runs on the source.
   [[nodiscard]] std::optional<std::size_t> migration_source(std::size_t leader) const {
     if (!edge_.score.is_minus_infinity() || !board_.resource(leader).options.migrates) return std::nullopt;
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
@@ -82,7 +82,8 @@ class ColocationFilter {
     return std::nullopt;
   }
 
-  /// It runs here and may run on a node that has not joined, and a dependant that is blocked on both keeps it up.
+  /// Whether resource `i` runs on a member, may also run on a node that has not joined, and is kept running by a
+  /// dependant that is blocked on both nodes.
   [[nodiscard]] bool may_stay_active_twice(std::size_t i) const {
     const Picture& picture = board_.picture;
     bool away = false;
@@ -104,20 +105,20 @@ class ColocationFilter {
     return false;
   }
 
-  /// The follower makes no room on this node for a leader whose place is in doubt.
+  /// The follower does not vacate this node for a leader whose location is unknown.
   [[nodiscard]] bool stays_in_doubt(std::size_t leader, std::size_t node, bool either_copy) const {
     const Copy& copy = facts_.at(follower_, node);
     const bool up =
         copy.occupies() || (copy.state->pending && local_effect(copy.state->pending->action) == Action::start);
     const auto holder = board_.status(leader).holder;
     if (up) return holder || either_copy;
-    // What ran here last may come back while nobody can tell what a lost node runs. A join tells in a moment.
+    // A follower that ran here last may restart while a lost node's state is unknown. A joining node reports soon.
     return holder && copy.is_current && board_.picture.nodes[*holder].state->membership != Membership::present;
   }
 
   void follow(std::size_t leader) {
     const std::optional<std::size_t> place = board_.placed[leader].node;
-    // Of two copies it may have been the other one that counted as the leader's place.
+    // If the leader has two copies, the other copy may have counted as its location before.
     const bool either_copy = board_.status(leader).is_blocked_by(Reason::second_copy) || may_stay_active_twice(leader);
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
       if (!edge_.binds(n) || stays_in_doubt(leader, n, either_copy)) continue;
@@ -136,7 +137,7 @@ class ColocationFilter {
              fmt::format("duet constraint delete {}", edge_.source->id));
     };
     if (edge_.score.is_infinity()) {
-      // An instance that cannot run has its node until the end of the attempt, but must not draw anything there.
+      // An instance that cannot run keeps its node until the attempt ends, but must not attract followers.
       if (place == node && !(edge_.on && board_.cannot_run[leader])) return;
       const std::string& name = board_.node_name(node);
       if (edge_.source == nullptr)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Turns the places of the resources that one follows into bans and scores of its own.
+// Turns the placement of a resource's colocation leaders into bans and scores for that resource.
 #pragma once
 
 #include <vector>

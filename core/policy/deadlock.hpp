@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Validation refuses cycles among starts. An order that makes a stop wait can still close one, because a start waits
-// for stops, and whether it does depends on the state.
+// Validation refuses cycles among starts. An order that makes a stop wait can still close a cycle, because starts wait
+// for stops. Whether such a cycle arises depends on the state.
 #pragma once
 
 #include "core/policy/action_graph.hpp"

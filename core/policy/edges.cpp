@@ -59,8 +59,8 @@ class EdgeFinder {
       case Action::monitor:
       case Action::notify:
       case Action::promote:  // in the graph, the start of a role
-      case Action::demote:   // and its stop
-        return;              // the others change nothing, so nothing holds them
+      case Action::demote:   // in the graph, the stop of a role
+        return;              // the other actions change nothing, so they never wait
     }
     const bool starts = vertex.step.action == Action::start;
     vertex.held_up = progress_.of(vertex.step.resource, starts ? OrderAction::start : OrderAction::stop).held_up;
@@ -92,8 +92,8 @@ class EdgeFinder {
     add_second_copy(vertex, EdgeKind::gate, i, n);
   }
 
-  /// With multiple-active=block a copy on another node than `node` would block the resource, and what comes after it.
-  /// That holds while the other node joins anew, too.
+  /// With multiple-active=block, a copy on a node other than `node` would block the resource and those ordered after
+  /// it, so the vertex waits for the probe there. This also applies while the other node rejoins.
   void add_second_copy(Vertex& vertex, EdgeKind kind, std::size_t i, std::size_t node) const {
     if (picture_.resources[i].options.multiple_active != MultipleActive::block) return;
     for (std::size_t m = 0; m < picture_.nodes.size(); ++m) {
@@ -104,7 +104,7 @@ class EdgeFinder {
     }
   }
 
-  /// A maintenance that both disks had may have been acknowledged before a restart. It is committed when the join ends.
+  /// Maintenance prepared on both disks may have been acknowledged before a restart. It is committed after the join.
   void add_pending_maintenance(Vertex& vertex) const {
     const auto& prepared = picture_.input.state.prepared;
     if (!prepared || joining_ == nullptr) return;
@@ -272,7 +272,7 @@ void add_edges(const Assessment& facts, const Placement& placed, const std::vect
   const EdgeFinder finder{facts, placed, needs};
   for (Vertex& vertex : graph) finder.add_to(vertex);
   break_deadlocks(facts.picture, graph);
-  // This depends on which vertices are still ready.
+  // This step comes last because it depends on which vertices are still ready.
   for (std::size_t i = 0; i < needs.size(); ++i) {
     if (needs[i].all_at_once) stop_copies_together(i, graph);
   }

@@ -9,7 +9,7 @@
 namespace duet::policy {
 
 void add_edges(const Assessment& facts, const Placement& placed, const std::vector<Need>& needs, ActionGraph& graph);
-/// For kind=Serialize. It comes last, even after the phases, so that nothing waits for a vertex that is held later.
+/// Adds the edges for kind=Serialize. Call last, after the phases, so that nothing waits for a vertex blocked later.
 void add_serialization(const Assessment& facts, ActionGraph& graph);
 
 }  // namespace duet::policy

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See group_placer.hpp. The first member that must not run, or that is left to the administrator, cuts the group: the
-// members in front of it form the chain, and those behind it cannot start.
+// See group_placer.hpp. The first member that must not run, or that is unmanaged or blocked, cuts the group: the
+// members before it form the chain, and the members after it cannot start.
 #include "core/policy/group_placer.hpp"
 
 #include <fmt/core.h>
@@ -50,20 +50,20 @@ class GroupPlacer {
     }
   }
 
-  /// A member that a node which has not joined may run does not draw the group away from where it serves: it waits.
+  /// A member that may be active on an unjoined node waits, rather than pull the group from the node where it serves.
   [[nodiscard]] bool is_only_held(std::size_t i) const {
     const ResourceStatus& status = board_.status(i);
     if (status.holder != status.pinned) return false;
-    // For a member in front of a gap, what runs behind the gap does not count: moving the member would stop that for
-    // good.
+    // For a member before a gap (Board::gap_of), members that run after the gap do not count: moving the member would
+    // stop them permanently.
     const auto gap = board_.gap_of(unit_);
     const bool in_front = std::find(unit_.members.begin(), gap, i) != gap;
     return std::any_of(unit_.members.begin(), in_front ? gap : unit_.members.end(),
                        [this](std::size_t m) { return board_.status(m).is_active_on_member; });
   }
 
-  /// A group follows others by its first member. If that one is not managed, the first managed one takes its place, and
-  /// so does each member that stays behind it.
+  /// A group's colocations apply to its first member. If that member is not managed, they apply to the first managed
+  /// member instead, and to each later member that stays in place.
   void follow_for_group(std::size_t i) { apply_colocations(board_, i, board_.resource(i).group_colocations); }
 
   void place_behind_cut(std::size_t i) {
@@ -74,7 +74,7 @@ class GroupPlacer {
     const std::string& before = board_.resource(*cut_).id();
     placed.why = Why{Reason::group, fmt::format("it starts after {}, which is not running", before)};
     if (!manual_cut) return;
-    // A member that is left to the administrator takes nothing down with it: what runs behind it stays, together.
+    // An unmanaged or blocked member stops no other member: the running members after it stay, together on one node.
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
       if (!board_.facts.at(i, n).is_active()) continue;
       if (const NodeVerdict& verdict = placed.verdicts[n]; !verdict.allowed) {
@@ -165,7 +165,7 @@ class GroupPlacer {
   Chain chain_;
   std::optional<std::size_t> pin_;            ///< the node of the first pinned member; the chain can only go there
   std::optional<std::size_t> cut_;            ///< the member that cuts the group
-  std::optional<std::size_t> behind_cut_on_;  ///< the node of the members that stay behind it
+  std::optional<std::size_t> behind_cut_on_;  ///< the node of the members that keep running after the cut
 };
 
 }  // namespace

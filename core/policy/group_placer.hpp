@@ -6,7 +6,7 @@
 
 namespace duet::policy {
 
-/// The units that it is colocated with have been placed.
+/// The units with which `unit` is colocated must already be placed.
 void place_unit(Board& board, const Unit& unit);
 
 }  // namespace duet::policy

@@ -26,7 +26,7 @@ class LastResorts {
     return next_resort(facts_, i, accepted_[i]) == step;
   }
 
-  /// An instance whose clone does its work on the other node. One that only crashes is restarted all the same.
+  /// Whether `i` is an instance whose clone serves on the other node. An instance that only crashes is still restarted.
   [[nodiscard]] bool is_spare(std::size_t i) const {
     const Resource& instance = picture_.resources[i];
     if (!instance.home) return false;
@@ -52,7 +52,7 @@ class LastResorts {
     return has_accepted;
   }
 
-  /// The resource, and those that can run only on its node: later members of its group, and by colocation.
+  /// The leader and the resources that can run only on its node: later group members and colocated resources.
   [[nodiscard]] std::set<std::size_t> with_followers(std::size_t leader) const {
     std::set<std::size_t> found;
     for (std::vector<std::size_t> open{leader}; !open.empty();) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A fencing or a crash loop bans a resource from a node only if everything then runs elsewhere: a try is better than
-// none.
+// A fencing or a crash loop bans a resource from a node only if everything can then run elsewhere, because a start that
+// may fail is better than no start.
 #pragma once
 
 #include <functional>
@@ -11,7 +11,7 @@
 
 namespace duet::policy {
 
-/// Places all resources, each with the bans lifted that it has accepted.
+/// Places all resources, lifting for each the bans that its LastResort accepts.
 using PlaceAccepting = std::function<Placement(const std::vector<LastResort>&)>;
 
 [[nodiscard]] Placement place_with_last_resorts(const Assessment& facts, const PlaceAccepting& place);

@@ -54,7 +54,7 @@ std::vector<Chain> Picture::chains(std::string_view id, bool promoted) const {
 }
 
 void Picture::link_chains(const Chain& firsts, const Chain& thens, OrderEdge edge) {
-  // The first member of a group starts first and stops last: what waits for it waits for the whole group.
+  // The first member of a group starts first and stops last, so delaying the first action delays the whole group.
   edge.then = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
   for (const std::size_t first : firsts) {
     edge.first = first;
@@ -62,8 +62,8 @@ void Picture::link_chains(const Chain& firsts, const Chain& thens, OrderEdge edg
   }
 }
 
-/// What needs a clone waits for all instances that are starting, is restarted with the one on its own node, and is
-/// satisfied by any. Between interleaved clones only the instance on the same node counts.
+/// A resource ordered after a clone waits for all starting instances, restarts with the instance on its own node, and
+/// needs any one instance to run. Between interleaved clones only the instance on the same node counts.
 void Picture::add_order(const std::vector<Chain>& firsts, const std::vector<Chain>& thens, OrderEdge edge) {
   for (std::size_t f = 0; f < firsts.size(); ++f) {
     const Resource& first = resources[firsts[f].front()];
@@ -137,7 +137,8 @@ void Picture::add_orders() {
 
 void Picture::add_colocation(const Chain& followers, const Chain& leaders, Score score,
                              const ColocationConstraint* source) {
-  // A group follows by its first member; whoever must be with a group must be with all of it, hence with its last.
+  // A group is colocated through its first member. A mandatory colocation with a group needs the whole group, so it
+  // refers to the last member.
   const std::size_t with = score.is_infinity() ? leaders.back() : leaders.front();
   const auto on = resources[with].home;
   Resource& first = resources[followers.front()];
@@ -164,7 +165,7 @@ void Picture::add_colocations() {
         add_colocation(followers, leaders, item.score, &item);
       }
       if (item.with_role != ResourceRole::unpromoted) continue;
-      // With an unpromoted instance: with an instance, and as much apart from the promoted role.
+      // Colocation with the unpromoted role: the score applies to an instance, and its negative to the promoted role.
       for (const Chain& leaders : chains(item.with, true)) add_colocation(followers, leaders, -item.score, &item);
     }
   }

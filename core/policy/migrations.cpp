@@ -78,8 +78,8 @@ class MigrationPlanner {
                      {Reason::migration, fmt::format("it must be sent from {} first", name(stop->node))}}};
   }
 
-  /// Of the edges of the start. Its only gate is the copy on the source, and the stop waits for the same dependants.
-  /// An optional order between starts must not turn a migration into an outage.
+  /// Whether an edge of the start also applies to the migration. The start's only gate is the copy on the source, and
+  /// the stop waits for the same dependants. An optional order between starts must not turn a migration into an outage.
   [[nodiscard]] bool binds_migration(const Edge& edge) const {
     if (edge.kind == EdgeKind::gate || edge.kind == EdgeKind::dependant) return false;
     if (edge.kind != EdgeKind::order || !edge.after || edge.after->action == Action::probe) return true;
@@ -92,15 +92,15 @@ class MigrationPlanner {
     });
   }
 
-  /// An instance on the target would start only after the stop on the source, which does not use it.
+  /// Whether the edge makes an instance on the target wait for the stop on the source, which does not use the instance.
   [[nodiscard]] bool gives_way(const Vertex& one, const Edge& edge) const {
     return one.step.action == Action::start && picture_.resources[one.step.resource].home == place_ &&
            edge.kind == EdgeKind::dependant && edge.after == Step{resource_, Action::stop};
   }
 
-  /// The operation that the edge waits for will run, and does not itself wait for one on `path`.
+  /// Whether the operation that the edge waits for will run, and does not itself wait for a step on `path`.
   [[nodiscard]] bool passes(const Edge& edge, std::vector<Step>& path) const {
-    // These end when the probes do.
+    // These waits end when the probes finish.
     if (edge.why.reason == Reason::probe || (edge.kind == EdgeKind::colocation && !edge.after)) return true;
     if (!edge.after || edge.kind == EdgeKind::gate || std::ranges::count(path, *edge.after) > 0) return false;
     const Step step = *edge.after;
@@ -124,7 +124,7 @@ class MigrationPlanner {
   void receive(std::size_t target) {
     const ResourceOnNode& state = *copy(target).state;
     const bool is_open = may_still_arrive(*picture_.resources[resource_].state, picture_.nodes[target].id);
-    if (state.needs_stop && !is_open) return;  // the stop that is planned tells as much as a probe
+    if (state.needs_stop && !is_open) return;  // the planned stop settles the state as well as a probe would
     for (Vertex& one : graph_) {
       if (one.step.resource == resource_ && one.node == target && one.step.action != Action::probe) one.deferred = true;
     }
@@ -141,7 +141,7 @@ class MigrationPlanner {
     }
   }
 
-  /// Only here may a resource be taken up while another node is in its may-run set: that node has handed it over.
+  /// Only here is a resource activated while another node is in its may-run set: the source has handed it over.
   [[nodiscard]] bool can_complete(std::size_t target) const {
     const Copy& source = copy(other(target));
     return copy(target).state->transit == Transit::arrived && place_ == target &&

@@ -7,7 +7,7 @@
 
 namespace duet::policy {
 
-/// The graph has all its edges but those of serialization and of phases.
+/// `graph` must already have all edges except those of serialization and of phases.
 void add_migrations(const Assessment& facts, const Placement& placed, ActionGraph& graph);
 
 }  // namespace duet::policy

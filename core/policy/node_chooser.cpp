@@ -24,7 +24,7 @@ bool has_node(const Nodes& set) {
 
 // ---- scores
 
-/// The scores of the resources that want to be with this one, each in proportion to its colocation.
+/// Adds the scores of the resources colocated with resource `i`, each weighted by its colocation score.
 Score add_follower_scores(const Board& board, std::size_t i, std::size_t node, Score total) {
   for (const std::size_t index : board.resource(i).followers) {
     const ColocationEdge& edge = board.picture.colocations[index];
@@ -35,7 +35,7 @@ Score add_follower_scores(const Board& board, std::size_t i, std::size_t node, S
   return total;
 }
 
-/// Of the members that can run there, from the front.
+/// Sums the scores of the chain's members up to the first one that cannot run on `node`.
 Score total_score(const Board& board, const Chain& chain, std::size_t node, ColocationScores scores) {
   Score total;
   for (const std::size_t i : chain) {
@@ -83,7 +83,7 @@ bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
                                      std::ranges::none_of(board.resource(i).colocations, lacks_instance));
 }
 
-/// The instances of a clone that must be with resource `i` cannot follow it, so it goes where one of them can run.
+/// Clone instances colocated with resource `i` cannot move, so `i` goes to a node where one of them can run.
 void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
   std::map<std::string_view, std::pair<std::size_t, Nodes>> clones;
   std::set<std::string_view> left_alone;
@@ -92,7 +92,7 @@ void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
     const Resource& follower = board.resource(edge.resource);
     if (!edge.score.is_infinity() || edge.on || !follower.home || !follower.options.critical) continue;
     const ResourceStatus& status = board.status(edge.resource);
-    // Like any follower that is left to the administrator, it draws nothing, and must not be left behind either.
+    // Like any unmanaged or blocked follower, such a clone does not attract `i`, and must not be left behind either.
     if (status.is_manual && status.is_active_on_member) left_alone.insert(follower.id());
     Nodes& nodes = clones.try_emplace(follower.id(), edge.resource, Nodes(board.nodes())).first->second.second;
     nodes[*follower.home] = !board.cannot_run[edge.resource] && !board.is_immobile(edge.resource) &&
@@ -105,8 +105,8 @@ void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
   }
 }
 
-/// All resources that are bound to the chain, directly or not, share its node or do not run. If they cannot agree, the
-/// nearer one decides.
+/// All resources that are bound to the chain, directly or transitively, share its node or do not run. On a conflict the
+/// resource closer to the chain wins.
 void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
   std::vector<bool> met(board.placed.size(), false);
   for (const std::size_t i : board.unit_of(chain.front()).members) met[i] = true;
@@ -122,14 +122,14 @@ void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
     for (std::size_t n = 0; n < board.nodes(); ++n) has_room = has_room || (fit.nodes[n] && board.is_allowed(one, n));
     for (const std::size_t other : board.bound[one]) {
       if (met[other] || board.is_immobile(other) || board.cannot_run[other]) continue;
-      if (!has_room) ++fit.missing;  // what follows a missing member is missing too
+      if (!has_room) ++fit.missing;  // a resource bound to a missing member is missing too
       met[other] = true;
       queue.push_back(other);
     }
   }
 }
 
-/// If it has the choice, a resource that a group follows goes where a member that runs behind the group's gap can stay.
+/// A group's colocation leader prefers a node that lets a member running after the group's gap stay in place.
 void spare_stranded_member(const Board& board, const ColocationEdge& edge, Fit& fit) {
   const Group* group = board.resource(edge.resource).group;
   const bool mandatory = edge.score.is_infinity() || edge.score.is_minus_infinity();
@@ -149,7 +149,7 @@ void spare_stranded_member(const Board& board, const ColocationEdge& edge, Fit& 
 
 Fit fit_of(const Board& board, const Chain& chain, const Nodes& candidates, ColocationScores scores) {
   Fit fit{candidates, 0, false, std::nullopt};
-  // Negative scores first: a node that nobody may choose must not displace one that serves.
+  // Apply negative scores first, so that a node that cannot be chosen does not displace a usable one.
   for (std::size_t n = 0; n < board.nodes(); ++n) {
     if (!fit.nodes[n]) continue;
     const bool allowed = board.is_allowed(chain.front(), n);
@@ -177,7 +177,7 @@ Fit fit_of(const Board& board, const Chain& chain, const Nodes& candidates, Colo
 Fit best_fit(const Board& board, const Chain& chain, const Nodes& candidates) {
   Fit fit = fit_of(board, chain, candidates, ColocationScores::count);
   if (fit.missing == 0) return fit;
-  // An optional colocation that would keep a service down does not count.
+  // Optional colocations are ignored if they would keep a service down.
   Fit other = fit_of(board, chain, candidates, ColocationScores::ignore);
   return other.missing < fit.missing ? other : fit;
 }
@@ -243,8 +243,8 @@ std::optional<Choice> by_current_node(const Contest& contest) {
   return contest.choose(*contest.current, Reason::active, "it is on {}, and no node is better");
 }
 
-/// With two nodes, the chain's node decides that of every resource that mandatory colocations connect it with. Counts
-/// those that could not be there, with their followers.
+/// With two nodes, the chain's node determines the node of every resource tied to it by mandatory colocations. Counts
+/// the resources that could not run on their implied node, and their followers.
 std::size_t crowded_out(const Board& board, const Chain& chain, std::size_t node) {
   struct Implied {
     std::size_t resource;
@@ -287,11 +287,11 @@ std::optional<Choice> by_room_for_others(const Contest& contest) {
   return contest.choose(first < second ? 0 : 1, Reason::company, "{} was chosen so that more resources can run");
 }
 
-/// The node where the units that follow the chain, together or apart, can stay where they are. A unit that wants both
-/// has no say, because the two would move in circles.
+/// Chooses the node that lets the units colocated or anti-colocated with the chain stay where they are. A unit with
+/// both kinds of constraint is ignored, because it and the chain would keep moving each other.
 std::optional<Choice> by_followers(const Contest& contest) {
   const Board& board = contest.board;
-  std::map<std::size_t, std::pair<Score, Score>> wishes;  // of a unit: to be apart, to be together
+  std::map<std::size_t, std::pair<Score, Score>> wishes;  // per unit: lowest and highest colocation score
   for (const std::size_t i : contest.chain) {
     for (const std::size_t index : board.resource(i).followers) {
       const ColocationEdge& edge = board.picture.colocations[index];
@@ -332,7 +332,7 @@ Choice decide(const Contest& contest) {
   return contest.choose(contest.best.front(), Reason::lowest_id, "the nodes are equal; {} has the lower id");
 }
 
-/// Of two running instances of which one must go, the promoted one stays, and else the one that others run with.
+/// If one of two running instances must stop, the promoted one stays, or else the one with colocated resources.
 std::ptrdiff_t weight_of_instance(const Board& board, std::size_t i, std::size_t node) {
   const Resource& instance = board.resource(i);
   if (!instance.clone || instance.is_role) return 0;
@@ -344,7 +344,7 @@ std::ptrdiff_t weight_of_instance(const Board& board, std::size_t i, std::size_t
   return std::ranges::any_of(instance.followers, follows_here) ? 1 : 0;
 }
 
-/// The lower id of equals.
+/// The node where most of the chain is now. On a tie the lower id wins.
 std::optional<std::size_t> current_node(const Board& board, const Chain& chain) {
   std::optional<std::size_t> most;
   std::ptrdiff_t highest = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Chooses the node for a chain: first the nodes where most of it and of what is bound to it can run, then among those
-// by an ordered list of tie-breakers.
+// Chooses the node for a chain: first keeps the nodes where most of its members and bound resources can run, then
+// decides among those nodes by an ordered list of tie-breakers.
 #pragma once
 
 #include <optional>

@@ -149,7 +149,7 @@ class PhasePlanner {
     return std::ranges::count(vertex.edges, EdgeKind::gate, &Edge::kind) == 0;
   }
 
-  /// Agents know a recovery by the stop and the start in one notification; PAF fails any other stop of a crashed
+  /// Agents recognize a recovery by a stop and a start in the same notification; PAF fails any other stop of a crashed
   /// instance. So if the start waits for the other node, the stop does too.
   void keep_recoveries_whole(const std::vector<Need>& needs) {
     for (const std::size_t v : vertices_) {
@@ -166,7 +166,7 @@ class PhasePlanner {
     }
   }
 
-  /// Nothing if the state of every other instance is known, or its node is known to be down.
+  /// Returns nullopt if the state of every other instance is known, or its node is known to be down.
   [[nodiscard]] std::optional<Why> wait_for_other_node(const Vertex& start) const {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
       if (n == start.node) continue;
@@ -182,8 +182,8 @@ class PhasePlanner {
     return std::nullopt;
   }
 
-  /// The old primary may be back at once, without its data. If it started now, its agent would still take it for the
-  /// primary and claim the role. A promotion that waits may be waiting for that start, so it holds up nothing.
+  /// The old primary may return immediately, without its data. If it started now, its agent would still consider it the
+  /// primary and claim the role. A waiting promotion may depend on that start, so only a ready one delays it.
   void promote_successor_first() {
     const std::optional<NodeId> successor = clone_.actual->successor;
     if (!successor || wanted_.of(Phase::promote) != NodeList{*successor}) return;
@@ -198,13 +198,13 @@ class PhasePlanner {
     }
     for (const std::size_t v : vertices_) {
       if (phase(graph_[v]) != Phase::start || graph_[v].node == edge.on) continue;
-      if (!clone_.actual->on.at(id_of(graph_[v].node)).failures.empty()) continue;  // a recovery stays whole
+      if (!clone_.actual->on.at(id_of(graph_[v].node)).failures.empty()) continue;  // do not split a recovery
       graph_[v].edges.push_back(edge);
       std::erase(wanted_.of(Phase::start), id_of(graph_[v].node));
     }
   }
 
-  /// A fencing has demoted and stopped the instance on its target.
+  /// The lists of a new role change. A fencing counts as the demote and stop of the instance on its target.
   [[nodiscard]] RoleLists new_lists() const {
     RoleLists all = wanted_;
     for (const NodeId node : departed_) {
@@ -217,7 +217,7 @@ class PhasePlanner {
     return all;
   }
 
-  /// Agents wait for every node that the lists leave running, so none of those may be down.
+  /// Agents wait for every node that the lists show as still running, so none of those nodes may be down.
   [[nodiscard]] bool describes_rest(const RoleStep& step) const {
     const RoleLists& all = step.lists;
     const auto is_reachable = [this](NodeId node) { return lists(reachable_, node); };
@@ -229,7 +229,7 @@ class PhasePlanner {
            std::ranges::all_of(all.of(Phase::start), is_reachable) && std::ranges::all_of(all_phases, remains);
   }
 
-  /// The notification comes right before the action, and not before what the action itself waits for.
+  /// The pre-notification comes right before the action, so it waits until the action itself is ready.
   [[nodiscard]] bool may_begin(Phase which) const {
     const auto is_ready = [&](std::size_t v) { return phase(graph_[v]) == which && graph_[v].edges.empty(); };
     return wanted_.of(which).empty() || std::ranges::any_of(vertices_, is_ready);
@@ -277,7 +277,7 @@ class PhasePlanner {
     }
   }
 
-  /// What is ordered after an action also waits for the notifications that follow it.
+  /// An operation that is ordered after an action also waits for that action's post-notifications.
   void hold_dependants(Phase which) {
     for (Vertex& vertex : graph_) {
       if (is_ours(vertex.step.resource) || !vertex.edges.empty()) continue;
@@ -298,12 +298,12 @@ class PhasePlanner {
   ActionGraph& graph_;
   std::size_t first_;
   const Resource& clone_;
-  std::vector<std::size_t> vertices_;  ///< its starts and stops in the graph, those of the role included
-  RoleLists wanted_;                   ///< as of now, on reachable nodes; a phase has what is in progress or will run
-  NodeList reachable_;                 ///< operations can run there
-  NodeList recipients_;                ///< reachable, with a managed instance that is not known to be cleanly stopped
-  NodeList departed_;                  ///< known to be down, and the other instance has not been told
-  bool busy_ = false;                  ///< a reachable node runs an operation of it, or is joining
+  std::vector<std::size_t> vertices_;  ///< the clone's starts and stops in the graph, including the role's
+  RoleLists wanted_;                   ///< current lists for reachable nodes: actions in progress or to come
+  NodeList reachable_;                 ///< nodes on which operations can run
+  NodeList recipients_;                ///< reachable nodes with a managed instance not known to be cleanly stopped
+  NodeList departed_;                  ///< nodes known to be down; the other instance is not notified yet
+  bool busy_ = false;                  ///< a reachable node runs an operation of the clone, or is joining
 };
 
 }  // namespace

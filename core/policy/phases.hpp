@@ -14,7 +14,7 @@ namespace duet::policy {
 [[nodiscard]] std::vector<RoleChangeEnd> add_phases(const Assessment& facts, const std::vector<Need>& needs,
                                                     ActionGraph& graph);
 
-/// Both are starts or stops of one clone that changes in phases, and `one` comes in a later phase than `other`.
+/// Whether both steps are starts or stops of one clone with phases, and `one` is in a later phase than `other`.
 [[nodiscard]] bool is_later_phase(const Picture& picture, Step one, Step other);
 
 }  // namespace duet::policy

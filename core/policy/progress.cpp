@@ -8,7 +8,7 @@ namespace duet::policy {
 
 namespace {
 
-/// The order also applies, reversed, to the stops.
+/// Whether the order also applies, reversed, to the stops.
 bool binds_stops(const OrderEdge& order) {
   return order.between_starts() && order.symmetrical && order.kind != OrderKind::serialize;
 }
@@ -54,7 +54,7 @@ bool Progress::leaves(std::size_t resource, std::size_t node) const {
          (elsewhere && (copy.is_changing() || copy.needs_probe));
 }
 
-/// What runs on the other node depends on the instance there, not on this one.
+/// A resource on the other node depends on the instance there, not on the instance on this node.
 std::optional<Progress::Spot> Progress::first_up_after(const OrderEdge& order, std::size_t node) const {
   // If `then` stays on the other node, whatever comes after it depends on the instance there too.
   if (order.on && !is_up(order.then, *order.on) && needs_[order.then].founded) return std::nullopt;
@@ -62,7 +62,7 @@ std::optional<Progress::Spot> Progress::first_up_after(const OrderEdge& order, s
   return up && order.binds(node) && order.binds(up->node) ? up : std::nullopt;
 }
 
-/// From the end of the start order, so that each order is looked at once.
+/// Walks the start order backwards, so that each ordering constraint is visited once.
 void Progress::find_first_up() {
   const std::size_t nodes = facts_.nodes.size();
   for (auto i = picture_.start_order.rbegin(); i != picture_.start_order.rend(); ++i) {
@@ -159,7 +159,7 @@ bool Progress::is_held_up_by_dependant(std::size_t i, std::size_t node, OrderAct
     if (one.order.kind != OrderKind::mandatory) return false;
     const Copy& copy = facts_.at(one.resource, one.node);
     const ActionProgress& stop = resources_[one.resource].stop;
-    // What depends on the other part of a torn group has no reason to stop.
+    // A resource that depends on the other part of a split group has no reason to stop.
     const bool stays = copy.presence == Presence::running && !stop.under_way && !facts_.nodes[one.node].to_be_fenced;
     return copy.is_manual() || stays ? action == OrderAction::stop : stop.held_up;
   });

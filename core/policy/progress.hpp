@@ -10,16 +10,16 @@
 
 namespace duet::policy {
 
-/// Of one action of one resource, on any node.
+/// The progress of one action of one resource, on any node.
 struct ActionProgress {
   bool under_way = false;  ///< in progress, or planned with only other operations in its way
-  bool held_up = false;    ///< it waits for an administrator, itself or behind others; only set where it matters
-  bool stuck = false;      ///< it has failed, or a fencing is to imply it: not done, although no operation is planned
+  bool held_up = false;    ///< the action waits, directly or not, for an administrator; only set where needed
+  bool stuck = false;      ///< the action failed, or a fencing will imply it: not done, but no operation is planned
 };
 
 /// A copy that must be down before another resource stops or starts.
 struct Dependant {
-  const OrderEdge& order;  ///< the first order on the way to it
+  const OrderEdge& order;  ///< the first ordering constraint on the path to the copy
   std::size_t resource = 0;
   std::size_t node = 0;
 };
@@ -31,13 +31,13 @@ class Progress {
   [[nodiscard]] const ActionProgress& of(std::size_t resource, OrderAction action) const {
     return action == OrderAction::start ? resources_[resource].start : resources_[resource].stop;
   }
-  /// Not certainly down: active, starting, stopping or not probed.
+  /// Whether the copy is not certainly down: active, starting, stopping or not probed.
   [[nodiscard]] bool is_up(std::size_t resource, std::size_t node) const;
-  /// It has to stop on that node, and has not yet.
+  /// Whether the resource still has to stop on `node`.
   [[nodiscard]] bool leaves(std::size_t resource, std::size_t node) const;
-  /// It, or something that it needs, is not known on every node yet, so it may turn out that it cannot run.
+  /// Whether the resource or one of its dependencies is not yet probed on every node, and so may prove unable to run.
   [[nodiscard]] bool is_doubtful(std::size_t resource) const { return resources_[resource].doubtful; }
-  /// Those that are up, and come after this copy by a symmetrical order, also over resources that are down.
+  /// The copies that are up and follow this copy by symmetrical orders, even through resources that are down.
   [[nodiscard]] std::vector<Dependant> dependants(std::size_t resource, std::size_t node) const;
 
  private:

@@ -17,7 +17,7 @@ namespace duet::policy {
 
 namespace {
 
-/// Of a group, the sum over the members that have one.
+/// The promotion score that the agent has set. For a group, the sum over the members that have a score.
 std::optional<Score> agent_score(const Picture& picture, const Unit& unit, const Node& node) {
   std::optional<Score> sum;
   for (const std::size_t i : unit.members) {
@@ -37,7 +37,7 @@ std::optional<Score> counted_score(const Picture& picture, const Unit& unit, con
   return score;
 }
 
-/// After a failed promotion, or the second crash right after one.
+/// True after a failed promotion on `node`, or after the second crash right after a promotion.
 bool cannot_hold_role(const Resource& role, NodeId node) {
   const auto found = role.actual->on.find(node);
   if (found == role.actual->on.end() || found->second.promotion == Promotion::promoted) return false;

@@ -6,8 +6,8 @@
 
 namespace duet::policy {
 
-/// For a resource that is the promoted role. `verdict` has the scores of the constraints on that role. The agent's
-/// score is added, and a sum below 0 forbids the node. `unscored`: as if the agent had deleted its score.
+/// Adds the agent's score to `verdict`, which holds the scores of the constraints on the promoted role `role`. A sum
+/// below 0 forbids the node. With `unscored`, acts as if the agent had deleted its score.
 void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t node, bool unscored,
                          NodeVerdict& verdict);
 

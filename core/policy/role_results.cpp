@@ -95,7 +95,7 @@ void add_role_effect(Action action, bool promoted_expected, std::int32_t code, F
       set_role(effect, Promotion::failed, true);
       return spare_instance(code, effect);
     case Action::demote:
-      // It is not tried twice: after a failure only the stop proves that the role is free.
+      // A demote is not retried: after a failure only the stop proves that the role is free.
       return set_role(effect, Promotion::none, effect.failure && !mutant::active("RM2"));
     case Action::notify:
     case Action::migrate_to:

@@ -8,18 +8,18 @@
 
 namespace duet {
 
-/// The operation is a monitor with role=Promoted.
+/// Whether the operation is a monitor with role=Promoted.
 [[nodiscard]] bool expects_promoted(const Primitive& primitive, Action action, Duration interval);
 
-/// The exit code that says the same of a resource without roles. A monitor that finds the wrong role has failed, unless
-/// people may change the role.
+/// The equivalent exit code for a resource without roles. A monitor that finds the wrong role has failed, unless the
+/// resource is unmanaged, so that an administrator may change the role.
 [[nodiscard]] std::int32_t code_without_role(Action action, bool promoted_expected, bool unmanaged, std::int32_t code);
 
 /// Sets FailureEffect::promotion and ::may_be_promoted. `code` is the agent's own.
 void add_role_effect(Action action, bool promoted_expected, std::int32_t code, FailureEffect& effect);
 
-/// The instance is not promoted, and the last of its failures in a row was in the promoted role. That it runs well as a
-/// replica does not show that this is repaired.
+/// Whether the instance is not promoted, and the last of its consecutive failures was in the promoted role. Running
+/// well as a replica does not show that the fault is repaired.
 [[nodiscard]] bool has_failed_in_role(const Primitive& primitive, const ResourceOnNode& place);
 
 }  // namespace duet

@@ -14,7 +14,7 @@ class LargestAdvantage {
  public:
   LargestAdvantage(const Board& board, std::size_t node) : board_{board}, node_{node} {}
 
-  /// Of one cause: `score_on` gives its score for each node.
+  /// The node's advantage from one cause. `score_on` gives that cause's score for each node.
   template <class ScoreOn>
   std::int64_t lead(ScoreOn score_on) const {
     std::int64_t sum = 0;
@@ -29,7 +29,7 @@ class LargestAdvantage {
     id_ = id;
   }
 
-  /// Returns the advantage from all of them.
+  /// Returns the total advantage from the resource's location constraints.
   std::int64_t offer_locations(const Resource& resource) {
     std::map<std::string_view, std::int64_t> by_id;  // a rule has a score for each node
     for (const LocationConstraint* item : resource.locations) {

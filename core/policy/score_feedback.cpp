@@ -40,7 +40,7 @@ std::vector<Displacement> displacements(const Assessment& facts, const Placement
       for (std::size_t m = 0; m < picture.nodes.size(); ++m) visit(edge.first, m);
     }
   }
-  // What is displaced first takes the others with it, and is the one to name.
+  // The resource that is displaced first takes the others with it, so it is listed first.
   return {found.rbegin(), found.rend()};
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Agents delete their promotion score when they stop. A placement that follows a score, and for its sake restarts the
-// instance that gave it, is therefore given up halfway and begun again without end. This finds such placements.
+// Agents delete their promotion score when they stop. A placement that follows a score, and thereby restarts the
+// instance that set the score, would be aborted halfway and repeated forever. This module finds such placements.
 #pragma once
 
 #include <vector>
@@ -9,15 +9,15 @@
 
 namespace duet::policy {
 
-/// A running resource that a placement takes from its node, and with it the instance that is to be promoted.
+/// A running resource that a placement removes from its node, which also stops the instance that is to be promoted.
 struct Displacement {
   std::size_t role = 0;
   std::size_t promoted_on = 0;
-  std::size_t resource = 0;  ///< the instance itself, or what it starts after
+  std::size_t resource = 0;  ///< the instance itself, or a resource that it is ordered after
   std::size_t runs_on = 0;
 };
 
-/// It is placed there, and not just until something that it must be apart from can start there.
+/// Whether resource `i` is placed on `node`, and not just until an anti-colocated resource can start there.
 [[nodiscard]] bool remains_on(const Picture& picture, const Placement& placed, std::size_t i, std::size_t node);
 
 /// `role` is the first of its unit. The caller must find out whether the scores are the cause.

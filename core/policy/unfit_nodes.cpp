@@ -24,7 +24,7 @@ bool takes_resources(const NodeInfo& node) {
   return node.joined && !node.options.standby && !node.maintenance && !node.state->leaving;
 }
 
-/// The depth is the length of a chain of colocations. `asked`: the units that need no second look.
+/// The recursion is as deep as a chain of colocations is long. `asked` marks the units already visited.
 bool could_start_on(const Picture& picture, std::size_t unit, std::size_t n, std::vector<bool>& asked) {
   if (asked[unit]) return true;
   asked[unit] = true;
@@ -57,8 +57,8 @@ bool has_taker(const Picture& picture, std::size_t resource, std::size_t from) {
   return false;
 }
 
-/// What runs stays where it is. For what is down and has no other node, a start that may fail is better than none,
-/// unless that node could not be fenced afterwards.
+/// A running resource stays where it is. For a stopped resource without another node, a start that may fail is better
+/// than none, unless the node could not be fenced afterwards.
 const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::size_t node) {
   const Impairment* lack = inability_to_start(facts.picture.resources[resource], facts.picture.nodes[node]);
   if (lack == nullptr || facts.at(resource, node).is_active()) return nullptr;

@@ -6,13 +6,13 @@
 
 namespace duet::policy {
 
-/// It has reported its resources, but cannot complete its join. It is given stops, and no starts.
+/// Whether the node has reported its resources but cannot complete its join. Such a node runs stops, but no starts.
 [[nodiscard]] bool is_stuck(const NodeInfo& node);
-/// The other node is online and fit, and neither a ban nor a colocation keeps the resource's group from it.
+/// Whether the other node is online and fit, and no ban or colocation keeps the resource's group off that node.
 [[nodiscard]] bool has_taker(const Picture& picture, std::size_t resource, std::size_t from);
 /// Why the resource is not to be placed on that node; null if its fitness is no obstacle.
 [[nodiscard]] const Impairment* unfitness(const Assessment& facts, std::size_t resource, std::size_t node);
-/// Fencing the node would stop no service for good: the other node could run all that may run there.
+/// Whether the other node could run every resource that may run on `node`, so that a fencing causes no lasting outage.
 [[nodiscard]] bool can_be_replaced(const PolicyInput& input, NodeId node);
 
 }  // namespace duet::policy

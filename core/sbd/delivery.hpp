@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Delivery: from when on a message has certainly reset its target, by what the sender itself has read from the disks.
+// Delivery: the time by which an sbd message has certainly reset its target, based on the sender's own disk reads.
 //
 // The agent's success does not show that. sbd ignores a write that has failed, and `off` returns at once if the slot
 // still holds a message, however recent.
@@ -20,8 +20,8 @@ class Delivery {
 
   /// `at`: when the read ended.
   void read(const DiskContent& content, Instant at);
-  /// Empty until the message has been seen on enough disks. A target that has rebooted clears its slot, which takes
-  /// nothing back.
+  /// Empty until the message has been seen on enough disks. A target that has rebooted clears its slot, which does not
+  /// change the result.
   [[nodiscard]] std::optional<Instant> certain_at() const;
 
  private:
