@@ -12,7 +12,7 @@ namespace duet::cli {
 
 using UnitQuery = std::function<bool(std::string_view unit)>;
 
-/// `enabled`: the unit starts at boot. `active`: it runs; asked only where duetd cannot know.
+/// `enabled` says whether a unit starts at boot. `active` says whether it runs, and is used only if duetd cannot know.
 [[nodiscard]] inline std::vector<DaemonLine> daemon_lines(const StatusModel& model, const UnitQuery& enabled,
                                                           const UnitQuery& active) {
   return {

@@ -8,7 +8,7 @@
 
 namespace duet::cli {
 
-/// In the order in which they began. Each is what last_fail_over() returns for its chain of events.
+/// Returns the failovers in the order in which they began, each as last_fail_over() reports its chain of events.
 [[nodiscard]] std::vector<FailOver> all_fail_overs(const std::vector<ClusterEvent>& events);
 
 }  // namespace duet::cli

@@ -27,7 +27,7 @@ bool is_running_on(const ClusterState& state, const ObjectId& id, NodeId node) {
   return on != nullptr && on->activity == Activity::running && state.node(node).membership == Membership::joined;
 }
 
-/// Why its check gives no evidence on a node where it runs; empty if it does, or if that node could give none.
+/// Why a running resource's check has not passed on `node`. Empty if it has passed, or if no result is expected there.
 std::string_view silence_of(const ClusterView& view, const Primitive& primitive, NodeId node) {
   const ResourceOnNode& on = *view.state.find(primitive.id, node);
   const Fitness& fitness = view.state.node(node).fitness;
@@ -35,10 +35,10 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
       check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
     return {};
   if (const ServiceNote* verdict = fitness.check_of(primitive.id)) return verdict->text;
-  return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is a reason of its own
+  return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
 }
 
-/// The first attempts after a start may fail. After a failure, they show that the service is still down.
+/// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
 Health level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
@@ -98,7 +98,7 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
   }
 }
 
-/// Resources whose place depends on what an agent will write only when the time has come.
+/// Resources whose placement cannot be predicted, because it depends on an attribute that an agent writes later.
 std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) {
   std::vector<ObjectId> ids;
   for (const Primitive& primitive : config.primitives) {
@@ -182,7 +182,7 @@ std::vector<HealthReason> unready_reasons(const ClusterView& view) {
     if (readiness->round == 0 && !view.effective.primitives.empty())
       reasons.push_back({Health::warning, fmt::format("{} has not examined its readiness yet", name), ""});
     for (const ServiceNote& fault : readiness->faults) {
-      if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since
+      if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
       reasons.push_back(
           {Health::warning, unready_text(name, fault), fmt::format("repair it on {}; duet doctor shows more", name)});
     }

@@ -10,19 +10,19 @@
 
 namespace duet::cli {
 
-/// Services that run without answering, and those that are not in the cluster's hands.
+/// Reports services that run without answering, and services that the cluster does not manage.
 [[nodiscard]] std::vector<HealthReason> unserved_reasons(const ClusterView& view, const StatusModel& model);
-/// What the members have found when they examined their readiness, and probes that have no answer yet.
+/// Reports the faults that the members' readiness checks have found, and probes that have no result yet.
 [[nodiscard]] std::vector<HealthReason> unready_reasons(const ClusterView& view);
-/// Services that would stop if one node failed, although no node is closed to them: two that exclude each other.
+/// Reports services that would stop if one node failed although no node bans them, as two anti-colocated ones would.
 [[nodiscard]] std::vector<HealthReason> uncovered_reasons(const ClusterView& view);
 
 struct ServiceRisk {
   ObjectId service;    ///< a clone, a group or a single resource
-  bool stops = false;  ///< false: it goes to a node that is not ready for it
+  bool stops = false;  ///< false: the service moves to a node that is not ready for it
   std::string text;
 };
-/// For each service that runs now, what speaks against its serving with that configuration and plan. A service that
+/// For each running service, the reasons why it might not serve under `config` and `plan`. A service that
 /// the configuration disables has no risk.
 [[nodiscard]] std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
                                                      const Plan& plan);

@@ -10,7 +10,7 @@
 
 namespace duet::test {
 
-/// 0700, removed at the end. In memory: a killed process loses nothing there either, and syncs cost nothing.
+/// Has mode 0700 and is removed on destruction. In memory by default: files outlive a killed process, syncs are free.
 class TemporaryDirectory {
  public:
   explicit TemporaryDirectory(const std::string& parent = "/dev/shm") {

@@ -51,7 +51,7 @@ class OneFencingPerResource final : public Checker {
     bool durable = false;
   };
 
-  /// A failure of any resource counts, because groups and colocations hand its ban on.
+  /// Tracks which node can run which resource. Any failure counts, because groups and colocations propagate its ban.
   void follow_ability(const TraceEvent& event, const Place& place) {
     const bool has_ended = event.kind == TraceKind::op_end;
     const bool is_good = event.get("status") == "done" && (event.get("rc") == "0" || event.get("rc") == "8");
@@ -75,7 +75,7 @@ class OneFencingPerResource final : public Checker {
     const auto charge = charged_.find(place);
     if (charge == charged_.end()) return;
     evaluated();
-    // A node that has not met the other one since cannot know.
+    // A node cannot know why it was fenced until it has joined its peer again.
     if (event.get("action") == "start" && event.get("mode") == "normal" && informed_.contains(event.node) &&
         able_.contains({place.first, 3 - event.node})) {
       violated(now, fmt::format("n{} starts {}, which had it fenced", event.node, place.first));
@@ -94,12 +94,12 @@ class OneFencingPerResource final : public Checker {
     if (fresh.empty() && !failed.empty()) {
       violated(now, fmt::format("n{} is fenced a second time for {}", target, *failed.begin()));
     }
-    // Of several the fencing node may have known only one.
+    // If several stops failed, the fencing node may have known of only one, so no resource is charged.
     if (fresh.size() == 1 && now > forgiven_until_) charged_[{*fresh.begin(), target}] = {event.node, false};
     informed_.erase(target);
   }
 
-  /// A cleanup, or a change that may delete the resource or take it out of the cluster's hands.
+  /// Clears the charges after a cleanup, or after a change that may delete the resource or make it unmanaged.
   void forgive(Duration now, const TraceEvent& request) {
     if (request.get("what") == "fence") return;
     charged_.clear();
@@ -127,7 +127,7 @@ class OneFencingPerResource final : public Checker {
   std::map<std::string, std::set<std::string>> failed_stops_;  ///< by boot
   std::map<Place, Charge> charged_;
   std::set<Place> able_;
-  std::set<NodeNumber> failed_on_;  ///< since the last cleanup
+  std::set<NodeNumber> failed_on_;  ///< nodes with a failure since the last cleanup
   std::set<NodeNumber> informed_;
   Duration forgiven_until_{-1};
 };

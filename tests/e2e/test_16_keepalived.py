@@ -32,7 +32,7 @@ def _steps():
 
 
 def _keepalived_returns(c):
-    """Both nodes name the address that it adds on the passive one, and the advice removes what it leaves."""
+    """keepalived adds the address on the passive node: both nodes warn, and their advice removes the leftover."""
     def warned():
         return [f"{VIP} of VIP was added" in c.text_status(name) for name in c.nodes]
     c.sh("server4", "systemctl start keepalived")
@@ -63,7 +63,7 @@ def test_switch_and_differences(c):
         watch.stop(1).check_exclusive()
     c.wait_started("VIP", "server1")
     _keepalived_returns(c)
-    checkers.observe(c)  # not earlier: haproxy and the address were on both nodes without Duet's doing
+    checkers.observe(c)  # not earlier: haproxy and the address were on both nodes outside Duet's control
     expect(c.sh("server1", "pidof keepalived", check=False) == "" and _holders(c) == ["server1"], "keepalived serves")
     expect([c.unit_start(name) for name in c.nodes] == running, "haproxy was restarted")
 

@@ -34,7 +34,7 @@ def _refused(c, command, words):
 
 @contextlib.contextmanager
 def _unnoticed(c):
-    """Nothing restarts and no client waits during the block."""
+    """Checks that nothing restarts and no client waits during the block."""
     def processes():
         return [c.unit_start(name, unit) for name in c.nodes for unit in ("corosync", "duetd", "haproxy")]
     before = processes()
@@ -119,7 +119,7 @@ def test_a_change_that_cannot_work_leaves_nothing(c):
 
 
 def test_a_renamed_node_is_still_fenced(c):
-    """The serving node is renamed unnoticed, all that names it follows, and its old plug still powers it off."""
+    """The serving node is renamed without an outage, references follow, and its old plug still powers it off."""
     _ready(c)
     c.duet("server1", "node attribute server1 rack=2")
     c.duet("server1", ["constraint", "location", "hagroup", "rule", "score=500", "#uname", "eq", "server1"])

@@ -11,7 +11,7 @@ CAUSES = ("foreign ring", "another corosync key", "another corosync configuratio
 
 
 def refused(c, words, reason, node="server1"):
-    """The command fails, names the reason and gives a way out."""
+    """Checks that the command fails, names the reason and suggests a fix."""
     done = c.duet(node, words, check=False)
     expect(done.returncode != 0 and reason in done.stderr and "Fix:" in done.stderr, f"{words}: {done}")
 
@@ -22,7 +22,7 @@ def token(c):
 
 
 def remedy(c, cause, node="server1"):
-    """doctor names this cause and none of the others; returns its fix."""
+    """Checks that doctor names this cause and no other, and returns the suggested fix."""
     checks = json.loads(c.duet(node, "doctor corosync --output-format=json", check=False).stdout)["checks"]
     found = [(known, check["fix"]) for check in checks for known in CAUSES if known in check["text"]]
     expect([known for known, _ in found] == [cause], f"not only '{cause}': {checks}")
@@ -61,7 +61,7 @@ def test_one_command_replaces_a_dead_node(c):
 
 
 def test_the_old_machine_must_be_off(c):
-    """No command lets a new machine in beside a lost node that is not fenced, or stops a ring that is somebody's."""
+    """No command admits a new machine while the lost node is unfenced, or stops a ring that is in use."""
     c.ready("server1")
     c.duet("server1", "stonith disable vmfence --yes")
     replacement.reinstall(c, "server4")

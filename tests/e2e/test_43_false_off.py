@@ -52,7 +52,7 @@ def test_false_off(c):
     c.wait(lambda: all("site has reported a running node as off" in c.text_status(name) for name in c.nodes), 15,
            "the refuted answer in the health of both nodes")
     expect("server4" in _ordered(c), "power-state-check=true had no effect")
-    time.sleep(10)  # the budget of queries has room again
+    time.sleep(10)  # until the rate limit allows power-state queries again
     _pause(c)
     expect(not _ordered(c), "the refuted device was believed again")
 

@@ -31,22 +31,22 @@ def _restart_with(c, edit, then=""):
 
 
 def test_flapping_link(c):
-    """One of two links fails twice in a row: nobody is fenced."""
+    """One of two links fails twice in a row, and no node is fenced."""
     c.ready("server1")
     _flap(c)
 
 
 def test_flapping_link_in_passive_mode(c):
-    """The same on a pair with the settings of version 0.2.0, which gets its second link now."""
+    """A flapping link causes no fencing on a pair with the settings of version 0.2.0 and a new second link."""
     _restart_with(c, "/link_mode/d")
     c.ready("server1")
     _flap(c)
-    _restart_with(c, "")  # ends the warning of the unstable link, which would hide those of the next tests
+    _restart_with(c, "")  # clears the unstable-link warning, which would hide the next tests' warnings
 
 
 def _lose_large_packets(c, active, sender):
     c.ready(active)
-    time.sleep(2)  # both know the preferred survivor
+    time.sleep(2)  # until both nodes know the preferred survivor
     boots, served = c.boots(), c.unit_start(active)
     with links.dropping(c, "meta length > 1300"):
         c.sh(sender, f"timeout 2 duet resource meta VIP description={os.urandom(800).hex()}", check=False)
@@ -60,12 +60,12 @@ def _lose_large_packets(c, active, sender):
 
 
 def test_large_packets_of_the_active_node(c):
-    """They are lost, and the ring stalls: the health says so, and the active node survives."""
+    """The active node's large packets are lost and the ring stalls: the health says so, and that node survives."""
     _lose_large_packets(c, "server1", "server1")
 
 
 def test_large_packets_of_the_passive_node(c):
-    """The same if it is the active node that receives nothing."""
+    """The active node also survives if the passive node's large packets are lost."""
     _lose_large_packets(c, "server1", "server4")
 
 

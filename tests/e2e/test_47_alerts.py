@@ -19,7 +19,7 @@ LOG = "/var/log/cluster-alerts.log"
 TOLD = "/var/lib/duet-alert/told"
 HOOK = "/var/lib/hook"
 SECRET = "canary-of-the-webhook"
-# Real ones are set-user-id or set-group-id, so this one also records whether such a program would get its rights.
+# A real sendmail is setuid or setgid, so this fake also records whether such a program would gain its privileges.
 SENDMAIL = '#!/bin/sh\n{ cat; id -un; grep NoNewPrivs /proc/self/status; echo ---; } >>"$HOME/mail"\n'
 
 
@@ -113,7 +113,7 @@ def test_failover_is_told(c):
     c.wait_served("server4", 40)
     c.wait(lambda: _posted(c, "server4"), 30, "the summary", 0.2)
     figure("power cut to the summary at the receiver", time.time() - cut)
-    time.sleep(8)  # in which a second one would come
+    time.sleep(8)  # long enough for a duplicate summary to arrive
     lines = [line.split(": ", 1)[1] for line in _text(c, "server4", LOG).splitlines()]
     steps = [re.sub(r" \(ref=\d+\)", "", line) for line in lines if not line.endswith("'DOWN'")]
     expect(steps == ["Node 'server1' is now 'lost'",

@@ -50,7 +50,7 @@ def test_fence_ipmilan(c):
         expect(bmc.orders(c, "server1") == ["off", "on"], f"server1's controller: {bmc.orders(c, 'server1')}")
 
         c.wait_settled()
-        time.sleep(3)  # two heartbeats, after which both agree on the preferred survivor
+        time.sleep(3)  # two heartbeats, after which both nodes agree on the preferred survivor
         boot = c.boots()["server4"]
         with Watch(c) as watch:
             c.lab.cut_nodes(True)

@@ -47,13 +47,13 @@ def _one_by_one(verb, order):
 
 
 def test_every_order_in_one_command(c):
-    """Each selection of duetd, duet-execd and corosync, in each order."""
+    """One command stops or restarts each subset of duetd, duet-execd and corosync, in each order."""
     _play(c, [f"systemctl {verb} {' '.join(order)}" for verb in ("stop", "restart")
               for order in _orders(MAIN, (1, 2, 3))])
 
 
 def test_every_order_one_by_one(c):
-    """The same with a command for each unit, and with a reload or restart just before a stop."""
+    """Separate commands stop or restart the units in each order, also just after a reload or restart of duetd."""
     _play(c, [_one_by_one(verb, order) for verb in ("stop", "restart") for order in _orders(MAIN, (3,))]
           + [f"systemctl {first} duetd; systemctl {second}" for first in ("reload", "restart")
              for second in ("stop duetd", "stop corosync", "restart corosync")])
@@ -72,7 +72,7 @@ def test_sockets_and_patterns(c):
 
 
 def test_every_order_with_sockets(c):
-    """Each order of three among the daemons, corosync and the two main sockets that names a socket."""
+    """Any three of the daemons, corosync and the two main sockets, with at least one socket, in each order."""
     orders = [order for order in _orders(MAIN + SOCKETS[::2], (3,)) if set(order) != set(MAIN)]
     _play(c, [f"systemctl {verb} {' '.join(order)} || true" for verb in ("stop", "restart") for order in orders])
 

@@ -10,8 +10,8 @@ from harness.cluster import HERE
 from harness.runner import expect, figure
 from lab import web
 
-HOSTILE = '</pre><img src=x onerror="window.injected=1"><script>window.injected=1</script>'  # as agents/Rude says it
-# Notes when the page first shows haproxy as started on server4. A reload would lose the note.
+HOSTILE = '</pre><img src=x onerror="window.injected=1"><script>window.injected=1</script>'  # as agents/Rude prints
+# Records when the page first shows haproxy as started on server4. A page reload would lose the record.
 NOTE_TAKEOVER = """new MutationObserver(() => {
     if (document.querySelector('#node-server4 #resource-haproxy .pill.ok')) window.shownAt ??= Date.now();
 }).observe(document.body, {subtree: true, childList: true, attributes: true, characterData: true});"""
@@ -87,7 +87,7 @@ def test_foreign_text_stays_text(c):
         name = "a_very_long_name_that_has_no_place_to_break_and_goes_on_and_on"
         c.duet("server1", f"resource create {name} ocf:labtest:Rude", check=False)
         c.duet("server1", ["node", "attribute", "server1", f"note={HOSTILE}"])
-        for patched in (True, False):  # as the script inserts it, and as the browser parses a new page
+        for patched in (True, False):  # the text as the script inserts it, then as parsed from a new page
             if not patched:
                 browser.open(address)
             _shows(c, browser, "#health h2", "DOWN")

@@ -8,7 +8,7 @@ AT_BOOT = "/etc/tmpfiles.d/puppet.conf"
 
 
 def _return_with(c, files):
-    """server1 has the lower id, so a tie would move the group there. `files` steer its agent after the boot."""
+    """Prepares server1's next boot; `files` control its agent. With its lower id, it would win a placement tie."""
     c.ready("server4")
     c.duet("server4", "resource create first ocf:labtest:Puppet op monitor interval=30s timeout=5s op stop timeout=3s "
                       "--group hagroup --before VIP --wait=20")
@@ -32,7 +32,7 @@ def _expect_undisturbed(c, before, seen):
 
 
 def test_probe_that_times_out_is_repeated(c):
-    """A stop would time out too. Once the node answers, the health is OK without a cleanup."""
+    """A probe that times out is repeated, as a stop would time out too. The health recovers without a cleanup."""
     before = _return_with(c, {"monitor.delay": 30, "stop.delay": 30})
     with Watch(c) as watch:
         c.server1.start()
@@ -48,7 +48,7 @@ def test_probe_that_times_out_is_repeated(c):
 
 
 def test_probe_that_fails_is_followed_by_a_stop(c):
-    """Only on the node of the probe."""
+    """A failed probe is followed by a stop, only on the node where it failed."""
     before = _return_with(c, {"monitor.exit": 1})
     with Watch(c) as watch:
         c.server1.start()

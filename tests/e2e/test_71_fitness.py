@@ -13,7 +13,7 @@ def both_say(c, text, timeout=20):
 
 
 def test_executor_stays_away(c):
-    """The passive node without an executor gets nothing. The active one is replaced, and nobody says OK meanwhile."""
+    """Without an executor, a passive node gets no resources and an active one is replaced; the health is not OK."""
     c.ready("server1")
     c.sh("server4", BREAK_EXECUTOR)
     both_say(c, "server4 cannot monitor, start or stop resources")

@@ -16,7 +16,7 @@ def _refused(c, words, reason):
 
 
 def test_no_resource_has_what_the_cluster_needs(c):
-    """An address is corosync's or a resource's, and the daemons are no resources."""
+    """A resource cannot share an address with corosync, or manage one of the cluster's daemons."""
     c.ready("server4")
     c.pair()
     _refused(c, f"cluster link update 0 server4={VIP}", "the resource VIP")
@@ -26,7 +26,7 @@ def test_no_resource_has_what_the_cluster_needs(c):
 
 
 def test_overwritten_corosync_conf(c):
-    """Duet does not reload it. If somebody else does, the health warns and duetd stays until the file is repaired."""
+    """Duet refuses to reload an overwritten file. After a manual reload, it warns and runs on until the repair."""
     c.ready("server4")
     c.pair()
     before = c.boots(), c.unit_start("server4")
@@ -53,7 +53,7 @@ def test_isolate_spares_the_resources(c):
 
 
 def test_duetd_that_cannot_connect_blocks_no_takeover(c):
-    """Its attempts do not count as signs of life."""
+    """duetd's failed attempts to connect to corosync do not count as signs of life."""
     c.ready("server4")
     c.sh("server4", f"cp {CONF} /root/good; {OVERWRITE}; corosync-cfgtool -R; cp /root/good {CONF};"
                     "systemctl kill -s KILL duetd")

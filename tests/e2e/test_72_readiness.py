@@ -10,7 +10,7 @@ SQUATTER = ("systemd-run -u squatter python3 -c \"import socket, time; held = so
             "time.sleep(99)\"; until ss -Hltn | grep -q ':80 '; do sleep 0.1; done")
 DROP_IN = "/run/systemd/system/haproxy.service.d/drift.conf"
 UNIT_LINE = f"printf '[Unit]\\n%s\\n' '{{}}' >{DROP_IN}; systemctl daemon-reload"
-DRIFTS = [  # what somebody does on server4, what the health says, what mends it
+DRIFTS = [  # (the change on server4, the expected health text, the repair)
     (BREAK, "unknown keyword 'blance'", MEND),
     ("systemctl mask haproxy", "haproxy.service is masked", "systemctl unmask haproxy"),
     ("systemctl enable haproxy", "haproxy.service starts at boot", "systemctl disable haproxy"),
@@ -33,7 +33,7 @@ def _renewed_health(c):
 
 
 def test_each_drift_is_found(c):
-    """A planned step learns of it at once, and --safe refuses. The warning ends with the repair."""
+    """A planned step detects each drift immediately, and --safe refuses. The warning ends with the repair."""
     c.ready("server1")
     c.duet("server1", "resource create data ocf:heartbeat:Filesystem device=tmpfs directory=/srv/data fstype=tmpfs "
                       "--group hagroup --wait=20")
@@ -70,7 +70,7 @@ def test_drift_is_found_unasked_and_holds_back_no_failover(c):
 
 
 def test_wait_tells_of_a_start_that_fails_unforeseen(c):
-    """The standby has taken effect, so the exit code stays 0."""
+    """--wait reports an unexpected start failure. The standby has taken effect, so the exit code stays 0."""
     c.ready("server1")
     c.sh("server4", UNIT_LINE.format("[Service]\nExecStartPre=/bin/false"))
     try:
@@ -81,7 +81,7 @@ def test_wait_tells_of_a_start_that_fails_unforeseen(c):
 
 
 def test_doctor_compares_the_configuration(c):
-    """Also of a resource that lists no file."""
+    """doctor compares a service's configuration between the nodes, even if its resource lists no file."""
     c.ready("server1")
     c.pair()
     c.duet("server1", "resource meta haproxy ready-files=")
@@ -95,7 +95,7 @@ def test_doctor_compares_the_configuration(c):
 
 
 def test_restart_outlives_its_command(c):
-    """The command is killed during the stop."""
+    """A restart completes although its command is killed during the stop."""
     c.ready("server1")
     drop_in = "/run/systemd/system/haproxy.service.d/slow.conf"
     c.server1.write(drop_in, "[Service]\nExecStop=/bin/sleep 4\n")

@@ -122,12 +122,12 @@ def test_lone_boot_and_startup_wait(c):
 
 
 def test_lone_boot_and_fence(c):
-    """A fencing alone is enough."""
+    """After a lone boot, fencing the peer is enough to start the service."""
     _follow(c, _lone_advice(c)[1])
 
 
 def test_lone_boot_and_confirm(c):
-    """So is a confirmation."""
+    """After a lone boot, a manual fence confirmation is enough to start the service."""
     _follow(c, _lone_advice(c)[2])
 
 
@@ -177,7 +177,7 @@ def test_lone_start(c):
     _boot_alone(c)
     c.wait_served("server1")
     c.ready("server1")
-    time.sleep(2)  # both know the preferred survivor
+    time.sleep(2)  # until both nodes know the preferred survivor
     before = c.fencings()
     with links.dropping(c, "udp dport 5405-5412"):
         c.wait(lambda: not c.server1.is_on(), 60, "server1 is fenced in its turn", 0.2)

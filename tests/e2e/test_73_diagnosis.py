@@ -25,7 +25,7 @@ def test_reader(c):
 def test_links(c):
     """Doctor names a lost link 0. That outage and a reboot of the peer leave no warning, but a lossy link gets one."""
     c.ready("server1")
-    c.pair()  # now, so that duet-admind must learn the address of link 1 from corosync.conf
+    c.pair()  # pair first, so that duet-admind must learn the address of link 1 from corosync.conf
     links.add_second(c)
     c.duet("server1", "stonith fence server4")
     c.wait_online(60)
@@ -51,7 +51,7 @@ def test_links(c):
 
 
 def test_stall_names_the_present_token(c):
-    """The token was changed while duetd ran."""
+    """The report of a stall names the current token timeout, although it was changed while duetd ran."""
     c.ready("server1")
     c.pair()
     c.duet("server1", "cluster config update totem token=4000")

@@ -229,7 +229,7 @@ def test_lost_carrier(c):
 def test_pulled_cluster_cable(c):
     """The address shares its interface with corosync: the loss of that carrier is left to fencing."""
     c.ready("server1")
-    c.server4.freeze()  # so that nobody is fenced before the grace is over
+    c.server4.freeze()  # so that no node is fenced before the grace period is over
     since = c.now()
     c.server1.unplug()
     time.sleep(5)

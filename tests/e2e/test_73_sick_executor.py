@@ -133,7 +133,7 @@ def test_hung_systemd(c):
     init = c.server1.init()
     os.kill(init, signal.SIGSTOP)
     try:
-        time.sleep(4)  # until the queue holds a sign of life of each daemon; else systemd may restart it on waking
+        time.sleep(4)  # until each daemon has queued a watchdog ping; otherwise systemd may restart it on resuming
         c.sh("server1", "NOTIFY_SOCKET=/run/systemd/notify timeout 4 sh -c "
                         "'while systemd-notify --no-block X=1; do :; done'; true")
         _await_text(c, "server1 cannot reach systemd")
@@ -147,7 +147,7 @@ def test_hung_systemd(c):
 
 
 def test_broken_supervisor(c):
-    """Without a working duet-run, what runs goes on, and nothing is moved to the node until it is repaired."""
+    """Without a working duet-run, resources keep running, and none moves to the node until it is repaired."""
     c.ready("server1")
     c.duet("server1", "resource create often ocf:labtest:Puppet op monitor interval=1s timeout=3s --group hagroup"
                       " --wait=20")

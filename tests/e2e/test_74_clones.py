@@ -16,7 +16,7 @@ logger -t note-alert "$CRM_alert_rsc $CRM_alert_task $CRM_alert_rc $CRM_alert_ta
 
 
 def _stateful(c):
-    """ocf:heartbeat:Stateful, with the tutorial's group on its promoted instance."""
+    """Creates a clone of ocf:heartbeat:Stateful, and colocates the tutorial's group with its promoted instance."""
     c.ready("server1")
     c.duet("server1", "resource create state ocf:heartbeat:Stateful op monitor interval=2s role=Promoted "
                       "op monitor interval=3s role=Unpromoted promotable notify=true --wait=30")

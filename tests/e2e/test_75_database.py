@@ -22,7 +22,7 @@ def _database(c):
 
 @contextlib.contextmanager
 def _writing(c, what, goes_on=True):
-    """A client writes during the block. Without a standby its writes wait, so they need not go on afterwards."""
+    """A client writes during the block. Writes block without a standby; `goes_on` says whether they must resume."""
     with Writer(c.lab, watch_roles=True) as writer:
         yield
         ended = time.time()

@@ -11,7 +11,7 @@ GUEST = """<domain type='qemu'>
   <devices><controller type='usb' model='none'/><memballoon model='none'/></devices>
 </domain>
 """
-# Without authentication: the lab's network has no other users.
+# libvirtd listens without authentication, because the lab's network has no other users.
 LISTEN = """echo 'auth_tcp = "none"' >>/etc/libvirt/libvirtd.conf
 echo "host_uuid_source = \\"machine-id\\"" >>/etc/libvirt/libvirtd.conf
 systemctl stop libvirtd.service 'libvirtd*.socket'
@@ -19,7 +19,7 @@ systemctl start libvirtd-tcp.socket libvirtd.socket libvirtd.service"""
 
 
 def _guests(c):
-    """{node: whether its QEMU has received the guest, and has not booted it}"""
+    """Maps each node that runs the guest to whether the guest arrived there by migration."""
     found = {node: c.sh(node, "pgrep -af '^[^ ]*qemu-system.*guest=guest'", check=False) for node in c.nodes}
     return {node: " -incoming " in line for node, line in found.items() if line}
 

@@ -27,7 +27,7 @@ def _wait_healthy(c, timeout=120):
 
 
 def _power_cut(c, node):
-    """The fencing powers it on again."""
+    """Cuts the node's power, and waits until fencing has powered it on and it has rejoined."""
     c.nodes[node].crash()
     c.wait(c.nodes[node].is_on, 60, "the fencing", 0.5)
     c.wait_online(120)

@@ -40,7 +40,7 @@ def _set_up(c):
 
 
 def _on_each_node(script, c):
-    """The serving node comes first, so a step that moves the service meets it twice."""
+    """Runs the script on the serving node first, so that a step that moves the service affects it twice."""
     first = _serving(c)
     for name in (first, c.other(first)):
         c.sh(name, script, timeout=120)

@@ -26,7 +26,7 @@ def _edited_conf(c, script):
 
 
 def test_conf_of_another_tool(c):
-    """secauth in place of the crypto options with nodes without names; link 3 as the only one."""
+    """The cluster starts with secauth instead of the crypto options and unnamed nodes, or with only link 3."""
     c.ready("server1")
     for script in (r"/crypto_hash|^\s*name:/d; s/crypto_cipher.*/secauth: on/",
                    "s/ring0_addr/ring3_addr/; s/linknumber: 0/linknumber: 3/"):

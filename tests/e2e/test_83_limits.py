@@ -19,7 +19,7 @@ print(code, used.ru_utime + used.ru_stime, used.ru_maxrss / 1024)
 
 
 def refused(c, words, reason, label):
-    """Within 2 s of processor time and 100 MiB, in a few lines."""
+    """Checks that the command is refused with a short message, within 2 s of CPU time and 100 MiB."""
     done = subprocess.run(["python3", "-c", MEASURE, *c.server1.command(["duet", *words])], capture_output=True,
                           text=True, timeout=90, check=True)
     code, seconds, memory = map(float, done.stdout.split())
@@ -30,20 +30,20 @@ def refused(c, words, reason, label):
 
 
 def backup(count=1, constraints=None, **fields):
-    """JSON with so many equal resources."""
+    """A JSON backup with `count` identical resources."""
     resources = [{"id": f"r{n}", "agent": "ocf:heartbeat:Dummy", **fields} for n in range(count)]
     return json.dumps({"schema": "duet.config/1", "resources": resources, "constraints": constraints})
 
 
 def cib(count=1, inside="", rest=""):
-    """A CIB with so many equal resources."""
+    """A CIB with `count` identical resources."""
     resources = "".join(f"<primitive id='r{n}' class='ocf' provider='heartbeat' type='Dummy'>{inside}</primitive>"
                         for n in range(count))
     return f"<cib><configuration><resources>{resources}</resources>{rest}</configuration></cib>"
 
 
 def oversized():
-    """(label, content)"""
+    """Yields (label, content) for files that exceed a limit."""
     yield "60,000 resources", backup(60_000)
     yield "1,001 resources", backup(1001)
     yield "operations", backup(1000, operations=[{"action": "monitor", "options": {"interval": 1}}] * 65)

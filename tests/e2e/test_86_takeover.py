@@ -22,7 +22,7 @@ def _pacemaker_pair(c, database=False):
 
 def _install_duet(c):
     for node in c.nodes:
-        c.sh(node, "systemctl disable --now pcsd", timeout=200)  # it may ignore SIGTERM
+        c.sh(node, "systemctl disable --now pcsd", timeout=200)  # pcsd may ignore SIGTERM
         c.install(node, debs.make(c.build_dir).files["duet"])
     for node in c.nodes:
         c.wait(lambda node=node: "duet-admind" in c.sh(node, "ss -Hnltp 'sport = 2224'"), 20, "duet-admind listens")
@@ -145,7 +145,7 @@ def test_postgresql(c):
 
 
 def _interrupt(c, command, line, node="server1"):
-    """Kills the command as soon as it has printed that."""
+    """Kills the command as soon as it has printed `line`."""
     c.sh(node, f": >/run/said; duet cluster {command} --yes >/run/said 2>&1 & "
                f"until grep -q '{line}' /run/said; do kill -0 $! || {{ cat /run/said >&2; exit 1; }}; sleep 0.02; "
                "done; kill -KILL $!", timeout=400)

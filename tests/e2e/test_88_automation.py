@@ -12,7 +12,7 @@ EXAMPLE = Path(ROOT, "examples/ansible")
 
 
 def _blank_nodes(c):
-    """server1 is also the control node."""
+    """Boots two nodes without a cluster. server1 is also Ansible's control node."""
     c.lab.up(c.journal, recipe="automation", cluster=False, enable=False, files=example.files())
     for path in filter(Path.is_file, EXAMPLE.rglob("*")):
         c.server1.write(f"/root/play/{path.relative_to(EXAMPLE)}", path.read_bytes())
@@ -26,7 +26,7 @@ def _blank_nodes(c):
 
 
 def _play(c, options="", check=True):
-    """(the number of changes, the output) of the README's commands."""
+    """Runs the README's commands and returns (the number of changes, the output)."""
     commands = re.findall(r"(?m)^    (\S.*)", (EXAMPLE / "README.md").read_text())
     script = "; ".join(["cd /root/play", "export ANSIBLE_PIPELINING=1", *commands]).replace("192.168.122.100", VIP)
     said = c.sh("server1", f"{script} {options} 2>&1", timeout=600, check=False)
@@ -55,7 +55,7 @@ def test_ansible_role(c):
 
 
 def test_ha_cluster_exporter(c):
-    """Its collector for Pacemaker reports resources, roles, constraints and failures."""
+    """The exporter's Pacemaker collector reports resources, roles, constraints and failures."""
     c.fresh("automation")
     c.ready("server1")
     c.install("server1", debs.make(c.build_dir).files["duet-pcs"])

@@ -91,7 +91,7 @@ def group(*operations, meta=None):
 
 
 def exit_codes():
-    """Each code of each action. These stops do not fence: they have on-fail=block."""
+    """Scenarios for each exit code of each action. The stops have on-fail=block, so they cause no fencing."""
     for code in CODES:
         found = [] if code in (2, 5, 7) else [StartedByHand("a")]
         works = code == DEGRADED
@@ -107,7 +107,7 @@ def exit_codes():
 
 
 def failures():
-    """Other failures that fence nobody. In each, one operation follows another: a failure makes Pacemaker compute a new
+    """Other failures without fencing. Each runs its operations in sequence: a failure makes Pacemaker compute a new
     transition, which could separate operations of another scenario that belong into one step."""
     fails = Fault("a", "monitor", 1)
     for value in ("stop", "block"):
@@ -188,7 +188,7 @@ def orders():
     cases = [(one, other) for one in ("starts", "stops") for other in ("starts", "stops")]
     cases += [("moves", "moves"), ("moves", "stays"), ("stops", "stays"), ("stays", "stops"), ("stays", "starts"),
               ("stays stopped", "starts"), ("stays stopped", "stops")]
-    # With the inverse of the order, Pacemaker 2.1 computes an "invalid transition" for these.
+    # With the inverse of the order, Pacemaker 2.1 computes an "invalid transition" for these cases.
     invalid = [("start", "stop", "moves", "moves"), ("start", "stop", "moves", "stays"),
                ("start", "stop", "stops", "stops"), ("start", "stop", "stops", "stays"),
                ("stop", "stop", "starts", "stops")]
@@ -220,7 +220,7 @@ def groups_and_moves():
     yield Scenario("group: a member is inserted", group(), [Resource("d"), Group("g", tuple("adbc"))])
     yield Scenario("group: another resource follows it", [*group(), Resource("d"), Colocation("d", "g"),
                                                           Order("start", "g", "start", "d")], [banned("g")])
-    # With stickiness, so that nothing returns: only Pacemaker's move is a constraint.
+    # Stickiness keeps the resources from moving back, because only Pacemaker implements a move as a constraint.
     a, b = on(FIRST, "a", meta=STICKY), Resource("b", STICKY)
     yield Scenario("move: a resource", a, [Move("a", SECOND)])
     yield Scenario("move: a group", group(meta=STICKY), [Move("g", SECOND)])
@@ -232,7 +232,7 @@ def groups_and_moves():
 
 
 def fencings():
-    """Those in which Pacemaker may fence. Each has the pair to itself."""
+    """The scenarios in which Pacemaker may fence. Each runs alone on the pair."""
     for code in CODES:
         yield Scenario(f"stop exits {code}", on(FIRST, "a"), [Fault("a", "stop", code, code == DEGRADED), banned("a")])
     stuck = [*on(FIRST, "a"), Fault("a", "stop", 1)]
@@ -262,7 +262,7 @@ def play_on_pacemaker(lab):
 
 
 def faults_of(on_pacemaker, on_duet, entries):
-    """What is wrong, given the outcomes by scenario and the entries of `duet help pcs-differences`."""
+    """Lists the mismatches, given the outcomes by scenario and the entries of `duet help pcs-differences`."""
     deliberate = {name: (entry, outcome) for entry, cases in DELIBERATE.items() for name, outcome in cases.items()}
     found = [f"no such scenario: {name}" for name in deliberate if name not in on_duet]
     for name, actual in on_duet.items():
@@ -289,7 +289,7 @@ def test_same_as_pacemaker(c):
             on_pacemaker = beside.result()
     finally:
         lab.down()
-    # Two pairs on which the stage sees nothing would agree, too.
+    # Check one known outcome, because the two pairs would also agree if the stage observed nothing.
     known = on_pacemaker["stop exits 1"]
     expect(known == "stop a@server1 > fence server1 > start a@server4 = a@server4", f"a failed stop: {known}")
     entries = re.findall(r"^  (\S+(?: \S+)*)  ", c.duet(SECOND, "help pcs-differences").stdout, re.MULTILINE)

@@ -10,7 +10,7 @@ from harness.runner import expect
 
 CASES = 500
 
-# By words of `duet help pcs-differences`: the cases in which Duet differs on purpose, and exactly how.
+# The cases in which Duet differs on purpose, and exactly how, keyed by a phrase of `duet help pcs-differences`.
 DELIBERATE = {
     "'stop' for an instance of a clone": {
         108: "+a1@n1 promoted, -stop a1@n1",

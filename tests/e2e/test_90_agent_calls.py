@@ -12,7 +12,7 @@ from lab.database import AGENTS_PATH
 
 PROGRAM = r"\b(?:attrd_updater|cibadmin|crmadmin|stonith_admin|crm_(?:attribute|master|mon|node|resource|simulate" \
           r"|failcount|standby|ticket|verify|shadow|diff))\b"
-# In this order. Pacemaker writes transient values in the background, hence the pauses.
+# The calls run in this order. Pacemaker writes transient values in the background, hence the pauses.
 CALLS = r"""crm_node -n
 crm_node -i
 crm_node -q
@@ -60,7 +60,7 @@ crm_mon -1 --output-as=xml --node server4 | grep -c '<resource id="marker"'
 crm_mon -1 --exclude=all --include=nodes | grep -e Online -e marker
 crm_resource -B -r marker -N server1 -Q; sleep 5
 crm_resource --resource marker --locate""".splitlines()
-# After server4 has been stopped and started again.
+# These calls run after server4 has been stopped and started again.
 LATER_CALLS = ["attrd_updater -p -N server4 -n gtid -Q", "crm_attribute -N server4 -l forever -n last -Gq",
                *(f"crm_attribute -N {node} -l reboot -n cookie -Gq" for node in ("server1", "server4"))]
 
@@ -95,7 +95,7 @@ test_answers_are_those_of_pacemaker.own_lab = True
 def _calls_in(text):
     """(program, option) of each call, also through a variable. A full path that Duet does not set is an option."""
     text = re.sub(r"(?ms)^\s*#[^\n]*|<(long|short)desc.*?desc>", "", text).replace("\\\n", " ")
-    text = re.sub(r'",\s+"', " ", text)  # Python's lists
+    text = re.sub(r'",\s+"', " ", text)  # joins the argument lists of Python agents
     text = text.replace("crm_mon_no_validation", "crm_mon").replace("ocf_promotion_score", "crm_attribute")
     for variable, program in re.findall(rf"(\w+) *= *\"?[\w${{}}/]*?({PROGRAM})", text):
         text = re.sub(rf"\$\{{?{variable}\b\}}?", program, text)

@@ -72,7 +72,7 @@ AGENTS = {
 }
 
 IP = "10.77.0.209"
-# These control disks, kernel services, machines or clouds. CONFINE keeps them from reaching any.
+# These agents control disks, kernel services, machines or clouds. CONFINE keeps them from reaching any.
 AGENTS |= {
     **dict.fromkeys("""EvmsSCC Evmsd azure-events azure-events-az clvm conntrackd ldirectord lvmlockd lxd-info nfsnotify
                     nfsserver openstack-info""".split(), ""),
@@ -136,12 +136,12 @@ for address in 169.254.169.254 100.100.100.200; do ip address replace $address/3
 """
 
 BATCH = 36
-OPERATIONS = "op start timeout=10s op monitor interval=3s"  # some wait for their service until the start times out
+OPERATIONS = "op start timeout=10s op monitor interval=3s"  # some agents wait until the start times out
 CALM = 5  # seconds without a change: more than a monitor's interval
 
 
 def _wait_calm(c, boots):
-    """Until no resource has changed for a while; returns the resources of the status."""
+    """Waits until no resource has changed for CALM seconds; returns the resources of the status."""
     seen, since = None, 0
 
     def calm():

@@ -11,7 +11,7 @@ METADATA = """<?xml version="1.0"?><resource-agent name="x"><version>1.0</versio
 
 
 def _agent(start=":", monitor=":"):
-    """An OCF agent that runs while its file in /run exists, and does these things besides."""
+    """An OCF agent that counts as running while its file in /run exists. The arguments are extra shell commands."""
     return f"""#!/bin/sh
 . "$OCF_ROOT/lib/heartbeat/ocf-shellfuncs"
 up=/run/$OCF_RESOURCE_INSTANCE.up
@@ -50,7 +50,7 @@ def test_agents_that_only_root_can_change_run(c):
 
 
 def test_an_agent_that_one_node_refuses(c):
-    """It is refused at create, whichever node that is; created regardless, it has no node fenced."""
+    """`create` refuses an agent that either node refuses to run. If it is created anyway, no node is fenced."""
     c.ready("server1")
     c.pair()
     boots = c.boots()
@@ -95,7 +95,7 @@ def test_a_target_moves_after_its_services_have_stopped(c):
     _units(c, {"app.target": "[Unit]\nWants=app-db.service\n",
                "app-db.service": "[Unit]\nPartOf=app.target\n" + SLEEPER + "ExecStop=/bin/sleep 2\n"})
     c.duet("server1", "resource create app systemd:app.target --group hagroup --wait=20")
-    # The second way stops duetd, whose own job holds back those of the units.
+    # The second command stops duetd, whose systemd job delays the jobs of the units.
     for source, command in (("server1", "duet resource move hagroup server4"), ("server4", "systemctl stop duetd")):
         target = c.other(source)
         c.sh(source, command)

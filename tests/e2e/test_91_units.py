@@ -37,7 +37,7 @@ def _service(unit="", service="", stop=1):
 class Kind(NamedTuple):
     """One row of the table."""
     resources: tuple  # units, in the order of their group
-    services: tuple  # all that must run with the group, in the order in which they must stop
+    services: tuple  # the services that must run with the group, in the order in which they must stop
     files: dict
 
 
@@ -75,7 +75,7 @@ KINDS = {
     "backslash": Kind(("odd\\",), ("odd",), {"odd\\.service": _service().replace("%p", "odd")}),
 }
 SERVICES = {name for kind in KINDS.values() for name in kind.services}
-# The command, and what brings the node back; None: a new boot.
+# (the command that stops the services, the command that brings the node back or None for a new boot)
 STOPS = (("duet node standby", "duet node unstandby"),
          ("duet cluster stop", "duet cluster start"),
          ("systemctl stop duetd", "systemctl start duetd"),
@@ -93,7 +93,7 @@ def _install(c, files):
 
 
 def _runs(c, node):
-    """{service: [[begin, end], ...]}; the end of what still runs is infinite."""
+    """{service: [[begin, end], ...]}; `end` is infinite while the service still runs."""
     runs = {}
     for name, event, moment in map(str.split, c.sh(node, f"cat {LOG}").splitlines()):
         if event == "up":
@@ -108,7 +108,7 @@ def _running(c, node):
 
 
 def _create(c, kinds):
-    """Makes these rows resources on server1, with a client that keeps connecting to their sockets on both nodes."""
+    """Creates the resources of `kinds` on server1. A client keeps connecting to their sockets on both nodes."""
     c.ready("server1")
     client = "[Unit]\nDefaultDependencies=no\n[Service]\nExecStart=python3 /usr/local/bin/table-client\n"
     files = {name: text for kind in kinds for name, text in KINDS[kind].files.items()}

@@ -18,7 +18,7 @@ from lab import debs, example, fencehost, procs, rpms
 from lab.settings import BRIDGE, HOST_IP, VIP
 
 PASSWORD = "s3cret of both"
-# Debian's path: (the RPM's path or None, why).
+# Maps a Debian path to (the RPM's path or None, the reason for the difference).
 DIFFERENT = {
     "/usr/lib/pam.d/duet": ("/etc/pam.d/duet", "where RHEL has them"),
     "/usr/share/zsh/vendor-completions/_duet": ("/usr/share/zsh/site-functions/_duet", "where RHEL has them"),
@@ -62,7 +62,7 @@ made = functools.cache(rpms.make)
 
 
 def _install(c, node, packages):
-    """A first installation or an upgrade. The nodes' RPM database knows none of the dependencies."""
+    """Installs or upgrades the RPMs, with --nodeps because the nodes' RPM database knows no dependency."""
     paths = [packages[name] for name in ("duet", "duet-pcs", "duet-fence-virt")]
     for path in paths:
         c.nodes[node].write(f"/root/{Path(path).name}", Path(path).read_bytes())
@@ -73,7 +73,7 @@ def _install(c, node, packages):
 
 
 def _machines(c):
-    """Two machines with the RPMs, whose firewalld admits only HTTP, and duet-virtd of its RPM on the host."""
+    """Boots two machines with the RPMs, whose firewalld admits only HTTP. The host runs the RPM's duet-virtd."""
     settings, packages = c.lab.settings, made(c.build_dir)
     c.lab.up(c.journal, "firewalld", cluster=False, files={**example.files(), **checkers.node_files(settings)})
     checkers.observe(c)
@@ -116,7 +116,7 @@ def _form(c):
 
 
 def _serving(c):
-    """The pair of the test before, or a new one. Returns (the active node, the other one)."""
+    """Reuses the previous test's pair or builds a new one. Returns (the active node, the other node)."""
     if not (c.server1.is_on() and c.sh("server1", "rpm -q duet", check=False).startswith("duet-")):
         _machines(c)
         _form(c)
@@ -259,7 +259,7 @@ def test_removal_moves_the_group_first(c):
 
 
 def _debian_files(path):
-    """{path: (mode, where a link leads)}"""
+    """Maps each path in a Debian package to (mode, link target)."""
     found = {}
     for line in procs.run(["dpkg-deb", "--contents", path]).stdout.splitlines():
         mode, _, _, _, _, name, *link = line.split()
@@ -280,7 +280,7 @@ def _comparable(files):
 def test_same_files_as_debian(c):
     """Each RPM has the files, modes and links of the Debian package of its name, apart from DIFFERENT."""
     ours = {name: _comparable(_rpm_files(path)) for name, path in made(c.build_dir).items()}
-    names = ours.pop("duet-fence-virt")  # Debian's package duet diverts these
+    names = ours.pop("duet-fence-virt")  # Debian ships these files in the package duet, with diversions
     expect("/usr/sbin/fence_xvm" in {name for name, _, _ in names}, f"duet-fence-virt has {names}")
     ours["duet"] |= names
     theirs = {name: _comparable(_debian_files(path)) for name, path in debs.make(c.build_dir).files.items()}

@@ -36,7 +36,7 @@ def _committing(c, label):
 
 
 def _config(c, node):
-    """(the configuration without what the load has written, the names of that)"""
+    """Returns (the configuration without the attributes that the load has written, their names)."""
     config = json.loads(c.duet(node, "config --output-format=json").stdout)
     attributes = config["nodes"][0]["attributes"]
     load = {name for name in attributes if name.startswith("load")}
@@ -46,13 +46,13 @@ def _config(c, node):
 
 
 def _history(c, node):
-    """Without commit 1, the empty configuration: it is derived from corosync.conf, and no version stores it."""
+    """The node's commits except commit 1, the empty configuration, which comes from corosync.conf and isn't stored."""
     commits = json.loads(c.duet(node, "history -n 1000 --output-format=json").stdout)["commits"]
     return {(commit["commit"], commit["hash"], commit["command"]) for commit in commits if commit["commit"] > 1}
 
 
 def _furnish(c, has_clones):
-    """The group, a resource on the other node, a constraint, and a promotable clone if the release has them."""
+    """Creates the group, a resource on the other node, a constraint, and a promotable clone if `has_clones`."""
     c.ready("server1")
     c.duet("server1", "resource defaults resource-stickiness=100")
     c.duet("server1", "resource create extra ocf:labtest:Puppet op monitor interval=1s --disabled")
@@ -140,7 +140,7 @@ def _fail_over(c, lost, promotable):
 
 
 def _while_mixed(c, has_clones):
-    """server4 is upgraded; server1 is not, and serves before and after."""
+    """Tests the pair while only server4 is upgraded. server1 serves before and after."""
     expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
     status = c.duet("server4", "status").stdout
     expect("server1 runs an older version of duet" in status, status)

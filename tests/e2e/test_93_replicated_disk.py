@@ -43,7 +43,7 @@ def _expect_files(c, node, synced):
 
 
 def _panic_while_writing(c, node):
-    """The numbers of the files that were synced before."""
+    """Panics the node's kernel during writes. Returns the numbers of the files that were synced before the panic."""
     with c.nodes[node].popen(["python3", "-c", WRITER, "0", "2000"], stdout=subprocess.PIPE, text=True) as writer:
         synced = {writer.stdout.readline().strip() for _ in range(20)}
         expect("" not in synced, "the writer has ended")
@@ -84,7 +84,7 @@ def test_panic_and_a_stale_copy(c):
     c.duet(heir, f"node standby {heir}")
     c.wait(lambda: "Unconfigured" in c.sh(heir, "cat /proc/drbd") or "cs:" not in c.sh(heir, "cat /proc/drbd"), 60,
            "DRBD is stopped on the good copy")
-    # Even an agent that took the stale copy for the best must not get it promoted.
+    # The stale copy must not be promoted, even if its agent gives it the highest score.
     c.sh(victim, "/usr/libexec/duet/tools/crm_attribute -l reboot -n master-disk -v 10000")
     why = c.duet(victim, "why disk-clone", check=False).stdout
     time.sleep(20)

@@ -17,7 +17,7 @@ EMPTY = {"schema": "duet.config/2", "name": "pair", "nodes": [{"id": 1, "name": 
 
 
 def configuration(seed):
-    """Those of even seeds have only characters that XML allows."""
+    """A random configuration. With an even seed, it has only characters that XML allows."""
     draw = random.Random(seed)
 
     def text():

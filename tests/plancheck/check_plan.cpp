@@ -52,7 +52,7 @@ class PlacementCheck {
     return fmt::format("{} is placed on {}", picture_.resources[i].name(), picture_.nodes[*placed_[i]].name);
   }
 
-  /// The plan only records where it is.
+  /// Whether the plan only records where resource `i` already is.
   [[nodiscard]] bool is_pinned(std::size_t i) const { return facts_.resources[i].pinned == placed_[i]; }
 
   [[nodiscard]] std::string_view ban_of(std::size_t i, std::size_t n) const {
@@ -65,7 +65,7 @@ class PlacementCheck {
     }
     if (facts_.resources[i].nowhere) return to_string(facts_.resources[i].nowhere->reason);
     if (facts_.nodes[n].obstacle) return to_string(facts_.nodes[n].obstacle->reason);
-    if (resource.is_role) return {};  // the rest applies to its instance
+    if (resource.is_role) return {};  // the remaining bans are checked for the role's instance
     if (!picture_.options.symmetric_cluster && !is_named) return "symmetric-cluster=false";
     const ResourceOnNode& state = *resource.on[n];
     const std::int32_t threshold = resource.options.migration_threshold;
@@ -74,7 +74,7 @@ class PlacementCheck {
     return state.hard_ban || state.unavailable || has_failed_too_often ? "its failures" : "";
   }
 
-  /// The other node welcomes its whole group, and no constraint ties that to another resource.
+  /// Whether the other node can run the whole group of resource `i`, and no constraint ties it to another resource.
   [[nodiscard]] bool has_plain_alternative(std::size_t i, std::size_t n) const {
     const auto& members = picture_.units[picture_.resources[i].unit].members;
     const ClusterConfig& config = picture_.input.config;
@@ -94,7 +94,7 @@ class PlacementCheck {
     });
   }
 
-  /// It is left to the administrator, or may run on a node that has not joined.
+  /// Whether resource `i` is left to the administrator, or may be running on a node that has not joined.
   [[nodiscard]] bool is_out_of_reach(std::size_t i) const {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
       if (!picture_.nodes[n].joined && facts_.at(i, n).state->may_run) return true;
@@ -110,7 +110,7 @@ class PlacementCheck {
       const policy::Copy& copy = facts_.at(leader, n);
       const bool is_there = copy.occupies() || copy.is_changing() || begins(leader, n);
       if (one.kind == Requirement::Kind::apart && !is_there) return true;
-      // The members that run behind an unmanaged one stand for their group.
+      // If later members run after an unmanaged one, their node counts as the group's node.
       const std::size_t last = picture_.units[picture_.resources[leader].unit].members.back();
       const bool is_outsider = picture_.resources[one.follower].unit != picture_.resources[leader].unit;
       if (one.kind == Requirement::Kind::together && is_outsider && facts_.resources[leader].is_manual &&
@@ -126,7 +126,7 @@ class PlacementCheck {
   Assignment placed_;
 };
 
-/// A plan has its waits as sentences only, so the edges are derived from its placement once more.
+/// A plan describes its dependencies only as text, so the edges are derived again from its placement.
 policy::ActionGraph graph_of(const policy::Assessment& facts, const Plan& plan) {
   policy::Placement placed;
   for (const auto node : assignment_of(facts.picture, plan)) {

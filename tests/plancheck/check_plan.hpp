@@ -15,12 +15,12 @@ namespace duet::plancheck {
 /// where the resource is not placed, a cycle of waits, or a resource that could run.
 [[nodiscard]] std::vector<std::string> check_plan(const policy::Picture& picture, const Plan& plan);
 
-/// Operations that wait for each other, so that none of them ever begins.
+/// Finds operations that wait for each other, so that none of them ever begins.
 [[nodiscard]] std::optional<std::string> find_wait_cycle(const policy::Picture& picture,
                                                          const policy::ActionGraph& graph);
 
-/// Tries every assignment of nodes for one that runs all that the plan runs, and more. Finds nothing among more than
-/// six primitives.
+/// Searches all node assignments for one that runs every resource that the plan runs, and more. The search is skipped
+/// if there are more than six primitives.
 [[nodiscard]] std::optional<std::string> find_needless_stop(const policy::Assessment& facts, const Plan& plan);
 
 }  // namespace duet::plancheck

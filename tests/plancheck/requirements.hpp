@@ -12,7 +12,7 @@
 
 namespace duet::plancheck {
 
-/// A node or none for each resource of the picture.
+/// The node, if any, of each resource of the scheduler input.
 using Assignment = std::vector<std::optional<std::size_t>>;
 
 struct Requirement {
@@ -25,7 +25,7 @@ struct Requirement {
   std::string_view source;  ///< the id of the constraint, group or clone
   std::size_t follower = 0;
   std::vector<std::size_t> leaders;  ///< one primitive, or its instances, or its promoted roles; never empty
-  bool only_to_start = false;        ///< of an order that is not symmetrical
+  bool only_to_start = false;        ///< set for an ordering constraint that is not symmetrical
 
   [[nodiscard]] bool is_met(const Assignment& assignment) const;
 };

@@ -43,7 +43,7 @@ class Search {
       const NodeVerdict own = policy::own_verdict(facts_, member, n, accepted, false);
       if (own.allowed ? own.score < Score{0} : member == i) return false;
     }
-    // An anti-colocated resource that is on its way down still holds the node.
+    // An anti-colocated resource that is being stopped still occupies the node.
     const auto lingers = [&](std::size_t other) {
       return !planned_[other] && (facts_.at(other, n).occupies() || facts_.at(other, n).is_changing());
     };
@@ -64,14 +64,14 @@ class Search {
            std::ranges::all_of(picture_.resources, [](const policy::Resource& one) { return one.options.critical; });
   }
 
-  /// An anti-colocated follower only breaks its leader's tie.
+  /// Whether resource `i` need not make room: an anti-colocated follower influences its leader only in a tie.
   [[nodiscard]] bool has_reason_to_stay(std::size_t i) const {
     const Reason reason = decision_of(picture_.resources[i], plan_).why.reason;
     const bool is_tie = reason == Reason::company || reason == Reason::balance || reason == Reason::lowest_id;
     return !is_tie && std::ranges::count(requirements_, Requirement::Kind::apart, &Requirement::kind) > 0;
   }
 
-  /// Orders and colocations lead from it back to its own unit, so no sequence places each after what it depends on.
+  /// Whether orders and colocations lead from `i` back to its own unit, so that no placement order satisfies them.
   [[nodiscard]] bool is_circular(std::size_t i) const {
     const auto unit_of = [this](std::size_t k) { return picture_.resources[k].unit; };
     std::vector<bool> needed(picture_.units.size());
@@ -128,11 +128,11 @@ class Search {
   const Plan& plan_;
   const Assignment& planned_;
   std::vector<Requirement> requirements_ = requirements_of(picture_);
-  std::vector<Assignment> choices_;  ///< per resource; the planned one first
+  std::vector<Assignment> choices_;  ///< the candidate nodes of each resource, the planned one first
   Assignment tried_;
 };
 
-/// Nothing is left to the administrator, or may run on a node that has not joined.
+/// Whether no resource is left to the administrator or may be running on a node that has not joined.
 bool is_all_movable(const policy::Assessment& facts) {
   for (std::size_t i = 0; i < facts.resources.size(); ++i) {
     for (std::size_t n = 0; n < facts.nodes.size(); ++n) {

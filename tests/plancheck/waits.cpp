@@ -11,7 +11,7 @@ namespace duet::plancheck {
 
 namespace {
 
-/// What waits for a stop or a start also waits for the migration that has replaced it.
+/// An operation that waits for a stop or a start also waits for the migration that replaces that step.
 bool waits_for(const policy::Vertex& one, const policy::Vertex& other) {
   if (&one == &other || other.deferred) return false;
   return std::ranges::any_of(one.edges, [&](const policy::Edge& edge) {
@@ -20,7 +20,7 @@ bool waits_for(const policy::Vertex& one, const policy::Vertex& other) {
   });
 }
 
-/// If true, the last vertex of `path` occurs in it twice.
+/// Whether a cycle is reachable from `v`. If so, the last vertex of `path` occurs in `path` twice.
 bool reaches_cycle(const policy::ActionGraph& graph, std::size_t v, std::vector<std::size_t>& path,
                    std::vector<bool>& cleared) {
   if (cleared[v]) return false;

@@ -13,14 +13,14 @@ namespace duet::sim {
 
 class Fingerprint {
  public:
-  /// How much of one core has been added already.
+  /// How much of one core's output has been hashed already.
   struct Cursor {
     std::uint64_t generation = 0;
     std::uint64_t event = 0;
   };
 
-  /// Adds the commands in their order and the next wake-up. If the core reports a change, also its view and its new
-  /// events. The number of the generation is left out: only its growth has a meaning.
+  /// Adds the commands in order and the next wake-up, and after a change also the core's view and its new
+  /// events. The generation number is left out, because only its growth has a meaning.
   void add_step(const NodeCore& core, std::span<const Command> commands, Instant now, WallTime wall, Cursor& cursor);
   void add(const Command& command);
   [[nodiscard]] std::uint64_t value() const { return digest_.value(); }
@@ -29,7 +29,7 @@ class Fingerprint {
   QuickDigest digest_;
 };
 
-/// From now on each run of this process and of its children appends a line to this file. Empty: no run does.
+/// Makes each later run of this process and of its children append a line to `path`. An empty path turns this off.
 void write_fingerprints_to(std::string path);
 [[nodiscard]] bool fingerprints_are_wanted();
 /// The line has the seed, a hash of the plan, and the fingerprint.

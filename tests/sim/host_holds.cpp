@@ -27,7 +27,7 @@ void SimHolds::observe(int node, fencehost::Activity activity) {
   look();
 }
 
-/// A host forgets a pause only when it looks at the machine.
+/// Updates each host's view of its machine, because a host forgets a pause only when it observes the machine.
 void SimHolds::look() {
   for (const int node : {0, 1})
     host_of(node).observe(std::to_string(node), activities_.at(static_cast<std::size_t>(node)),

@@ -15,11 +15,11 @@ class SimHolds {
   SimHolds(const Scheduler& scheduler, const Plan& plan);
 
   void observe(int node, fencehost::Activity activity);
-  /// Of a status query.
+  /// Records a status query.
   void asked(int requester, int target);
-  /// Of a power-off.
+  /// Decides whether the host holds back a power-off.
   [[nodiscard]] fencehost::Hold decide(int requester, int target);
-  /// A new duet-virtd begins each hold anew.
+  /// Simulates a restart of duet-virtd, after which each hold begins again.
   void restart();
 
  private:

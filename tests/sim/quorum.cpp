@@ -16,7 +16,7 @@ bool SimCorosync::is_quorate(int node) const {
   return member(node).seen_all && (vote_time_ == Duration{0} || member(node).both || voted_ == node);
 }
 
-/// The vote stays with a node for as long as that answers. In a tie it goes to the lower id.
+/// The quorum device keeps voting for a node as long as that node answers. In a tie, the lower id gets the vote.
 void SimCorosync::cast_vote() {
   const auto answers = [this](int node) {
     return member(node).running && !member(node).paused && member(node).seen_all;

@@ -20,12 +20,12 @@ class SimSbd {
 
   explicit SimSbd(World& world);
 
-  /// fence_sbd runs. `broken`: it cannot write or read.
+  /// Simulates a run of fence_sbd. With `broken`, the agent cannot write or read the disks.
   void request(int requester, int target, const std::string& action, bool broken, const SimFence::Done& done);
   /// Empty in a run without sbd.
   [[nodiscard]] std::optional<SbdReport> report(int node) const;
   void rely_on(int node, bool relied_on) { of(node).relied_on = relied_on; }
-  /// A node is about to be reset.
+  /// Whether a node is about to be reset.
   [[nodiscard]] bool busy() const;
 
   void corosync_started(int node);
@@ -47,7 +47,7 @@ class SimSbd {
     bool relied_on = false;
     bool ended = false;
     std::size_t lost_disks = 0;
-    Duration fed{0};  ///< its watchdog
+    Duration fed{0};  ///< when the node's watchdog was last fed
     std::optional<Message> slot;
 
     [[nodiscard]] bool reads() const { return lost_disks < 2; }

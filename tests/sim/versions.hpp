@@ -10,7 +10,7 @@ namespace duet::sim {
 
 class SimNode;
 
-/// As the package does it: duetd is replaced, and the resources keep running.
+/// Upgrades the node as the package does: duetd is replaced, and the resources keep running.
 void upgrade(SimNode& node);
 
 /// Aborts if the release of that minor could not have handled the step that `core` has just taken (S17). It does not

@@ -34,7 +34,7 @@ class Linters(unittest.TestCase):
         return {(verdict.linter, verdict.path): verdict.findings for verdict in found}
 
     def count(self, mode, name):
-        """What that part of a mode of tools/test makes of the tree."""
+        """Runs the part `name` of a mode of tools/test on the tree and returns its count."""
         stages = modes.MODES[mode].stages(mock.Mock())
         named = {part.name: part for stage in stages for part in (*stage.parts, *stage.beside)}
         self.write({"build/gate/compile_commands.json": "[]"})

@@ -24,7 +24,7 @@ def health(at, status=0):
 
 class Judges(unittest.TestCase):
     def border(self, judge, good, *changes):
-        """The good record passes all judges; with each of the changes it fails this one only."""
+        """Checks that the record `good` passes all judges, and that each change makes it fail only `judge`."""
         self.assertEqual(judges.judge(Record(**good)), [])
         for change in changes:
             with self.subTest(change):

@@ -32,7 +32,7 @@ class Modes(unittest.TestCase):
 
     def test_release_has_all_of_the_other_modes(self):
         others = {name for mode in ("full", "vm", "debian13", "portability") for name in names(mode)}
-        # The soak has the release build there, and the RPMs are among its end-to-end tests.
+        # The release mode soaks the release build instead, and tests the RPMs among its end-to-end tests.
         self.assertEqual(others - set(names("release")),
                          {modes.PRODUCT, "soak of the gate build", "RPMs on real nodes"})
         self.assertIn("soak of the release build", names("release"))
@@ -69,7 +69,7 @@ class Modes(unittest.TestCase):
         self.assertRaisesRegex(modes.LabError, "no part 'mutant'.* mutants", modes.only, stages, ["mutant"])
 
     def run_stage(self, build):
-        """The results of a test that needs `build` of the other row. That row goes on until the test has run."""
+        """Runs a stage whose test needs `build` from the parallel row, which continues until the test has run."""
         results, reached, tested = {}, threading.Event(), threading.Event()
         own = [modes.Part("first", (), lambda: reached.set() or parts.Count(1)),
                modes.Part("test", ("build",), lambda: parts.Count(1)),
@@ -173,7 +173,7 @@ class Changed(unittest.TestCase):
 
 class Counting(unittest.TestCase):
     def counted(self, script):
-        """(passed, failed) of the real ctest with one program."""
+        """Runs the real ctest with `script` as its only test and returns (passed, failed)."""
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (folder / "program").write_text(script)
         (folder / "CTestTestfile.cmake").write_text("add_test(program sh program)\n")

@@ -42,11 +42,11 @@ class Database:
         example.run(node, f"{example.DATABASE_IN_NODE}/copy.sh", self.tool, ip=self.address)
 
     def sql(self, node: Node, text: str) -> str:
-        """The answer of the primary to a client on that node."""
+        """Runs a statement on the primary from a client on `node`, and returns the output."""
         return str(node.run(["psql", "-h", self.address, "-U", "postgres", "-Atc", text], timeout=20).stdout).strip()
 
     def wait_for_standby(self, node: Node) -> None:
-        """Until the node streams from the primary, and has the score with which it can take over."""
+        """Waits until the node streams from the primary and has the promotion score to take over."""
         script = (f"{AGENTS_PATH} crm_attribute -N {node.name} -l forever -n master-db -G -q; "
                   f"psql -h {self.address} -U postgres -Atc 'select application_name from pg_stat_replication'")
         procs.wait_until(lambda: node.sh(script, check=False).split() == ["1000", node.name], 90,
@@ -54,12 +54,12 @@ class Database:
 
     @staticmethod
     def kill_postmaster(node: Node) -> None:
-        """kill -9 of PostgreSQL's main process."""
+        """Kills PostgreSQL's main process with SIGKILL."""
         node.sh("kill -9 $(head -1 /var/lib/postgresql/*/main/postmaster.pid)")
 
 
 class Writer:
-    """Writes through the floating address during a `with` block; what it saw can be read during and after it."""
+    """Writes through the floating address during a `with` block. Results can be read during and after the block."""
 
     def __init__(self, lab: Lab, watch_roles: bool = False) -> None:
         self.path = os.path.join(lab.settings.data, "sql-client")
@@ -85,7 +85,7 @@ class Writer:
         return {int(row): float(moment) for row, moment in self._lines() if row != "two"}
 
     def saw_two_primaries(self) -> bool:
-        """Only with `watch_roles`."""
+        """Whether both nodes were ever seen as primaries at the same time. Needs `watch_roles`."""
         return any(word == "two" for word, _ in self._lines())
 
     def _interruptions(self) -> list[tuple[float, float]]:
@@ -97,7 +97,7 @@ class Writer:
         return sum(end - begin for begin, end in self._interruptions())
 
     def wait_recovered(self, calm: float = 6) -> float:
-        """Until writes were interrupted and have then gone on for `calm` seconds; returns when they resumed."""
+        """Waits until writes were interrupted and have then run for `calm` seconds; returns when they resumed."""
         def resumed() -> float | None:
             ends = [end for _, end in self._interruptions()]
             return ends[-1] if ends and max(self.acknowledged().values()) > ends[-1] + calm else None

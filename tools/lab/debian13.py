@@ -10,11 +10,11 @@ from . import debs, rootfs
 from .build import ROOT
 from .settings import LabError
 
-BUILD = Path(ROOT, "build/debian13")  # is `build` of the checkout in that root
+BUILD = Path(ROOT, "build/debian13")  # appears as the checkout's `build` in the Debian 13 root
 
 
 def command(script: str) -> list[str]:
-    """The command line that runs a shell script in that root, in the checkout. Only BUILD can be changed for good.
+    """The command line that runs a script in the checkout, in the Debian 13 root. Only changes to BUILD persist.
     The script has a network, processes and mounts of its own, which end with it."""
     root = rootfs.ensure("debian13-build")[0]
     BUILD.mkdir(parents=True, exist_ok=True)
@@ -34,7 +34,7 @@ def command(script: str) -> list[str]:
 
 
 def packages() -> debs.Packages:
-    """Those that `tools/package --build build` has made in that root."""
+    """The packages that `tools/package --build build` has made in the Debian 13 root."""
     files = debs.found_in(str(BUILD / "packages"))
     if not files:
         raise LabError("the packages for Debian 13 are not built; `sudo tools/test debian13` builds them")

@@ -14,7 +14,7 @@ _SUPPORTED = {"12": "bookworm", "13": DEBIAN_13}
 
 
 class Distribution(NamedTuple):
-    """`debian` is the code name of the Debian release that it is or derives from. `suite` is the code name in its
+    """`debian` is the code name of the underlying Debian release. `suite` is the code name in the distribution's
     package sources, which differs where a derivative has an archive of its own."""
     debian: str
     suite: str
@@ -31,7 +31,7 @@ def debian_release(debian_version: str | None = None) -> str:
 
 
 def identify(release: Mapping[str, str], debian_version: str | None = None) -> Distribution:
-    """`release` has the fields of /etc/os-release."""
+    """Identifies a distribution from `release`, the fields of /etc/os-release."""
     debian = debian_release(debian_version)
     if debian not in _SUPPORTED.values():
         raise LabError(f"needs Debian 12, Debian 13 or a derivative; this is {release.get('PRETTY_NAME', 'unknown')}")
@@ -39,7 +39,7 @@ def identify(release: Mapping[str, str], debian_version: str | None = None) -> D
 
 
 def of_machine() -> Distribution:
-    """Raises LabError for a distribution that the tools do not support."""
+    """This machine's distribution. Raises LabError if the tools do not support it."""
     return identify(platform.freedesktop_os_release())
 
 
@@ -72,7 +72,7 @@ def package_sources(suite: str, apt: Path = Path("/etc/apt")) -> list[str]:
 
 
 def sources_for(suite: str) -> list[str]:
-    """The machine's own archives with `suite` in place of its own release, for the tree names no mirror. Empty for a
+    """The machine's own archives with `suite` in place of its release, because the tree names no mirror. Empty for a
     release of Debian on a machine with another archive: mmdebstrap then takes its default."""
     machine = of_machine()
     if suite != machine.suite and machine.suite != machine.debian:

@@ -18,19 +18,19 @@ from .settings import LabError
 
 
 class Host:
-    """Holds no state of its own, so any process may make one."""
+    """A handle to one host. It holds no state, so any process may create one."""
 
     def __init__(self, node: Node) -> None:
         self.node, self.lab, self.settings = node, node.settings, node.host
         self.name: str = node.spec.host
 
     def create(self, journal: Journal) -> None:
-        """Its network, plugged into the lab's."""
+        """Creates the host's network and connects it to the lab's bridge."""
         network.create(self.settings, journal)
         network.add_uplink(self.lab, self.settings, self.name)
 
     def keep_mounts(self, journal: Journal) -> None:
-        """The node's root is mounted in libvirtd's namespace, which has to outlast a power cut, as a disk does."""
+        """Keeps libvirtd's mount namespace alive: it holds the node's root, which must outlast a power cut."""
         command = ["nsenter", f"--mount=/proc/{hypervisor.mounts_pid(self.settings, journal)}/ns/mnt", "-W/",
                    "sleep", "infinity"]
         holder = procs.spawn(command, os.devnull)
@@ -38,21 +38,21 @@ class Host:
         procs.wait_until(lambda: procs.comm(holder.pid) == "sleep", 5, f"the mounts of {self.name}")
 
     def is_on(self) -> bool:
-        """Whether it has power."""
+        """Whether the host has power."""
         return not os.path.exists(self.settings.power_cut_mark)
 
     def unplug(self) -> None:
-        """The host and its node keep running, and reach only each other."""
+        """Pulls the host's cable. The host and its node keep running, and reach only each other."""
         network.set_port(self.lab, self.name, False)
 
     def plug(self) -> None:
-        """A host without power has no link, whatever its cable does."""
+        """Reconnects the host's cable. The link stays down if the host has no power."""
         if self.is_on():
             network.set_port(self.lab, self.name, True)
 
     @contextlib.contextmanager
     def unplugged(self) -> Iterator[None]:
-        """Without its cable until the block ends."""
+        """Disconnects the host during the block."""
         self.unplug()
         try:
             yield
@@ -60,13 +60,13 @@ class Host:
             self.plug()
 
     def cut_power(self) -> None:
-        """The link goes first, so that no notice or closed connection reports what follows."""
+        """Cuts the host's power. The link goes down first, so that no notice or closed connection reveals the cut."""
         if not self.is_on():
             raise LabError(f"{self.name} is off already")
         self.unplug()
         if self.node.power() == "paused":
-            self.node.thaw()  # a frozen process does not take SIGKILL
-        with contextlib.suppress(LabError):  # it may be off
+            self.node.thaw()  # SIGKILL does not end a frozen process
+        with contextlib.suppress(LabError):  # the node may be off already
             self.node.cut_power()
         while pids := network.pids_in(self.settings.netns):
             for pid in [*(child for parent in pids for child in procs.children(parent)), *pids]:
@@ -75,7 +75,7 @@ class Host:
             pass
 
     def power_on(self, journal: Journal) -> None:
-        """The host boots, and starts its node."""
+        """Boots the host, which starts its node."""
         if self.is_on():
             raise LabError(f"{self.name} is on already")
         hypervisor.restart_daemon(self.settings, journal)
@@ -85,7 +85,7 @@ class Host:
         self.node.start()
 
     def repair(self, journal: Journal) -> None:
-        """Afterwards it has power and a link."""
+        """Restores the host's power and link."""
         if not self.is_on():
             self.power_on(journal)
         self.plug()

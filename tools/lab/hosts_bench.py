@@ -33,12 +33,12 @@ def _measure(bench: Bench, setting: str, rounds: int) -> None:
 
 
 def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """Pacemaker first with its defaults, which let a split power both nodes off, and then with Duet's delay."""
+    """Measures each fault with Duet's fencing delay, and Pacemaker also without it: a split can then kill both."""
     bench.pair.up(journal, build_dir, two_hosts=True)
     _give_each_host_a_key(bench, journal)
     if bench.pair.tool == "pcs":
         _measure(bench, "no fencing delay", rounds)
-        # Not as a default: the two fence devices would count too, and nodes of equal priority are fenced at once.
+        # A default priority would count the two fence devices too, and nodes of equal priority are fenced at once.
         bench.tool("server1", "resource", "meta", "hagroup", "priority=1")
         bench.tool("server1", "property", "set", f"priority-fencing-delay={DELAY}")
     _measure(bench, f"fencing delay {DELAY}", rounds)

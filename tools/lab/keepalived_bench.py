@@ -37,7 +37,7 @@ class KeepalivedPair:
         self.lab = lab
 
     def up(self, journal: Journal, _build_dir: str) -> None:
-        """A new lab without a cluster manager."""
+        """Starts a new lab with keepalived and no cluster manager."""
         self.lab.up(journal, "keepalived", None, cluster=False, files=example.files())
         for priority, node in zip((101, 100), self.lab.nodes.values()):
             node.write("/etc/keepalived/keepalived.conf", CONF.format(priority=priority, address=f"{VIP}/{PREFIX}"))
@@ -45,10 +45,10 @@ class KeepalivedPair:
 
 
 class KeepalivedBench(Bench):
-    """The loss of a node where nobody fences it."""
+    """Measures the loss of a node without fencing."""
 
     def settled(self, timeout: float = 90) -> Node:
-        """The only node that serves, after a node that has just booted would have claimed the address."""
+        """Returns the only serving node, after giving a freshly booted node time to claim the address."""
         def sole() -> Node | None:
             serving = list(filter(self.serves, self.lab.nodes.values()))
             return serving[0] if len(serving) == 1 else None

@@ -11,12 +11,12 @@ from .build import ROOT
 from .settings import LabError
 
 PREFIXES = Path(ROOT, "build/old-tools")
-# Each in a prefix of its own: curl brings the headers of an OpenSSL that is older than RHEL 9's.
+# Each entry gets its own prefix, because curl brings the headers of an OpenSSL that is older than RHEL 9's.
 _WANTED = {"libraries": ["--no-deps", "libprotobuf=3.14", "fmt=8.1"], "curl": ["libcurl=7.76.1"],
            "python": ["python=3.9"], "glibc": ["sysroot_linux-64=2.34"], "fmt": ["--no-deps", "fmt=11"]}
 PYTHON = PREFIXES / "python/bin/python3"
 SYSROOT = PREFIXES / "glibc/x86_64-conda-linux-gnu/sysroot"
-# The C library's headers and its libc.so.6 come from the sysroot, and only what that lacks from this machine.
+# The C library's headers and libc.so.6 come from the sysroot. This machine supplies only what the sysroot lacks.
 _GLIBC_COMPILE = [f"--sysroot={SYSROOT}", "-idirafter /usr/include", "-idirafter /usr/include/x86_64-linux-gnu"]
 # Debian's shared libraries need a newer C library themselves, which is no fault of our programs.
 _GLIBC_LINK = [f"-B{SYSROOT}/usr/lib64", f"-L{SYSROOT}/usr/lib64", "-L/usr/lib/x86_64-linux-gnu",
@@ -29,7 +29,7 @@ class Toolset(NamedTuple):
     options: list[str]
 
     def configure_command(self) -> list[str]:
-        """Without optimization, for only the programs' sources are in question."""
+        """The CMake command. Optimization is off, because only the portability of the sources is tested."""
         return ["env", f"PKG_CONFIG_PATH={PREFIXES / 'pkgconfig'}", "cmake", "-B", str(self.build), "-G", "Ninja",
                 "-DCMAKE_BUILD_TYPE=None", "-DDUET_HARDEN=OFF", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36", *self.options]
 

@@ -12,27 +12,27 @@ from . import debs, procs
 from .build import ROOT
 from .settings import CACHE, LabError
 
-_BUILD_SECONDS = 5400  # only ends a hang
+_BUILD_SECONDS = 5400  # generous: only meant to end a hung build
 # A release can need libraries that this checkout no longer uses.
 _INSTALL_ITS_DEPENDENCIES = "from tools.lab import packages; packages.install('build')"
 
 
 class Release(NamedTuple):
-    """`version` is its name in CHANGELOG.md."""
+    """An earlier release. `version` is its name in CHANGELOG.md."""
     version: str
     commit: str
 
     def at_least(self, version: str) -> bool:
-        """Whether this is that version or a later one."""
+        """Whether this release is `version` or a later one."""
         return [int(part) for part in self.version.split(".")] >= [int(part) for part in version.split(".")]
 
 
-# Each has fixtures in tests/releases, and `tools/test release` upgrades from each.
+# Each release has fixtures in tests/releases, and `tools/test release` upgrades from each.
 RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"), Release("0.3.0", "93b4b43f"))
 
 
 def packages(release: Release) -> debs.Packages:
-    """Builds them the first time, which takes minutes; afterwards they come from the lab's cache."""
+    """The release's packages. The first call builds them, which takes minutes; later calls use the lab's cache."""
     final = Path(CACHE, f"release-{release.commit}")
     final.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
     with open(Path(CACHE, f"lock-{final.name}"), "w", encoding="ascii") as lock:

@@ -19,7 +19,7 @@ _PERMANENT_WRITE = "crm_attribute -l forever -n kept -v $n"
 
 
 def _call_time(node: Node, call: str, turns: int = 21) -> float:
-    """The median in milliseconds, with the start of the process."""
+    """The median duration of `call` in milliseconds, including process startup."""
     script = (f"{AGENTS_PATH}; for n in $(seq {turns}); do s=$EPOCHREALTIME; {call} >/dev/null || exit 1; "
               "echo $s $EPOCHREALTIME; done")
     lines = node.run(["bash", "-c", script], timeout=60).stdout.splitlines()
@@ -27,7 +27,7 @@ def _call_time(node: Node, call: str, turns: int = 21) -> float:
 
 
 def _outage(bench: Bench, what: str, harm: Callable[[], object]) -> float:
-    """Notes the write gap; returns when writes resumed."""
+    """Injects the fault `harm` and records the write gap; returns the time at which writes resumed."""
     with Writer(bench.lab) as writer:
         harm()
         resumed = writer.wait_recovered()
@@ -59,7 +59,7 @@ def _database_round(bench: Bench, database: Database, phase: float) -> None:
 
 
 def postgresql(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """examples/postgresql-pair with asynchronous replication. Duet's device listens to its host, as in the demo."""
+    """Measures examples/postgresql-pair with asynchronous replication. Duet uses host notices, as in the demo."""
     bench.pair.up(journal, build_dir, database=True)
     if bench.pair.name == "duet":
         bench.tool("server1", "stonith", "update", "vmfence", "notice=yes")
@@ -81,7 +81,7 @@ def _clone_rounds(bench: Bench, rounds: int, agent: str) -> None:
 
 
 def clone(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """examples/haproxy-pair/clone.sh; for Duet also with its own agent for the address."""
+    """Measures examples/haproxy-pair/clone.sh, for Duet also with its own agent for the address."""
     bench.pair.up(journal, build_dir)
     example.run(bench.settled(), f"{example.IN_NODE}/clone.sh", bench.pair.tool)
     _clone_rounds(bench, rounds, "")

@@ -48,7 +48,7 @@ def check_dependencies() -> None:
 
 
 def compile_plain(tell: Callable[[str], None]) -> str:
-    """Builds build/rpm with CMake's defaults, for the presets need Ninja and ccache. Returns that directory."""
+    """Builds build/rpm with CMake's defaults, because the presets need Ninja and ccache. Returns that directory."""
     folder = Path(ROOT, "build/rpm")
     folder.mkdir(parents=True, exist_ok=True)
     with open(folder / "build.log", "w", encoding="utf-8") as log:
@@ -61,7 +61,7 @@ def compile_plain(tell: Callable[[str], None]) -> str:
 
 
 def make(build_dir: str, version: str | None = None) -> dict[str, str]:
-    """{name: path} of the packages of what is compiled in build_dir. `version` instead of that in debian/changelog."""
+    """Packages the build in `build_dir` and returns {name: path}. `version` overrides that of debian/changelog."""
     build = Path(build_dir).resolve()
     folder = build / ("rpms" + (f"-{version}" if version else ""))
     version = version or _version()

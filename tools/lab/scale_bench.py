@@ -10,7 +10,7 @@ from .journal import Journal
 from .node import Node
 from .settings import LabError
 
-ADDED = 997  # to the address, haproxy and the fence device
+ADDED = 997  # resources; the address, haproxy and the fence device make 1,000
 _DUETD = "/proc/$(systemctl show -P MainPID duetd)"
 _AGENT = """#!/bin/sh
 state=/run/light-$OCF_RESOURCE_INSTANCE
@@ -24,7 +24,7 @@ esac
 
 
 def _cpu_seconds(node: Node) -> float:
-    """0 while duetd is stopped."""
+    """The CPU time that the node's duetd has used, or 0 while it is stopped."""
     return sum(map(int, node.sh(f"cut -d' ' -f14,15 {_DUETD}/stat", check=False).split())) / os.sysconf("SC_CLK_TCK")
 
 
@@ -33,7 +33,7 @@ def _measure(bench: Bench, what: str, script: str) -> None:
     before, began = [_cpu_seconds(node) for node in nodes], time.monotonic()
     nodes[0].sh(f"{script} && duet status wait 600", timeout=900)
     bench.note(f"1,000 resources, {what}: time", time.monotonic() - began)
-    time.sleep(5)  # for the first monitors
+    time.sleep(5)  # include the first monitors
     bench.note(f"1,000 resources, {what}: CPU seconds of the busier duetd",
                max(_cpu_seconds(node) - earlier for node, earlier in zip(nodes, before)))
     running = sum(int(node.sh("cat /run/light-* 2>/dev/null | wc -l")) for node in nodes)
@@ -42,7 +42,7 @@ def _measure(bench: Bench, what: str, script: str) -> None:
 
 
 def scale(bench: Bench, journal: Journal, build_dir: str, _rounds: int) -> None:
-    """Each is measured once."""
+    """Measures each operation once, with 1,000 resources."""
     bench.pair.up(journal, build_dir)
     bench.settled()
     first, second = bench.lab.nodes.values()

@@ -37,7 +37,7 @@ def query(address: str, text: str) -> str | None:
 
 
 def main() -> None:
-    """See the top of the file."""
+    """Inserts rows until standard input closes."""
     floating, row, nodes = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
     while not select.select([sys.stdin], [], [], 0.02)[0]:
         row += 1

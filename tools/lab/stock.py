@@ -31,7 +31,7 @@ def keep(root: str) -> None:
 
 
 def restore(root: str, upper: str, spec: NodeSpec) -> None:
-    """`upper` is the node's overlay over `root`, with the files of nodefiles.write_identity()."""
+    """Restores the stock files into `upper`, the node's overlay over `root`, after nodefiles.write_identity()."""
     shutil.copytree(Path(root, _KEPT), upper, symlinks=True, dirs_exist_ok=True)
     nodefiles.write(f"{upper}/etc/hostname", f"{spec.name}.{DOMAIN}\n")
     # The installer writes the line of the machine itself. The other machine's line stands for the name service.

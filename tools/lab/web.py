@@ -42,7 +42,7 @@ def publish(lab: Lab, name: str, private: bool = False) -> str:
     with network.entered(f"/run/netns/{lab.settings.netns}") if private else contextlib.nullcontext():
         try:
             listener = socket.create_server(("127.0.0.1", wanted))
-        except OSError:  # another demo has it, or this machine's own duet-webd
+        except OSError:  # another demo or this machine's own duet-webd has the port
             listener = socket.create_server(("127.0.0.1", 0))
     kind = "vm" if lab.settings.vm else "container"
     with listener, open(os.path.join(lab.settings.logs, f"web-{name}.log"), "ab") as log:

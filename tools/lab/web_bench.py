@@ -10,26 +10,26 @@ from .settings import LabError
 
 NAMES = ("web_takeover", "web_scrape", "web_memory", "web_crowd")
 RESOURCES = 100
-# duet-webd keeps an answer until its next view, at most 1.1 s. Scrapes that are further apart each pay the full price.
+# duet-webd caches an answer until its next view, at most 1.1 s. Scrapes that are further apart never hit the cache.
 _BETWEEN_SCRAPES = 1.25
 
 
 class WebBench:
-    """Measures on the pair of `bench`, and notes the values there."""
+    """Measures duet-webd on the pair of `bench`, and records the values in `bench`."""
 
     def __init__(self, bench: Bench, rounds: int) -> None:
         self.bench, self.rounds = bench, rounds
         self.filled = False
 
     def all(self, only: list[str]) -> None:
-        """Every measurement, or those that `only` names. The takeovers come first, with just the tutorial's group."""
+        """Runs every measurement, or those in `only`. The takeovers come first, with just the tutorial's group."""
         for name in NAMES:
             if not only or name in only:
                 getattr(self, name)()
 
     def web_takeover(self) -> None:
-        """A power cut that the host reports, which is the shortest takeover and so shows a delay best: in turn without
-        duet-webd, and with 200 bad requests at that of the node that takes over."""
+        """Measures a power cut that the host reports, which is the shortest takeover and so shows a delay best.
+        Alternates between no duet-webd and 200 bad requests to the duet-webd of the node that takes over."""
         with self.bench.host_notices():
             for _ in range(self.rounds):
                 self._on_both("systemctl disable --now duet-webd")
@@ -41,12 +41,12 @@ class WebBench:
             self.bench.settled()
 
     def web_scrape(self) -> None:
-        """/metrics, from connecting to the last byte."""
+        """Times a request for /metrics, from connecting to the last byte."""
         node = self._many_resources()
         self._scrapes(node, "scrape with 100 resources, ms")
 
     def web_memory(self) -> None:
-        """After each path has been served, and while 200 requests are open."""
+        """Measures memory after each path has been served, and while 200 requests are open."""
         node = self._many_resources()
         for path in ("/", "/metrics", "/healthz", "/api/status", "/api/events"):
             web_load.get(node, path)
@@ -56,7 +56,7 @@ class WebBench:
             self._memory(node, "duet-webd during 200 slow requests")
 
     def web_crowd(self) -> None:
-        """/metrics during 200 slow requests, and during a mix with oversized ones."""
+        """Times /metrics during 200 slow requests, and during a mix with oversized ones."""
         node = self._many_resources()
         for kind, slow_only in (("slow", True), ("slow or oversized", False)):
             with web_load.crowd(node, slow_only=slow_only):

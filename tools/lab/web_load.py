@@ -14,7 +14,7 @@ from .node import Node
 from .web import PORT
 
 _START = b"GET /metrics HTTP/1.1\r\nHost: localhost\r\n"
-# What a client sends first, and then again and again: slow headers, a slow reader, and three kinds of oversize.
+# (the bytes sent first, the bytes then repeated) for slow headers, a slow reader and three oversized requests.
 _KINDS = ((_START, b"X: y\r\n"),
           (_START + b"\r\n", _START + b"\r\n"),
           (b"GET /", b"x" * 65536),
@@ -37,7 +37,7 @@ def _namespace(node: Node) -> contextlib.AbstractContextManager[None]:
 
 
 def get(node: Node, path: str, headers: dict[str, str] | None = None, method: str = "GET") -> Answer:
-    """One request on a new connection."""
+    """Sends one request on a new connection."""
     with _namespace(node), contextlib.closing(http.client.HTTPConnection("127.0.0.1", PORT, timeout=20)) as connection:
         began = time.monotonic()
         connection.request(method, path, headers=headers or {})
@@ -54,7 +54,7 @@ def memory(node: Node) -> dict[str, float]:
 
 def _connect(first: bytes) -> socket.socket:
     client = socket.socket()
-    client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)  # it never reads
+    client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)  # this client never reads
     client.settimeout(5)
     client.connect(("127.0.0.1", PORT))
     client.sendall(first)
@@ -64,7 +64,7 @@ def _connect(first: bytes) -> socket.socket:
 
 @contextlib.contextmanager
 def crowd(node: Node, size: int = 200, slow_only: bool = False) -> Iterator[None]:
-    """`size` slow or oversized requests, each replaced as soon as the server ends it."""
+    """Keeps `size` slow or oversized requests open during the block, replacing each one that the server ends."""
     kinds = [_KINDS[number % (2 if slow_only else len(_KINDS))] for number in range(size)]
     with _namespace(node):
         clients = [_connect(first) for first, _ in kinds]

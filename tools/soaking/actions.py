@@ -39,11 +39,11 @@ class Target:
         return not self._cancelled.wait(min(at_most, self._end - time.monotonic())) and time.monotonic() < self._end
 
     def time_left(self) -> float:
-        """Until the step is undone."""
+        """The seconds until the step is undone."""
         return self._end - time.monotonic()
 
     def undo_in_this_boot(self, repair: Callable[[], object]) -> None:
-        """For a fault that a reboot ends. A repair that fails shows when the pair does not recover."""
+        """Registers `repair` for a fault that a reboot ends. A failed repair shows when the pair does not recover."""
         init = self.node.init()
 
         def attempt() -> None:
@@ -53,18 +53,18 @@ class Target:
         self.undo.callback(attempt)
 
     def start_node(self) -> None:
-        """A host that is off starts its node when it boots."""
+        """Starts the node, unless its host is off: the host then starts it at boot."""
         if not os.path.exists(self.node.host.power_cut_mark):
             self.node.start()
 
     def shell(self, script: str, repair: str = "") -> None:
-        """A fault that a script makes in the node."""
+        """Injects a fault by running `script` in the node. The script `repair` undoes it."""
         if repair:
             self.undo_in_this_boot(partial(self.node.sh, repair))
         self.node.sh(script)
 
     def command(self, text: str, node: Node | None = None) -> bool:
-        """An administrator's command, which may be refused. Returns whether it succeeded."""
+        """Runs an administrator's command, which may be refused. Returns whether it succeeded."""
         answer = self.observer.ask(node or self.node, text, _ANSWER_WITHIN)
         self.observer.record.commands.append(answer)
         return answer.status == 0
@@ -80,7 +80,7 @@ def _stop(programs: str, target: Target) -> None:
 
 
 def _break(daemon: str, target: Target) -> None:
-    """It dies and cannot start again, as with a damaged library."""
+    """Kills the daemon and keeps it from starting again, as a corrupt library would."""
     target.shell(f"pids=$(pidof {daemon}); mount --bind /bin/false /usr/sbin/{daemon} && kill -KILL $pids",
                  f"umount -l /usr/sbin/{daemon}; systemctl reset-failed; systemctl start --no-block {daemon}")
 
@@ -107,7 +107,7 @@ def _second_copy(target: Target) -> None:
 
 
 def _drift(script: str, repair: str, target: Target) -> None:
-    """A change of files, which a reboot does not undo."""
+    """Changes files on the idle node. A reboot does not undo this fault."""
     if holds(target.node, VIP):
         raise LabError("the haproxy group runs there")
     target.node.sh(script)
@@ -216,7 +216,7 @@ def _standby(target: Target) -> None:
 
 
 def _changes(target: Target) -> None:
-    """Large enough to need new blocks on the disk, and full-sized packets."""
+    """Commits changes that are large enough to need new disk blocks and full-sized packets."""
     for number in range(10):
         value = "$(head -c 2000 /dev/urandom | base64 -w0)"
         if not target.command(f"duet node attribute {target.node.name} text{number}={value}"):
@@ -235,7 +235,7 @@ def _cluster_stop(target: Target) -> None:
 
 
 def _routine(script: str, target: Target) -> None:
-    """The answer is not judged, because the other step may keep systemd or dpkg waiting."""
+    """Runs a routine command and ignores its result, because the other step may keep systemd or dpkg waiting."""
     target.observer.ask(target.node, script, _ANSWER_WITHIN)
 
 

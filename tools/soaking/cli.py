@@ -74,7 +74,7 @@ def _limited(rounds: Iterable[Round], minutes: int) -> Iterator[Round]:
 
 
 def _software(options: argparse.Namespace, scratch: Path) -> tuple[software.Software, list[str]]:
-    """Also returns the option that chose it."""
+    """Returns the software under test and the command-line option that selects it."""
     if options.release:
         return software.of_release(_RELEASES[options.release], scratch), ["--release", options.release]
     if options.packages:
@@ -92,7 +92,7 @@ class _Soak:
         self.failed_by: Counter[str] = Counter()
 
     def run(self, rounds: Iterable[Round], keep_going: bool) -> None:
-        """The pair is replaced when it has not recovered, or has lost rows that each later round would miss."""
+        """Plays the rounds. Rebuilds the pair if it has not recovered, or lost rows that later rounds would miss."""
         self.folder.mkdir(parents=True)
         usable = False
         for number, plan in enumerate(rounds, 1):
@@ -114,7 +114,7 @@ class _Soak:
         self.seen["pairs built"] += 1
 
     def _round(self, number: int, plan: Round) -> set[str]:
-        """Returns the judges that found something."""
+        """Plays one round and returns the names of the judges that it failed."""
         with (self.folder / "schedule").open("a", encoding="utf-8") as played:
             print(plan, file=played)
         began, rows = time.time(), len(self.pair.acknowledged)
@@ -143,7 +143,7 @@ class _Soak:
         return names
 
     def print_counts(self) -> None:
-        """The last line is that of the other test runners."""
+        """Prints the totals. The last line has the same format as in the other test runners."""
         print(", ".join(f"{name}: {count}" for name, count in self.seen.items()))
         print("failed rounds by judge: " + ", ".join(f"{name} {self.failed_by[name]}" for name in judges.JUDGES))
         print(f"{self.passed} passed, {self.failed} failed", flush=True)

@@ -13,17 +13,17 @@ from lab.node import Node
 from lab.settings import LabError
 
 _STATE = "/var/lib/duet"
-# For Lab.up(). The mount is in libvirtd's namespace, and its loop device ends with that. The node's tmpfiles rule
+# Commands for Lab.up(). The mount and its loop device end with libvirtd's namespace. The node's tmpfiles rule
 # sets owner and mode.
 PREPARATION = (["mkfs.ext4", "-q", "-m", "0", "{root}.img", "48M"],
                ["mount", "-o", "loop,X-mount.mkdir", "{root}.img", "{root}" + _STATE],
                ["rmdir", "{root}" + _STATE + "/lost+found"])
-# Thaws when its input closes, so also after kill -9 of the soak.
+# This script thaws the file system when its input closes, which also happens after kill -9 of the soak.
 _FREEZER = "trap '' INT TERM HUP PIPE; fsfreeze -f . || exit; echo frozen; read -r _; fsfreeze -u ."
 
 
 class Disk:
-    """Reached from outside the node, which may be off."""
+    """A node's state disk. It is accessed from outside the node, which may be off."""
 
     def __init__(self, lab: Lab, node: Node) -> None:
         self.lab, self.node = lab, node
@@ -31,7 +31,7 @@ class Disk:
         self.freezer: subprocess.Popen[bytes] | None = None
 
     def _folder(self) -> Path:
-        """Refuses any file system but the one in this node's image."""
+        """The disk's mount point. Refuses any file system but the one in this node's image."""
         folder = Path(f"/proc/{hypervisor.mounts_pid(self.node.host, self.lab.journal())}/root{self.root}{_STATE}")
         device = folder.stat().st_dev
         image = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/loop/backing_file")
@@ -41,7 +41,7 @@ class Disk:
 
     @contextlib.contextmanager
     def full(self) -> Iterator[None]:
-        """No block is free."""
+        """Keeps the disk full during the block."""
         ballast = self._folder() / "ballast"
         with ballast.open("wb") as out:
             for size in (1 << 20, 1 << 10):
@@ -55,7 +55,7 @@ class Disk:
 
     @contextlib.contextmanager
     def read_only(self) -> Iterator[None]:
-        """Every write fails, also to open files. The kernel would refuse a remount because of those."""
+        """Makes every write fail, also to open files. The kernel would refuse a remount while files are open."""
         try:
             procs.run(["chattr", "-R", "+i", "."], cwd=self._folder())
             yield

@@ -7,12 +7,12 @@ from typing import Iterable, Iterator
 from .kinds import KINDS, Place
 from .record import Applied, Event, Record, Span
 
-BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # of an outage, before the steps' delays are added
+BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # the longest allowed outage, without the steps' delays
 UNSERVED_AT_OK = 5.0
 SECOND_COPY_AT_OK = 10.0
 # After a cable is back, the client asks for the address again within a second, and haproxy has to find its back ends.
 REACHABLE_AFTER_PLUG = {"web": 3.0, "database": 1.5}
-OK_BEFORE_CUT = 45  # for so long both nodes must say OK before the step `promise` takes them at their word
+OK_BEFORE_CUT = 45  # how long both nodes must report OK before the step `promise` cuts the power
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
@@ -24,7 +24,7 @@ _STOP_THE_GROUP = ("move", "restart", "secret", "second-copy")
 
 
 def _without(span: Span, excused: Iterable[Span]) -> float:
-    """The length of what the excused spans, which may overlap, leave of the span."""
+    """The length of `span` outside the excused spans, which may overlap."""
     left, reached = 0.0, span.begin
     for begin, end in sorted(one for one in excused if one.begin < min(one.end, span.end)):
         left += max(0.0, begin - reached)
@@ -123,7 +123,7 @@ def back_in_time(record: Record) -> Iterator[str]:
 
 
 def honest_health(record: Record) -> Iterator[str]:
-    """No node says OK about a trouble that was old enough before the question and outlasted the answer."""
+    """No node reports OK during a failure that was past its limit before the query and outlasted the answer."""
     troubles = [(f"{service} had been unserved", span, UNSERVED_AT_OK)
                 for service, spans in record.outages.items() for span in spans]
     troubles += [("haproxy had run twice", span, SECOND_COPY_AT_OK) for span in record.doubles.get("haproxy", [])]
@@ -147,8 +147,8 @@ def promise_kept(record: Record) -> Iterator[str]:
 
 
 def commands_answered(record: Record) -> Iterator[str]:
-    """Beside faults of housekeeping alone, a command gets an answer. Only a sick disk may refuse a change, and not
-    that of standby."""
+    """If the only faults are housekeeping faults, every command gets an answer. A change may be refused only during
+    a disk fault, and a standby not even then."""
     if record.stalls or sum(not KINDS[step.kind].housekeeping for step in record.steps) > 1:
         return
     sick_disk = any(step.kind.endswith("-disk") for step in record.steps)

@@ -13,27 +13,27 @@ class Place(Enum):
 
 
 class Kind(NamedTuple):
-    """All times are seconds."""
-    lasts: bool = False  # until it is undone
-    impairs: bool = False  # its place cannot be relied on for a takeover
-    fence_after: float | None = None  # once it has lasted so long, it is a cause for fencing
+    """The properties of one kind of step. All times are seconds."""
+    lasts: bool = False  # the step stays in effect until it is undone
+    impairs: bool = False  # the affected place cannot be relied on for a takeover
+    fence_after: float | None = None  # the step justifies a fencing once it has lasted this long
     delay: float = 0  # added to the bound of an outage
     place: Place = Place.NODE
     housekeeping: bool = False  # duetd must go on answering
     kills_duetd: bool = False
     blocks: bool = False  # the node is lost together with its fence device, so nothing may be taken over
-    services: tuple[str, ...] = ("web", "front", "database")  # those that need what it impairs
-    only_starts: bool = False  # it does not impair a service that runs on its node already
-    leaves: bool = False  # its node leaves the cluster
+    services: tuple[str, ...] = ("web", "front", "database")  # the services that need what the step impairs
+    only_starts: bool = False  # the step does not impair a service that already runs on its node
+    leaves: bool = False  # the step's node leaves the cluster
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
-_SICK_DISK = _SICK._replace(services=("database",))  # its agent stores promotion scores
+_SICK_DISK = _SICK._replace(services=("database",))  # the database's agent stores promotion scores
 _LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
 _BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
 _WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
 
-# Of the node that does not run the haproxy group.
+# These faults apply to the node that does not run the haproxy group.
 DRIFTS = dict.fromkeys(("break-config", "mask-unit", "take-port"),
                        Kind(lasts=True, impairs=True, services=("web", "front")))
 FAULTS = {
@@ -71,7 +71,7 @@ FAULTS = {
     "pause": _LOST,
     "power-cut": Kind(lasts=True, impairs=True, fence_after=0),
 }
-# Only with two hosts. When a host's cable is back, each node may still be trying to fence the other.
+# These faults need two hosts. When a host's cable is back, each node may still be trying to fence the other.
 HOST_FAULTS = {
     "host-power-cut": Kind(lasts=True, impairs=True, fence_after=0, blocks=True),
     "host-unplug": _BAD_LINK._replace(blocks=True),

@@ -20,10 +20,10 @@ from .pair import DATABASE_ADDRESS, FRONT_ADDRESS, Pair
 from .record import Answer, Event, Record, Span
 
 _SAMPLE_EVERY = 0.05  # seconds
-_STALL = 1.0  # seconds by which a sleeping thread wakes late
-_TIMED_OUT = 124  # timeout(1)
+_STALL = 1.0  # a sleeping thread that wakes this many seconds late indicates a stall
+_TIMED_OUT = 124  # exit status of timeout(1)
 _ADDRESSES = {socket.inet_aton(address): address for address in (VIP, DATABASE_ADDRESS, FRONT_ADDRESS)}
-# Without a replica a commit would wait and keep its connection, until none is left. The primary then answers 0.
+# Without a replica, commits would block and use up all connections, so this statement then writes nothing and gives 0.
 _WRITE = """with written as (insert into rows select {row}
 where exists (select from pg_stat_replication where sync_state = 'sync')
 and not exists (select from pg_stat_activity where wait_event = 'SyncRep') returning id) select count(*) from written"""
@@ -58,7 +58,7 @@ class _Inside:
         return ended
 
     def active(self) -> set[str]:
-        """Of the things that only one node may have."""
+        """Which of the addresses and services that only one node may have are active on this node."""
         found: set[str] = set()
         if self.init is None:
             return found
@@ -82,20 +82,20 @@ class Observer:
         self.record = Record(acknowledged=pair.acknowledged)
         self._began = time.monotonic()
         self._over = threading.Event()
-        self._troubles: dict[str, float] = {}  # those that go on, and since when
+        self._troubles: dict[str, float] = {}  # the start time of each ongoing outage or second copy
         self._woke = 0.0
 
     def now(self) -> float:
-        """The time of the record."""
+        """The seconds since the record began."""
         return round(time.monotonic() - self._began, 3)
 
     def troubled_for(self) -> float:
-        """The age of the oldest outage or second copy that goes on, or 0."""
+        """The age of the oldest ongoing outage or second copy, or 0."""
         now = self.now()
         return now - min(self._troubles.copy().values(), default=now)
 
     def ask(self, node: Node, command: str, seconds: int) -> Answer:
-        """Runs a shell command in the node. LabError if that is off."""
+        """Runs a shell command in the node. Raises LabError if the node is off."""
         begin = self.now()
         done = node.run(["timeout", "-k", "1", str(seconds), "sh", "-c", command], check=False, timeout=seconds + 10)
         return Answer(node.name, command, begin, self.now(), None if done.returncode == _TIMED_OUT else done.returncode,
@@ -150,7 +150,7 @@ class Observer:
                 self.pair.disks[inside.node.name].thaw()
         active = [inside.active() for inside in insides]
         both = active[0] & active[1]
-        if both:  # it may have moved between the two looks, or its node may just have lost power
+        if both:  # a resource may have moved between the two samples, or its node may just have lost power
             alive = all(inside.init and procs.container_can_run(inside.init) for inside in insides)
             both &= insides[0].active() if alive else set()
         for what in (*_ADDRESSES.values(), "haproxy", "the primary"):
@@ -174,7 +174,7 @@ class Observer:
         self._note(self.record.outages, "database", at, written is None)
 
     def _ask_health(self, node: Node) -> None:
-        """Only when OK could be wrong, because each question starts processes."""
+        """Queries the health only when OK could be wrong, because each query starts processes."""
         if self.troubled_for() >= UNSERVED_AT_OK:
             with contextlib.suppress(LabError):
                 self.record.health.append(self.ask(node, "duet status --check", 3))

@@ -57,7 +57,7 @@ class Pair:
         self.drifts: list[tuple[Node, str]] = []  # with the script that repairs each
 
     def build(self) -> None:
-        """From nothing, or in place of the present nodes."""
+        """Builds the pair from scratch, replacing any existing nodes."""
         self.acknowledged, self.drifts = [], []
         files = self.software.files | _FILES | {PACKAGE: (self.software.packages.files["duet"], 0o644)}
         self.lab.up(self.journal, "database", packages=self.software.packages, files=files,
@@ -92,7 +92,7 @@ class Pair:
         return {"primary": primary, "replica": self.peer(primary)}
 
     def move_web(self, node: Node) -> None:
-        """Until the haproxy group runs there."""
+        """Moves the haproxy group to `node` and waits until it runs there."""
         if not holds(node, VIP):
             node.sh(f"duet resource move hagroup {node.name} --wait=40")
 
@@ -105,13 +105,13 @@ class Pair:
                 node.start()
 
     def end_drift(self, node: Node, repair: str) -> None:
-        """If the node is off, repair() does it later."""
+        """Undoes a drift. If the node is off, repair() undoes it later."""
         with contextlib.suppress(LabError):
             node.sh(repair)
             self.drifts.remove((node, repair))
 
     def repair(self) -> None:
-        """What an administrator does after an incident. LabError if the pair does not become healthy by that."""
+        """Repairs the pair as an administrator would. Raises LabError if it does not become healthy."""
         self._bring_online()
         while self.drifts:
             node, repair = self.drifts.pop()
@@ -166,11 +166,11 @@ class Pair:
             self._insist("duet status --check", node)
 
     def rows(self) -> list[int]:
-        """All that the primary has."""
+        """The ids of all rows on the primary."""
         return [int(row) for row in self.database.sql(self.nodes[0], "select id from rows").split()]
 
     def statuses(self) -> str:
-        """What both nodes say now."""
+        """The current status and recent events of both nodes."""
         text = ""
         for node in self.nodes:
             try:
@@ -181,7 +181,7 @@ class Pair:
         return text
 
     def keep_evidence(self, folder: Path, since: float) -> None:
-        """The journals from that time of the wall clock on, also of a node that is off, and the statuses."""
+        """Saves the statuses, and the journals from the wall-clock time `since` on, also of a node that is off."""
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "status-at-end.txt").write_text(self.statuses(), encoding="utf-8")
         with contextlib.suppress(FileNotFoundError):

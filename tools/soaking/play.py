@@ -79,7 +79,7 @@ def _apply(observer: Observer, step: Step, node: Node, cancelled: threading.Even
 
 
 def _wait_served(observer: Observer) -> None:
-    """Gives Duet its time without help, until the services are back or every bound has passed."""
+    """Waits without intervening until the services are back or every bound has passed."""
     record, calm_since = observer.record, observer.now()
     end = calm_since + judges.AFTERMATH + max(judges.BOUNDS.values()) + _CALM
     end += sum(KINDS[step.kind].delay for step in record.steps)

@@ -20,7 +20,7 @@ class Applied(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """Of a command in a node. `status` is None if it did not end in time."""
+    """The result of a command in a node. `status` is None if the command timed out."""
     node: str
     command: str
     begin: float

@@ -15,7 +15,7 @@ _STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
 
 
 class ScheduleError(ValueError):
-    """The text is no schedule."""
+    """The text is not a valid schedule."""
 
 
 class Step(NamedTuple):
@@ -39,8 +39,8 @@ class Round(NamedTuple):
 
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
-    """Endless rounds of a fault and another step, in either order. Each fault has its turn before one repeats.
-    In between, rounds test the promise of the health."""
+    """Yields endless rounds of a fault and another step, in either order. All faults occur before one repeats.
+    Rounds in between test that a takeover works when the health is OK."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     while True:
@@ -68,7 +68,7 @@ def _role_for(kind: str, web: str, dice: random.Random) -> str:
 
 
 def _promise_round(dice: random.Random) -> Round:
-    """Something lasts through the whole test. The health must warn of it, or the takeover must work in spite of it."""
+    """A round in which one fault lasts throughout. Either the health warns of it, or the takeover must work."""
     web, at = dice.choice(ROLES), dice.randint(1, 15)
     kind = dice.choice([*DRIFTS, "lose-carrier", "hang-journal", "stop-helpers", "hang-dbus", "full-run", "full-disk"])
     seconds = OK_BEFORE_CUT + int(BOUNDS["web"]) + 10

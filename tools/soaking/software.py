@@ -13,13 +13,13 @@ from lab.settings import LabError
 
 
 class Software(NamedTuple):
-    """`files` as for Lab.up()."""
+    """The packages under test, and the nodes' files in the form that Lab.up() takes."""
     packages: debs.Packages
     files: dict[str, tuple[str, int]]
 
 
 def of_packages(folder: str, scratch: Path) -> Software:
-    """Works with copies, so that a new build does not change a running soak."""
+    """Uses copies of the packages in `folder`, so that a new build does not change a running soak."""
     found = debs.found_in(folder)
     if not {"duet", "duet-virtd"} <= set(found):
         raise LabError(f"{folder} lacks the packages duet and duet-virtd; tools/package makes them")
@@ -29,14 +29,14 @@ def of_packages(folder: str, scratch: Path) -> Software:
 
 
 def of_build(folder: str, scratch: Path) -> Software:
-    """Packs what is compiled there."""
+    """Packages the build in `folder`."""
     if not Path(folder, "CMakeCache.txt").exists():
         raise LabError(f"{folder} is no build directory; run tools/package, or name another with --build")
     return of_packages(os.path.dirname(debs.make(folder).files["duet"]), scratch)
 
 
 def of_release(release: released.Release, scratch: Path) -> Software:
-    """With that release's cluster.sh scripts, because today's may use what it lacks."""
+    """Uses a release's packages and its own cluster.sh scripts, because the current scripts may need newer features."""
     packages, files = released.packages(release), example.files()
     for target in (f"{example.IN_NODE}/cluster.sh", f"{example.DATABASE_IN_NODE}/cluster.sh"):
         source, mode = files[target]

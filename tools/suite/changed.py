@@ -39,7 +39,7 @@ def _programs(root: Path, path: str) -> list[str]:
 
 
 def select(root: Path, paths: Iterable[str]) -> Selection:
-    """The tests of these files, given from the top of the tree."""
+    """Selects the tests for `paths`, which are relative to the top of the tree."""
     programs = {path: _programs(root, path) for path in paths}
     return Selection(sorted({name for names in programs.values() for name in names}),
                      any(path.startswith(_SIMULATED) for path in programs),

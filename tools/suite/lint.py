@@ -34,7 +34,7 @@ class Verdict(NamedTuple):
 
 
 def language(path: Path) -> str | None:
-    """By the end of the name, or else by the first line."""
+    """The file's language, from its suffix or else from its shebang line."""
     if path.suffix in _SUFFIXES:
         return _SUFFIXES[path.suffix]
     with path.open("rb") as content:
@@ -43,14 +43,14 @@ def language(path: Path) -> str | None:
 
 
 def unlinted() -> dict[str, str]:
-    """{path of a source of the first release: its path in that release}. A list and not a question to git: a shallow
-    clone lacks that commit."""
+    """{path of a source of the first release: its path in that release}. Read from a file, because a shallow
+    clone lacks that release's commit."""
     lines = (HERE / "unlinted.txt").read_text(encoding="utf-8").splitlines()
     return {line.split()[0]: line.split()[-1] for line in lines if not line.startswith("#")}
 
 
 def new_sources(root: Path) -> dict[str, str]:
-    """{path from the top of the tree: language}, committed or not."""
+    """Maps each source to lint, committed or not, to its language. Paths are relative to the top of the tree."""
     exempt, found = unlinted(), {}
     generated = {root / name for name in (".git", ".cache", "build", "debian/tmp", "debian/duet", "debian/duet-virtd",
                                           "debian/.debhelper")}
@@ -113,7 +113,7 @@ def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, c
         for finding in re.split(r"^(?=\S+: error: )", output, flags=re.MULTILINE):
             if match := re.match(rf"\S*/({names}):\d+:\d+: error: ", finding):
                 found[match.group(1)] += finding
-        if not any(found.values()):  # a failure that names none of the files is that of all
+        if not any(found.values()):  # a failure that names no file counts against every file
             found = dict.fromkeys(paths, output)
         verdicts = [Verdict("clang-tidy", *item) for item in found.items()]
     if not any(verdict.findings for verdict in verdicts):
@@ -123,12 +123,12 @@ def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, c
 
 
 def _top_folder(path: str) -> str:
-    """Such as core, or its mirror tests/unit/core."""
+    """The top-level directory of a path, such as core, or its mirror tests/unit/core."""
     return "/".join(Path(path).parent.parts[:3 if path.startswith("tests/unit/") else 1])
 
 
 def _translation_units(root: Path, paths: list[str], folder_of: Callable[[str], str]) -> list[list[str]]:
-    """The files of each folder together, but each main() alone; the largest first."""
+    """Groups the files by directory, the largest group first. A file with a main() gets a group of its own."""
     units: dict[str, list[str]] = {}
     for path in paths:
         is_program = b"\nint main(" in (root / path).read_bytes()
@@ -151,7 +151,7 @@ def _run_all(name: str, jobs: Sequence[Callable[[], list[Verdict]]]) -> list[Ver
 def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
     """Runs each linter on the new files of its language. `options` are those of the C++ compiler."""
     settings = str(CONFIGURATION / "setup.cfg")
-    # Debian's programs by their paths: another version on the PATH would have other findings.
+    # Absolute paths select Debian's programs, because another version on the PATH would have other findings.
     commands = {"flake8": ["/usr/bin/flake8", "--config", settings],
                 "mypy": ["/usr/bin/mypy", "--config-file", settings],
                 "shellcheck": ["/usr/bin/shellcheck", "--format=gcc", "--external-sources"]}

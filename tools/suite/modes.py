@@ -16,22 +16,22 @@ from .passes import Passes
 
 QUICK_SEEDS = 100
 CHANGED_SEEDS = 20
-PAIRS = 3000  # of the pairs of faults; any slice of them has all kinds
+PAIRS = 3000  # how many pairs of faults to run; any slice of the pairs has all kinds
 SANITIZED_SEEDS = 5
-SANITIZED_STORMS = 25  # as many faults as a seed, at a fifth of its cost there
-# Pacemaker's root has no library of a sanitizer; the others judge speed and memory, which are the sanitizer's then.
+SANITIZED_STORMS = 25  # a storm has as many faults as a seed, at a fifth of the cost under sanitizers
+# Pacemaker's root has no sanitizer library. The other tests measure speed and memory, which a sanitizer distorts.
 NOT_SANITIZED = r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_not_closed)$"
-FRESH_SEEDS = 200  # at least: two canaries
+FRESH_SEEDS = 200  # a minimum, enough for two canaries
 FULL_SEEDS_SECONDS = 60
 SEEDS_ALONE_SECONDS = 300
 CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones": ["--clones"],
                                    "clone storms": ["--clones", "--storm"]}
-CAMPAIGN_SECONDS = 450  # of each
-LABS = 4  # of `full`; together they keep two cores busy
+CAMPAIGN_SECONDS = 450  # per campaign
+LABS = 4  # parallel labs in `full`; together they keep two cores busy
 BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"
-NODE_ROOT = "nodes' file system"  # corosync of the integration tests comes from there, too
+NODE_ROOT = "nodes' file system"  # also supplies corosync for the integration tests
 
 
 class Part(NamedTuple):
@@ -44,7 +44,7 @@ class Part(NamedTuple):
 
 
 class Stage(NamedTuple):
-    """Two rows of parts that run at the same time. Tests of real nodes mostly wait, so what only computes runs
+    """Two rows of parts that run at the same time. Tests of real nodes mostly wait, so CPU-bound parts run
     `beside` them, on the processor time that they leave. One of `parts` can need one of `beside`, and then waits for
     it. Cores idle at the end of a stage, so there are few stages."""
     parts: Sequence[Part]
@@ -179,7 +179,7 @@ def _release(passes: Passes) -> list[Stage]:
     computing = [  # first the builds that the other row needs
         *_RELEASES,
         _DEBIAN_13_BUILD,
-        _build(sanitized, "asan"),  # this is the second compiler, too
+        _build(sanitized, "asan"),  # also covers the second compiler
         _build(threads, "tsan", parts.THREADED),
         _build("build file by file", "dev", ["duet-sim"]),  # a batch hides a missing #include
         *_OLD_TOOLS,
@@ -230,7 +230,7 @@ def _changed(_: Passes) -> list[Stage]:
 
 
 _COMPILE = ("build", "presets", "test")
-# The integration tests speak with the original fence agent and its daemon, so `quick` needs those of the lab, too.
+# The integration tests use the original fence agent and its daemon, so `quick` needs the lab's packages, too.
 _EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
 MODES = {
     "gate": Mode(_gate, _EVERYTHING, True),

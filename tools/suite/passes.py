@@ -31,13 +31,13 @@ def _checkout(root: Path) -> Optional[dict[str, str]]:
 
 
 def _surroundings() -> list[str]:
-    """The variables choose another fence agent, another fence host or stricter limits."""
+    """The installed packages and DUET_* variables, which select a fence agent, a fence host or stricter limits."""
     installed = subprocess.run(["dpkg-query", "--show"], capture_output=True, text=True, check=False).stdout
     return [installed, *sorted(f"{name}={value}" for name, value in os.environ.items() if name.startswith("DUET_"))]
 
 
 class Passes:
-    """With `recalls` false, everything runs and its pass is only recorded."""
+    """The record of passed tests. With `recalls` false, every test runs and passes are only recorded."""
 
     def __init__(self, root: Path, recalls: bool) -> None:
         self._root, self._recalls = root, recalls
@@ -56,7 +56,7 @@ class Passes:
             return Count(passed)
         path.unlink(missing_ok=True)
         count = tests()
-        # After an edit during the run, nobody knows which version has passed.
+        # Record no pass if files were edited during the run, because it is unknown which version was tested.
         if count.passed and not count.failed and self._digest(_checkout(self._root) or {}, end_to_end_file) == digest:
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(json.dumps({digest: count.passed}), encoding="ascii")

@@ -12,11 +12,11 @@ from .parts import Count, show_failure
 from .passes import Passes
 
 _FAILURES = re.compile(r"^FAIL  (.*(?:\n      .*)*)", re.MULTILINE)
-_FILE_SECONDS = {"vm": 10800, "long": 10800}  # of one file; they only end a hang
+_FILE_SECONDS = {"vm": 10800, "long": 10800}  # timeouts per file, only meant to end a hang
 
 
 def soak(preset: str) -> Count:
-    """The fixed schedule of tools/soak; each round is a test."""
+    """Runs the fixed schedule of tools/soak; each round counts as a test."""
     ended = command.run("soak", [os.path.join(ROOT, "tools/soak"), "--build", os.path.join(ROOT, "build", preset),
                                  "--schedule", os.path.join(ROOT, "tools/soaking/short.schedule"), "--keep-going",
                                  "--id", "soaktest", "--output", os.path.join(command.LOGS, "soak")], 1800)
@@ -38,7 +38,7 @@ def rpms_on_nodes() -> Count:
 
 
 def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> Count:
-    """Real nodes, with the packages of a preset's build. So many labs each take the next file of tests."""
+    """Runs the end-to-end tests with the packages of a preset's build, one file at a time in each of `labs` labs."""
     runner = [*_runner(preset), "--part", part]
     listed = command.run(f"{name} list", [*runner, "--list"], 60)
     if not listed.ok:
@@ -70,7 +70,7 @@ def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> 
 
 
 def _run_file(name: str, argv: list[str], seconds: int) -> Count:
-    """The runner prints PASS and FAIL lines and its own sum."""
+    """Runs one test file, and reads the result from the runner's FAIL lines and its total."""
     ended = command.run(name, argv, seconds)
     sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
     causes = _FAILURES.findall(ended.output)

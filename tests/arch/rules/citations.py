@@ -17,7 +17,7 @@ MUTANTS = "tests/sim/mutants.txt"
 
 _SUFFIXES = (".cpp", ".hpp", ".proto", ".py", ".sh", ".cmake", ".md", ".scd", ".txt", ".story", ".case", ".service",
              ".socket")
-# The examples of the rules cite what does not exist on purpose.
+# The rules' own examples contain broken citations on purpose.
 _EXEMPT = "tests/arch/rules/"
 
 # The lookbehind keeps compiler options (-O2) and parts of longer words, paths and base64 out.

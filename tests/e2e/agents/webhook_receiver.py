@@ -15,7 +15,7 @@ import sys
 
 
 def serve(connection):
-    """One request."""
+    """Handles one request."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain("server.pem")
     with context.wrap_socket(connection, server_side=True) as secure, secure.makefile("rb") as stream:
@@ -37,7 +37,7 @@ def serve(connection):
 
 
 def main():
-    """Until it is stopped."""
+    """Serves requests until the process is stopped."""
     os.chdir(sys.argv[1])
     with socket.create_server(("127.0.0.1", 8443)) as listener:
         while True:

@@ -36,7 +36,7 @@ EMULATION = """mc_setbmc 0x20
 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
 mc_enable 0x20
 """
-# A controller acknowledges an order at once and carries it out afterwards. It has standby power when its host has none.
+# A controller acknowledges a command first and executes it afterwards. It has standby power when its host has none.
 # A container that is suspended first ends at once, as at a power cut, and not by SIGTERM.
 CHASSIS = """#!/bin/sh
 lab() {{ virsh -q -c {uri} "$1" {domain}; }}
@@ -58,7 +58,7 @@ esac
 
 
 def _download(c, name, packages):
-    """The paths of the packages' files, in a new directory of the lab."""
+    """Downloads the packages into a directory of the lab and returns their paths."""
     directory = os.path.join(c.lab.settings.data, name)
     os.makedirs(directory, exist_ok=True)
     procs.run(["apt-get", "download", *packages], cwd=directory, timeout=180)
@@ -66,7 +66,7 @@ def _download(c, name, packages):
 
 
 def install_agents(c):
-    """Unpacks fence-agents, and what fence_ipmilan needs, and the password on both nodes."""
+    """Installs fence-agents, the dependencies of fence_ipmilan and the password file on both nodes."""
     for package in _download(c, "fence-agents", FOR_NODES):
         archive = procs.run(["dpkg-deb", "--fsys-tarfile", package], text=False).stdout
         for node in c.nodes.values():
@@ -78,7 +78,7 @@ def install_agents(c):
 
 
 def parameters(name):
-    """The words of `stonith create` for a node's controller."""
+    """The arguments of `stonith create` for a node's controller."""
     return [f"ip={HOST_IP}", f"ipport={PORTS[name]}", "lanplus=1", "cipher=3", f"username={USER}",
             f"password=@{PASSWORD_FILE}"]
 
@@ -94,7 +94,7 @@ def orders(c, name):
 
 
 def behave(c, name, seconds, fails_once=False):
-    """From now on the controller needs so long to power its node off; with `fails_once` it refuses the next order."""
+    """Makes the controller take `seconds` for a power-off. With `fails_once`, it refuses the next power-off."""
     pathlib.Path(_path(c, name, "seconds")).write_text(str(seconds), encoding="ascii")
     fails = pathlib.Path(_path(c, name, "fails"))
     fails.unlink(missing_ok=True)
@@ -103,7 +103,7 @@ def behave(c, name, seconds, fails_once=False):
 
 
 def create_device(c, name, *more):
-    """The device ipmi-NODE for a node's controller."""
+    """Creates the fence device ipmi-NODE for a node's controller."""
     c.duet("server1", ["stonith", "create", f"ipmi-{name}", "fence_ipmilan", *parameters(name),
                        f"pcmk_host_list={name}", *more])
     c.devices += (f"ipmi-{name}",)
@@ -133,7 +133,7 @@ def _start(c, name, root):
 
 @contextlib.contextmanager
 def controllers(c):
-    """Both nodes' controllers run."""
+    """Runs both nodes' controllers during the block."""
     root = os.path.join(c.lab.settings.data, "openipmi")
     for package in _download(c, "openipmi", FOR_HOST):
         procs.run(["dpkg-deb", "-x", package, root])

@@ -20,7 +20,7 @@ FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--d
 
 
 class Browser:
-    """with Browser(lab) as browser: ... Its processes end with the lab at the latest."""
+    """A browser session, used as a context manager. Its processes end with the lab at the latest."""
 
     def __init__(self, lab):
         self.lab, self.driver, self.session = lab, None, ""
@@ -34,7 +34,7 @@ class Browser:
                                   os.path.join(settings.logs, "chromedriver.log"),
                                   env=dict(os.environ, HOME=settings.data, TMPDIR=settings.run))
         procs.wait_until(self._ready, 60, "chromedriver answers", 0.2)
-        flags = FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else [])  # its sandbox refuses root
+        flags = FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else [])  # Chromium's sandbox does not run as root
         wanted = {"goog:chromeOptions": {"binary": programs[0], "args": flags}, "goog:loggingPrefs": {"browser": "ALL"}}
         self.session = "/session/" + self._call("/session", {"capabilities": {"alwaysMatch": wanted}})["sessionId"]
         return self
@@ -68,7 +68,7 @@ class Browser:
         self._call("/url", {"url": address})
 
     def script(self, code, *arguments):
-        """What a function with this body returns in the page."""
+        """Runs `code` as a function body in the page and returns its result."""
         return self._call("/execute/sync", {"script": code, "args": arguments})
 
     def text(self, selector):
@@ -77,18 +77,18 @@ class Browser:
                            "return found?.checkVisibility() ? found.innerText : ''", selector)
 
     def press(self, key):
-        """One key of the keyboard."""
+        """Presses and releases one key."""
         strokes = [{"type": "keyDown", "value": key}, {"type": "keyUp", "value": key}]
         self._call("/actions", {"actions": [{"type": "key", "id": "keyboard", "actions": strokes}]})
 
     def emulate(self, width=1200, scheme="light"):
-        """The width of the screen, and the user's preference for light or dark."""
+        """Sets the screen width and the preferred colour scheme (light or dark)."""
         self._devtools("Emulation.setDeviceMetricsOverride", width=width, height=600, deviceScaleFactor=1,
                        mobile=width < 600)
         self._devtools("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
 
     def screenshot(self, name):
-        """The whole page, as build/screenshots/NAME.png."""
+        """Saves the whole page as build/screenshots/NAME.png."""
         width, height = self.script("return [innerWidth, document.documentElement.scrollHeight]")
         picture = self._devtools("Page.captureScreenshot", captureBeyondViewport=True,
                                  clip={"x": 0, "y": 0, "width": width, "height": height, "scale": 1})
@@ -97,5 +97,5 @@ class Browser:
             out.write(base64.b64decode(picture["data"]))
 
     def errors(self):
-        """What the console has shown as an error since the last call: scripts, the security policy, the network."""
+        """The console's errors since the last call, from scripts, the security policy and the network."""
         return [entry["message"] for entry in self._call("/se/log", {"type": "browser"}) if entry["level"] == "SEVERE"]

@@ -11,14 +11,14 @@ ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"}
 
 
 class HostDaemon:
-    """`host` are the settings of its host. The shell script `command` ends by becoming the program `name`."""
+    """`host` holds the settings of the daemon's host. The shell script `command` must finally exec `name`."""
 
     def __init__(self, c, host, recipe, name, command):
         self.journal, self.host, self.recipe, self.name, self.command = c.journal, host, recipe, name, command
         self.process = host.process(name)
 
     def launch(self, ready):
-        """Starts it, and waits until the script `ready` succeeds there."""
+        """Starts the daemon, and waits until the script `ready` succeeds in its root and network."""
         base = os.path.join(self.host.host_data, self.name)
         script = ["set -e", "mount --make-rprivate /",
                   overlay.prepare([rootfs.ensure(self.recipe)[0]], base),
@@ -28,7 +28,7 @@ class HostDaemon:
                             os.path.join(self.host.logs, self.process + ".log"), env=ENVIRONMENT)
         self.journal.add_process(child.pid, self.process)
         hypervisor.favour_process(self.host, child.pid)
-        # Until it has that name, it may still have the root and the network of this machine.
+        # Until the child has executed the daemon, it may still have the root and the network of this machine.
         procs.wait_until(lambda: procs.comm(child.pid) == self.name and self.run(ready, check=False).returncode == 0,
                          60, self.name, 0.2)
 
@@ -40,7 +40,7 @@ class HostDaemon:
         procs.wait_until(lambda: not self.is_running(), 5, f"{self.name} ended")
 
     def run(self, script, check=True, **variables):
-        """A shell script in the daemon's root and network."""
+        """Runs a shell script in the daemon's root and network."""
         pid, _ = self.journal.last_process(self.process)
         return procs.run(["nsenter", "-t", str(pid), "-m", "-n", "-r", "-W/", "sh", "-c", script], check=check,
                          env=ENVIRONMENT | variables)

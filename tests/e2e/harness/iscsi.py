@@ -19,5 +19,5 @@ class Target(HostDaemon):
 
 
 def targets(c):
-    """Those of hv1, hv4 and the third machine."""
+    """The iSCSI targets of hv1, hv4 and the third machine."""
     return [Target(c, host) for host in (*c.lab.settings.hosts(), c.lab.settings)]

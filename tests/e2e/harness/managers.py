@@ -19,7 +19,7 @@ def _of_kind(statements, kind):
 
 
 def _feed(node, argv, text):
-    """Runs a command in the node with this on its standard input."""
+    """Runs a command in the node with `text` on its standard input."""
     return node.run(argv, stdin=None, input=text)
 
 
@@ -60,14 +60,14 @@ class Duet:
         if not status or status["fencing"]["pending"]:
             return False
         online = all(self.cluster.is_online(name, status=status) for name in self.lab.nodes)
-        # 1: nothing is under way, but a resource is blocked.
+        # Exit code 1 means that nothing is under way, but a resource is blocked.
         return online and self.cluster.duet(SECOND, "status wait 2", check=False).returncode in (0, 1)
 
     def rejoin(self):
-        """Duet starts at boot."""
+        """Does nothing, because Duet starts at boot."""
 
     def report(self):
-        """What explains a failure of the test."""
+        """Diagnostic output for a failed test."""
         return self.cluster.text_status(SECOND)
 
     def clean_up(self):
@@ -76,7 +76,7 @@ class Duet:
 
 
 def _add(parent, tag, identifier, **attributes):
-    """A new element of the CIB; its attributes have `-` for `_`."""
+    """Adds an element to the CIB. Each `_` in an attribute name becomes `-`."""
     return ElementTree.SubElement(parent, tag, {name.replace("_", "-"): value for name, value in attributes.items()},
                                   id=identifier)
 
@@ -110,7 +110,7 @@ def _add_constraints(section, statements):
     _add(section, "rsc_location", "vmfence-place", rsc="vmfence", node=SECOND, score="INFINITY")
     for item in _of_kind(statements, Location):
         _add(section, "rsc_location", item.key(), rsc=item.id, node=item.node, score=item.score)
-    for item in _of_kind(statements, Move):  # the constraint by which `pcs resource move` does it
+    for item in _of_kind(statements, Move):  # the constraint that `pcs resource move` creates
         _add(section, "rsc_location", f"cli-prefer-{item.id}", rsc=item.id, node=item.node, score="INFINITY",
              role="Started")
     for item in _of_kind(statements, Colocation):
@@ -123,7 +123,7 @@ class Pacemaker:
     """Debian's Pacemaker in a lab of its own, with the original fence_xvm and fence_virtd."""
 
     name = "Pacemaker"
-    # Pacemaker must not hold back operations that are due, or the load would look like an order.
+    # Pacemaker must not throttle operations, or a delay under load would look like an ordering constraint.
     PROPERTIES = {"node-action-limit": "500", "load-threshold": "0%"}
 
     def __init__(self, lab, journal):
@@ -165,7 +165,7 @@ class Pacemaker:
         self.lab.node(FIRST).run(["systemctl", "start", "pacemaker"])
 
     def report(self):
-        """What explains a failure of the test."""
+        """Diagnostic output for a failed test."""
         log = "journalctl -b -q -n 40 -u pacemaker -u corosync"
         return "\n".join([self._ask("crm_mon", "-1"), *(node.sh(log, check=False) for node in self.lab.nodes.values())])
 

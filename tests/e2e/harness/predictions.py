@@ -23,7 +23,7 @@ class Scheduler:
         self.folder, self.root = Path(folder), rootfs.ensure("pacemaker")[0]
 
     def run(self, cib, *options):
-        """(its answer, the CIB afterwards)"""
+        """Runs crm_simulate and returns (its output, the resulting CIB)."""
         (self.folder / "in.xml").write_bytes(cib)
         script = 'mount --bind "$1" "$0/tmp" && shift && exec chroot "$0" /usr/sbin/crm_simulate "$@"'
         done = subprocess.run(["unshare", "--mount", "--net", "sh", "-c", script, self.root, self.folder,
@@ -41,7 +41,7 @@ class Scheduler:
         return self.run(ElementTree.tostring(cib.root), *faults)[1] if faults else ElementTree.tostring(cib.root)
 
     def facts(self, cib):
-        """After as many transitions as it takes."""
+        """The facts that crm_simulate predicts, over as many transitions as the cluster needs to settle."""
         found = set()
         for _ in range(MOST_TRANSITIONS):
             answer, cib = self.run(cib, "--simulate")
@@ -60,7 +60,7 @@ class Scheduler:
 
 
 def duets_facts(program, path):
-    """Those of the file."""
+    """The facts that `duet simulate` predicts for the CIB file at `path`."""
     done = subprocess.run([program, "simulate", "--cib", path, "--output-format=json"], capture_output=True, text=True,
                           timeout=60, check=False)
     expect(done.stdout, done.stderr)
@@ -72,8 +72,8 @@ def duets_facts(program, path):
 
 
 def difference(theirs, ours):
-    """The facts of Pacemaker alone with "-", those of Duet alone with "+". Whether a failed resource that nobody stops
-    still runs is not known, so either answer is right."""
+    """Lists facts that only Pacemaker has with "-", and facts that only Duet has with "+". A failed resource that is
+    never stopped may or may not still run, so either answer is accepted."""
     open_places = {fact.split()[0] for fact in theirs if fact.endswith(" failed")}
     return ", ".join(("-" if fact in theirs else "+") + fact
                      for fact in sorted(theirs ^ ours) if fact.split()[0] not in open_places)

@@ -16,7 +16,7 @@ class RandomCib:
     def __init__(self, seed):
         self.random = random.Random(seed)
         self.ids = (f"e{number}" for number in itertools.count())
-        # No two sums of these are equal, so no placement is a tie.
+        # Sums of distinct powers of two are never equal, so no placement is a tie.
         self.scores = self.random.sample([2 ** power for power in range(2, 18)], 16)
         self.root = ElementTree.Element("cib", {"validate-with": "pacemaker-3.9", "admin_epoch": "0", "epoch": "1",
                                                 "num_updates": "0", "have-quorum": "1", "dc-uuid": "1",
@@ -119,7 +119,7 @@ class RandomCib:
         self._add("constraints", "rsc_location", node=self._one(*NODES), score="-INFINITY", **which)
 
     def _set_of_template(self):
-        """Only among resources that no other constraint ties, for a circle means nothing."""
+        """Adds a constraint on a template, unless orders or colocations exist: a cycle has no defined result."""
         others = [name for name in self.tops
                   if self._find(name).tag != "clone" and not self._find(name).get("template")]
         if not others or any(one.tag != "rsc_location" for one in self._find("constraints")):
@@ -164,7 +164,7 @@ class RandomCib:
         results = [f"{monitor}={self._one(1, 1, 7, 7, 5, 6)}"]
         if self._chance(0.2):
             results += [f"{resource}_stop_0@{node}=0", f"{resource}_start_0@{node}={self._one(0, 0, 1)}"]
-        elif self._chance(0.4):  # its other monitor succeeds afterwards
+        elif self._chance(0.4):  # the resource's other monitor succeeds afterwards
             results += [f"{other}=0" for other in monitors
                         if other != monitor and other.startswith(f"{resource}_") and other.endswith(node)]
         return [f"--op-inject={result}" for result in results]

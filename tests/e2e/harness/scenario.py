@@ -13,7 +13,7 @@ class Statement:
     names = ("id",)  # the fields that name resources
 
     def within(self, prefix):
-        """The same about the resources of one scenario among many."""
+        """A copy with `prefix` before each resource name, so that scenarios can run side by side."""
         return replace(self, **{name: prefix + getattr(self, name) for name in self.names})
 
     def key(self):
@@ -53,7 +53,7 @@ class Location(Statement):
 
 @dataclass(frozen=True)
 class Colocation(Statement):
-    """`id` with `other`."""
+    """A colocation of `id` with `other`."""
     id: str
     other: str
     score: str = "INFINITY"
@@ -62,7 +62,7 @@ class Colocation(Statement):
 
 @dataclass(frozen=True)
 class Order(Statement):
-    """`first_action` `first` then `then_action` `then`."""
+    """An ordering constraint: `first_action` of `first` precedes `then_action` of `then`."""
     first_action: str
     first: str
     then_action: str
@@ -81,7 +81,7 @@ class Move(Statement):
 
 @dataclass(frozen=True)
 class Fault(Statement):
-    """On FIRST, the action exits with `code`; `works`: after doing its work. A reboot ends every fault."""
+    """On FIRST, the action exits with `code`, after doing its work if `works` is set. A reboot ends every fault."""
     id: str
     action: str
     code: int

@@ -21,11 +21,11 @@ AGENT = "/usr/lib/ocf/resource.d/labtest/Actor"
 MONITOR_INTERVAL = 1  # seconds
 QUIET = 1.5  # seconds without a new operation, after which the manager has begun all that it can
 PATIENCE = 100  # seconds for one round
-MOST_STEPS = 30  # of one round; more are a loop
+MOST_STEPS = 30  # per round; more steps indicate a loop
 
 
 class Stage:
-    """One pair under one of managers.py."""
+    """One pair of nodes under a cluster manager from managers.py."""
 
     def __init__(self, manager):
         self.manager, self.nodes = manager, manager.lab.nodes
@@ -63,7 +63,7 @@ class Stage:
         for name, boot in self._boots().items():
             try:
                 files = os.listdir(f"/proc/{boot[0]}/root/run/actor") if boot else []
-            except OSError:  # it is going down or coming up
+            except OSError:  # the node is shutting down or booting
                 continue
             found |= {(name, *file.split(".")[:-1]) for file in files if file.endswith(f".{suffix}")}
         return found
@@ -103,7 +103,7 @@ class Stage:
         while time.monotonic() < end and len(steps) < MOST_STEPS:
             time.sleep(0.02)
             begun = self._files("cue")
-            # After the look at the files: what is seen to have begun before a fencing really has.
+            # Read the boots after the files, so that no operation is wrongly placed before a fencing.
             fenced = {name for name, boot in self._boots().items() if name not in away and boot != boots[name]}
             if fenced:
                 steps += [waiting, {(name, None, "fence") for name in fenced}]
@@ -124,13 +124,13 @@ class Stage:
                 idle = False
             elif idle:
                 return steps
-            else:  # it may only be between two transitions
+            else:  # the manager may only be between two transitions
                 idle, due = True, time.monotonic() + QUIET
         raise Failure(f"{self.manager.name} does not come to rest: {_outcome('', steps, self._files('running'))}\n"
                       + self.manager.report())
 
     def _bring_back(self, fenced):
-        """Powers the fenced nodes on, once corosync has given them up and the manager has had time to react."""
+        """Powers the fenced nodes on, once corosync has dropped them and the manager has had time to react."""
         procs.wait_until(lambda: "Total votes:      1" in self.nodes[SECOND].sh("corosync-quorumtool -s", check=False),
                          PATIENCE, f"corosync on {SECOND} is alone", 0.2)
         time.sleep(QUIET)
@@ -140,13 +140,13 @@ class Stage:
         self.manager.rejoin()
 
     def _wait_idle(self):
-        """Twice, for a manager may not have seen a change yet."""
+        """Waits twice for the manager to be idle, because it may not have seen a change the first time."""
         for _ in range(2):
             time.sleep(0.2)
             procs.wait_until(self.manager.is_idle, PATIENCE, f"{self.manager.name} at rest", 0.2)
 
     def _strike(self):
-        """Leaves a pair without faults and resources."""
+        """Removes all faults and resources from the pair."""
         self._hold(False)
         for node in self.nodes.values():
             node.sh(f"rm -f /run/actor/*.fault; ! mountpoint -q {AGENT} || umount {AGENT}")
@@ -164,7 +164,7 @@ def _open_if_read(pipe):
 
 
 def _outcome(prefix, steps, running):
-    """What concerns the resources with this prefix. A fencing concerns all."""
+    """The outcome line for the resources with this prefix. Every fencing is included."""
     def words(node, resource, action=""):
         if resource is None:
             return f"{action} {node}"

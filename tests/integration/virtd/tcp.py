@@ -54,7 +54,7 @@ class OriginalLab(Lab):
 
 
 def ask(lab, code, *arguments, agents=None, key="key"):
-    """Both agents; the result of ours."""
+    """Runs both agents and returns the result of ours."""
     return host.expect(lab, code, "-T", HOST, *arguments, agents=agents, key=key)
 
 
@@ -129,7 +129,7 @@ def hashes_and_auth():
 
 
 def groups():
-    """They go by the peer of the connection."""
+    """Group rules apply to the peer address of the connection."""
     rules = 'groups { group { ip = "10.99.0.2"; uuid = "vm1"; } group { ip = "10.99.0.7"; uuid = "vm2"; } }'
     with TcpLab() as lab:
         lab.add_nodes(7, 2)

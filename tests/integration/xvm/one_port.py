@@ -29,10 +29,10 @@ def occupy(lab, seconds):
 
 
 def firewall(lab, agent):
-    """Alone, many at once, beside an agent that nobody answers, after another program, and with another ipport."""
+    """The agent works alone, in parallel, beside a stuck agent, after its port was busy, and with another ipport."""
     daemon = lab.daemon()
     stranger = occupy(lab, 600)
-    succeeds(lab.start(agent, *STATUS))  # without a firewall, a free port serves
+    succeeds(lab.start(agent, *STATUS))  # without a firewall, any free port works
     lab.stop(stranger)
     admit_only(lab, 1229)
     for action in ("off", "on", "reboot", "monitor", "list"):
@@ -58,7 +58,7 @@ def firewall(lab, agent):
 
 
 def stale_request(lab, pairs):
-    """A host that stood still finds the request of an agent that has given up, and a later agent on its port."""
+    """A stalled host resumes, and finds the request of an agent that has timed out and a later agent on its port."""
     daemon = lab.daemon()
     admit_only(lab, 1229)
     for earlier, later in pairs:
@@ -82,6 +82,6 @@ def stale_after_a_gap(lab, agent, stale, later):
     time.sleep(0.5)
     daemon.send_signal(signal.SIGCONT)
     succeeds(asking)
-    time.sleep(0.5)  # what is still queued finds no agent
+    time.sleep(0.5)  # so that the requests that are still queued find no agent
     assert lab.run(agent, "-t", "3", *STATUS).code == 0, "the stale request was carried out"
     assert lab.run(agent, "-o", "status", "-H", "vm2").code == (2 if later == "off" else 0), "a stale answer counted"

@@ -14,7 +14,7 @@ inline std::string pair_xml(const std::string& set, const std::string& name, con
   return "<" + set + "><nvpair name='" + name + "' value='" + value + "'/></" + set + ">";
 }
 
-/// With the nodes server1 and server4. `status` is the content of that section; without any there is none.
+/// A CIB with the nodes server1 and server4. `status` is the content of the status section, which is omitted if empty.
 inline std::string cib_of(const std::string& sections, const std::string& status = {}) {
   return "<cib have-quorum='1' execution-date='1000000'><configuration><nodes><node id='1' uname='server1'/>"
          "<node id='2' uname='server4'/></nodes>" +

@@ -33,7 +33,7 @@ struct FakeCluster : Cluster {
   }
   Instant now() override { return time = time + 1s; }
 
-  /// "EXIT-CODE:OUTPUT"
+  /// Runs the tool and returns "EXIT-CODE:OUTPUT".
   std::string run(const std::string& program, const std::vector<std::string>& arguments) {
     const Reply reply = run_tool({program, arguments, "db:1", "r0"}, *this);
     return std::to_string(reply.exit_code) + ":" + reply.out;

@@ -8,7 +8,7 @@
 
 namespace duet::test {
 
-/// The tutorial's fence device, without its resources.
+/// A pair with the tutorial's fence device and no resources.
 struct Fenced : Pair {
   Fenced() {
     meet();
@@ -22,7 +22,7 @@ struct Fenced : Pair {
     advance(1s);
   }
 
-  /// As an agent on that node does, for its own node.
+  /// Writes a transient attribute of node `id`, as an agent on that node would.
   void write(NodeId id, const std::string& name, std::optional<std::string> value, Duration delay = {}) {
     const AdminReply reply = act(id, WriteAttribute{{AttributeKind::transient, id, name}, std::move(value), delay});
     REQUIRE_FALSE(reply.error);
@@ -35,7 +35,7 @@ struct Fenced : Pair {
     }
   }
 
-  /// Without probes and notifications.
+  /// The node's operations, except probes and notifications.
   std::vector<std::string> changes_on(NodeId id) {
     std::vector<std::string> all = node(id).operations;
     std::erase_if(all, [](const std::string& one) { return one.starts_with("probe") || one.starts_with("notify"); });
@@ -59,7 +59,7 @@ struct Database : Fenced {
 
   void score(NodeId id, std::optional<std::string> value) { write(id, "master-db", std::move(value)); }
 
-  /// Promoted on n1, with a standby that may take over.
+  /// Promotes `db` on n1, with a standby on n4 that may take over.
   void serve() {
     score(n1, "1001");
     score(n4, "1000");
@@ -68,7 +68,7 @@ struct Database : Fenced {
     forget_operations();
   }
 
-  /// Fails the test if both are promoted.
+  /// The node on which `db` is promoted. Fails the test if it is promoted on both.
   std::optional<NodeId> promoted_on() {
     const bool first = node(n1).promoted.contains("db");
     const bool second = node(n4).promoted.contains("db");

@@ -138,7 +138,7 @@ TEST_CASE("mistakes: a new resource that can be neither probed nor stopped is bl
   CHECK(is_blocked(pair, "mail"));
   CHECK(pair.runs_on("haproxy") == pair.active);
   CHECK(std::ranges::count(pair.node(n1).operations, "stop mail") == 1);
-  // Neither an attempt to repair it nor giving it up costs a node.
+  // Neither an attempt to repair the resource nor its deletion gets a node fenced.
   REQUIRE_FALSE(pair.edit(n1, {UpdateResource{"mail", {{"state", "/run/mail"}}, {}, {}}}).error);
   pair.advance(60s);
   REQUIRE_FALSE(pair.act(n1, CleanupResource{}).error);

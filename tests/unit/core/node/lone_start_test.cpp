@@ -13,7 +13,7 @@ struct LoneBoot : Serving {
   void set(const char* name, const char* value) {
     REQUIRE_FALSE(edit(n1, {SetAttributes{AttributeScope::properties, {{name, value}}}}).error);
   }
-  /// server1 boots behind a cut. True if it has asked for quorum, which it then has.
+  /// Boots server1 cut off from its peer. Returns whether it asked for quorum, which is then granted.
   bool boot_alone() {
     run();
     node(n4).up = false;
@@ -45,7 +45,7 @@ TEST_CASE("lone start: after the wait the peer is fenced and stays off", "[node]
   LoneBoot pair;
   pair.set("lone-start", "true");
   REQUIRE(pair.boot_alone());
-  CHECK(pair.node(n1).wait_cancellations == 2);  // the first had no effect
+  CHECK(pair.node(n1).wait_cancellations == 2);  // the first cancellation had no effect
   pair.advance(119s);
   CHECK(pair.node(n1).core->startup_wait(pair.now).value().next_try_ms == 1000);
   CHECK(pair.powered_off.empty());

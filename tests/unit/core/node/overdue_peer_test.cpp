@@ -63,7 +63,7 @@ TEST_CASE("overdue peer: an off that arrives after the peer has spoken again is 
   REQUIRE(pair.calls("status") == 1);
   pair.wire_cut = false;
   pair.advance(1500ms);
-  pair.powered_off.insert(pair.active);  // as a wrong host map has it
+  pair.powered_off.insert(pair.active);  // as a device with a wrong host map would report
   pair.answer_fencing();
   pair.advance(1s);
   CHECK(pair.calls("off") == 0);

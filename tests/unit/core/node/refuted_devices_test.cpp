@@ -9,7 +9,7 @@ namespace duet::test {
 
 namespace {
 
-/// The first device says "off" of every machine, and powers none off.
+/// The first device reports every machine as off, and powers none off.
 struct FalseOff : Serving {
   explicit FalseOff(const std::string& agent, Attributes parameters = {}, const char* priority = "1") {
     device_answers = [this](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
@@ -27,7 +27,7 @@ struct FalseOff : Serving {
   bool called(const std::string& action) {
     return std::ranges::any_of(node(other).fence_calls, [&](const auto& call) { return call.starts_with(action); });
   }
-  /// The active node stands still for less than the token timeout.
+  /// Stalls the active node for less than the token timeout.
   void pause() {
     node(other).fence_calls.clear();
     node(active).up = false;

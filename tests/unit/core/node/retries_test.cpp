@@ -26,13 +26,13 @@ std::ptrdiff_t crash_for(Pair& pair, const std::vector<NodeId>& nodes, Duration 
   return starts;
 }
 
-/// haproxy has a check, which passes on the nodes that are not `silent`.
+/// A pair whose haproxy has a service check. The test supplies the check's results.
 struct CheckedPair : Serving {
   CheckedPair() { set_meta("check-url", "http://localhost/"); }
   void set_meta(const std::string& name, const std::string& value) {
     REQUIRE_FALSE(edit(n1, {UpdateResource{"haproxy", {}, {{name, value}}, {}}}).error);
   }
-  /// An executor that has begun to report must keep doing so. Without a verdict the check has none.
+  /// Reports `verdict` (nullopt: no result yet) every second, because an executor that has reported must keep doing so.
   void report_for(Duration length, NodeId id, const std::optional<std::string>& verdict) {
     reports[id].checks = verdict ? std::vector<ServiceNote>{{"haproxy", *verdict}} : std::vector<ServiceNote>{};
     for (Duration spent{0}; spent < length; spent += 1s) {
@@ -40,7 +40,7 @@ struct CheckedPair : Serving {
       advance(1s);
     }
   }
-  /// The check fails a minute after the start, which is no quick failure.
+  /// Fails the check a minute after the start, too late to count as a quick failure.
   void stay_silent() {
     const NodeId id = runs_on("haproxy").value();
     report_for(60s, id, "refused");

@@ -46,7 +46,7 @@ struct Rig : node::Parts {
   void pass(Duration time) { services.step.begin(now() + time, {}); }
   ResourceOnNode& on(NodeId node) { return state.resources["R"].on[node]; }
 
-  /// These take all commands so far, and return those of one kind.
+  /// These functions consume all commands so far, and return those of one kind.
   template <class Kind>
   std::vector<Kind> commands() {
     std::vector<Kind> found;
@@ -71,7 +71,7 @@ struct Rig : node::Parts {
     }
     return found;
   }
-  /// A tick of this node is sent and delivered.
+  /// Sends a heartbeat of this node and delivers it back.
   void prove_fresh() {
     base.heartbeat.send_now();
     base.heartbeat.poll();

@@ -265,7 +265,7 @@ TEST_CASE("roles: the role does not return to a node that could not be promoted,
   pair.score(n4, "1000");
   pair.advance(120s);
   REQUIRE(pair.promoted_on() == n4);
-  pair.node(n1).running["db"] = false;  // a failure as a replica changes nothing about that
+  pair.node(n1).running["db"] = false;  // a failure as a replica does not bring the role back either
   pair.advance(30s);
   CHECK(std::ranges::count(pair.changes_on(n4), "demote db") == 0);
   pair.node(n1).always_exit.clear();

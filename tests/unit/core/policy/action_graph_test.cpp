@@ -9,7 +9,7 @@
 
 namespace {
 
-/// "stop A <- stop B": the first waits for the second.
+/// The graph's edges as text. "stop A <- stop B" means that the first step waits for the second.
 std::vector<std::string> graph_edges(const std::string& text) {
   const duet::test::Scene scene{text};
   const auto placed = duet::policy::place_all(scene.facts);

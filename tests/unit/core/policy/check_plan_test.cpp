@@ -14,7 +14,7 @@ using namespace duet::test;
 
 namespace {
 
-/// The first fault of the plan for `common` and `planned_with`, in a cluster with `common` and `judged_with`.
+/// Plans for `common` + `planned_with`, checks the plan against `common` + `judged_with`, and returns the first fault.
 std::string fault_of(const std::string& common, const std::string& planned_with, const std::string& judged_with) {
   const Scene truth{common + judged_with};
   const auto faults = plancheck::check_plan(truth.picture, Scene{common + planned_with}.plan());

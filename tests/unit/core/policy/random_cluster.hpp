@@ -11,7 +11,7 @@
 
 namespace duet::test {
 
-/// Writes a case as text (tests/golden/policy/README.md). Validation refuses some, for a cycle of constraints.
+/// Writes a case as text (tests/golden/policy/README.md). Some cases fail validation because of a constraint cycle.
 class RandomCluster {
  public:
   explicit RandomCluster(std::uint64_t seed) : random_{seed} {
@@ -30,7 +30,7 @@ class RandomCluster {
   }
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  /// Something may have to wait for an administrator or for a node.
+  /// Whether a resource may have to wait for an administrator or for a node.
   [[nodiscard]] bool has_trouble() const { return has_trouble_; }
 
  private:

@@ -10,7 +10,7 @@
 
 namespace duet::test {
 
-/// All bytes of its UUID are `mark`.
+/// The contents of an sbd disk. Every byte of its UUID is `mark`.
 inline std::string sbd_disk_bytes(char mark, const std::vector<sbd::Slot>& slots, char watchdog_s = 5,
                                   char msgwait_s = 10) {
   std::string bytes(sbd::disk_front, '\0');

@@ -19,7 +19,7 @@ ConfEntry pair_with_totem(const std::string& options) {
       .value();
 }
 
-/// Each step only adds or only deletes links, and changes none.
+/// Returns the reload steps, and checks that each only adds or only deletes links, and changes none.
 std::vector<ConfEntry> checked_steps(ConfEntry now, const ConfEntry& after) {
   auto steps = reload_steps(now, after).value();
   for (const ConfEntry& next : steps) {

@@ -8,7 +8,7 @@ namespace duet::state_test {
 
 namespace {
 
-/// R runs on n1, and an operation of it has been ordered there unless it is a monitor.
+/// Builds a result for R, which runs on n1. Unless the action is a monitor, it is recorded as dispatched there.
 OpResult result_on(Joined& pair, Action action, OpStatus status, std::int32_t exit_code) {
   ResourceOnNode& on = pair.on(n1);
   OpResult result;

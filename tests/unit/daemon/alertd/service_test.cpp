@@ -36,7 +36,7 @@ TEST_CASE("service: what is queued or happens while it is stopped is delivered l
 
   service = start();
   REQUIRE(stored("meanwhile on server1"));
-  rig.start_runner();  // only now: the service would wait for its check in the loop that the runner shares here
+  rig.start_runner();  // not earlier: the service's check would block the loop that it shares with the runner
   REQUIRE(stored(R"("waiting":[])"));
   CHECK(rig.file("log") == "queued\nmeanwhile\n");
 

@@ -15,7 +15,7 @@ struct Told {
   std::vector<ClusterEvent> events;
   std::int64_t unix_ms = 1'795'356'286'120;
 
-  /// It follows from the event before it, unless that is of another story.
+  /// Adds an event. If `follows` is set, its cause is the previous event.
   const ClusterEvent& add(EventKind kind, NodeId node, const std::string& subject, const EventFacts& facts,
                           bool follows = true) {
     const std::uint64_t last = events.empty() ? 0 : events.back().number;
@@ -32,7 +32,7 @@ struct Told {
     events.back().step = EventStep::to_be_fenced;
     add(EventKind::fencing, node, "vmfence", {EventAction::fence, EventResult::ok});
   }
-  /// server4 takes over.
+  /// Adds the events of a failover from server1 to server4.
   void failover() {
     add(EventKind::node, server1, "", {EventAction::power, EventResult::lost, "crashed, reported by its host"}, false);
     add(EventKind::node, server1, "", {EventAction::membership, EventResult::lost});

@@ -130,7 +130,7 @@ TEST_CASE("tracker: after a restart it continues where it was, also if numbers a
   node.told.start(server1, "first");
   node.run(1);
   node.restart();
-  if (GENERATE(false, true)) node.told.events.pop_back();  // by a power cut
+  if (GENERATE(false, true)) node.told.events.pop_back();  // a power cut has lost the last event
   node.told.start(server1, "second");
   node.run(1);
   CHECK(node.each == Lines{"first on server1: started", "second on server1: started"});

@@ -15,7 +15,7 @@ struct Restarts {
   Restarts() { REQUIRE(mkdtemp(directory.data()) != nullptr); }
   ~Restarts() { std::filesystem::remove_all(directory); }
   [[nodiscard]] RunRecord record() const { return RunRecord::open(directory, "attempts").value(); }
-  /// One process, which ends a second after it has connected. Returns how long it has waited.
+  /// Simulates one duetd process, which ends a second after it has connected. Returns how long it waited to connect.
   Duration live(bool meets_peer, bool works) {
     CrashLoop loop{record()};
     const Duration wait = loop.wait(now);
@@ -36,7 +36,7 @@ TEST_CASE_METHOD(Restarts, "crash loop: after 30 s without work the peer gets th
   for (int i = 0; i < 6; ++i) CHECK(live(true, false) == 0s);
   for (int i = 0; i < 7; ++i) CHECK(live(true, false) == 3s);
   CHECK(live(true, false) == 74s);
-  CHECK(live(true, false) == 0s);  // nobody has fenced the node, so it tries again
+  CHECK(live(true, false) == 0s);  // the node has not been fenced, so duetd tries again
 }
 
 TEST_CASE_METHOD(Restarts, "crash loop: a duetd that works, or has no peer, keeps trying", "[duetd][F16]") {

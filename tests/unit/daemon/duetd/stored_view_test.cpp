@@ -7,7 +7,7 @@
 namespace duet {
 namespace {
 
-/// Commits 1 and 2, and a prepared 3.
+/// A store with commits 1 and 2, and a prepared entry 3.
 StoreImage image_with_web() {
   StoreImage image;
   ConfigEntry entry;

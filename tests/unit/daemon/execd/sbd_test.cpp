@@ -46,7 +46,7 @@ struct SbdBench {
     std::ofstream{root / "draft"} << content;
     std::filesystem::rename(root / "draft", root / name);
   }
-  /// Only the name of a link; nothing is opened.
+  /// Makes sbd appear to have `device` open. This only creates a symlink; no device is opened.
   void open_as_watchdog(const char* device) const {
     std::filesystem::create_directories(root / "proc/7/fd");
     std::filesystem::remove(root / "proc/7/fd/5");

@@ -160,7 +160,7 @@ TEST_CASE("webd: health fails only if a service is down or unknown; unknown path
 TEST_CASE("webd metrics: a failover counts once, when it is over, however duetd's history changes", "[webd]") {
   Visited visited{"took-over"};
   const std::string none = R"(duet_failover_total{cause="lost"} 0)";
-  visited.add_failover(7'200'000);  // before the start
+  visited.add_failover(7'200'000);  // before the site started
   visited.update();
   CHECK_THAT(visited.get("/metrics"), has_line(none) && has_line("duet_last_failover_duration_seconds 3.5"));
   visited.add_failover(30'000);

@@ -14,7 +14,7 @@ struct ObservedLink {
   Instant now{100s};
 
   ObservedLink() { history.add(now, counters); }
-  /// Intervals of 5 s with 20 pings each.
+  /// Advances by `intervals` of 5 s with 20 pings each, of which `lost` get no answer.
   LinkQuality pass(int intervals, std::uint64_t lost = 0) {
     LinkQuality quality{};
     for (int i = 0; i < intervals; ++i) {

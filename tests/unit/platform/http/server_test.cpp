@@ -58,7 +58,7 @@ class Serving {
     visitor.send(text);
     return visitor;
   }
-  /// What the server sends until it closes the connection, or until `end`.
+  /// Reads until the server closes the connection or has sent `end`.
   std::string read(Visitor& visitor, std::string_view end = "never sent") const {
     REQUIRE(test::run_until(*loop, [&] {
       visitor.receive();
