@@ -38,7 +38,7 @@ class CallbackPort {
   [[nodiscard]] bool expects_stale_call(const Address& host) const {
     return earlier_.last_is_unanswered() || must_catch_up(host);
   }
-  /// Whether stale calls from `host` must be expected until caught_up(), however long the host stays silent.
+  /// Whether this agent must expect call-backs for earlier requests from `host` until caught_up(), with no timeout.
   [[nodiscard]] bool must_catch_up(const Address& host) const { return earlier_.must_catch_up(host); }
   void stale_calls_ended() { earlier_.answered(); }
   /// Records that `host` has reached a request of this turn. `served`: it got the proof and will not call again for it.

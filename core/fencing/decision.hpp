@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether the peer is to be fenced now, and why: the closed list of causes of S4 as a pure function.
+// Decides whether this node must fence its peer now. Only the causes that invariant S4 lists are accepted.
 #pragma once
 
 #include <cstdint>

@@ -10,12 +10,12 @@ namespace duet {
 namespace {
 
 constexpr const char* hold_parameter = "report_hold";
-constexpr std::int32_t exit_held = 4;       ///< only of an agent that declares that parameter
-constexpr std::int32_t exit_rejoining = 5;  ///< the same, but the pause is over
+constexpr std::int32_t exit_held = 4;       ///< exit code for a hold, if the agent declares report_hold
+constexpr std::int32_t exit_rejoining = 5;  ///< exit code for a hold after the target has resumed
 /// So long after the host's last word, a failure says nothing about the hold: the agent was killed, or only the host of
 /// the other node has answered, which does not know the machine.
 constexpr Duration hold_outlasts = 5s;
-/// Longer than any hold that duet-virtd can be configured for.
+/// The fencer gives a hold up after this time, which exceeds any pause_hold of duet-virtd.
 constexpr Duration hold_believed = 11min;
 
 bool reports_holds(const FenceAgent* agent) {

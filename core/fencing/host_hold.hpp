@@ -15,14 +15,14 @@ class HostHold {
   static constexpr const char* text = "the host holds the power-off because of a snapshot, backup or migration";
 
   static void ask_for_report(const FenceAgent* agent, RunFenceAgent& order);
-  /// Takes the result of an order. If the host holds that order, returns the event that its repetition follows.
+  /// Reads a fence agent's result. Returns `pause` or `resume` if duet-virtd holds the power-off, otherwise nothing.
   [[nodiscard]] std::optional<PowerOff::After> read(const FenceAgent* agent, const OpOutcome& outcome, Instant now);
   void waits_for_slot() { hold_->waited_for_slot = true; }
   [[nodiscard]] bool is_active() const { return hold_.has_value(); }
 
  private:
   struct Hold {
-    Instant first;  ///< the host's first report of it
+    Instant first;  ///< when the host first reported the hold
     Instant last;
     bool waited_for_slot = false;
   };

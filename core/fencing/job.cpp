@@ -220,7 +220,7 @@ void FenceJob::give_order(Instant now, std::uint64_t run) {
   restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
   note(Kind::dispatch, request_.why).step = "off";
   RunFenceAgent order = run_->order(request_, run);
-  // A level that has called a running node off is no reason to hurry.
+  // A silent device is not given up early in favour of a level that has reported a running node as off.
   const bool has_next =
       level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
   order.timeout = silence_.watch(step, {order_deadline(request_.race, window(turn_), step.agent_delay, now), has_next},
@@ -401,7 +401,7 @@ FencingProgress FenceJob::progress(Instant now) const {
   progress.step = hold_.is_active() ? HostHold::text : step_text();
   if (hold_.is_active()) return progress;
   const bool running = call_ || (run_ && run_->next() == LevelRun::Next::verify);
-  progress.attempts = attempts_ - (running && has_begun() ? 1U : 0U);  // those that have ended
+  progress.attempts = attempts_ - (running && has_begun() ? 1U : 0U);  // only finished attempts
   progress.last_error = last_error_;
   if (wait_.what() != For::nothing && (first_.answered || !wait_.is_asking())) {
     progress.next_try_ms = std::max<std::int64_t>(1, (wait_.until() - now) / 1ms);

@@ -20,7 +20,7 @@
 
 namespace duet {
 
-/// Fencer describes the members that it forwards.
+/// The methods that Fencer forwards to this class are documented in fencer.hpp.
 class FenceJob {
  public:
   FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest request, std::string id,
@@ -36,7 +36,7 @@ class FenceJob {
   [[nodiscard]] FencingProgress progress(Instant now) const;
 
   void use(std::vector<DeviceLevel> levels);
-  /// `request` is against the same boot, for the cause that holds now.
+  /// Adopts the current cause. `request` must name the same target and boot.
   void update(const FenceRequest& request, Instant now);
   void rely_on_host(RaceProof proof);
   void retry_now(Instant now);
@@ -62,7 +62,7 @@ class FenceJob {
     Instant raised;
     bool answered = false;  ///< the first query for the power state has ended
   };
-  /// What the next order follows, or what the current one has followed.
+  /// The event from which the current or the next power-off is scheduled.
   struct Turn {
     After after = After::wait;
     Instant since;
@@ -97,8 +97,8 @@ class FenceJob {
   Turn turn_;
   std::vector<DeviceLevel> levels_;
   std::size_t level_ = 0;
-  std::uint32_t attempts_ = 0;  ///< that have had a device
-  std::uint32_t failures_ = 0;  ///< also counts the attempts that found no device
+  std::uint32_t attempts_ = 0;  ///< attempts for which a fence device was configured
+  std::uint32_t failures_ = 0;  ///< failed attempts, including those without a device
   std::string last_error_;
   std::optional<Instant> device_back_;  ///< a silent device may get orders again from then on, which ends the back-off
   WindowWait wait_{context_};

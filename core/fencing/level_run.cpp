@@ -28,7 +28,7 @@ void LevelRun::order_succeeded(FenceAction action) {
   }
 }
 
-/// An agent that cannot tell is believed. After a reset the power state tells nothing.
+/// Without a status action, the agent's exit code is trusted. After a reset, the power state proves nothing.
 void LevelRun::verify_supply() {
   const DeviceStep& step = supply();
   const bool can_tell = context_.offers(step.agent, "status") && !step.heuristic && !(reset_sent_ && step.resets);

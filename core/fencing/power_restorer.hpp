@@ -14,7 +14,7 @@ class PowerRestorer {
  public:
   explicit PowerRestorer(FenceContext& context) : context_{context} {}
 
-  /// Call it before each power-off. With `several` supplies the machine may go on running by the others.
+  /// Must precede each power-off. `several`: the target has other power supplies, which may keep it running.
   void before_off(const DeviceStep& supply, bool several, FenceAction action, Instant now);
   /// `was_reset`: the level has reset the machine, and so has left it on.
   void after_success(const FenceRequest& request, const DeviceLevel& level, bool was_reset, Instant now);

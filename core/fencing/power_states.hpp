@@ -42,15 +42,15 @@ class PowerStates {
   [[nodiscard]] RunFenceAgent ask(Reason reason, const DeviceStep& step, const std::string& machine, std::uint64_t run,
                                   std::optional<Duration> timeout = {});
   [[nodiscard]] bool is_asking(Reason reason) const;
-  /// Empty unless `run` is an open query for this reason.
+  /// Interprets a fence agent's result. Returns nothing unless `run` is an open query for this reason.
   [[nodiscard]] std::optional<Reading> read(Reason reason, std::uint64_t run, const OpOutcome& outcome,
                                             bool from_duet_virtd);
-  /// The runs of the open queries. The caller cancels them, unless they were lost with the executor.
+  /// Forgets the open queries and returns their run numbers. The caller cancels them unless the executor was lost.
   std::vector<std::uint64_t> drop(Reason reason);
 
   /// How long a health check took. The quickest counts, because an agent may have spent the time in an outage.
   void know_answer_time(const ObjectId& device, Duration took);
-  /// A query that takes longer shows that the device is dead.
+  /// The time after which an unanswered status query shows that the device is dead.
   [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
 
   /// These devices have said "off" of a machine that was running.

@@ -9,7 +9,7 @@
 
 namespace duet {
 
-/// Why, whom and how. Two requests are the same attempt if target and boot are equal.
+/// A request to fence a node. Two requests belong to the same job if their target and boot are equal.
 struct FenceRequest {
   NodeId target;
   std::string target_name;
@@ -32,9 +32,9 @@ struct FencerNote {
   std::string text;
   bool ok = false;
   std::uint32_t attempt = 0;
-  Duration delay{0};        ///< from the cause to the dispatch at the latest
-  std::size_t asked{0};     ///< so many devices are asked for the power state first
-  Duration took{0};         ///< device_result, switched_on: the agent; done: since the cause arose
+  Duration delay{0};        ///< the longest wait between the cause and the power-off
+  std::size_t asked{0};     ///< the number of devices that are asked for the power state first
+  Duration took{0};         ///< the agent's run time; for `done`, the time since the cause arose
   bool verified = false;    ///< done: every device has confirmed it when asked; otherwise an agent was believed
   bool trusts_off = false;  ///< "off" from all that are asked ends the wait, for fence_xvm if duet-virtd says it
   Duration slot_wait{0};    ///< delay: from now until this node's next slot, after a failure

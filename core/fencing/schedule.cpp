@@ -10,7 +10,7 @@ namespace duet {
 
 namespace {
 
-/// More than the nodes' corosyncs can differ in noticing a loss: an idle one holds a token of 3 s for 0.56 s.
+/// The favoured node's lead. Two corosyncs notice a loss up to 0.56 s apart with a token of 3 s.
 constexpr Duration head_start = 800ms;
 /// The longest that duet-virtd holds a request after a pause.
 constexpr Duration rejoin_hold = 10s;
@@ -18,7 +18,7 @@ constexpr Duration hold_asked_again = 1s;
 /// An agent that is started at the very end of a window still gets this long.
 constexpr Duration shortest_order = 500ms;
 
-/// Waits are shown to people.
+/// Waits are rounded to tenths of a second, because logs and the status show them.
 using Tenths = std::chrono::duration<std::int64_t, std::deci>;
 
 /// The slots of one node, for one order.
@@ -36,7 +36,7 @@ class Slots {
     const Instant now = order_.raised;
     if (order_.urgent) return {Rule::uncontested, now};
     if (race_.contest == Contest::none) return {Rule::uncontested, now + order_.level_delay};
-    // Two slots apart, because each node counts from its own cause.
+    // The nodes' windows are two slots apart here, because each node counts from its own cause.
     if (race_.contest == Contest::both_failed)
       return first_from(Rule::both_failed, start_of(race_.is_coordinator ? 1 : 3));
     // A peer that has gone first gets a whole delay to show that it is back.
@@ -77,9 +77,9 @@ class Slots {
     return counts_from_loss() && !mutant::active("PM11") ? race_.loss->reported : order_.raised;
   }
   [[nodiscard]] Instant start_of(int slot) const { return origin() + slot * slot_length(race_); }
-  /// After every first slot that the peer can have.
+  /// The first slot of a late node. It follows every first slot that the peer can have.
   [[nodiscard]] Instant late() const { return start_of(race_.has_lower_id ? 4 : 3); }
-  /// The device has half of the delay, and the nodes' slots may differ by a tenth.
+  /// The length of a window. The fence device needs half of the delay, and the nodes' slots may differ by a tenth.
   [[nodiscard]] Duration open_for() const { return race_.delay * 2 / 5; }
   [[nodiscard]] Instant next(Instant start, Instant earliest) const {
     return start >= earliest ? start : start + ((earliest - start) / round() + 1) * round();
@@ -149,7 +149,7 @@ Duration pause_before(const FenceRace& race, const PowerOff& order) {
     case PowerOff::After::failed_attempt:
       return back_off({race, order}, order.attempts);
     case PowerOff::After::silence:
-      // The network that the device has got back may also bring the peer back, which then needs time to rejoin.
+      // If a fence device answers again, a network outage may have ended, so the peer gets time to rejoin.
       return Slots{race, order}.exist() && !mutant::active("TM11") ? race.delay : Duration{0};
     case PowerOff::After::pause:
     case PowerOff::After::resume:

@@ -26,9 +26,9 @@ struct PowerOff {
   };
   After after = After::cause;
   Instant raised = {};  ///< when the cause arose
-  Instant since = {};   ///< of the event in `after`
+  Instant since = {};   ///< when the event in `after` happened
   bool urgent = false;
-  std::uint32_t attempts = 0;  ///< that have begun, or for the back-off, that have failed
+  std::uint32_t attempts = 0;  ///< attempts begun so far; for the back-off, attempts that failed
   std::size_t level = 0;
   Duration level_delay{0};  ///< DeviceLevel::delay()
   Duration agent_delay{0};  ///< DeviceStep::agent_delay
@@ -65,14 +65,14 @@ struct OrderDeadline {
   Instant usual;    ///< an order that reaches its device later may strike in the peer's window
   Instant if_slow;  ///< for a device that cannot answer so soon; still before the peer gives its order
 };
-/// `window` is that of the order, which is given `now`.
+/// Returns the deadline of a power-off that is ordered `now` in `window`; empty if the window has no end.
 [[nodiscard]] std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window& window,
                                                           Duration agent_delay, Instant now);
 
 /// Whether a node whose cause arises now lets its peer go first.
 [[nodiscard]] bool lets_peer_go_first(const FenceRace& race, Instant now);
 
-/// From the loss to the first slot of this node's id. No wait for a slot is longer.
+/// The time from the loss to the first slot of this node's id. No wait for a slot is longer.
 [[nodiscard]] Duration longest_slot_wait(const FenceRace& race);
 
 /// Completes "delayed because ...".

@@ -10,11 +10,11 @@ namespace duet {
 
 namespace {
 
-/// Most power-offs are done by then, and cost no second session on the device.
+/// The wait before a status query. Most power-offs end sooner, and so need no second session on the device.
 constexpr Duration query_after = 1s;
-/// fence_xvm has repeated its request by the end of query_after and this.
+/// A device counts as silent after this time. With query_after, it lets fence_xvm repeat its request once.
 constexpr Duration shortest_silence = 2s;
-/// For the power-off of a device that was silent throughout the wait. The next level can still begin in the same slot.
+/// The power-off timeout of a device that was silent during the wait. The next level then fits into the same slot.
 constexpr Duration last_chance = 1s;
 
 const DeviceStep* find_supply(const std::vector<DeviceLevel>& levels, const ObjectId& device,
@@ -29,7 +29,7 @@ const DeviceStep* find_supply(const std::vector<DeviceLevel>& levels, const Obje
 
 }  // namespace
 
-/// The short timeout of that query shows nothing about a device that is always slow.
+/// Queries during a wait have a short timeout, so they count only against a device that is usually quick.
 void SilenceWatch::count(const ObjectId& device, PowerStates::Reading reading) {
   const bool is_quick = context_.power.answer_limit(device) <= limits::fence_status_timeout;
   Device& known = devices_[device];
@@ -66,7 +66,7 @@ void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& t
   context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::order, step, target, next_run++, limit));
 }
 
-/// A failure is an answer too: a device with one session refuses the second.
+/// A failed query counts as an answer, because a device with one session refuses a second session.
 bool SilenceWatch::ends_order(PowerStates::Reading reading, Instant now) {
   if (reading == PowerStates::Reading::unanswered || mutant::active("TM7")) return true;
   context_.power.spend(PowerStates::Reason::order, now);

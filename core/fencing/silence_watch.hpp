@@ -39,17 +39,17 @@ class SilenceWatch {
   /// Takes the result of a query that was made while this node waited for its window.
   void count(const ObjectId& device, PowerStates::Reading reading);
 
-  /// For an order that is given now. Returns its timeout.
+  /// Starts to watch a power-off that is ordered now. Returns the timeout for its agent.
   [[nodiscard]] Duration watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now);
   void ask_beside_order(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
   [[nodiscard]] bool ends_order(PowerStates::Reading reading, Instant now);
   void order_ended();
-  /// Call it before order_ended(). `was_silent`: ends_order() has ended the order.
+  /// Records a failed power-off; must precede order_ended(). `was_silent`: ends_order() has ended it.
   void order_failed(const DeviceStep& step, const OpOutcome& outcome, bool was_silent);
 
   void ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,
                           std::uint64_t& next_run);
-  /// Takes the result of such a query. A target that runs gets `pause` before the next order.
+  /// Takes the result of a silent device's status query. If the target is on, the next order waits for `pause`.
   [[nodiscard]] Recovery recover(std::uint64_t run, PowerStates::Reading reading, const OpOutcome& outcome, Instant now,
                                  Duration pause);
   /// Each supply of the level has just ended its silence with a trusted "off".
@@ -67,18 +67,18 @@ class SilenceWatch {
   enum class State : std::uint8_t { watched, silent, responsive };
   struct Device {
     State state = State::watched;
-    Duration unanswered{0};  ///< the queries of the current wait
+    Duration unanswered{0};  ///< how long queries went unanswered in the current wait
     std::uint64_t run = 0;   ///< the open query of a silent device
     Instant asked = {};
     Instant usable_from = {};
     bool said_off = false;
-    Attributes parameters = {};  ///< of the supply that was asked; with others the device gets a new chance
+    Attributes parameters = {};  ///< the agent's parameters at the failure; a change ends the silence
     std::string error = text;
   };
 
   FenceContext& context_;
   std::map<ObjectId, Device> devices_;
-  Haste haste_;                       ///< of the order that is under way
+  Haste haste_;                       ///< applies to the power-off in progress
   std::optional<Instant> beside_at_;  ///< the next query beside that order
   std::optional<Instant> silent_at_;  ///< the next query of a silent device
 };

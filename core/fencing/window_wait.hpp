@@ -18,7 +18,7 @@ class WindowWait {
 
   explicit WindowWait(FenceContext& context) : context_{context} {}
 
-  /// `asks`: the first query is made at once.
+  /// Starts a wait. With `asks`, the first status query is made at once.
   void begin(For what, Instant until, bool asks = false);
   void move_end(Instant until) { until_ = until; }
   void end() { begin(For::nothing, until_); }

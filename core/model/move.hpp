@@ -9,7 +9,7 @@ namespace duet {
 /// Whether the resource runs on `node`. A promotable resource must also be promoted there.
 [[nodiscard]] bool is_in_place(const ClusterConfig& config, const ClusterState& state, const ObjectId& id, NodeId node);
 
-/// Whether the promoted role has arrived on `node` after a move. The agent's scores may still favour the other node.
+/// Whether a clone's promoted role has reached `node` after a move. Its promotion scores may still favour the peer.
 [[nodiscard]] bool holds_moved_role(const ResourceState& resource, NodeId node);
 
 /// Running resources tied to `id` move too: their stickiness would otherwise pull back the ones that arrive first.

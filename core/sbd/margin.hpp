@@ -10,12 +10,12 @@
 
 namespace duet::sbd {
 
-/// The shortest msgwait that outlasts a second expiry of the watchdog.
+/// Returns sbd's msgwait in seconds: long enough for a watchdog that resets the node only at its second expiry.
 [[nodiscard]] std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s);
 
-/// Empty if the disk's msgwait has the margin. `reset_s`: see longest_reset().
+/// Returns a warning if the disk's msgwait lacks that margin, else "". `reset_s` comes from longest_reset().
 [[nodiscard]] std::string margin_warning(const SbdDisk& disk, std::uint32_t reset_s);
-/// For the first disk that lacks the margin, among those that the daemon has read.
+/// Returns the warning for the first disk that lacks the margin, among the disks that sbd has read.
 [[nodiscard]] std::string margin_warning(const SbdReport& report);
 
 inline constexpr const char* margin_fix =

@@ -18,7 +18,7 @@
 
 namespace duet::execd {
 
-/// A UnitStop retries after every error until its owner destroys it, because a failed stop has the node fenced.
+/// Stops a systemd unit. It retries after every error until destroyed, because a failed stop gets the node fenced.
 class UnitStop {
  public:
   /// `done` is called once, from the loop, when the whole family is gone. It may destroy the object.

@@ -12,7 +12,7 @@ namespace {
 /// Without groups any domain may be a node, and a large host must not bury the other findings.
 constexpr std::size_t ungrouped_warnings_max = 10;
 
-/// The name, unless a shell would need quotes for it, or virt-xml could take it for an option or a domain's number.
+/// The domain's name, or its UUID if the name needs shell quotes or virt-xml could take it for an option or a number.
 const std::string& argument_for(const virt::Domain& domain) {
   const std::string letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
   const bool is_plain = domain.name.find_first_of(letters) == 0 &&

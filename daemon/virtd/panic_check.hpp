@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The part of --check that finds the domains whose kernel crash this host could not report.
+// For `duet-virtd --check`: finds the libvirt domains whose kernel panic the host could not report to the nodes.
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@ struct PanicWarning {
   std::vector<std::string> steps = {};
 };
 
-/// For a domain whose setup `now` needs a change. `next`: the setup of its next start.
+/// Builds the warning for a domain whose current setup, `now`, needs a change. `next` applies from its next start.
 [[nodiscard]] PanicWarning panic_warning(const virt::Domain& domain, const std::string& uri,
                                          const virt::PanicSetup& now, const virt::PanicSetup& next);
 

@@ -9,7 +9,7 @@ namespace duet::virt {
 
 struct PanicSetup {
   bool lacks_device = false;
-  bool restarts = false;  ///< by on_crash, so it runs again before a node can find it off
+  bool restarts = false;  ///< on_crash restarts the domain before a node can find it off
   std::string architecture = {};
 
   [[nodiscard]] bool needs_change() const { return lacks_device || restarts; }

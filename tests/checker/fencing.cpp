@@ -234,7 +234,7 @@ class TrueCause final : public Checker {
   std::set<std::string> confirmed_;                            ///< causes of kind notice
   std::set<std::string> returned_;                             ///< who has heard a boot, and that boot
   std::map<NodeNumber, std::map<std::string, Duration>> rules_;  ///< "resource/action" with on-fail=fence: until when
-  std::map<NodeNumber, bool> orders_for_loss_;                   ///< the cause of that node's last order
+  std::map<NodeNumber, bool> orders_for_loss_;                   ///< whether a node's last order was for a loss
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, std::vector<Duration>> asked_;

@@ -83,7 +83,7 @@ class OnePerFault final : public Checker {
     return kinds.contains(kind);
   }
 
-  /// A pair that has been whole and undisturbed for a while has got over its faults.
+  /// Earlier faults allow no more fencings once both nodes have been members without a fault for settled_after.
   void expire(Duration now, const TraceEvent& event) {
     if (whole_.size() == 2 && now - disturbed_until_ > settled_after && allowed_ > 0)
       expired_ += std::exchange(allowed_, 0);
@@ -120,7 +120,7 @@ class OnePerFault final : public Checker {
   static constexpr Duration settled_after = 120s;  ///< a hung device carries out its order within 100 s
   std::int64_t allowed_ = 0;
   std::int64_t expired_ = 0;
-  std::set<NodeNumber> whole_;  ///< the nodes whose view has both
+  std::set<NodeNumber> whole_;  ///< the nodes whose view contains both nodes
   Duration disturbed_until_{0};
   std::set<std::string> alone_;  ///< boots that have asked for quorum without their peer
   bool may_fence_back_ = false;

@@ -83,7 +83,7 @@ class Timely final : public Checker {
     std::size_t asked = 0;
     bool for_a_failure = false;  ///< of an operation: a failed stop, or on-fail=fence
     bool begun = false;
-    bool held_up = false;  ///< by a lost execd or a new configuration, so its wait may begin anew
+    bool held_up = false;  ///< duet-execd was lost or the configuration changed, so the wait may restart
     Duration backoff{backoff_first};
     bool may_await_slot = false;
   };
