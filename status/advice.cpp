@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See advice.hpp. The return of the node loses nothing, a fencing is verified, and a confirmation is only believed.
+// See advice.hpp. Bringing the node back is safest, then a fencing, which is verified, then a manual confirmation.
 #include "status/advice.hpp"
 
 #include <fmt/core.h>

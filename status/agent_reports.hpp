@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What agents have reported, or could not, as reasons for the health.
+// Turns agents' reports, and their refused calls, into reasons for the cluster's health.
 #pragma once
 
 #include <vector>

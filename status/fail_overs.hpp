@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Every failover among the events, for what counts or draws more than the last one.
+// Extracts all failovers from the events, for callers that count or draw more than the latest one.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A list of words as one text.
+// Joins a list of strings.
 #pragma once
 
 #include <string>

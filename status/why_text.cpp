@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Explanations: what is, what should be, what each node says to it, and what ends an obstacle.
+// The text of `duet why`: the current and the intended state, the reasons for each node, and how to remove a blocker.
 #include "status/why_text.hpp"
 
 #include <fmt/core.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// CallbackPort: where one question listens for its call-backs. That is the fixed port whenever this agent has its turn
-// there, and a free port if the fixed one stays out of reach (ADR 0019).
+// CallbackPort: the TCP port on which the agent awaits the hosts' callbacks. That is the fixed port whenever this agent
+// can acquire it, and any free port if the fixed one stays unavailable (ADR 0019).
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// HostTally: which hosts have proven the key and then left a request unanswered. Such a host may run the domain, so the
+// HostTally: tracks hosts that authenticated and then left a request unanswered. Such a host may run the domain, so the
 // success of another, which may have only a leftover definition, does not count. Pure.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See open_requests.hpp. A power request does not expire: a host can stand still for any length of time.
+// See open_requests.hpp. A power request does not expire, because a host can stall for any length of time.
 #include "agents/fence_xvm/open_requests.hpp"
 
 #include <algorithm>

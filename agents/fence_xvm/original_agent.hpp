@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Duet's fence_virt stands in for the original in every mode, but has only TCP. The other modes are handed on.
+// Duet's fence_virt replaces the original, but implements only TCP. For the other modes it executes the original.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What fence_xvm and fence_virt do from their start: options on the command line or, without any, on standard input.
+// The entry point of fence_xvm and fence_virt. Options come from the command line or, without any, standard input.
 #pragma once
 
 #include "core/xvm/agent_options.hpp"

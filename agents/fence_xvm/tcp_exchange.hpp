@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One question of fence_virt: it connects to one host, and sends the request there.
+// One request of fence_virt: connects to a single host over TCP, and sends the request there.
 #pragma once
 
 #include "agents/fence_xvm/exchange.hpp"

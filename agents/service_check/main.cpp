@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-service-check: asks one service again and again, and prints a line for each attempt until nobody reads them.
+// duet-service-check: probes one service repeatedly, and prints a line for each attempt until its output is closed.
 #include <grp.h>
 #include <pwd.h>
 #include <sys/prctl.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds the tool by its name, and has what the tools share.
+// Looks up a tool by its program name, and implements the helpers that the tools share.
 #include "agents/tools/tool.hpp"
 
 #include <fmt/core.h>

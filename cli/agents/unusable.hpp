@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stock agents that need more of Pacemaker than Duet has.
+// Refuses stock agents that depend on Pacemaker features that Duet lacks.
 #pragma once
 
 #include "cli/words/failure.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a configuration file asks for, seen from the configuration that is there.
+// Merges a configuration file into the current configuration, as `duet apply` does.
 #pragma once
 
 #include "cli/shell/config_file.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See device_trial.hpp. The nodes ask the questions (core/fencing/trial.hpp); here their findings become words.
+// See device_trial.hpp. The nodes test the device (core/fencing/trial.hpp); this file turns the results into messages.
 #include "cli/change/device_trial.hpp"
 
 #include <fmt/core.h>

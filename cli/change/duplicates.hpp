@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Two resources for one thing: the cluster would place them independently, so the thing could run on both nodes.
+// Detects two resources that manage the same address, unit or other object, which could then be active on both nodes.
 #pragma once
 
 #include "cli/agents/catalog.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What both machines say to a resource before it is committed: whether its agent can be run, whether its address
+// Checks a resource on both machines before it is committed: whether its agent can be run, whether its address
 // fits and is free, whether its service would start.
 #pragma once
 

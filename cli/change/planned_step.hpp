@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A standby, a move or a stop of the cluster says first if it would leave a service without a ready node.
+// Checks before a standby, a move or a cluster stop whether it would leave a service without a ready node.
 #pragma once
 
 #include <functional>

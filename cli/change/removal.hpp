@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one way of a change that deletes resources: check, ask, stop, commit. duetd deletes nothing that may run, because
-// it could not be stopped any more.
+// The steps of every change that deletes resources: check, confirm, stop, commit. duetd deletes no resource that may
+// be running, because it could no longer be stopped.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A resource set is stored as constraints between neighbours, so deleting a member would cut it in two.
+// Reconnects a resource set after a member is deleted. A set is stored as constraints between neighbouring members.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// JSON that a person may have written or edited.
+// Parses JSON that a user may have written or edited.
 #pragma once
 
 #include <nlohmann/json.hpp>

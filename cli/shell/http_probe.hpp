@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The Probe of `crash-test`, on duet-service-check.
+// The HTTP probe of `crash-test`, implemented by running duet-service-check.
 #pragma once
 
 #include "cli/shell/probe.hpp"

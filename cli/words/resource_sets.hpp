@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The constraints between pairs that resource sets stand for.
+// Expands resource sets into pairwise constraints.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Alerts are replaced as a whole; the command line works out the new one from the commit that it names.
+// Applies alert edits. An alert is always replaced as a whole; the command line computes the new definition.
 #include "core/model/alerts.hpp"
 
 #include <fmt/core.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Clones: put one around a resource or group, and take it away again.
+// Applies the edits that clone and unclone a resource or group.
 #include <fmt/core.h>
 
 #include <algorithm>

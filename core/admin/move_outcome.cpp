@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Plays a move through before it is made, and finds the command that would work instead.
+// Simulates a move before it is made and, if it would fail, finds the command that would work instead.
 #include <fmt/core.h>
 
 #include <algorithm>

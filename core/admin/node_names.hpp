@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A node's new name in all parts of the configuration. Pure.
+// Renames a node throughout the configuration. Pure.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The end of a temporary stop, for its command and for the cluster alike.
+// Builds the edits that undo a temporary stop. The command uses them, and so does the cluster if the command dies.
 #include <algorithm>
 
 #include "core/admin/admin.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What agents write for people: the lines of ocf_log, and whatever the programs that they call print.
+// Parses the human-readable output of agents: ocf_log lines, and whatever the programs that they call print.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The elements of an agent's metadata, for the daemons, which load no XML library. The text is foreign input, and
-// nothing in it is an error.
+// Scans the elements of an agent's metadata, for the daemons, which load no XML library. The text is untrusted;
+// malformed input raises no error.
 #pragma once
 
 #include <map>

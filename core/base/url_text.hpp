@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// For Slack, Teams and similar receivers, the path of a webhook's URL is the only credential.
+// Hides the paths of webhook URLs: for Slack, Teams and similar receivers, the path is the only credential.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The sbd daemon beside the fence devices that need it. What is wrong with a running one is part of a node's fitness.
+// Checks that sbd and the fence devices that need it match. Faults of a running sbd are reported as node fitness.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -37,7 +37,7 @@ void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report&
       report.warning(Area::fence, view.effective.node_name(id), warning, sbd::margin_fix);
     }
     for (const SbdDisk& disk : node.fitness.sbd->disks) {
-      if (!disk.fault.empty()) continue;  // told as an impairment
+      if (!disk.fault.empty()) continue;  // reported as an impairment
       report.passed(Area::fence, view.effective.node_name(id), fmt::format("sbd reads {}", disk.path));
     }
   }

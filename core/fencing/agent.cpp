@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Scans an agent's metadata for its actions and parameters. The text is foreign input, and nothing in it is an error.
+// Scans an agent's metadata for its actions and parameters. The text is untrusted; malformed input raises no error.
 #include "core/fencing/agent.hpp"
 
 #include "core/agentapi/metadata_scan.hpp"

@@ -26,7 +26,7 @@ struct FenceAgent {
 /// By agent name. An agent is missing until it has returned its metadata.
 using FenceAgents = std::map<std::string, FenceAgent>;
 
-/// Null if it is missing.
+/// Returns null if the agent's metadata is not known.
 [[nodiscard]] const FenceAgent* find_agent(const FenceAgents& agents, const std::string& name);
 
 /// Reads only the start tags, so that duetd need not load an XML library. Empty unless the agent can_fence().

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Three questions: what forbids a fencing, which cause holds, and whether an attempt that has begun continues.
+// The decision has three parts: the vetoes, the current cause, and whether an attempt in progress continues.
 #include "core/fencing/decision.hpp"
 
 #include <algorithm>
@@ -15,11 +15,11 @@ namespace {
 
 using Cause = std::optional<FenceRequest>;
 
-/// Against one known boot of the peer. This ends a loop in which something powers the fenced node on again, and still
-/// lets a node reboot while its peer is being repaired.
+/// The limit on startup fencings of one known boot of the peer. It ends a loop in which something powers the fenced
+/// node on again, and still lets a node reboot while its peer is being repaired.
 constexpr int lone_fencings_max = 3;
 
-// ---- what forbids it
+// ---- vetoes
 
 FenceVeto veto_of_any_fencing(const FenceInputs& in) {
   if (in.self.receives_snapshot) return FenceVeto::receiving_snapshot;
@@ -35,7 +35,7 @@ FenceVeto veto_of_automatic_fencing(const FenceInputs& in) {
   return in.self.in_charge ? FenceVeto::none : FenceVeto::not_in_charge;
 }
 
-// ---- which cause holds
+// ---- causes
 
 FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why, Contest contest) {
   FenceRequest request{in.target.id, in.target.name, in.target.state.incarnation.boot, cause, std::move(why)};
@@ -48,13 +48,13 @@ FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why
 /// Causes (b) and (d): a failed stop, or on-fail=fence.
 Cause demanded_cause(const FenceInputs& in) {
   if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
-  // If both have a failed stop, the one that failed first is being powered off by now. If it is not, the two must not
-  // strike at the same moment (S5).
+  // If a stop has failed on both nodes, the node that failed first is normally being powered off by now. Otherwise the
+  // two must not fence each other at the same moment (S5).
   FenceRequest request =
       request_for(in, in.demand->cause, in.demand->why, in.self.is_targeted ? Contest::both_failed : Contest::none);
   request.boot = in.demand->boot;
-  // An order against this node that the peer cancelled when they met may still strike for F_max (S5). The peer's first
-  // message after that ends the wait; a timer could end it during a new cut.
+  // A power-off that the peer cancelled when the nodes rejoined may still hit this node for up to F_max (S5). The
+  // peer's first message after that time ends the wait; a timer could end it during a new network split.
   const bool just_met = in.target.heard && *in.target.heard < in.self.group_changed_at + in.race.delay / 2;
   if (just_met && !in.self.is_targeted && !in.begun) return std::nullopt;
   return request;
@@ -62,12 +62,12 @@ Cause demanded_cause(const FenceInputs& in) {
 
 /// Where the peer is, as far as causes (a), (c) and (e) depend on it.
 enum class Whereabouts : std::uint8_t {
-  member,        ///< it has said hello in this view
-  before_hello,  ///< it is back in the group, and its hello will tell which boot it is
-  daemon_gone,   ///< its duetd has left, and its machine has not
-  machine_back,  ///< its machine was lost, and corosync sees it again
+  member,        ///< the peer has sent its hello in this view
+  before_hello,  ///< the peer is back in the group, but no hello has identified its boot yet
+  daemon_gone,   ///< the peer's duetd has left, but its machine has not
+  machine_back,  ///< the peer's machine was lost, and corosync sees it again
   machine_lost,
-  never_seen,  ///< since this process began, but the ledger has a boot of it
+  never_seen,  ///< this process has not seen the peer, but the ledger lists one of its boots
   harmless,
 };
 
@@ -82,7 +82,7 @@ Whereabouts whereabouts_of(const FenceTarget& target) {
   return target.in_ring && !mutant::active("M05") ? Whereabouts::machine_back : Whereabouts::machine_lost;
 }
 
-/// Its duetd has had its time to return, and this node would have heard it: an own message has been delivered since.
+/// Whether the peer's duetd has missed its deadline to return. A later delivery of our own message rules out a stall.
 bool stayed_away(const FenceInputs& in) {
   return in.target.absent_since && in.self.heard_itself &&
          *in.self.heard_itself >= *in.target.absent_since + limits::peer_silence;
@@ -108,7 +108,7 @@ Cause silence(const FenceInputs& in, bool holds, const char* why) {
   return request_for(in, CauseKind::silent, why, Contest::silence);
 }
 
-/// Its duetd may be stopped on purpose.
+/// A peer in maintenance whose corosync is running may have had its duetd stopped on purpose.
 bool is_excused_at_startup(const FenceTarget& target) {
   return target.in_maintenance && target.in_ring;
 }
@@ -146,33 +146,33 @@ Cause membership_cause(const FenceInputs& in) {
 }
 
 Cause current_cause(const FenceInputs& in) {
-  if (in.reported_off) return in.reported_off;  // first, because a machine that is off is not waited for
+  if (in.reported_off) return in.reported_off;  // checked first: fencing a machine that is off needs no delay
   if (Cause demanded = demanded_cause(in)) return demanded;
   return membership_cause(in);
 }
 
 // ---- whether an attempt continues
 
-/// During a stall the peer's duetd may have returned unheard, so no try begins for its silence alone (S4).
+/// During a stall the peer's duetd may have returned unnoticed, so silence alone starts no attempt or retry (S4).
 bool silence_is_unproven(const FenceInputs& in, const Cause& cause) {
   const Cause& next = in.begun ? in.begun : cause;
   const bool only_silence = next && next->cause == CauseKind::silent && (!cause || cause->cause == CauseKind::silent);
   return in.self.stream_stalled && only_silence && (!in.begun || in.backs_off);
 }
 
-/// The target may leave the group in an orderly way because it is being powered off. That removes no cause.
+/// The target may leave the group cleanly because it is being powered off. That does not remove the cause.
 bool attempt_continues(const FenceInputs& in, const Cause& cause) {
   if (!in.begun || in.target.in_group || in.target.state.evidence) return false;
   if (in.begun->target != in.target.id || in.begun->boot != in.target.state.incarnation.boot) return false;
-  // An administrator has had an answer by now, so it takes another cause to continue.
+  // The administrator's request has been answered by now, so only another cause can continue the fencing.
   if (in.begun->cause == CauseKind::administrator) return false;
   // A loss is over when corosync has the machine again. Its duetd then gets the usual time to return.
   if (in.begun->cause == CauseKind::lost && whereabouts_of(in.target) == Whereabouts::machine_back) return false;
-  // Nobody can tell whether the duetd of a lost machine is still away.
+  // Once the machine is lost, its duetd can no longer be observed, so the loss replaces silence as the cause.
   return in.begun->cause != CauseKind::silent || !cause || cause->cause != CauseKind::lost;
 }
 
-/// A peer that is lost fences back in slots that count from that loss, whatever the attempt was begun for (S5).
+/// A lost peer times its own fencing slots from the loss, so this node must too, whatever the original cause (S5).
 FenceRequest continued_attempt(const FenceInputs& in) {
   FenceRequest request = *in.begun;
   if (whereabouts_of(in.target) == Whereabouts::machine_lost && !mutant::active("TM9")) {
@@ -200,11 +200,11 @@ FenceDecision decide_fencing(const FenceInputs& in) {
   if (silence_is_unproven(in, cause)) return {std::nullopt, FenceVeto::stream_stalled};
   if (attempt_continues(in, cause)) return {continued_attempt(in)};
   if (!cause) return {};
-  // During a stall nobody knows since when the peer has been alone, so a node that may lose the race waits (S5).
+  // A stall hides how long the peer has been alone, so a node that may lose the race waits (S5).
   if (!in.begun && in.self.stream_stalled && lets_peer_go_first(cause->race, in.now)) {
     return {std::nullopt, FenceVeto::stream_stalled};
   }
-  // Behind a lasting cut, a peer that is rebooted would start alone in its turn, and fence this node.
+  // During a lasting network split, a rebooted peer would also start alone, and would fence this node.
   const bool stays_off = in.lone_start && cause->cause == CauseKind::startup && !in.target.in_ring;
   cause->action = stays_off && !mutant::active("PM33") ? FenceAction::off : in.options.stonith_action;
   return {std::move(cause)};

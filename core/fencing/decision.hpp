@@ -16,15 +16,15 @@ struct FenceTarget {
   NodeId id;
   std::string name;
   const NodeState& state;
-  bool has_had_a_boot = false;  ///< one that was heard, or an unknown one that counts as if it had joined
+  bool has_had_a_boot = false;  ///< a boot of the peer was seen, or an unknown boot is assumed to have joined
   bool in_group = false;        ///< its duetd is a member
   bool in_ring = false;         ///< corosync sees its machine
   bool blocked = false;         ///< its messages cannot be read
   bool in_maintenance = false;  ///< its duetd may be stopped on purpose
-  bool new_boot_spoke = false;  ///< a hello of another boot than that in `state` has been delivered
+  bool new_boot_spoke = false;  ///< a hello has arrived from a boot other than the one in `state`
   bool loss_witnessed = false;  ///< this process saw corosync lose its machine
   std::optional<Instant> heard = {};
-  std::optional<Instant> absent_since = {};  ///< its duetd has left, and could have returned since then
+  std::optional<Instant> absent_since = {};  ///< since when the peer's absent duetd could have returned
 };
 
 /// The condition of this node, and of its connection to the group.
@@ -33,13 +33,13 @@ struct FenceObserver {
   bool awaits_hellos = false;
   bool solo = false;
   bool records_evidence = false;  ///< evidence against the peer is being written
-  bool fresh = false;             ///< an own tick has been delivered since the last pause or new view
+  bool fresh = false;             ///< our own heartbeat has been delivered since the last pause or new view
   bool just_woke = false;         ///< this step follows a pause
-  bool stream_stalled = false;    ///< not even its own tick comes back
+  bool stream_stalled = false;    ///< corosync does not even deliver our own heartbeats
   bool starts_nothing = false;    ///< corosync is unsafe, the store is corrupt, or the configuration has forked
   bool in_charge = false;         ///< may_fence_automatically()
   bool is_coordinator = false;
-  bool is_targeted = false;  ///< a failure here may have the peer fence this node
+  bool is_targeted = false;  ///< a failure on this node may cause the peer to fence it
   std::optional<Instant> heard_itself = {};
   Instant stalled_until = {};  ///< the end of the last stall
   Instant group_changed_at = {};
@@ -52,13 +52,13 @@ struct FenceInputs {
   FenceTarget target;
   FenceObserver self;
   FenceRace race;
-  std::optional<FenceAction> ordered = {};        ///< by an administrator, against the target's current boot
-  bool cancelled = false;                         ///< by an administrator, likewise
-  std::optional<FenceRequest> reported_off = {};  ///< cause (g): its fence device says that it is off
+  std::optional<FenceAction> ordered = {};        ///< an administrator's request to fence the current boot
+  bool cancelled = false;                         ///< an administrator has cancelled the fencing of that boot
+  std::optional<FenceRequest> reported_off = {};  ///< cause (g): the fence device reports the target as off
   const FenceDemand* demand = nullptr;            ///< causes (b) and (d): from the plan
   std::optional<FenceRequest> begun = {};         ///< Fencer::begun()
   bool backs_off = false;                         ///< Fencer::backs_off()
-  bool lone_start = false;                        ///< the property
+  bool lone_start = false;                        ///< the cluster property lone-start
 };
 
 /// What forbids a fencing, whether or not there is a cause.
@@ -66,11 +66,11 @@ enum class FenceVeto : std::uint8_t {
   none,
   receiving_snapshot,
   recording_evidence,
-  peer_rebooted,  ///< nothing more is done because of its earlier boot (S8)
-  // An administrator's order overrides the rest.
+  peer_rebooted,  ///< a cause from the peer's previous boot no longer applies (S8)
+  // An administrator's fencing request overrides the vetoes below.
   cancelled,
   not_fresh,       ///< the target may be back and active
-  starts_nothing,  ///< the peer's services would be gone for nothing; after a fork an administrator chooses (S3d)
+  starts_nothing,  ///< this node could not take over the services; after a fork an administrator chooses (S3d)
   not_in_charge,
   stream_stalled,
 };
@@ -88,7 +88,7 @@ struct FenceDecision {
 /// When cause (e) will arise if nothing changes; empty if it will not, or has arisen.
 [[nodiscard]] std::optional<Instant> startup_fencing_at(const FenceInputs& inputs);
 
-/// Why a node that corosync keeps waiting for its peer must go on waiting in spite of lone-start; empty if it need not.
+/// Why this node must keep waiting for quorum although lone-start is set; empty if it may start alone.
 [[nodiscard]] std::string lone_start_obstacle(const FenceInputs& inputs, const ClusterConfig& config,
                                               const ClusterState& state, NodeId self);
 

@@ -90,7 +90,7 @@ class DeviceChecker {
         "on a node that hangs");
   }
 
-  /// A replacement must mean what the original means, because Duet relies on its result.
+  /// A pcmk_*_action override must mean the same as the action it replaces, because Duet relies on the result.
   void check_actions() {
     const std::string reboot = ascii_lower(value("pcmk_reboot_action"));
     if (!reboot.empty() && reboot != "reboot" && reboot != "off") {
@@ -155,7 +155,7 @@ class DeviceChecker {
     }
   }
 
-  /// What selects the machine when `device` fences `node`; empty if that cannot be told.
+  /// The parameters that select the machine when `device` fences `node`; empty if the device is unusable for it.
   [[nodiscard]] Attributes machine_of(const FenceDevice& device, const Node& node) const {
     Attributes machine;
     if (!usable_for(config_, device, agent_, node)) return machine;
@@ -168,7 +168,7 @@ class DeviceChecker {
     return machine;
   }
 
-  /// A device that was copied for the second node, with the first node's address or plug left in it.
+  /// Detects a device that was copied for the second node but still has the first node's address or plug.
   void check_duplicates() {
     for (const FenceDevice& other : config_.devices) {
       if (other.id == device_.id || other.agent != device_.agent) continue;
@@ -241,7 +241,7 @@ class DeviceChecker {
 }  // namespace
 
 std::vector<Finding> check_fence_device(const ClusterConfig& config, FenceDevice device, const FenceAgent* agent) {
-  device.meta.erase("target-role");  // `stonith enable` does not check again
+  device.meta.erase("target-role");  // check a disabled device too: `stonith enable` does not check it again
   return DeviceChecker{config, device, agent}.run();
 }
 

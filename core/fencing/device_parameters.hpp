@@ -16,7 +16,7 @@ namespace duet {
 [[nodiscard]] std::optional<std::vector<HostMapEntry>> parse_node_map(std::string_view text);
 
 /// Rewrites such maps as "NODE:VALUE;NODE:VALUE", and Duet's keywords in lower case. Both nodes validate each change,
-/// and a node of the first release understands no other spelling. What it understands, or is malformed, is left alone.
+/// and version 0.1.0 accepts no other spelling. Values that it already accepts, and malformed ones, are left unchanged.
 void normalize_device_parameters(Attributes& parameters);
 
 }  // namespace duet

@@ -24,7 +24,7 @@ namespace duet {
 /// provides=unfencing.
 [[nodiscard]] bool is_fabric(const FenceDevice& device, const FenceAgent* agent);
 
-/// The agent reboots by a reset unless it is told otherwise (`method` defaults to cycle), and it is not told otherwise.
+/// Whether the agent reboots by a reset: its `method` defaults to cycle, and the device does not override that.
 [[nodiscard]] bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent);
 
 /// The device covers the node, and nothing suggests that it would act on another machine.

@@ -12,10 +12,10 @@ namespace {
 constexpr const char* hold_parameter = "report_hold";
 constexpr std::int32_t exit_held = 4;       ///< exit code for a hold, if the agent declares report_hold
 constexpr std::int32_t exit_rejoining = 5;  ///< exit code for a hold after the target has resumed
-/// So long after the host's last word, a failure says nothing about the hold: the agent was killed, or only the host of
-/// the other node has answered, which does not know the machine.
+/// For this long after the host last reported the hold, an agent failure does not end it: the agent may have been
+/// killed, or the only answer may have come from the other node's host, which does not know the machine.
 constexpr Duration hold_outlasts = 5s;
-/// The fencer gives a hold up after this time, which exceeds any pause_hold of duet-virtd.
+/// The fencer stops honouring a hold after this time, which exceeds any pause_hold of duet-virtd.
 constexpr Duration hold_believed = 11min;
 
 bool reports_holds(const FenceAgent* agent) {
@@ -40,8 +40,8 @@ std::optional<PowerOff::After> HostHold::read(const FenceAgent* agent, const OpO
     hold_.reset();
     return std::nullopt;
   }
-  // A paused node cannot strike, but one that has resumed can, and the hold may end in its slot (S5). The fencer waits
-  // only once: by then the peer has had its turn, and the host bounds a series of jobs only while the requests go on.
+  // A resumed peer can fence this node, and the hold may end in the peer's slot (S5). The fencer waits for its own slot
+  // only once: by then the peer has had a slot, and the host limits consecutive holds only while requests keep coming.
   return rejoining && !hold_->waited_for_slot ? PowerOff::After::resume : PowerOff::After::pause;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// HostHold: a host that has paused a node for a job holds the power-off, and says so at once. That is neither a success
-// nor a failure. The fencer asks the same device again, so that no timeout runs, no later level strikes and no back-off
-// grows.
+// HostHold: a host that has paused a node for a job, such as a snapshot, defers ("holds") the power-off and reports
+// that immediately. A hold is neither a success nor a failure: the fencer retries the same device, without timing out,
+// escalating to the next level or increasing its back-off.
 #pragma once
 
 #include <optional>

@@ -12,7 +12,7 @@ RunFenceAgent LevelRun::order(const FenceRequest& request, std::uint64_t run) {
   if (supply_ == 0) heard_ = asks_again_ = unverified_ = reset_sent_ = false;
   next_ = Next::order;
   const DeviceStep& step = supply();
-  // Several supplies must all be off at one moment, which resets cannot do.
+  // Redundant power supplies must all be off at the same time, which resets cannot guarantee.
   const bool resets =
       step.resets && step.on_wanted && request.action == FenceAction::reboot && level_.fencing_steps() == 1;
   if (!step.heuristic) reset_sent_ = resets;
@@ -40,8 +40,8 @@ void LevelRun::verify_supply() {
   }
 }
 
-/// When a supply is asked again, only "on" takes back its "off", because a management controller loses power with its
-/// machine. That does not hold if the agent never ran, or if an earlier `on` may still be carried out.
+/// On the second query, only "on" overrides a supply's earlier "off", because a management controller loses power with
+/// its machine. An explicit "off" is required if the agent never ran, or if an earlier `on` may still be carried out.
 bool LevelRun::confirms(const OpOutcome& outcome, bool may_be_powered_on) {
   const bool asked = outcome.status == OpStatus::done || outcome.status == OpStatus::timed_out;
   const bool stays_off = asks_again_ && asked && !may_be_powered_on && !exited_with(outcome, status_on);
@@ -57,8 +57,8 @@ void LevelRun::supply_is_off() {
     if (asks_again_) return verify_supply();
     next_ = Next::order;
   } else if (heard_) {
-    // E3 (1): a boot that spoke after the dispatch may not be the one that was powered off. Repeating the order takes
-    // milliseconds for a node that is off.
+    // E3 (1): a boot that sent a message after the dispatch may not be the one that was powered off. Repeating the
+    // power-off takes milliseconds for a node that is off.
     supply_ = 0;
     next_ = Next::repeat;
   } else if (others > 0 && !asks_again_) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// LevelRun: the calls that power off all supplies of one level, and the answers that count as a success (S7).
+// LevelRun: sequences the agent calls that switch off and verify every power supply of one fencing level (S7).
 //
-//   order -> verify -> (the next supply) ... -> verify all but the last again -> off
+//   power off (`order`) -> verify -> (the next supply) ... -> verify all but the last again -> off
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ class LevelRun {
  public:
   enum class Next : std::uint8_t {
     order,
-    repeat,  ///< an order for the first supply again, because the target has been heard
+    repeat,  ///< start again with the first supply, because a message from the target has arrived
     verify,
     off,  ///< the level has succeeded
   };
@@ -47,10 +47,10 @@ class LevelRun {
   DeviceLevel level_;
   std::size_t supply_ = 0;
   Next next_ = Next::order;
-  bool heard_ = false;       ///< a message of the target's boot came after the order for the first supply
-  bool asks_again_ = false;  ///< each supply has said "off", and they are asked whether that holds for all at once
-  bool unverified_ = false;  ///< a device was believed without a query
-  bool reset_sent_ = false;  ///< the last order was the agent's own reboot
+  bool heard_ = false;       ///< a message from the target's boot arrived after the first power-off was sent
+  bool asks_again_ = false;  ///< each supply has reported "off"; a second pass checks that they still are
+  bool unverified_ = false;  ///< an agent's success was accepted without a status query
+  bool reset_sent_ = false;  ///< the last action sent was the agent's own reboot
 };
 
 }  // namespace duet

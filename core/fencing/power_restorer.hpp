@@ -14,13 +14,13 @@ class PowerRestorer {
  public:
   explicit PowerRestorer(FenceContext& context) : context_{context} {}
 
-  /// Must precede each power-off. `several`: the target has other power supplies, which may keep it running.
+  /// Call before each power-off. `several`: the target has other power supplies, which may keep it running.
   void before_off(const DeviceStep& supply, bool several, FenceAction action, Instant now);
   /// `was_reset`: the level has reset the machine, and so has left it on.
   void after_success(const FenceRequest& request, const DeviceLevel& level, bool was_reset, Instant now);
   void after_cancel(const FenceRequest& request);
   void leave_off() { switched_off_.clear(); }
-  /// A newer boot of the target has said hello.
+  /// Call when a newer boot of the target has sent its hello.
   void target_runs();
   /// A device may still carry out an `on` whose agent was killed.
   [[nodiscard]] bool may_still_power_on(Instant now) const { return now < doubted_until_; }
@@ -35,7 +35,7 @@ class PowerRestorer {
   struct SwitchOn {
     FenceRequest request;
     std::vector<DeviceStep> steps;
-    bool several = false;  ///< the machine may run by one of its supplies already
+    bool several = false;  ///< the machine has several supplies, and may already be running on one
     Instant due = {};
     std::uint64_t run = 0;
     std::uint32_t tries = 0;
@@ -45,7 +45,7 @@ class PowerRestorer {
   void doubt(Instant now) { doubted_until_ = now + switch_on_->steps.front().on_timeout; }
 
   FenceContext& context_;
-  std::vector<DeviceStep> switched_off_;  ///< the supplies that have had an order, if the machine has several
+  std::vector<DeviceStep> switched_off_;  ///< the supplies that were sent a power-off, if there are several
   std::optional<SwitchOn> switch_on_;
   Instant doubted_until_;
 };

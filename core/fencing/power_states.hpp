@@ -16,7 +16,7 @@
 
 namespace duet {
 
-/// Each of these supplies has said "off", so that boot should be over.
+/// The power supplies that have reported "off", and the boot that should therefore have ended.
 struct OffAnswer {
   BootId boot;
   std::vector<DeviceStep> steps;
@@ -24,21 +24,21 @@ struct OffAnswer {
 
 class PowerStates {
  public:
-  /// Each reason to ask has its own share of the budget, so that forged notices cannot use up the fencer's.
+  /// Each reason for a query has its own rate limit, so that forged host notices cannot starve the fencer's queries.
   enum class Reason : std::uint8_t {
-    notice,    ///< a host says that the peer has ended
+    notice,    ///< a host reports that the peer's machine has stopped
     overdue,   ///< the peer's heartbeat is late
-    wait,      ///< this node waits for its window
+    wait,      ///< this node is waiting for its fencing window
     own_host,  ///< the host's notice about this node's machine may shorten that wait
-    order,     ///< a power-off takes long
-    silence,   ///< a power-off was ended, because the device did not answer
+    order,     ///< a power-off is taking long
+    silence,   ///< a power-off was aborted because the device did not answer
   };
   enum class Reading : std::uint8_t { on, off, untrusted_off, failed, unanswered };
 
   [[nodiscard]] Instant next_allowed(Reason reason) const;
   void spend(Reason reason, Instant now);
 
-  /// The query for one supply. `timeout` replaces the one that belongs to the reason.
+  /// Builds the status query for one power supply. `timeout` overrides the default for `reason`.
   [[nodiscard]] RunFenceAgent ask(Reason reason, const DeviceStep& step, const std::string& machine, std::uint64_t run,
                                   std::optional<Duration> timeout = {});
   [[nodiscard]] bool is_asking(Reason reason) const;
@@ -48,12 +48,12 @@ class PowerStates {
   /// Forgets the open queries and returns their run numbers. The caller cancels them unless the executor was lost.
   std::vector<std::uint64_t> drop(Reason reason);
 
-  /// How long a health check took. The quickest counts, because an agent may have spent the time in an outage.
+  /// Records a health check's duration. The minimum is kept, because an outage may have delayed the agent.
   void know_answer_time(const ObjectId& device, Duration took);
   /// The time after which an unanswered status query shows that the device is dead.
   [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
 
-  /// These devices have said "off" of a machine that was running.
+  /// Sets the devices that have reported a running machine as off.
   void distrust(std::set<ObjectId> devices) { refuted_ = std::move(devices); }
   [[nodiscard]] bool is_refuted(const DeviceLevel& level) const;
   /// Whether "off" from this device shows, without a power-off, that the machine has no power.
@@ -72,7 +72,7 @@ class PowerStates {
     Instant refilled;  ///< when the whole burst is available again
     Instant next_allowed;
   };
-  std::map<std::uint64_t, Query> open_;  ///< by run
+  std::map<std::uint64_t, Query> open_;  ///< the pending queries, by run number
   std::map<Reason, Account> accounts_;
   std::map<ObjectId, Duration> answer_times_;
   std::set<ObjectId> refuted_;

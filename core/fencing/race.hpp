@@ -16,9 +16,9 @@ namespace duet {
 }
 
 struct PeerLoss {
-  Instant reported;           ///< by corosync; the slots count from here
+  Instant reported;           ///< when corosync reported the loss; the slots are timed from here
   Instant in_time_until;      ///< a wait that begins later would reach into the next slot
-  bool after_timeout = true;  ///< a silence came first, so a peer that runs has noticed the loss at the same time
+  bool after_timeout = true;  ///< the loss followed a timeout, so a live peer noticed it at the same time
 };
 
 /// Why the target may be fencing this node at the same time.
@@ -39,7 +39,7 @@ enum class RaceProof : std::uint8_t {
 
 struct FenceRace {
   bool has_lower_id = false;
-  /// Whether this node was the preferred survivor in the last common state. Empty: the peer may go by another state.
+  /// Whether this node was the preferred survivor in the last common state. Empty if the nodes may disagree.
   std::optional<bool> favoured = {};
   std::optional<PeerLoss> loss = {};
   Duration delay{0};  ///< fence_delay(); 0: there are no slots
@@ -47,13 +47,13 @@ struct FenceRace {
   DelaySpread devices = {};
   bool yields = false;             ///< the ring stalled while the preferred survivor ran, so that node may be late
   bool leaves = false;             ///< this node is shutting down: if it won the race, no node would be left to serve
-  bool peer_was_favoured = false;  ///< in the last common state, whether or not the peer goes by that state
-  bool was_paused = false;         ///< this node stood still between the peer's last tick and the loss
+  bool peer_was_favoured = false;  ///< the peer was the preferred survivor in the last common state, agreed or not
+  bool was_paused = false;         ///< this node was paused between the peer's last heartbeat and the loss
   bool is_coordinator = false;
   Contest contest = Contest::none;
 };
 
-/// The delays of the devices are added to each slot, so that they cannot make up for it.
+/// Each slot is extended by the devices' own delays, so that those cannot cancel out the offset between the nodes.
 [[nodiscard]] inline Duration slot_length(const FenceRace& race) {
   return race.delay == Duration{0} ? Duration{0} : race.delay + race.devices.first;
 }

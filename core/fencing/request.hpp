@@ -19,7 +19,7 @@ struct FenceRequest {
   FenceAction action = FenceAction::reboot;
   FenceRace race = {};
 
-  /// An administrator has asked for it, or the target is off already: there is no race that a delay could decide.
+  /// True if an administrator requested the fencing or the target is already off: no race needs a delay to decide it.
   [[nodiscard]] bool is_urgent() const { return cause == CauseKind::administrator || cause == CauseKind::notice; }
 };
 
@@ -35,9 +35,9 @@ struct FencerNote {
   Duration delay{0};        ///< the longest wait between the cause and the power-off
   std::size_t asked{0};     ///< the number of devices that are asked for the power state first
   Duration took{0};         ///< the agent's run time; for `done`, the time since the cause arose
-  bool verified = false;    ///< done: every device has confirmed it when asked; otherwise an agent was believed
-  bool trusts_off = false;  ///< "off" from all that are asked ends the wait, for fence_xvm if duet-virtd says it
-  Duration slot_wait{0};    ///< delay: from now until this node's next slot, after a failure
+  bool verified = false;    ///< for `done`: a status query has confirmed "off" on every device
+  bool trusts_off = false;  ///< "off" from all queried devices ends the wait (fence_xvm: only via duet-virtd)
+  Duration slot_wait{0};    ///< for `delay` after a failure: the time until this node's next slot
   Duration longest_slot_wait{0};
   Duration off_time{0};  ///< device_result of a power-off: see off_time()
 };

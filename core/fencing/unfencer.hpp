@@ -16,24 +16,24 @@ class Unfencer {
  public:
   enum class Mode : std::uint8_t {
     rest,     ///< no calls
-    unfence,  ///< nobody can hold this boot to be fenced: open what is closed
+    unfence,  ///< this boot cannot be considered fenced: open the closed ports
     watch,    ///< the peer may be fencing this node: query the ports that were opened
   };
-  /// The end of an attempt to open a port.
+  /// The result of an attempt to open a port.
   struct Note {
     ObjectId device;
-    std::string error;      ///< empty: it is open
+    std::string error;      ///< empty if the port was opened
     bool repeated = false;  ///< the last attempt ended in the same way
   };
 
-  /// This node's steps on all fabric devices. One that is new or has changed counts as closed.
+  /// Sets this node's ports, given as its steps on all fabric devices. A new or changed port counts as closed.
   void follow(const std::vector<DeviceStep>& steps);
-  /// A fencing that was cancelled may have closed a port: at the next chance each is queried, and opened if necessary.
+  /// Schedules a query of each port, and reopens it if necessary: a cancelled fencing may have closed it.
   void recheck();
   /// A call that does not belong to `mode` is cancelled. Numbers for agent runs are drawn from `next_run`.
   [[nodiscard]] std::vector<ExecRequest> advance(Mode mode, const std::string& node_name, Instant now,
                                                  std::uint64_t& next_run);
-  /// False if `run` is not its call.
+  /// Handles an agent's result. Returns false if `run` is not the unfencer's current call.
   bool ended(std::uint64_t run, const OpOutcome& outcome, Instant now);
   void executor_lost() { call_.reset(); }
   [[nodiscard]] std::vector<Note> take_notes();
@@ -45,7 +45,7 @@ class Unfencer {
   [[nodiscard]] bool is_pending(const ObjectId& device) const;
   /// Why a port of the device could not be opened; empty if nothing has failed.
   [[nodiscard]] std::string error_of(const ObjectId& device) const;
-  /// While watching, each port of this level, which is one against this node, was found closed again.
+  /// Whether watch mode has found every port of `level` closed. `level` is a fencing level that targets this node.
   [[nodiscard]] bool is_cut_by(const DeviceLevel& level) const;
 
  private:

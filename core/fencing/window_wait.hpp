@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// WindowWait: the wait before an order. A machine that is off cannot strike back, so while this node waits for its
-// peer, it asks the supplies of the level for their state. A machine that died a moment ago may still be "on" for its
-// host, so they are asked again for as long as the wait lasts.
+// WindowWait: the delay before a power-off. A machine that is off cannot fence back, so during the delay this node
+// queries the state of the level's power supplies. A host may still report a machine that has just died as "on", so
+// the queries repeat until the delay ends.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,7 @@ class WindowWait {
   [[nodiscard]] bool is_over(Instant now) const { return what_ != For::nothing && !asking_ && now >= until_; }
   /// The index of the supply that is asked.
   [[nodiscard]] std::size_t supply() const { return supply_; }
-  /// Whether so many supplies can be asked from `from` on, without prolonging the wait.
+  /// Whether that many status queries fit between `from` and `until`.
   [[nodiscard]] static bool can_ask(std::size_t supplies, Instant from, Instant until);
 
   void resume_asking(std::size_t supplies, Instant now);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the programs that agents call have in common with the command line.
+// Definitions shared by the command line and the Pacemaker-compatible tools that agents call.
 #pragma once
 
 #include <string>

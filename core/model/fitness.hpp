@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Fitness: what a node that is alive cannot do, and why. Each node judges itself and tells its peer.
+// Fitness: the abilities that a running node lacks, and why. Each node assesses itself and reports to its peer.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A move is a preference of each resource that takes part, and ends for each when it has arrived.
+// A move gives each resource involved a temporary preference for the target node, until that resource has arrived.
 #pragma once
 
 #include "core/model/state.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What holds for the shared state between any two steps of a node.
+// Checks the invariants of the shared state, which hold between any two steps of a node.
 #include <algorithm>
 
 #include "core/base/concat.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See abandoned_stops.hpp. Only the command's own node can see its process, so that node proposes the commit then.
+// See abandoned_stops.hpp. Only the node on which a command ran can see its process die, so it proposes that commit.
 #include "core/node/abandoned_stops.hpp"
 
 #include <fmt/core.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// AbandonedStops: takes back the temporary stop of a command that has died, or whose boot has ended.
+// AbandonedStops: reverts the temporary stop of a command that has died, or whose node has gone down.
 #pragma once
 
 #include <set>

@@ -7,8 +7,8 @@
 
 namespace duet::node {
 
-/// The only way to fence this node, if that is through a host that sends notices. With another one, the node that the
-/// host has refused could still strike.
+/// The step that fences `node`, if it is the only one and its host sends notices. With a second device, a node whose
+/// request the host has refused could still fence its peer.
 std::optional<DeviceStep> CommonHostCheck::sole_host_step(NodeId node) const {
   const Node* config = config_.effective().node(node);
   if (config == nullptr) return std::nullopt;
@@ -19,8 +19,8 @@ std::optional<DeviceStep> CommonHostCheck::sole_host_step(NodeId node) const {
   return sends_notices(*config_.effective().device(step.device)) ? std::optional{std::move(step)} : std::nullopt;
 }
 
-/// The fencer asks about the peer, and this about the own machine. The host adds a notice to each answer "on". Only
-/// those count that arrive during this wait, because a machine may have been migrated since the last one.
+/// Queries this node's own power state; the fencer queries the peer's. The host adds a notice to each answer "on".
+/// Only notices from the current wait count, because a machine may have been migrated since the previous one.
 void CommonHostCheck::poll(NodeId target) {
   PowerStates& states = fencer_.power_states();
   if (proof_ && proof_->is_complete()) fencer_.rely_on_host(proof_->peer_is_cut_off());

@@ -48,7 +48,7 @@ class FenceController : public Component {
   const SbdGuard& sbd_;
   FenceFacts& facts_;
   std::uint64_t sbd_run_ = 0;        ///< the last call that sent a message through sbd
-  bool agent_unsupervised_ = false;  ///< duet-execd ended during a fencing, and only the next one kills the agent
+  bool agent_unsupervised_ = false;  ///< duet-execd exited during a fencing; only its successor kills the agent
 };
 
 }  // namespace duet::node

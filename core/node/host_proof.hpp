@@ -18,7 +18,7 @@ class HostProof {
   HostProof(std::string own_plug, std::string peer_plug)
       : own_plug_{std::move(own_plug)}, peer_plug_{std::move(peer_plug)} {}
 
-  /// `notice` says that a machine runs on its sender.
+  /// Records a notice in which a host reports that it runs a machine.
   void heard(const xvm::Notice& notice) {
     const bool own = same_word(notice.domain, own_plug_);
     if (!own && !same_word(notice.domain, peer_plug_)) return;
@@ -32,7 +32,7 @@ class HostProof {
   [[nodiscard]] bool peer_is_cut_off() const { return peer_cut_off_; }
 
  private:
-  using Lock = std::pair<std::uint64_t, std::uint32_t>;  ///< the daemon, and its lane
+  using Lock = std::pair<std::uint64_t, std::uint32_t>;  ///< identifies the duet-virtd and its power-action lock
   std::string own_plug_;
   std::string peer_plug_;
   std::optional<Lock> lock_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // PowerStateCheck: asks the fence device whether the peer is off, before corosync has lost it (S4(g)).
 // A host's notice is only a reason to ask. A trusted "off" from every supply is a cause, and only the verified fencing
-// that follows is evidence. Forged notices get one question a second.
+// that follows is evidence. Forged notices trigger at most one query per second.
 #pragma once
 
 #include <cstdint>
@@ -18,9 +18,9 @@ class PowerStateCheck : public Component {
  public:
   struct Suspicion {
     NodeId target;
-    BootId boot;  ///< of the target when the suspicion arose
+    BootId boot;  ///< the target's boot when the suspicion arose
     std::string text;
-    Instant since;                  ///< of the notice or the last heartbeat; once all supplies are off, of that answer
+    Instant since;                  ///< the time of the notice or last heartbeat; later, of the final "off"
     std::vector<DeviceStep> steps;  ///< the supplies that have yet to answer; none: all are off
     bool by_silence = false;        ///< no host has sent a notice
   };
@@ -34,7 +34,7 @@ class PowerStateCheck : public Component {
         evidence_{evidence},
         refuted_{refuted} {}
 
-  /// A host says that a machine has ended.
+  /// Handles a host's notice that a machine has stopped.
   void noticed(const xvm::Notice& notice);
   [[nodiscard]] bool is_idle() const { return !check_ && !next_; }
   void begin(Suspicion suspicion);
@@ -50,7 +50,7 @@ class PowerStateCheck : public Component {
 
  private:
   struct Check : Suspicion {
-    std::uint64_t tick = 0;  ///< the first own tick that is sent after the check, or its second round, began
+    std::uint64_t tick = 0;  ///< our first heartbeat after the check, or its second round, began
     bool one_tick_back = false;
     bool acted_on = false;             ///< a fencing has begun since all supplies were off
     std::vector<DeviceStep> off = {};  ///< the supplies that have answered
@@ -72,7 +72,7 @@ class PowerStateCheck : public Component {
   Heartbeat& heartbeat_;
   const EvidenceLog& evidence_;
   RefutedDevices& refuted_;
-  std::optional<Check> check_;        ///< in progress, or a cause
+  std::optional<Check> check_;        ///< the check in progress, or a completed one that is now a fencing cause
   std::optional<Suspicion> next_;     ///< the newest notice that has arrived meanwhile
   std::vector<Attributes> followed_;  ///< the hosts of the last FollowNotices
 };

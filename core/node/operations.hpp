@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// OperationRunner: has the executor run this node's orders, sends their results, and applies the results of both nodes.
+// OperationRunner: runs this node's operations in the executor, sends the results, and applies those of both nodes.
 #pragma once
 
 #include "core/node/failed_stops.hpp"

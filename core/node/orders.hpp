@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// OrderDispatcher: the coordinator turns the ready operations of the plan into orders, and both nodes enter each order
-// into the shared state.
+// OrderDispatcher: the coordinator turns the plan's ready operations into action requests ("orders"), and both nodes
+// record each request in the shared state.
 #pragma once
 
 #include <cstdint>

@@ -19,14 +19,14 @@ constexpr Duration heartbeat_overdue_after = limits::tick_interval + 250ms;
 
 std::vector<DeviceStep> OverduePeerCheck::power_state_steps(const Node& target) const {
   const auto tells_power_state = [this](const DeviceStep& step) {
-    // A reset leaves no state to ask about.
+    // A device that resets the machine leaves it on, so its power state proves nothing.
     const FenceAgent* agent = find_agent(fencer_.agents(), step.agent);
     return agent != nullptr && agent->offers("status") && !step.resets && states_.trusts_off(step, met_duet_virtd_);
   };
   for (DeviceLevel& level : device_levels(config_.effective(), target, {}, state_, fencer_.agents())) {
     std::erase_if(level.steps, [](const DeviceStep& step) { return step.heuristic; });
     if (std::ranges::all_of(level.steps, tells_power_state)) return std::move(level.steps);
-    // This level would strike without a delay on the word of a later one. fence_kdump only listens.
+    // Do not query later levels: their "off" would make this level fence without a delay. fence_kdump only listens.
     const auto strikes = [](const DeviceStep& step) { return step.agent != "fence_kdump"; };
     if (std::ranges::any_of(level.steps, strikes) && !mutant::active("PM23")) break;
   }

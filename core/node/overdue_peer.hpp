@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// OverduePeerCheck: an overdue heartbeat is a reason to ask the fence device, long before corosync gives the peer up
-// (S4(g)). PowerStateCheck judges the answer.
+// OverduePeerCheck: queries the fence device when the peer's heartbeat is overdue, long before corosync reports a loss
+// (S4(g)). PowerStateCheck evaluates the answer.
 #pragma once
 
 #include <vector>
@@ -22,7 +22,7 @@ class OverduePeerCheck : public Component {
   void on_fence_agent_ended(const RunEnded& ended) override;
 
  private:
-  /// The supplies of the first level that would strike; empty unless the "off" of each is trusted.
+  /// The power supplies of the first level that would act on the target; empty unless the "off" of each is trusted.
   [[nodiscard]] std::vector<DeviceStep> power_state_steps(const Node& target) const;
 
   const Fencer& fencer_;

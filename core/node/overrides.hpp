@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// OverrideCommitter: accepts emergency changes while the peer is in doubt, and commits them as soon as that is possible
+// OverrideCommitter: accepts emergency changes while the peer's state is unknown, and commits them as soon as possible
 // (S3b). LocalConfig holds them meanwhile.
 #pragma once
 

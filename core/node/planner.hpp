@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Planner: asks the policy, and keeps its answers until the policy's input changes.
+// Planner: runs the policy, and caches the result until the policy's input changes.
 #pragma once
 
 #include <functional>

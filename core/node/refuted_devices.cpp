@@ -18,7 +18,7 @@ void RefutedDevices::load(const StoreImage& stored) {
   for (const ObjectId& id : stored.verified_devices) {
     if (id.starts_with(record_prefix) && config_.committed().device(id) == nullptr) records_.insert(id);
   }
-  // A duetd ends when it hears a node that it has fenced, so it is the next one that meets that node.
+  // duetd exits on a message from a node that it has fenced, so its successor must restore the devices' claims.
   for (const FenceEvent& event : stored.fencing) {
     if (event.detail == verified_off_text) claims_[event.device] = {event.boot, Instant{}, 1};
   }
@@ -43,8 +43,8 @@ void RefutedDevices::said_off(const ObjectId& device, const BootId& boot) {
   if (claim.boot != boot) claim = {boot, now(), heartbeat_.next_number()};
 }
 
-/// What a machine sent before its end may arrive late. So a message counts only if it was ordered after an own tick
-/// that is newer than the answer, or is the hello of a newer view.
+/// A message sent before a power-off may arrive late. So a message refutes an "off" only if it is delivered after a
+/// heartbeat that this node sent since that answer, or if it is the hello of a newer view.
 void RefutedDevices::received(const StreamMessage& message) {
   if (message.sender == self()) {
     const auto* tick = std::get_if<Tick>(&message.body);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// RefutedDevices: finds and remembers the fence devices that have said "off" of a boot that was still running. Such a
-// device still fences, but its answer shortens nothing until its configuration changes.
+// RefutedDevices: detects and remembers the fence devices that have reported a running machine as off. Such a device
+// still fences, but its "off" shortens no delay until its configuration changes.
 #pragma once
 
 #include <cstdint>
@@ -16,8 +16,8 @@ namespace duet::node {
 
 class RefutedDevices : public Component {
  public:
-  /// Both forms use fields that older versions accept. On disk it is a StoreDevice whose id is this prefix and the
-  /// device's fingerprint; for the peer it is this detail in the report of a healthy device.
+  /// A refutation uses fields that older versions accept. It is stored as a StoreDevice whose id is this prefix plus
+  /// the device's fingerprint, and is sent to the peer as `report_detail` in the report of a healthy device.
   static constexpr std::string_view record_prefix = "refuted-off-";
   static constexpr std::string_view report_detail = "it has reported a running node as off";
 
@@ -28,7 +28,7 @@ class RefutedDevices : public Component {
   void poll();
   void said_off(const OffAnswer& answer);
   void said_off(const ObjectId& device, const BootId& boot);
-  /// For each message from corosync, in the order of the stream.
+  /// Call for each message from corosync, in delivery order.
   void received(const StreamMessage& message);
   void refute(const ObjectId& device);
 
@@ -41,16 +41,16 @@ class RefutedDevices : public Component {
   struct Claim {
     BootId boot;
     Instant since;
-    std::uint64_t tick = 0;  ///< the first own tick that is sent after the answer
+    std::uint64_t tick = 0;  ///< our first heartbeat after the device's answer
   };
   [[nodiscard]] ObjectId record_of(const FenceDevice& device) const;
 
   PowerStates& states_;
   const Heartbeat& heartbeat_;
-  std::map<ObjectId, Claim> claims_;  ///< by device: the newest boot that it has called off
-  std::uint64_t tick_back_ = 0;       ///< the newest own tick that corosync has delivered
+  std::map<ObjectId, Claim> claims_;  ///< for each device, the newest boot that it has reported as off
+  std::uint64_t tick_back_ = 0;       ///< our newest heartbeat that corosync has delivered
   std::set<ObjectId> records_;
-  std::set<ObjectId> devices_;  ///< those that have a record
+  std::set<ObjectId> devices_;  ///< the configured devices that are recorded as refuted
 };
 
 }  // namespace duet::node

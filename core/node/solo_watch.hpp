@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// SoloWatch: notices that a peer which was declared down is alive. A node in solo multicasts nothing, so it ends its
-// process, and the hello of the next one tells the peer (S6).
+// SoloWatch: detects that a peer which was declared down is alive. A node in solo multicasts nothing, so duetd exits,
+// and the hello of the restarted duetd informs the peer (S6).
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FenceTurns: remembers what decides this node's slot in a fencing race: who was favoured, and when the peer was lost.
+// FenceTurns: records what decides this node's slot in a fencing race: the preferred survivor and the time of the loss.
 // core/fencing/schedule.hpp computes the wait from it.
 #pragma once
 
@@ -16,11 +16,11 @@ class FenceTurns : public Component {
   FenceTurns(Services& services, Planner& planner, const Heartbeat& heartbeat)
       : Component{services}, planner_{planner}, heartbeat_{heartbeat} {}
 
-  /// Call it before a loss makes the last common state unknown.
+  /// Records the preferred survivor. Call before a loss makes the last common state unknown.
   void remember_favoured();
-  /// For a joiner: the donor may have continued beyond the common state that this node knew.
+  /// Call on a joining node: the donor may have advanced beyond the common state that this node knew.
   void forget_favoured() { favoured_.reset(); }
-  /// Holds until both have joined again, because the next boot of a peer that is down knows no common state.
+  /// The claim lasts until both nodes have rejoined, because the next boot of a peer that is down has no common state.
   void claim_first_slot() {
     favoured_ = true;
     peer_was_favoured_ = false;
@@ -41,11 +41,11 @@ class FenceTurns : public Component {
   Planner& planner_;
   const Heartbeat& heartbeat_;
   std::optional<bool> favoured_;    ///< see FenceRace::favoured
-  std::optional<PeerLoss> loss_;    ///< from the loss of the peer's machine until its next tick
+  std::optional<PeerLoss> loss_;    ///< set from the loss of the peer's machine until its next heartbeat
   bool seen_since_loss_ = false;    ///< corosync has seen the machine after `loss_`
-  bool peer_was_favoured_ = false;  ///< in the last common state, agreed or not
+  bool peer_was_favoured_ = false;  ///< see FenceRace::peer_was_favoured
   bool was_paused_ = false;         ///< see FenceRace::was_paused
-  bool ring_stalled_ = false;  ///< for one node while the other ran; holds through new rings, until both agree again
+  bool ring_stalled_ = false;       ///< the ring stalled on one node only; stays set until both nodes agree again
 };
 
 }  // namespace duet::node

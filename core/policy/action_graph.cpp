@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The vertices of the action graph, and its reading as a list of operations. edges.cpp adds the edges.
+// Builds the vertices of the action graph, and converts the graph to a list of operations. edges.cpp adds the edges.
 #include "core/policy/action_graph.hpp"
 
 #include <fmt/core.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Board: one attempt at a placement while it is being made. Only the parts of the placement include this.
+// Board: the working state of one placement attempt. Only the placement code includes this header.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See last_resort.hpp. Each step lifts a further ban, so the steps end.
+// See last_resort.hpp. Each iteration lifts one more ban, so the loop terminates.
 #include "core/policy/last_resort.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Resolves groups, clones and constraints to edges between the resources of the picture.
+// Resolves groups, clones and constraints to edges between the resources of the scheduler input (Picture).
 #include <algorithm>
 
 #include "core/model/without_effect.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a message through fence_sbd resets a node. The agent cannot tell: it succeeds whether or not anybody reads
-// the disks. Each text fits behind "NODE cannot use sbd: ", and is empty if there is nothing to say.
+// Checks whether a fence_sbd message would reset a node. The agent succeeds even if no sbd daemon reads the disks.
+// Each returned text completes "NODE cannot use sbd: ", and is empty if there is no problem.
 #pragma once
 
 #include <optional>

@@ -132,7 +132,7 @@ Result<void> check_start_delay(std::string_view value, std::uint32_t msgwait_s, 
                   (delay + start_after_delay) / 1s));
 }
 
-/// Of two assignments the later one counts, so one that is continued over several lines can stay.
+/// The last assignment of a variable wins, so an earlier one that spans several lines need not be removed.
 std::string with_variables(std::string_view file, const Attributes& variables) {
   std::string text;
   while (!file.empty()) {

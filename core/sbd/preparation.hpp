@@ -13,13 +13,13 @@
 
 namespace duet::sbd {
 
-/// One to three paths below /dev that need no quoting for systemd or fence_sbd. Error: invalid_argument.
+/// Accepts one to three paths below /dev that need no quoting for systemd or fence_sbd. Error: invalid_argument.
 [[nodiscard]] Result<void> check_disk_paths(const std::vector<std::string>& paths);
 
-/// Error: invalid_argument if a message could be taken for a reset too early.
+/// Error: invalid_argument unless watchdog_s exceeds loop_s, and msgwait_s exceeds the longest time to a reset.
 [[nodiscard]] Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std::uint32_t msgwait_s);
 
-/// The only variables that may be written, and their values. Root reads the file, so this is also what keeps
+/// Checks the variables and their values against an allowlist. Root reads the file, so this check also keeps
 /// duet-admind from passing anything else to sbd. Error: invalid_argument.
 [[nodiscard]] Result<void> check_variables(const Attributes& variables);
 /// sbd sleeps for SBD_DELAY_START before it forks, so the delay counts against the start timeout of its unit.

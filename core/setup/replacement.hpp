@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// When another machine may take the place of a node, and which machines can.
+// Checks whether a node may be replaced, and whether a machine qualifies as its replacement.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The way from one corosync.conf to another on both nodes, and back if corosync or the network does not follow.
+// Switches both nodes to a new corosync.conf, and rolls back if corosync rejects it or the nodes lose contact.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A change of corosync's files makes a member of a machine that has none of them yet, whichever command asks for it.
+// Admits a new machine to the cluster. Any command that distributes corosync's files makes such a machine a member.
 #pragma once
 
 #include "daemon/admind/commands.hpp"

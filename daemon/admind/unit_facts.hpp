@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// From what systemd says about a unit and its neighbours to the facts that doctor checks.
+// Derives the facts that doctor checks from systemd's description of a unit and of related units.
 #pragma once
 
 #include <optional>

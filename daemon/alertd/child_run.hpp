@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// ChildRun: one program on the loop, with a timeout and the end of its output.
+// ChildRun: runs one child process on the event loop with a timeout, and keeps the tail of its output.
 #pragma once
 
 #include <functional>

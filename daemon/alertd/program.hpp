@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The start that duet-alertd and duet-alert-runner have in common.
+// The startup code that duet-alertd and duet-alert-runner share.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Service: the parts of duet-alertd and what joins them. It may block on its disk and on its helpers, because nothing
+// Service: owns and connects the parts of duet-alertd. It may block on its disk and on its helpers, because nothing
 // waits for it.
 #pragma once
 

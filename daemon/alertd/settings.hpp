@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Where duet-alertd finds the other programs, and its times. Tests replace them.
+// The paths and timing settings of duet-alertd. Tests override them.
 #pragma once
 
 #include <sys/types.h>

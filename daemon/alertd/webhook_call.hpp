@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What duet-alertd and duet-webhook agree on. The body is the program's standard input, and an error its output.
+// The interface between duet-alertd and duet-webhook, which reads the body on standard input and prints any error.
 #pragma once
 
 #include <sysexits.h>

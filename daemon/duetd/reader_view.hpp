@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a reader may see of the cluster: enough for its status, and nothing from which a secret could be recovered.
+// The cluster view for read-only clients: enough for the status, and nothing from which a secret could be recovered.
 #pragma once
 
 #include "core/message/ipc.hpp"

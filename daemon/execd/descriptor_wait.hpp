@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// DescriptorWait: holds orders back while this process can open no files. They would fail, through no fault of their
-// resources, and a failed stop has the node fenced.
+// DescriptorWait: defers operations while this process is out of file descriptors. They would fail through no fault of
+// their resources, and a failed stop gets the node fenced.
 #pragma once
 
 #include <cstdint>

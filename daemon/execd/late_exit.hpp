@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// LateExit: ends duet-execd after a duetd that is being stopped too. systemctl queues one job after the other, so the
-// order of the units does not hold when a command names duet-execd first.
+// LateExit: delays duet-execd's exit until a duetd that is also stopping has exited. systemctl queues its jobs one by
+// one, so the ordering of the units does not apply when a command names duet-execd first.
 #pragma once
 
 #include "platform/service/notifier.hpp"

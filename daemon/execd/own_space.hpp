@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A tmpfs of its own for a directory of records, so that nothing that fills /run keeps an operation from running.
+// Mounts a dedicated tmpfs on a directory of records, so that a full /run cannot keep an operation from running.
 #pragma once
 
 #include <string>

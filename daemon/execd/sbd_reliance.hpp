@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // SbdReliance: systemd stops sbd together with corosync, also after duetd has ended without stopping its resources. The
-// peer would then take a message that nobody reads for a fencing, so this node has to reset itself.
+// peer would then mistake an unread sbd message for a successful fencing, so this node has to reset itself.
 #pragma once
 
 #include <functional>

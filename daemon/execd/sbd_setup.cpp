@@ -44,8 +44,8 @@ Duration sbd_start_timeout() {
   return std::chrono::microseconds{std::min<std::uint64_t>(unit->start_timeout_us, limits::duration_max / 1us)};
 }
 
-/// A delay that the file has already stays in effect unless `variables` replace it. sbd takes msgwait from its first
-/// disk.
+/// A start delay that is already in sbd's file stays in effect unless `variables` replace it. sbd takes msgwait from
+/// its first disk.
 Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
   const std::string file = fmt::format("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
   variables.merge(sbd::parse_variables(read_file(file, sbd_file_max).value_or("")));
@@ -53,7 +53,7 @@ Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
   return sbd::check_start_delay(variables["SBD_DELAY_START"], disk ? disk->msgwait_s : 0, sbd_start_timeout());
 }
 
-/// The UUIDs of the disks.
+/// Returns the UUIDs of the disks if the setup is valid.
 Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) {
   if (auto good = sbd::check_variables(order.variables); !good) return tl::unexpected{good.error()};
   if (!open_agent(settings.fence_directory, "sbd"))

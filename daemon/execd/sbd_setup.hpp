@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The part of a ControlSbd that concerns files and disks.
+// Carries out the part of a ControlSbd request that concerns files and disks.
 #pragma once
 
 #include "core/base/result.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// StrayAddresses: reports an address that is on this node although its resource must not run here. It gives no hint:
+// StrayAddresses: reports an address that is on this node although its resource must not run here. No recovery follows:
 // keepalived and network managers add an address again at once, and each recovery would restart its whole group.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// StrayUnits: hints when a unit that must not run on this node becomes active.
+// StrayUnits: sends duetd a ResourceHint when a unit that must not run on this node becomes active.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Addresses of the wire and of the sockets, from one form to the other.
+// Converts IP addresses between the fence_xvm wire format and the socket layer's type.
 #pragma once
 
 #include <algorithm>

@@ -9,7 +9,7 @@ namespace duet::virtd {
 
 namespace {
 
-/// Without groups any domain may be a node, and a large host must not bury the other findings.
+/// Without groups any domain may be a node. This limit keeps a large host's warnings from burying other findings.
 constexpr std::size_t ungrouped_warnings_max = 10;
 
 /// The domain's name, or its UUID if the name needs shell quotes or virt-xml could take it for an option or a number.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// TcpListener: the socket to which fence_virt connects, and the way of notices where there is no multicast.
+// TcpListener: the socket to which fence_virt connects. Also sends host notices on networks without multicast.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Site: the answer to each path, from what duetd reported last. A request never waits for duetd or reaches it.
+// Site: builds the response for each URL path from duetd's last report. A request never waits for duetd or reaches it.
 #pragma once
 
 #include <functional>

@@ -16,7 +16,7 @@ done
 # shellcheck disable=SC2086  # one word for each node
 grep -q ring1_addr /etc/corosync/corosync.conf || duet cluster link add $link
 
-# Twice sbd's default, so that a short stall of the network or of a host resets nobody. msgwait becomes 25 s.
+# The watchdog timeout is twice sbd's default, so a short network or host stall resets no node. msgwait becomes 25 s.
 # After an interruption before `enable`, this asks whether to initialise the disks again.
 duet stonith sbd config | grep -q invalid.duet:sbd- || duet stonith sbd device setup "$@" watchdog-timeout=10
 duet stonith sbd enable "$@"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Starting a thread on a machine that may have none left.
+// Starts a thread, and handles the failure when the system cannot create one.
 #pragma once
 
 #include <system_error>

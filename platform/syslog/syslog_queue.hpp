@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// SyslogQueue: syslog(3) waits for as long as the log daemon takes nothing, so a thread calls it. A daemon that hangs
+// SyslogQueue: syslog(3) blocks while the log daemon does not read, so a separate thread calls it. A daemon that hangs
 // then costs log lines and nothing else (F61).
 #pragma once
 

@@ -100,7 +100,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "Where") return read_text(message, into.mount_point);
   if (name == "What") return read_text(message, into.mounted_device);
   if (name == "TimeoutStartUSec") return sd_bus_message_read(message, "v", "t", &into.start_timeout_us);
-  // The second is that of mounts, sockets and swaps.
+  // Mount, socket and swap units call the property TimeoutUSec.
   if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
     return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
   if (name == "RemainAfterExit" || name == "DynamicUser") {
@@ -129,7 +129,7 @@ std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) 
   }
   const std::unique_ptr<char, void (*)(void*)> path{encoded, std::free};
   sd_bus_message* reply = nullptr;
-  // The empty interface stands for all: that of every unit, and that of its kind.
+  // An empty interface name selects all interfaces: the generic one and that of the unit's type.
   const int rc = sd_bus_call_method(bus_, "org.freedesktop.systemd1", path.get(), "org.freedesktop.DBus.Properties",
                                     "GetAll", nullptr, &reply, "s", "");
   const std::unique_ptr<sd_bus_message, sd_bus_message* (*)(sd_bus_message*)> answer{reply, sd_bus_message_unref};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// UnitInspector: how systemd has understood a unit, whatever its origin: a file, a template or a generator. Needs no
+// UnitInspector: reads a unit's properties from systemd, whether it comes from a file, template or generator. Needs no
 // privileges. Every call blocks, so it is not for a main loop's thread.
 #pragma once
 
@@ -22,31 +22,31 @@ struct UnitDescription {
   std::string load_state = "not-found";  ///< loaded, masked, bad-setting, ...
   std::string active_state = "inactive";
   std::string file_state = {};              ///< as `systemctl is-enabled`
-  std::string source_path = {};             ///< what a generator made it from
-  std::vector<std::string> wanted_by = {};  ///< units whose start starts it
-  std::vector<std::string> wants = {};      ///< units that its start starts
-  std::vector<std::string> parts = {};      ///< units that its stop stops
+  std::string source_path = {};             ///< the file from which a generator created the unit
+  std::vector<std::string> wanted_by = {};  ///< units that pull this unit in
+  std::vector<std::string> wants = {};      ///< units that this unit pulls in
+  std::vector<std::string> parts = {};      ///< units that stop when this unit stops
   std::vector<std::string> triggers = {};   ///< units that this socket, timer or path activates
   std::vector<std::string> triggered_by = {};
-  std::vector<std::string> programs = {};  ///< of ExecStart=
+  std::vector<std::string> programs = {};  ///< the executables in ExecStart=
   bool remains_after_exit = false;
-  std::uint64_t stop_timeout_us = 0;          ///< 0: its kind has none; UINT64_MAX: infinity
+  std::uint64_t stop_timeout_us = 0;          ///< 0: this unit type has none; UINT64_MAX: infinity
   std::vector<std::string> arguments = {};    ///< of the first program, without its name; variables are not expanded
   std::vector<std::string> environment = {};  ///< NAME=VALUE
-  std::vector<std::string> environment_files = {};  ///< one that may be missing begins with "-"
-  std::vector<std::string> own_directories = {};    ///< that systemd makes at its start
+  std::vector<std::string> environment_files = {};  ///< an optional file has the prefix "-"
+  std::vector<std::string> own_directories = {};    ///< directories that systemd creates when the unit starts
   std::vector<std::string> required = {};           ///< Requires=
   std::string user = {};
-  std::string cgroup = {};  ///< below the mount of cgroups; empty while it has no process
+  std::string cgroup = {};  ///< relative to the cgroup mount point; empty while the unit has no process
   std::string mount_point = {};
   std::string mounted_device = {};
-  std::vector<UnitCondition> conditions = {};  ///< without the alternatives, which begin with "|"
+  std::vector<UnitCondition> conditions = {};  ///< excludes triggering conditions (prefix "|")
   std::string group = {};
   bool has_dynamic_user = false;
-  std::string working_directory = {};  ///< one that may be missing begins with "!"
+  std::string working_directory = {};  ///< has the prefix "!" if the directory may be missing
   std::string root_directory = {};
   std::string root_image = {};
-  std::uint64_t start_timeout_us = 0;  ///< of a service; UINT64_MAX: infinity
+  std::uint64_t start_timeout_us = 0;  ///< services only; UINT64_MAX: infinity
 };
 
 class UnitInspector {
@@ -56,7 +56,7 @@ class UnitInspector {
   UnitInspector& operator=(const UnitInspector&) = delete;
   ~UnitInspector();
 
-  /// Loads the unit if need be. Nothing if systemd does not answer within 2 s; it is not asked again then.
+  /// Loads the unit if necessary. Returns nothing if systemd does not answer within 2 s, and then stops querying it.
   [[nodiscard]] std::optional<UnitDescription> describe(const std::string& unit);
 
  private:

@@ -26,7 +26,7 @@ bool is_link_down(const std::string& device) {
   ifreq request{};
   if (device.empty() || device.size() >= sizeof request.ifr_name) return false;
   device.copy(request.ifr_name, device.size());
-  const int any_socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);  // the helper may open no other kind
+  const int any_socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);  // the helper may use only AF_UNIX
   if (any_socket < 0) return false;
   const bool exists = ::ioctl(any_socket, SIOCGIFFLAGS, &request) == 0;
   ::close(any_socket);

@@ -33,13 +33,13 @@ std::string loses_b(const std::string& at) {
   return at + " n1/a view members=1 left=2 ring=4\n";
 }
 
-/// n2 gives its order in time. `more` describes the power-off by n1, at 300 s.
+/// Both nodes fence each other; n2 dispatches in time. `more` adds fields to the power-off by n1, at 300 s.
 std::string kill_each_other(const std::string& kind_of_n2 = "lost", const std::string& more = "") {
   return "299.9 n2/b fence_dispatch target=1 target_boot=a cause_kind=" + kind_of_n2 +
          "\n300 n2/b power_off why=fenced_by_n1_boot_a " + more + "\n301 n1/a power_off why=fenced_by_n2_boot_b\n";
 }
 
-/// Each with a cause of its own.
+/// A successful fencing, with a cause id that is unique to `at`.
 std::string success_at(const std::string& at) {
   return at + " n1/a fence_done target=2 result=ok cause=F" + at + "\n";
 }
@@ -49,7 +49,7 @@ std::string due_at_eleven() {
   return against_b("6", "fence_cause cause_kind=lost delay_ms=5000 asked=1");
 }
 
-/// Its dispatch is in time only if the wait has begun anew.
+/// Raises the cause again. The dispatch that follows is in time only if that has restarted the delay.
 std::string raised_anew() {
   return against_b("10", "fence_cause cause_kind=lost delay_ms=5000") + against_b("15", "fence_dispatch");
 }

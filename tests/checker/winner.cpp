@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// S5: two boots never power each other off. What docs/limitations.md lists is excused, but only by the two orders that
-// have struck: a fault of a device, or another order at about that time, excuses nothing.
+// S5: two boots never power each other off. The exemptions of docs/limitations.md apply only to the two power-off
+// requests that took effect: a device fault, or another request at about that time, exempts nothing.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -39,17 +39,17 @@ class OneWinner final : public Checker {
  private:
   struct Order {
     Duration dispatched{0};
-    Duration began{0};  ///< of several supplies, the dispatch for the first
+    Duration began{0};  ///< with several power supplies, the dispatch time for the first
     std::string cause_kind = {};
     bool follows_failure = false;
-    bool excused = false;  ///< whatever the other node's order is
+    bool excused = false;  ///< exempt regardless of the other node's request
 
     [[nodiscard]] bool is_for_operation() const { return cause_kind == "stop_failed" || cause_kind == "resource_rule"; }
   };
   struct Request {
     enum class Step : std::uint8_t { none, ordered, done, verified } step = Step::none;
     bool has_failed = false;
-    bool misled = false;  ///< the last word of a trusted device was a false "off"
+    bool misled = false;  ///< the last answer of a trusted device was a false "off"
   };
   struct Boot {
     std::vector<Order> orders;
@@ -71,7 +71,7 @@ class OneWinner final : public Checker {
     request.has_failed = request.has_failed || (request.step != Request::Step::none && !next_supply);
     request.step = Request::Step::ordered;
     const std::string kind{event.get("cause_kind")};
-    // One waits from its start, the other from its waking (ADR 0037).
+    // One node times its delay from its start, the other from the end of its pause (ADR 0037).
     const bool strangers =
         kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
     self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
@@ -88,13 +88,13 @@ class OneWinner final : public Checker {
     request.misled = off && event.get("lie") == "yes" && event.get("exact") != "no";
   }
 
-  /// The simulator tells how old the order is. On real nodes it is taken to be the newest.
+  /// Finds the request that caused a power-off. The simulator reports its age; on real nodes the newest is assumed.
   [[nodiscard]] static Order order_behind(Duration now, const TraceEvent& power_off, const std::vector<Order>& orders) {
     const Duration given = now - std::chrono::milliseconds{number(power_off, "took_ms")};
     const auto later = std::ranges::upper_bound(orders, given, {}, &Order::dispatched);
     if (later == orders.begin()) return {};
     Order order = *std::prev(later);
-    // While an agent repeats its request, it is Duet that keeps the order alive, not a slow device.
+    // The time in which an agent repeats its request counts against Duet, not as the latency of a slow device.
     const Duration retried = std::chrono::milliseconds{number(power_off, "retried_ms")};
     order.excused = order.excused || now - order.began - retried > longest_power_off;
     return order;
@@ -102,7 +102,7 @@ class OneWinner final : public Checker {
 
   [[nodiscard]] static bool may_overlap(const Order& one, const Order& other) {
     if (one.excused || other.excused) return true;
-    if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // each counts from its own start
+    if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // the delays have no common start
     return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
   }
 

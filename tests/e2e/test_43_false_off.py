@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Fence devices that say "off" of a running node."""
+"""Fence devices that report a running node as off."""
 
 import time
 

@@ -52,8 +52,8 @@ test_init_and_keys.machines = True
 
 
 def test_a_dead_host_blocks_as_predicted(c):
-    """With the hosts as the only fence devices, doctor and simulate say that a host's death needs a person. It does;
-    the pair recovers when the host is back."""
+    """With the hosts as the only fence devices, doctor and simulate predict that a host failure needs an operator.
+    The prediction holds, and the pair recovers when the host is back."""
     c.ready("server1")
     c.pair()
     said = c.duet("server4", "doctor fence -v").stdout
@@ -82,7 +82,7 @@ def test_a_silent_host_shows_in_the_health(c):
 
 
 def _with_second_level(c):
-    """Within bmc.controllers()."""
+    """Adds IPMI as the second fencing level. Call within bmc.controllers()."""
     for name in c.nodes:
         bmc.create_device(c, name)
         c.duet("server1", f"stonith level add 1 {name} vmfence")
@@ -91,7 +91,7 @@ def _with_second_level(c):
 
 
 def _lose_host(c, what, active, harm, limit):
-    """`harm` gets the host of the active node."""
+    """Calls `harm` with the host of the active node, and checks the failover."""
     c.ready(active)
     time.sleep(3)  # two heartbeats, after which both agree on the preferred survivor
     survivor = c.other(active)
@@ -156,7 +156,7 @@ def test_races_with_slow_controllers(c):
 
 
 def test_switch_outage(c):
-    """ipmitool repeats its requests through an outage of the switch. No order is left when the network returns, so the
+    """ipmitool repeats its requests during a switch outage. None is pending when the network returns, so the
     nodes rejoin, and neither is powered off."""
     c.ready("server1")
     bmc.install_agents(c)

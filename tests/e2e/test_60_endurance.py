@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Duet's daemons outlast crashes and shortages, and a new duetd goes on with the outage that the last one saw."""
+"""Duet's daemons survive crashes and resource exhaustion, and a restarted duetd resumes the handling of an outage."""
 
 import time
 

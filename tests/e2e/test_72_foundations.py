@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Mistakes with what the cluster itself runs on: corosync's file, its addresses, and the daemons' units."""
+"""Operator errors that affect the cluster's own infrastructure: corosync.conf, its addresses, and Duet's units."""
 
 import time
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What status and doctor say of links and stalls, and who may ask."""
+"""How status and doctor report links and stalls, and which users may run them."""
 
 import time
 

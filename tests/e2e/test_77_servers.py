@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The examples for Redis, MariaDB and RabbitMQ through a switchover, a power cut and the return, as their servers
-tell it."""
+"""The examples for Redis, MariaDB and RabbitMQ through a switchover, a power cut and a rejoin, checked by querying
+the servers themselves."""
 
 import shlex
 from pathlib import Path

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Agents and units as sites write them."""
+"""Custom agents and systemd units, as administrators typically write them."""
 
 from harness.runner import expect
 

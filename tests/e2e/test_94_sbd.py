@@ -36,7 +36,7 @@ def _boot_ids(c):
 
 
 def _disks(c):
-    """In the order of iscsi.targets()."""
+    """Returns the device paths of the disks, in the order of iscsi.targets()."""
     return [f"/dev/disk/by-path/ip-{one.address}:3260-iscsi-iqn.2026-01.invalid.duet:sbd-{one.address}-lun-1"
             for one in iscsi.targets(c)]
 
@@ -47,7 +47,7 @@ def _run_example(c, node, script, **variables):
 
 
 def _without_sbd(c):
-    """What is refused, or not started, until sbd runs."""
+    """Checks what is refused, or not started, until sbd runs."""
     first, second, _ = (f"device={disk}" for disk in _disks(c))
     _refused(c, "stonith sbd device setup device=/dev/vda --force", "is in use")
     c.sh("server1", "mke2fs -q /dev/vdc")
@@ -97,7 +97,7 @@ def _set_up(c):
     _reset_by_watchdog_test(c, "server4")
     links.add_addresses(c)
     _without_sbd(c)
-    for name in c.nodes:  # it can be repeated
+    for name in c.nodes:  # the script is idempotent
         _run_example(c, name, "cluster.sh", map="server1:Node1;server4:Node4",
                      link=" ".join(f"{name}={address}" for name, address in links.SECOND.items()))
     c.duet("server1", LIFE)
@@ -132,10 +132,10 @@ def _host_of(c, node):
 
 
 def _taken_over(c, lives, victim):
-    """Waits until the other node has the resource; returns the two lives."""
+    """Waits until the other node runs the resource; returns the resource's period of activity on each node."""
     heir = c.other(victim)
     c.wait(lambda: any(life.node == heir for life in lives.heard()), 45, f"the resource lives on {heir}")
-    time.sleep(2)  # a victim that still ran would be heard
+    time.sleep(2)  # a victim that was still running would report in this time
     lives.check_exclusive()
     told = lives.heard()
     expect([life.node for life in told] == [victim, heir], f"lives: {told}")
@@ -167,7 +167,7 @@ def _reset_before_takeover(c, victim, what, cut):
 
 
 def test_set_up(c):
-    """Nothing starts before sbd runs. Then doctor is content, each disk is shown, and none can be initialised again."""
+    """Nothing starts before sbd runs. Then doctor passes, each disk is shown, and none can be initialised again."""
     _ready(c)
     disks = _disks(c)
     fence = c.duet("server1", "doctor fence -v", timeout=300).stdout
@@ -188,7 +188,7 @@ def test_set_up(c):
 
 
 def test_read_only_and_replaced_disk(c):
-    """A read-only disk is named. An empty one in its place gets the timeouts of the others, and nobody resets."""
+    """A read-only disk is reported. An empty replacement inherits the other disks' timeouts, and no node resets."""
     _ready(c)
     boots, disk = _boot_ids(c), _disks(c)[-1]
     c.sh("server1", f"blockdev --setro {disk}")
@@ -204,7 +204,7 @@ def test_read_only_and_replaced_disk(c):
 
 
 def _agent_overhead(c, node):
-    """Seconds of a call of fence_sbd that waits for nothing. Python and six runs of sbd take an emulated processor
+    """Returns the overhead of a fence_sbd call in seconds. Python and six runs of sbd take an emulated processor
     several seconds, and a fencing has as much to do before it writes its message."""
     began = c.now()
     c.nodes[node].run(["fence_sbd", "--action=status", f"--plug={node}", "--devices=" + ",".join(_disks(c)[1:])])
@@ -237,7 +237,7 @@ def test_host_is_cut_off(c):
 
 
 def test_split_with_sbd_alone(c):
-    """The loss of one link fences nobody. With both lost, the node that has the lower priority reads its message, and
+    """Losing one link fences no node. With both lost, the node that has the lower priority reads its message, and
     resets before its resource starts elsewhere."""
     victim, heir = _ready(c)
     boots = _boot_ids(c)
@@ -254,7 +254,7 @@ def test_split_with_sbd_alone(c):
 
 
 def test_cluster_is_stopped_after_corosync_has_died(c):
-    """That stops sbd and leaves the resource running. The node resets before the other one believes its message."""
+    """`cluster stop` ends sbd but not the resource. The node resets before its peer considers it fenced."""
     victim, _ = _ready(c)
     _leave_only_sbd(c)
     with Lives(c) as lives:
@@ -290,7 +290,7 @@ def test_crash_test(c):
 
 
 def test_lost_disk_upgrade_and_reboot(c):
-    """With one of three disks lost, an upgrade of both nodes and a reboot of the active one reset nobody."""
+    """With one of three disks lost, an upgrade of both nodes and a reboot of the active one reset no node."""
     active, other = _ready(c)
     boots, fencings = _boot_ids(c), c.duet(other, "stonith history").stdout
     with Lives(c) as lives:
@@ -318,7 +318,7 @@ def test_lost_disk_upgrade_and_reboot(c):
 
 
 def test_two_disks_are_lost(c):
-    """Both nodes reset and start nothing. When the disks are back, the resource returns without a person."""
+    """Both nodes reset and start nothing. When the disks are back, the resource restarts automatically."""
     _ready(c)
     began = c.now()
     for target in iscsi.targets(c)[1:]:
@@ -335,7 +335,7 @@ def test_two_disks_are_lost(c):
 
 
 def test_removal(c):
-    """The steps of docs/sbd.md end both daemons, and nobody resets."""
+    """The steps of docs/sbd.md stop sbd on both nodes, and neither node resets."""
     _ready(c)
     boots = _boot_ids(c)
     _refused(c, "stonith sbd disable", "disk")
@@ -354,7 +354,7 @@ def test_removal(c):
 
 
 def _pacemaker_with_sbd(c):
-    """With the settings that `pcs stonith sbd enable` writes. Returns the node that has the resource."""
+    """Sets up Pacemaker with the settings of `pcs stonith sbd enable`. Returns the node that has the resource."""
     agent = {"/usr/lib/ocf/resource.d/labtest/Life": (pathlib.Path(ROOT, "tests/e2e/agents/Life"), 0o755)}
     c.lab.up(c.journal, "vm-sbd-pacemaker", c.build_dir, enable=False, two_hosts=True,
              files=agent | checkers.node_files(c.lab.settings))
@@ -378,8 +378,8 @@ def _pacemaker_with_sbd(c):
 
 
 def test_takeover_from_pacemaker(c):
-    """It is refused while only Pacemaker keeps sbd from resetting the nodes. Neither direction resets or restarts
-    anything. In between, the sbd that was started for Pacemaker resets a node that is cut off."""
+    """The takeover is refused while only Pacemaker keeps sbd from resetting the nodes. Takeover and hand-back reset
+    and restart nothing. In between, the sbd that was started for Pacemaker resets a node that is cut off."""
     active = _pacemaker_with_sbd(c)
     boots = _boot_ids(c)
     with Lives(c) as lives:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A fingerprint tells apart what differs in any command or in their order, and is the same for the same run.
+// The fingerprint changes with any command or with their order, and is equal for identical runs.
 #include "tests/sim/fingerprint.hpp"
 
 #include <unistd.h>

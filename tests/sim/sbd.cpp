@@ -86,7 +86,7 @@ void SimSbd::power_lost(int node) {
   of(node).running = of(node).relied_on = false;
 }
 
-/// An end of which the peer cannot learn is outside the fault model, so the daemon works on until the report is there.
+/// An sbd exit that the peer cannot learn of is outside the fault model, so sbd works until the peer has the report.
 bool SimSbd::peer_knows_of_end(int node) {
   const Driver* peer = world_.node(1 - node).duetd();
   if (peer == nullptr || peer->core().state().joined().size() < 2) return false;

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""tools/soak without nodes: each judge fails on a record just outside what it allows, and schedules can be replayed."""
+"""tools/soak without nodes: each check fails on a record just outside its limit, and schedules can be replayed."""
 
 import itertools
 import os

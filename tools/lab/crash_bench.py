@@ -8,8 +8,8 @@ from .machine import Machine
 
 
 def kernel_crash(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """With corosync's default token, on which the outage without a panic device depends. Emulated machines keep to that
-    token only on an idle host."""
+    """Measures with corosync's default token timeout, which determines the outage without a panic device. Emulated
+    machines meet that timeout only on an idle host."""
     bench.pair.up(journal, build_dir)
     bench.tool("server1", "resource", "op", "defaults", "timeout=80s")
     bench.replace_address_agent("ocf:duet:IPaddr2")  # the shell agent needs seconds on an emulated processor

@@ -8,7 +8,7 @@ from xml.etree import ElementTree
 from . import hypervisor
 from .machine import Machine
 
-# kexec_file_load(2) with KEXEC_FILE_ON_CRASH, which spares a root file system with kexec-tools. The crash kernel stops
+# Calls kexec_file_load(2) with KEXEC_FILE_ON_CRASH, so the nodes need no kexec-tools. The crash kernel stops
 # in its initial RAM disk, and so keeps the machine running as a long dump would.
 LOAD_CRASH_KERNEL = r"""
 open(my $kernel, "<", (glob "/boot/vmlinuz-*")[0]) or die "kernel: $!";
@@ -20,7 +20,7 @@ syscall(320, fileno($kernel), fileno($initrd), length($options), $options, 2) ==
 
 @dataclass(frozen=True)
 class Setup:
-    """What a machine has when its kernel crashes."""
+    """How a machine is configured to handle a kernel crash."""
     name: str
     device: bool = True
     kdump: bool = False

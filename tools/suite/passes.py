@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The passes of earlier runs, by which an interrupted run continues.
+"""Records the tests that have passed, so that an interrupted run can resume.
 
 A pass holds for one digest. That covers what the packages are made of (the checkout and the machine's installed
 packages) and the test code. A file of end-to-end tests counts only for its own pass, so that its repair does not

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// cluster node remove, add, replace, clear: another machine in the place of one that is gone. The cluster has two
-// places, and both stay in its configuration: a third node, or a cluster of one, does not exist.
+// cluster node remove, add, replace, clear: replace a lost node by another machine. The configuration always has
+// exactly two nodes; a cluster of one or three is not supported.
 #include <fmt/core.h>
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Makes a freshly installed machine fit to join: its packages have started a ring and services of their own.
+// Prepares a freshly installed machine to join: stops the corosync ring and the services that its packages started.
 #pragma once
 
 #include <string>

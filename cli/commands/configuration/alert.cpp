@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// alert create, update, delete and config, and the same for recipients, with the words and the generated ids of pcs.
+// alert create, update, delete and config, and the same for recipients, with the syntax and the generated ids of pcs.
 #include <fmt/core.h>
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The view for commands that show or save the configuration, which must not pass a placeholder off as the cluster's.
+// Gets the cluster view for commands that show or save the configuration, refusing a new store's empty placeholder.
 #pragma once
 
 #include "cli/shell/shell.hpp"

@@ -17,7 +17,7 @@ namespace duet::cli {
 
 namespace {
 
-/// The directory that sysfs has while the driver of the guest's panic device is loaded. Empty: there is no such device.
+/// The sysfs directory that exists while the panic device's driver is loaded. Empty if the guest has no such device.
 std::filesystem::path panic_driver_directory(const std::string& sysfs) {
   std::error_code error;
   if (std::filesystem::exists(sysfs + "/bus/acpi/devices/QEMU0001:00", error)) {
@@ -64,7 +64,7 @@ void check_own_panic_device(Shell& shell, const ClusterView& view, doctor::Repor
   const auto device = std::ranges::find_if(
       view.effective.devices, [&](const FenceDevice& one) { return sends_notices(one) && device_covers(one, *node); });
   if (device == view.effective.devices.end()) return;
-  // A container in a virtual machine sees that machine's sysfs; this program names the innermost kind.
+  // A container in a virtual machine sees that machine's sysfs; systemd-detect-virt reports the innermost layer.
   const std::string kind = shell.machine().ask("/usr/bin/systemd-detect-virt", {}).value_or("");
   utsname kernel{};
   if ((!kind.starts_with("kvm") && !kind.starts_with("qemu")) || uname(&kernel) != 0) return;

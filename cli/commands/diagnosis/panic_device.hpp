@@ -19,7 +19,7 @@ struct QemuGuest {
   std::string architecture;  ///< as uname(2) names it
   std::string sysfs = "/sys";
 };
-/// The findings are hints: the pair is as safe without the device, and its monitoring must not start to complain.
+/// The findings are only hints: the cluster is equally safe without a panic device, so monitoring must not alert.
 void check_panic_device(const QemuGuest& guest, doctor::Report& report);
 
 }  // namespace duet::cli

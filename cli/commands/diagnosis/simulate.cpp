@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// simulate: the policy of duetd on a copy of the state to which something has happened.
+// simulate: applies hypothetical events to a copy of the cluster state, and runs duetd's policy on it.
 #include <fmt/core.h>
 
 #include <algorithm>

@@ -21,7 +21,7 @@ namespace duet::cli {
 
 namespace {
 
-/// File systems, volumes, arrays, partition tables and DRBD have their signatures within this of either end.
+/// File systems, volumes, arrays, partition tables and DRBD keep their signatures this close to either end of a disk.
 constexpr std::size_t searched_for_data = 4UL * 1024 * 1024;
 constexpr std::uint64_t smallest_sbd_disk = 2UL * 1024 * 1024;  // 255 slots of two sectors of 4 KiB
 constexpr std::uint64_t longest_sbd_timeout = 3600;
@@ -29,12 +29,12 @@ constexpr std::uint32_t default_sbd_watchdog = 5;
 
 struct SbdLayout {
   std::vector<std::string> disks;
-  /// 0: not given yet.
+  /// The timeouts by option name; 0 means not set yet.
   std::map<std::string, std::uint32_t> seconds{
       {"watchdog-timeout", 0}, {"allocate-timeout", 2}, {"loop-timeout", 1}, {"msgwait-timeout", 0}};
 };
 
-/// A running sbd takes up the replacement of a disk at once, and its watchdog keeps the timeout that it has.
+/// A replacement disk inherits the other disks' timeouts: a running sbd uses it without reconfiguring its watchdog.
 Outcome<void> inherit_sbd_timeouts(Shell& shell, SbdLayout& layout) {
   const auto view = shell.view();
   if (!view) return {};
@@ -88,7 +88,7 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
   return layout;
 }
 
-/// Without a report of its duetd, a node that runs sbd may use any disk.
+/// If a node runs sbd but its duetd has sent no report, any disk may be in use there.
 Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, const std::string& uuid) {
   const auto nodes = sbd_nodes(shell, false);
   if (!nodes) return tl::unexpected(nodes.error());
@@ -111,7 +111,7 @@ Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, cons
   return {};
 }
 
-/// True if sbd has it already. pcs takes --force as the confirmation of this command, so that overrides nothing here.
+/// Returns whether the disk already has an sbd header. --force skips no check: in pcs it only confirms the command.
 Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
   const auto ends = read_disk_ends(path, searched_for_data, true);
   if (!ends) return failure(to_failure(ends.error()));

@@ -102,7 +102,7 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
 Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
   const auto nodes = sbd_nodes(shell, false);
   if (!nodes) return tl::unexpected(nodes.error());
-  std::map<std::string, std::set<std::string>> options;  // with the nodes that have them
+  std::map<std::string, std::set<std::string>> options;  // each option, and the nodes that set it
   std::string watchdogs;
   std::string disks;
   std::map<std::string, Attributes> answers;

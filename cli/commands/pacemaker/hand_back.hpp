@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The way from Duet back to Pacemaker, for `cluster hand-back` and for a takeover that has failed.
+// Returns control from Duet to Pacemaker, for `cluster hand-back` and after a failed takeover.
 #pragma once
 
 #include <vector>

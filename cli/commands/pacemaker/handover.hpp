@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What would be lost between the stop of one cluster manager and the start of the other. Pacemaker's CIB keeps it, so
+// The state that would be lost between stopping one cluster manager and starting the other. It is kept in the CIB, so
 // that an interrupted command can be repeated on either node.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// import: what a CIB would become.
+// import: shows the Duet configuration that a Pacemaker CIB converts to.
 #include <fmt/core.h>
 
 #include <array>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a takeover reads from a running Pacemaker, and the checks of that which need no duetd.
+// Reads what a takeover needs from a running Pacemaker, and runs the checks that need no duetd.
 #pragma once
 
 #include "cli/commands/pacemaker/handover.hpp"

@@ -14,7 +14,7 @@ namespace duet::cli {
 
 namespace {
 
-/// The question may have started duet-execd, which gives up on a disk after 5 s.
+/// The request may have just started duet-execd, whose disk reads time out after 5 s.
 constexpr Duration sbd_report_patience = 15s;
 
 Outcome<SbdReport> running_sbd(Shell& shell, const std::string& node) {

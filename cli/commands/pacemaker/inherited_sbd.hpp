@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether the sbd that runs under Pacemaker can go on without it.
+// Checks whether the sbd daemon of a Pacemaker cluster can keep running after Pacemaker stops.
 #pragma once
 
 #include <map>

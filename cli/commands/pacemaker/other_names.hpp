@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet under the names of Pacemaker's programs, which the package duet-pcs links to it.
+// Translates the arguments when duet is invoked as one of Pacemaker's programs, through the links of duet-pcs.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The Pacemaker of this pair, through its own programs on this node and its units on both.
+// Queries and controls Pacemaker, through its tools on this node and its systemd units on both nodes.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Commands of alerts.
+// The command table of `duet alert`.
 #include <array>
 
 #include "cli/commands/handlers.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The document as a whole, and its nodes.
+// Reads the top level of a CIB and its nodes section.
 #include "cli/formats/cib/cib.hpp"
 
 #include <fmt/format.h>

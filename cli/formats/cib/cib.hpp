@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Pacemaker's CIB as a configuration of Duet, with a note for everything that does not carry over as it is.
+// Converts Pacemaker's CIB to a Duet configuration, with a note for everything that does not carry over unchanged.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The defaults of a CIB. Those whose rule selects agents or operations are written into what it selects.
+// Reads the defaults of a CIB. Defaults with a rule are copied into the resources or operations that the rule matches.
 #include <algorithm>
 
 #include "cli/formats/cib/reading.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The status section of a CIB as the state that duetd would have after the same results.
+// Converts a CIB's status section to the state that duetd would have after the same operation results.
 #pragma once
 
 #include "cli/formats/cib/cib.hpp"

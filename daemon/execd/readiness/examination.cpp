@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See examination.hpp. What cannot be found out, as while systemd does not answer, is no fault here: the node's fitness
-// has that cause.
+// See examination.hpp. A check that cannot be made, for example while systemd does not answer, is not a readiness
+// fault: the node's fitness already reports the cause.
 #include "daemon/execd/readiness/examination.hpp"
 
 #include <fmt/core.h>

@@ -10,7 +10,7 @@ _NO_FIELD = re.compile(r"\s*(?:using|friend|static|enum|class|struct|template)\b
 
 
 def _statements(code, start):
-    """What stands directly in the braces that open before `start`; what is in inner braces is left out."""
+    """Returns the text inside the braces that open before `start`, without the content of nested braces."""
     depth, text = 1, ""
     for at in range(start, len(code)):
         depth += (code[at] == "{") - (code[at] == "}")

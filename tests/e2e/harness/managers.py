@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Duet and Pacemaker behind the same few methods, for stage.py. Each takes a whole configuration in one change."""
+"""A common interface to Duet and Pacemaker, for stage.py. Each takes a whole configuration in one change."""
 
 import json
 from xml.etree import ElementTree

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""One outage of the switch: the nodes reach neither each other nor the management controllers, and then all again."""
+"""A switch outage: for a while, the nodes reach neither each other nor the management controllers."""
 
 import time
 
@@ -7,7 +7,7 @@ from . import bmc, links
 from .watch import Watch
 
 POWER_OFF_SECONDS = 1
-# The first orders of both nodes have been ended by then, so an outage of this length must cost no node.
+# Both nodes have aborted their first power-offs by then, so an outage of this length must get no node fenced.
 HARMLESS_SECONDS = 18
 
 
@@ -20,7 +20,7 @@ def _in_one_ring(c):
 
 
 def run(c, seconds):
-    """Within bmc.controllers(). Returns the nodes that were powered off, and what went wrong."""
+    """Call within bmc.controllers(). Returns the nodes that were powered off, and what went wrong."""
     for name in c.nodes:
         bmc.behave(c, name, POWER_OFF_SECONDS)
     before, boots = _orders(c), c.boots()

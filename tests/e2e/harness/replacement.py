@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A freshly installed machine in the place of a node."""
+"""Replaces a node by a freshly installed machine."""
 
 import os
 import shutil

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The ways out that `why` names for a missing node, their order, and what the commands do on a lone node.
+// The remedies that `why` suggests for a missing node, their order, and what the commands do on a lone node.
 #include "status/advice.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Values against an agent's metadata, with declarations as Debian's agents have them.
+// Validation of parameter values against agent metadata, with declarations like those of Debian's agents.
 #include "cli/agents/values.hpp"
 #include "cli/change/agent_check.hpp"
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What scripts that were written for pcs type, and what they look for in the answers.
+// The syntax that pcs scripts use, and the output that they expect.
 #include <algorithm>
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whose answer makes up for a connection that ended without one.
+// A host's unanswered connection is settled only by an answer from the same host.
 #include "agents/fence_xvm/host_tally.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which hosts must show that they are past the requests of earlier agents.
+// Which hosts must prove that they no longer have requests of earlier agents queued.
 #include "agents/fence_xvm/open_requests.hpp"
 
 #include "tests/catch.hpp"

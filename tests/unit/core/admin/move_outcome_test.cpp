@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Moves that would not arrive.
+// Moves after which the resource would not run on the target node.
 #include "core/admin/admin.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What follows a node's new name, and what must stay.
+// Which parts of the configuration change when a node is renamed, and which must not.
 #include "core/admin/node_names.hpp"
 
 #include "tests/unit/core/admin/sample.hpp"

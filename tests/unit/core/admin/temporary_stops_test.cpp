@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the end of a temporary stop puts back.
+// The settings that are restored when a temporary stop ends.
 #include "core/model/temporary_stop.hpp"
 #include "tests/unit/core/admin/sample.hpp"
 

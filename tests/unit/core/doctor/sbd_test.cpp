@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The sbd daemon beside the fence devices.
+// doctor's checks that sbd and the fence devices match.
 #include <algorithm>
 
 #include "tests/unit/core/doctor/pair.hpp"

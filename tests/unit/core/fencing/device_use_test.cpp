@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// For which nodes a device is used: never for one whose machine it may not be.
+// Which nodes a fence device is used for: never one for which it might act on the wrong machine.
 #include "core/fencing/device_use.hpp"
 
 #include "core/model/fence_cover.hpp"

@@ -12,7 +12,7 @@ struct HeldFencer : FencerBench {
     levels.push_back({2, {DeviceStep{.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}}}});
     want();
   }
-  /// Begins anew, with a loss at this moment. Returns the first power-off.
+  /// Starts a new race in which the peer has just been lost. Returns the first power-off.
   RunFenceAgent race(bool favoured, bool lower_id) {
     want_nothing();
     lose({.has_lower_id = lower_id, .favoured = favoured});
@@ -70,7 +70,7 @@ TEST_CASE("fencer hold: a host that fails, falls silent or holds without end giv
   const auto next = bench.call();
   CHECK(next.agent == "fence_apc");
   CHECK_FALSE(next.parameters.contains("report_hold"));
-  bench.end(next, 4);  // of this agent, an ordinary failure
+  bench.end(next, 4);  // for this agent, exit code 4 is an ordinary failure
   CHECK(bench.fencer.backs_off());
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What follows a failed power-off keeps to this node's slots.
+// After a failed power-off, retries and later levels stay within this node's fencing slots.
 #include "fencer_support.hpp"
 
 namespace duet::test {

@@ -16,7 +16,7 @@ struct KindBench : FencerBench {
     for (const auto& [name, agent] : agent_kinds()) fencer.know_agent(name, agent);
     levels = levels_against(config, "server4");
   }
-  /// The actions that were called, then what the history says.
+  /// Returns the actions that were called, followed by the text for the fencing history.
   std::string finish() {
     std::string told;
     for (auto calls = advance(); !calls.empty(); calls = advance()) {

@@ -12,11 +12,11 @@ namespace duet::pairs {
 
 using After = PowerOff::After;
 using Favoured = std::optional<bool>;
-/// From when until when an order can reach its device, and the rule for it.
+/// The intervals in which a power-off can reach its device, each with the rule that allows it.
 using Spans = std::set<std::tuple<Instant, Instant, Window::Rule>>;
 
 constexpr Instant lost{1000s};
-/// Of the lower and the higher id. Nodes that are both sure agree on the preferred survivor.
+/// FenceRace::favoured on the nodes with the lower and the higher id. If both are set, they name the same survivor.
 constexpr std::array<std::pair<Favoured, Favoured>, 7> roles{
     {{true, false}, {false, true}, {true, {}}, {{}, true}, {false, {}}, {{}, false}, {{}, {}}}};
 
@@ -90,7 +90,7 @@ Spans only(const FenceRace& race, const PowerOff& order) {
   return spans;
 }
 
-/// corosync reports the loss to this node so much later than to its peer.
+/// The windows of a node to which corosync reports the loss later than to its peer; `by` is the lag.
 Spans told_late(FenceRace race, Duration by) {
   race.loss->reported = lost + by;
   return only(race, {.raised = lost + by});
@@ -133,7 +133,7 @@ TEST_CASE("schedule pairs: a node that was paused through the loss avoids the he
   paused.was_paused = true;
   Duration gap = 1h;
   for (Duration resumed = 4s; resumed < 30s; resumed += 100ms) {
-    // The peer hears of the resume with its next order, and corosync needs up to its detection time.
+    // The peer learns of the resume with its next power-off request, and corosync needs up to its detection time.
     const Window held = power_off_window(race_of(!lower_id, !favoured),
                                          {.after = After::resume, .raised = lost, .since = lost + resumed + 1s});
     for (const Duration detection : {0s, 2s, 5s}) {
@@ -155,7 +155,7 @@ TEST_CASE("schedule pairs: an early window overlaps orders that do not pass the 
   const Window granted = power_off_window(race_of(true, false), {.raised = lost, .proof = RaceProof::one_host});
   const Spans early{{granted.earliest, granted.earliest, granted.rule}};
   const Spans slot = only(race_of(true, false), {.raised = lost});
-  // The first order misses the grant after a migration or a restart of the host's daemon, and a second level always.
+  // The first power-off bypasses the grant after a migration or a host daemon restart; a second level always does.
   const PowerOff around = GENERATE(values<PowerOff>(
       {{.raised = lost},
        {.after = After::failed_level, .raised = lost, .since = lost + 100ms, .attempts = 1, .level = 1}}));

@@ -37,7 +37,7 @@ TEST_CASE("schedule: a wait that begins late still ends in a slot of this node",
   struct Row {
     bool favoured;
     bool has_lower_id;
-    Duration in_time_for;  ///< after the loss; negative: the loss itself was reported late
+    Duration in_time_for;  ///< measured from the loss; negative if the loss itself was reported late
     Duration since_loss;
     Duration wait;
   };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A dead device loses its order within seconds, and a slow one still fences.
+// A power-off through a dead device is aborted within seconds, while a slow device still fences.
 #include "fencer_support.hpp"
 
 namespace duet::test {
@@ -15,7 +15,7 @@ struct TwoLevelFencer : FencerBench {
     now = now + asked.timeout;
     end(asked, 0, OpStatus::timed_out);
   }
-  /// The first level answers nothing. Returns the power-off of the second.
+  /// Lets the first level time out. Returns the power-off of the second level.
   RunFenceAgent give_way() {
     const auto off = call();
     CHECK(fencer.next_wakeup() == now + 1s);
@@ -27,7 +27,7 @@ struct TwoLevelFencer : FencerBench {
   }
 };
 
-/// The favoured node has lost its peer and its only device at once. Its first order has been ended.
+/// The preferred survivor has lost its peer and its only device together. Its first power-off has been aborted.
 struct CutOffFencer : FencerBench {
   Instant lost = now;
   RunFenceAgent off;

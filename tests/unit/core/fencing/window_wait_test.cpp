@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The queries during a wait.
+// The power state queries during a fencing delay.
 #include "core/fencing/window_wait.hpp"
 
 #include "tests/catch.hpp"

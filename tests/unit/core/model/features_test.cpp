@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of features, and the three gates that read it.
+// The feature table, and the checks of commits, joins and schemas that use it.
 #include "core/model/features.hpp"
 
 #include "tests/catch.hpp"

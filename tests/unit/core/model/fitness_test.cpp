@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One reason for each ability.
+// A node's fitness keeps one reason for each impaired ability.
 #include "core/model/fitness.hpp"
 
 #include "tests/catch.hpp"

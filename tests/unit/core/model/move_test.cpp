@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who takes part in a move.
+// Which resources take part in a move.
 #include "core/model/move.hpp"
 
 #include "tests/catch.hpp"

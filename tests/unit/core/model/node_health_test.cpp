@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What each strategy makes of the colours.
+// How each node-health-strategy turns red, yellow and green into a score.
 #include "core/model/node_health.hpp"
 
 #include "tests/catch.hpp"

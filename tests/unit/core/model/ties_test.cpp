@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What moves together, and what a change concerns.
+// Which resources move together, and which ones a configuration change affects.
 #include "core/model/ties.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The stop that a command has made for a while ends with that command.
+// A temporary stop is reverted when the command that made it dies.
 #include "core/model/temporary_stop.hpp"
 #include "tests/unit/core/node/pair.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who may change the shared state.
+// Components can change the shared state only through StateWriter.
 #include "core/node/component.hpp"
 
 #include <type_traits>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The commit gate and the join gate.
+// Commits and joins are refused if they need a feature that an older peer lacks.
 #include "core/node/older_peer.hpp"
 
 #include "tests/unit/core/node/pair.hpp"

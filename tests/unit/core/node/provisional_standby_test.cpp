@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A standby while a disk takes no commit.
+// Putting a node in standby while a failing disk blocks all commits.
 #include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Results whose meaning differs from the first release, beside an upgraded node and beside one of that release.
+// Operation results that the first release interprets differently, with an upgraded peer and with one of that release.
 #include <algorithm>
 
 #include "core/policy/plan.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A role that keeps changing sides.
+// The warning about a promoted role that keeps moving between the nodes.
 #include "tests/unit/core/node/database.hpp"
 
 namespace duet::test {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Pages of the history.
+// Pagination of the commit history.
 #include "core/replica/history.hpp"
 
 #include "core/codec/config_codec.hpp"

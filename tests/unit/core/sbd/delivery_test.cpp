@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// When a message has certainly had its effect.
+// When an sbd message has certainly reset its target.
 #include "core/sbd/delivery.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a message would reset a node.
+// Whether an sbd message would reset a node.
 #include "core/sbd/judgement.hpp"
 
 #include "tests/catch.hpp"

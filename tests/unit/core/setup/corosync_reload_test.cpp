@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The steps of a move, and the files that corosync refuses.
+// The reload steps that move a corosync link, and the files that corosync refuses.
 #include "core/setup/corosync_reload.hpp"
 
 #include <algorithm>

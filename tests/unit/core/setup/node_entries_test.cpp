@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A machine finds its entry, and the pairing follows the entries.
+// Finding a machine's entry in corosync's node list, and keeping the pairing in line with that list.
 #include "core/setup/node_entries.hpp"
 
 #include "tests/catch.hpp"

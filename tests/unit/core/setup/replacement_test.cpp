@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// When a node's place is vacant, and which machine may take it.
+// When a node may be replaced, and by which machine.
 #include "core/setup/replacement.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What differs between the two kinds of document.
+// How the XML reader treats prose documents and data documents.
 #include "core/xml/document.hpp"
 
 #include "tests/catch.hpp"

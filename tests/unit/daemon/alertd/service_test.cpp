@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-alertd as a whole, between a played duetd and a real runner.
+// duet-alertd as a whole, between a fake duetd and a real runner.
 #include "daemon/alertd/service.hpp"
 
 #include "tests/unit/daemon/alertd/rig.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// No secret reaches a reader, wherever in the view it stands.
+// No secret in any part of the cluster view reaches a read-only client.
 #include "daemon/duetd/reader_view.hpp"
 
 #include "core/codec/ipc_codec.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What duetd answers before it has a core.
+// What duetd answers from its store while it is still starting.
 #include "daemon/duetd/stored_view.hpp"
 
 #include "tests/catch.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Each kind of drift that an examination finds, and its harmless neighbours.
+// Each kind of drift that a readiness check finds, and similar cases that are harmless.
 #include <fstream>
 
 #include "daemon/execd/readiness/examination.hpp"

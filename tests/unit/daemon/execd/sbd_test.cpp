@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What duet-execd makes of an sbd that consists of files: its entries in /proc and /sys, and its disks.
+// duet-execd against a fake sbd, made of files that stand in for /proc, /sys and the disks.
 #include <unistd.h>
 
 #include <filesystem>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A system log that takes nothing.
+// SyslogQueue with a log daemon that has stopped reading.
 #include "platform/syslog/syslog_queue.hpp"
 
 #include <future>
