@@ -21,6 +21,11 @@ constexpr Duration shortest_order = 500ms;
 /// Waits are rounded to tenths of a second, because logs and the status show them.
 using Tenths = std::chrono::duration<std::int64_t, std::deci>;
 
+/// The fence device needs half of the delay, and the nodes' slots may differ by a tenth.
+Duration window_length(const FenceRace& race) {
+  return race.delay * 2 / 5;
+}
+
 /// The slots of one node, for one order.
 class Slots {
  public:
@@ -49,22 +54,22 @@ class Slots {
 
   /// The rest of the first slot, or the next slot of this node's id. The agent is started early by its own delay.
   [[nodiscard]] Window at_or_after(Instant ready) const {
-    const Instant open = ready + order_.agent_delay - open_for();
+    const Instant open = ready + order_.agent_delay - window_length(race_);
     Instant start = start_of(own()) + race_.devices.common;
     if (start < open) start = next(origin() + longest_slot_wait(race_), open);
     start = start - order_.agent_delay;
-    return {Rule::own_slot, std::max(ready, start), start + open_for()};
+    return {Rule::own_slot, std::max(ready, start), start + window_length(race_)};
   }
 
   /// A paused target cannot strike, so the order need not wait for a slot.
-  [[nodiscard]] Window while_held(Instant ready) const { return {Rule::held, ready, ready + open_for()}; }
+  [[nodiscard]] Window while_held(Instant ready) const { return {Rule::held, ready, ready + window_length(race_)}; }
 
   /// If both nodes are held, the favoured one still goes first: its slot comes within one round, and it may have learnt
   /// of the hold later than the other.
   [[nodiscard]] Window after_resume() const {
     const int rounds = race_.favoured.value_or(!race_.peer_was_favoured) || mutant::active("HM16") ? 0 : 2;
     const Instant start = next(late(), order_.since + rejoin_hold + rounds * round()) + order_.level_delay;
-    return {Rule::resumed, start, start + open_for()};
+    return {Rule::resumed, start, start + window_length(race_)};
   }
 
  private:
@@ -79,8 +84,6 @@ class Slots {
   [[nodiscard]] Instant start_of(int slot) const { return origin() + slot * slot_length(race_); }
   /// The first slot of a late node. It follows every first slot that the peer can have.
   [[nodiscard]] Instant late() const { return start_of(race_.has_lower_id ? 4 : 3); }
-  /// The length of a window. The fence device needs half of the delay, and the nodes' slots may differ by a tenth.
-  [[nodiscard]] Duration open_for() const { return race_.delay * 2 / 5; }
   [[nodiscard]] Instant next(Instant start, Instant earliest) const {
     return start >= earliest ? start : start + ((earliest - start) / round() + 1) * round();
   }
@@ -89,7 +92,7 @@ class Slots {
   /// A node that waits needs time to ask for the power state, so only slot 0 can be entered after its start.
   [[nodiscard]] bool has_missed_own_slot() const {
     if (!counts_from_loss() || mutant::active("PM11")) return false;
-    if (own() == 0) return is_late_at(order_.raised) || order_.raised > origin() + open_for();
+    if (own() == 0) return is_late_at(order_.raised) || order_.raised > origin() + window_length(race_);
     return is_late_at(origin()) || order_.raised > start_of(own());
   }
   /// After a pause of this node, the preferred survivor's held order is due just when a late node's would be.
@@ -102,7 +105,7 @@ class Slots {
   [[nodiscard]] Window first_from(Rule rule, Instant start) const {
     const Instant now = order_.raised;
     if (race_.delay == Duration{0}) return {rule, now + order_.level_delay};
-    const Instant latest = start + open_for();
+    const Instant latest = start + window_length(race_);
     const Instant earliest = std::min(latest, now + std::chrono::ceil<Tenths>(std::max(start, now) - now));
     return {rule, earliest + order_.level_delay, latest + order_.level_delay};
   }
@@ -179,10 +182,12 @@ Window power_off_window(const FenceRace& race, const PowerOff& order) {
 std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window& window, Duration agent_delay,
                                             Instant now) {
   if (!window.latest || mutant::active("TM10")) return std::nullopt;
-  // A level's further supplies follow the first at once, so they can be outside the window.
-  const Instant latest = (now <= *window.latest ? *window.latest : now + race.delay * 2 / 5) + agent_delay;
-  return OrderDeadline{latest + std::max(race.delay / 10, shortest_order),
-                       latest + std::max(race.delay / 2, shortest_order)};
+  // A level's further supplies follow the first at once, and share its half of the delay. A level that has used that
+  // up is too slow for the slots, which doctor reports; its next supply gets the time of a new window.
+  const Duration for_device = std::max(race.delay / 2, shortest_order);
+  const Instant latest = now < *window.latest + for_device ? *window.latest : now + window_length(race);
+  const Instant usual = std::max(latest + race.delay / 10, std::max(latest, now) + shortest_order);
+  return OrderDeadline{std::min(usual, latest + for_device) + agent_delay, latest + for_device + agent_delay};
 }
 
 bool lets_peer_go_first(const FenceRace& race, Instant now) {

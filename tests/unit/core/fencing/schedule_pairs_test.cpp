@@ -150,6 +150,19 @@ TEST_CASE("schedule pairs: two failed operations are apart, even if the causes d
   CHECK(closest(other, only(race, {.raised = lost + 5s})) >= 3s);
 }
 
+TEST_CASE("schedule pairs: the order for a second supply ends before the peer's window", "[fencing][S5]") {
+  const Duration delay = GENERATE(as<Duration>{}, 1s, 5s, 30s);
+  const FenceRace race = race_of(true, true, delay);
+  const Window own = power_off_window(race, {.raised = lost});
+  const Window of_peer = power_off_window(race_of(false, false, delay), {.raised = lost});
+  for (Instant now = own.earliest; now < *own.latest + delay / 2; now = now + delay / 50) {
+    const OrderDeadline deadline = order_deadline(race, own, 0s, now).value();
+    CHECK(now < deadline.usual);
+    CHECK(deadline.usual <= deadline.if_slow);
+    CHECK(deadline.if_slow <= of_peer.earliest - delay / 10);
+  }
+}
+
 // ADR 0049 relies on this. A grant of a node's own host could only add such a window.
 TEST_CASE("schedule pairs: an early window overlaps orders that do not pass the arbiter", "[fencing][S5]") {
   const Window granted = power_off_window(race_of(true, false), {.raised = lost, .proof = RaceProof::one_host});
