@@ -7,7 +7,7 @@ duet_library(codec LAYER 3
     exec_codec.cpp exec_wire.cpp ipc_codec.cpp ipc_wire.cpp ledger_codec.cpp machine_codec.cpp machine_wire.cpp
     node_codec.cpp node_wire.cpp replica_wire.cpp setup_codec.cpp setup_wire.cpp snapshot_codec.cpp state_wire.cpp
     stream_body.cpp stream_codec.cpp event_codec.cpp alert_codec.cpp alert_wire.cpp roles_wire.cpp
-    handover_codec.cpp
+    handover_codec.cpp planned_work_wire.cpp
   DEPENDS message model agentapi base
   LINKS fmt::fmt)
 target_link_libraries(duet_codec PRIVATE duet_proto)

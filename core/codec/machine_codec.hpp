@@ -12,8 +12,8 @@
 
 namespace duet {
 
-/// Longest body in either direction: the largest files of all kinds together, or an error with its texts.
-inline constexpr std::size_t machine_body_max = 128 * 1024;
+/// Longest body in either direction: the file of a roll-out, and room for the other fields.
+inline constexpr std::size_t machine_body_max = transfer_size_max + 4096;
 
 [[nodiscard]] Bytes encode(const MachineOrder& order);
 /// Errors: Errc::malformed, Errc::limit; `why` names the field and never holds a secret. With machine_order_number()

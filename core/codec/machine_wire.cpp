@@ -59,6 +59,10 @@ struct PutOrder {
   void operator()(const duet::AddSecrets& value) const { put(*wire.mutable_add_secrets(), value); }
   void operator()(const duet::CauseFault& value) const { put(*wire.mutable_cause_fault(), value); }
   void operator()(const duet::ControlSbd& value) const { put(*wire.mutable_control_sbd(), value); }
+  void operator()(const duet::ClientList& value) const { put(*wire.mutable_client_list(), value); }
+  void operator()(const duet::RebootMachine& value) const { put(*wire.mutable_reboot_machine(), value); }
+  void operator()(const duet::ChangeFile& value) const { put(*wire.mutable_change_file(), value); }
+  void operator()(const duet::ReadReport& value) const { put(*wire.mutable_read_report(), value); }
 };
 
 void take(Check& check, const StageFiles& wire, duet::StageFiles& value) {
@@ -216,7 +220,7 @@ void put(FileState& wire, const duet::FileState& value) {
 
 void take(Check& check, const FileState& wire, duet::FileState& value) {
   value.exists = wire.exists();
-  if (check.within("content", wire.content().size(), file_size_max(duet::FileKind::corosync_conf))) {
+  if (check.within("content", wire.content().size(), transfer_size_max)) {
     value.content = wire.content();
   }
   check.digest_or_empty("sha256", wire.sha256(), value.sha256);
@@ -253,6 +257,14 @@ void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value) {
       return take_as<duet::CauseFault>(check, "cause_fault", wire.cause_fault(), value.body);
     case MachineOrder::kControlSbd:
       return take_as<duet::ControlSbd>(check, "control_sbd", wire.control_sbd(), value.body);
+    case MachineOrder::kClientList:
+      return take_as<duet::ClientList>(check, "client_list", wire.client_list(), value.body);
+    case MachineOrder::kRebootMachine:
+      return take_as<duet::RebootMachine>(check, "reboot_machine", wire.reboot_machine(), value.body);
+    case MachineOrder::kChangeFile:
+      return take_as<duet::ChangeFile>(check, "change_file", wire.change_file(), value.body);
+    case MachineOrder::kReadReport:
+      return take_as<duet::ReadReport>(check, "read_report", wire.read_report(), value.body);
     case MachineOrder::BODY_NOT_SET:
       return check.refuse("body", {}, "an order that is known here");
   }
@@ -260,6 +272,7 @@ void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value) {
 
 void wipe(MachineOrder& wire) {
   if (wire.has_check_password()) duet::wipe(*wire.mutable_check_password()->mutable_password());
+  if (wire.has_change_file()) duet::wipe(*wire.mutable_change_file()->mutable_content());
   if (wire.has_add_secrets()) duet::wipe(*wire.mutable_add_secrets()->mutable_lines());
   if (!wire.has_stage_files()) return;
   for (NodeFile& file : *wire.mutable_stage_files()->mutable_files()) duet::wipe(*file.mutable_content());

@@ -4,6 +4,7 @@
 
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/planned_work_wire.hpp"
 #include "core/message/machine.hpp"
 #include "proto/machine.pb.h"
 

@@ -57,6 +57,11 @@ struct PutNodeRequest {
   void operator()(const duet::CauseFault& value) const { put(*wire.mutable_cause_fault(), value); }
   void operator()(const duet::AskDuetd& value) const { put(*wire.mutable_ask_duetd(), value); }
   void operator()(const duet::ControlSbd& value) const { put(*wire.mutable_control_sbd(), value); }
+  void operator()(const duet::ShareClients& value) const { put(*wire.mutable_share_clients(), value); }
+  void operator()(const duet::RebootMachine& value) const { put(*wire.mutable_reboot_machine(), value); }
+  void operator()(const duet::ControlReboot& value) const { put(*wire.mutable_control_reboot(), value); }
+  void operator()(const duet::ChangeFile& value) const { put(*wire.mutable_change_file(), value); }
+  void operator()(const duet::ReadReport& value) const { put(*wire.mutable_read_report(), value); }
   void operator()(const duet::FetchFenceKey& value) const {
     FetchFenceKey& out = *wire.mutable_fetch_fence_key();
     out.set_host(value.host);
@@ -268,6 +273,16 @@ void take(Check& check, const NodeRequest& wire, duet::NodeRequest& value) {
       return take_node_body<duet::AskDuetd>(check, "ask_duetd", wire.ask_duetd(), value.body);
     case NodeRequest::kControlSbd:
       return take_node_body<duet::ControlSbd>(check, "control_sbd", wire.control_sbd(), value.body);
+    case NodeRequest::kShareClients:
+      return take_node_body<duet::ShareClients>(check, "share_clients", wire.share_clients(), value.body);
+    case NodeRequest::kRebootMachine:
+      return take_node_body<duet::RebootMachine>(check, "reboot_machine", wire.reboot_machine(), value.body);
+    case NodeRequest::kControlReboot:
+      return take_node_body<duet::ControlReboot>(check, "control_reboot", wire.control_reboot(), value.body);
+    case NodeRequest::kChangeFile:
+      return take_node_body<duet::ChangeFile>(check, "change_file", wire.change_file(), value.body);
+    case NodeRequest::kReadReport:
+      return take_node_body<duet::ReadReport>(check, "read_report", wire.read_report(), value.body);
     case NodeRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }
@@ -275,6 +290,7 @@ void take(Check& check, const NodeRequest& wire, duet::NodeRequest& value) {
 
 void wipe(NodeRequest& wire) {
   if (wire.has_pair_by_password()) duet::wipe(*wire.mutable_pair_by_password()->mutable_password());
+  if (wire.has_change_file()) duet::wipe(*wire.mutable_change_file()->mutable_content());
   if (wire.has_add_secrets()) duet::wipe(*wire.mutable_add_secrets()->mutable_lines());
   if (!wire.has_stage_change()) return;
   for (NodeFile& file : *wire.mutable_stage_change()->mutable_files()) duet::wipe(*file.mutable_content());
@@ -298,6 +314,8 @@ void put(NodeReply& wire, const duet::NodeReply& value) {
     put_secret(*wire.mutable_fence_key()->mutable_key(), key->key);
   } else if (const auto* answer = std::get_if<duet::DuetdAnswer>(&value.body)) {
     wire.mutable_duetd_answer()->set_answer(answer->answer);
+  } else if (const auto* job = std::get_if<duet::RebootJob>(&value.body)) {
+    put(*wire.mutable_reboot_job(), *job);
   }
 }
 
@@ -323,6 +341,8 @@ void take(Check& check, const NodeReply& wire, duet::NodeReply& value) {
       return take_node_body<duet::FenceKey>(check, "fence_key", wire.fence_key(), value.body);
     case NodeReply::kDuetdAnswer:
       return take_node_body<duet::DuetdAnswer>(check, "duetd_answer", wire.duetd_answer(), value.body);
+    case NodeReply::kRebootJob:
+      return take_node_body<duet::RebootJob>(check, "reboot_job", wire.reboot_job(), value.body);
     case NodeReply::BODY_NOT_SET:
       return;  // done, or the error says it all
   }

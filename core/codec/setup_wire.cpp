@@ -106,6 +106,15 @@ struct PutSetupRequest {
     wire.mutable_control_sbd_on()->set_node(value.node);
     put(*wire.mutable_control_sbd_on()->mutable_control(), value.control);
   }
+  void operator()(const duet::ControlRebootOn& value) const {
+    wire.mutable_control_reboot_on()->set_node(value.node);
+    put(*wire.mutable_control_reboot_on()->mutable_control(), value.control);
+  }
+  void operator()(const duet::ReadReportOn& value) const {
+    wire.mutable_read_report_on()->set_node(value.node);
+    put(*wire.mutable_read_report_on()->mutable_read(), value.read);
+  }
+  void operator()(const duet::RollOutFile& value) const { put(*wire.mutable_roll_out_file(), value); }
 };
 
 void take(Check& check, const DistributeFenceKey& wire, duet::DistributeFenceKey& value) {
@@ -130,6 +139,16 @@ void take(Check& check, const AskDuetdOn& wire, duet::AskDuetdOn& value) {
 void take(Check& check, const ControlSbdOn& wire, duet::ControlSbdOn& value) {
   check.name("node", wire.node(), value.node);
   take_part(check, "control", wire.control(), value.control);
+}
+
+void take(Check& check, const ControlRebootOn& wire, duet::ControlRebootOn& value) {
+  check.name("node", wire.node(), value.node);
+  take_part(check, "control", wire.control(), value.control);
+}
+
+void take(Check& check, const ReadReportOn& wire, duet::ReadReportOn& value) {
+  check.name("node", wire.node(), value.node);
+  take_part(check, "read", wire.read(), value.read);
 }
 
 void take(Check& check, const PairHosts& wire, duet::PairHosts& value) {
@@ -202,6 +221,7 @@ void put(SetupResult& wire, const duet::SetupResult& value) {
   put_list(*wire.mutable_nodes(), value.nodes);
   put_list(*wire.mutable_hosts(), value.hosts);
   wire.set_answer(value.answer);
+  if (value.reboot) put(*wire.mutable_reboot(), *value.reboot);
 }
 
 void take(Check& check, const SetupResult& wire, duet::SetupResult& value) {
@@ -211,6 +231,7 @@ void take(Check& check, const SetupResult& wire, duet::SetupResult& value) {
   take_list(check, "nodes", wire.nodes(), limits::nodes, value.nodes);
   take_list(check, "hosts", wire.hosts(), limits::nodes, value.hosts);
   if (check.within("answer", wire.answer().size(), duetd_answer_max)) value.answer = wire.answer();
+  if (wire.has_reboot()) take_part(check, "reboot", wire.reboot(), value.reboot.emplace());
 }
 
 template <class Value, class Wire, class Variant>
@@ -300,12 +321,19 @@ void take(Check& check, const SetupRequest& wire, duet::SetupRequest& value) {
       return take_setup_body<duet::AskDuetdOn>(check, "ask_duetd_on", wire.ask_duetd_on(), value.body);
     case SetupRequest::kControlSbdOn:
       return take_setup_body<duet::ControlSbdOn>(check, "control_sbd_on", wire.control_sbd_on(), value.body);
+    case SetupRequest::kControlRebootOn:
+      return take_setup_body<duet::ControlRebootOn>(check, "control_reboot_on", wire.control_reboot_on(), value.body);
+    case SetupRequest::kRollOutFile:
+      return take_setup_body<duet::RollOutFile>(check, "roll_out_file", wire.roll_out_file(), value.body);
+    case SetupRequest::kReadReportOn:
+      return take_setup_body<duet::ReadReportOn>(check, "read_report_on", wire.read_report_on(), value.body);
     case SetupRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }
 }
 
 void wipe(SetupRequest& wire) {
+  if (wire.has_roll_out_file()) duet::wipe(*wire.mutable_roll_out_file()->mutable_content());
   if (wire.has_keep_secret()) duet::wipe(*wire.mutable_keep_secret()->mutable_value());
   if (!wire.has_pair_hosts()) return;
   duet::wipe(*wire.mutable_pair_hosts()->mutable_code());

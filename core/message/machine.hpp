@@ -14,6 +14,7 @@
 #include "core/base/error.hpp"
 #include "core/base/secret_text.hpp"
 #include "core/base/time.hpp"
+#include "core/message/planned_work.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet {
@@ -134,8 +135,9 @@ struct ControlSbd {
   bool check_watchdog = true;
 };
 
-using MachineOrderBody = std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword,
-                                      ReadKey, TestHaproxy, AddSecrets, CauseFault, ControlSbd>;
+using MachineOrderBody =
+    std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword, ReadKey, TestHaproxy,
+                 AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order
@@ -144,14 +146,14 @@ struct MachineOrder {
 
 struct FileState {
   bool exists = false;
-  SecretText content;  ///< of corosync_conf, and what ReadKey and ControlSbd ask for
+  SecretText content;  ///< of corosync_conf, and what ReadKey, ControlSbd, ChangeFile and ReadReport ask for
   std::string sha256;  ///< 64 hexadecimal digits; empty if there is no file
 };
 
 struct MachineReply {
   std::uint64_t number = 0;
   std::optional<Error> error;     ///< absent: done
-  std::optional<FileState> file;  ///< of ReadFile, ReadKey and ControlSbd
+  std::optional<FileState> file;  ///< of ReadFile, ReadKey, ControlSbd, ChangeFile and ReadReport
 };
 
 }  // namespace duet

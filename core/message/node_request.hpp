@@ -91,7 +91,8 @@ struct DuetdAnswer {
 
 using NodeRequestBody =
     std::variant<PairByCode, PairByPassword, DescribeNode, StageChange, SwitchChange, DropChange, AskChange, ForgetNode,
-                 ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd, ControlSbd>;
+                 ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd, ControlSbd, ShareClients,
+                 RebootMachine, ControlReboot, ChangeFile, ReadReport>;
 
 struct NodeRequest {
   std::uint64_t number = 0;
@@ -147,8 +148,8 @@ struct ChangeDecision {
 };
 
 /// Nothing where "done" says it all.
-using NodeReplyBody =
-    std::variant<std::monostate, KnownNode, PairByCode, NodeFacts, ChangeFate, FileState, FenceKey, DuetdAnswer>;
+using NodeReplyBody = std::variant<std::monostate, KnownNode, PairByCode, NodeFacts, ChangeFate, FileState, FenceKey,
+                                   DuetdAnswer, RebootJob>;
 
 struct NodeReply {
   std::uint64_t number = 0;

@@ -114,10 +114,21 @@ struct ControlSbdOn {
   std::string node;
   ControlSbd control;
 };
+/// `node reboot`: the node's job is `reboot` of the result.
+struct ControlRebootOn {
+  std::string node;
+  ControlReboot control;
+};
+/// `report`: the part is `answer` of the result.
+struct ReadReportOn {
+  std::string node;
+  ReadReport read;
+};
 
-using SetupRequestBody = std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes,
-                                      ChangeCorosync, DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum,
-                                      KeepSecret, CauseFaultOn, AskDuetdOn, ControlSbdOn>;
+using SetupRequestBody =
+    std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes, ChangeCorosync,
+                 DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum, KeepSecret, CauseFaultOn, AskDuetdOn,
+                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn>;
 struct SetupRequest {
   std::uint64_t number = 0;
   SetupRequestBody body;
@@ -143,7 +154,8 @@ struct SetupResult {
   std::string text;            ///< the pairing code, a preview
   std::vector<NodeOutcome> nodes;
   std::vector<KnownNode> hosts;
-  std::string answer = {};  ///< bytes, of AskDuetdOn and ControlSbdOn
+  std::string answer = {};  ///< bytes, of AskDuetdOn, ControlSbdOn and ReadReportOn
+  std::optional<RebootJob> reboot = {};
 };
 
 struct SetupReply {

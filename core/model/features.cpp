@@ -9,6 +9,7 @@
 #include "core/model/node_health.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
 #include "core/model/without_effect.hpp"
 
 namespace duet {
@@ -58,6 +59,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::successors, "the successor of a lost promoted instance", 3},
     {Feature::inconclusive_probes, "the newer rules for a failed probe", 4},
     {Feature::service_reports, "the readiness of nodes", 4},
+    {Feature::move_records, "the records of moves", 4},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },
      OlderNode::keeps},
     // Validation allows roles only in constraints on clones.
@@ -77,6 +79,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::webhook_formats, "the formats of webhooks", 3, has_webhook_formats, OlderNode::keeps},
     {Feature::node_health, "a node-health-strategy", 3, has_health_strategy, OlderNode::keeps},
     {Feature::readiness_settings, "ready-test and ready-files", 4, has_readiness_settings, OlderNode::keeps},
+    {Feature::tickled_clients, tickle_name, 4, has_tickle_settings, OlderNode::keeps},
 });
 
 }  // namespace

@@ -29,6 +29,7 @@ enum class Feature : std::uint8_t {
   successors,
   inconclusive_probes,
   service_reports,  ///< readiness, the verdicts of checks, and `unanswered_starts`
+  move_records,
   // Parts of a configuration.
   alerts,
   clones,
@@ -45,6 +46,7 @@ enum class Feature : std::uint8_t {
   webhook_formats,
   node_health,
   readiness_settings,
+  tickled_clients,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -16,6 +16,7 @@
 #include "core/model/similar.hpp"
 #include "core/model/temporary_stop.hpp"
 #include "core/model/text.hpp"
+#include "core/model/tickle.hpp"
 #include "core/model/without_effect.hpp"
 
 namespace duet {
@@ -179,6 +180,13 @@ class OptionReview {
     }
   }
 
+  void tickle_setting(std::string_view owner, std::string_view value) {
+    check_value(owner, tickle_option, value);
+    const Primitive* primitive = config_.primitive(owner);
+    if (primitive == nullptr || primitive->agent.address_parameter() == nullptr)
+      no_effect(owner, tickle_name, "set it on the floating address itself: IPaddr2, IPaddr or IPv6addr");
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const AttributeInfo* option = option_named(known_meta_attributes(), name);
@@ -188,6 +196,8 @@ class OptionReview {
         check_setting(owner, *of_check, value);
       } else if (const AttributeInfo* of_readiness = option_named(readiness_options(), name)) {
         readiness_setting(owner, *of_readiness, value);
+      } else if (name == tickle_name) {
+        tickle_setting(owner, value);
       } else if (option == nullptr) {
         if (name != temporary_stop_name) unknown_meta(owner, name);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {

@@ -12,6 +12,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
 
 namespace duet {
 
@@ -77,7 +78,7 @@ ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive
     if (std::ranges::count(examined_parameters, name) > 0 && !value.empty() && value.size() <= examined_value_length)
       subject.parameters.emplace(name, value);
   }
-  for (const char* name : {readiness_name, ready_test_name, ready_files_name, check_carrier_name}) {
+  for (const char* name : {readiness_name, ready_test_name, ready_files_name, check_carrier_name, tickle_name}) {
     if (const auto set = primitive.meta.find(name); set != primitive.meta.end()) subject.settings.insert(*set);
   }
   const auto clone = clone_options(config, primitive.id);
@@ -99,6 +100,11 @@ std::vector<std::string> listed_names(std::string_view value) {
     value.remove_prefix(std::min(value.size(), name.size() + 1));
   }
   return names;
+}
+
+bool names_file(const Attributes& meta, std::string_view name) {
+  const auto files = meta.find(ready_files_name);
+  return files != meta.end() && std::ranges::count(listed_names(files->second), name) > 0;
 }
 
 bool is_list_name(std::string_view name) {

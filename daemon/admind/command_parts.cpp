@@ -47,6 +47,14 @@ Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vecto
   return names_in(nodes, file->content.view());
 }
 
+Result<std::string> peer_of(Nodes& nodes) {
+  const auto names = names_or_cluster(nodes, {}, true);
+  if (!names) return tl::unexpected{names.error()};
+  const auto peer = std::ranges::find_if(*names, [&](const std::string& name) { return !nodes.is_self(name); });
+  if (peer == names->end()) return fail(Errc::refused, "the cluster has no second node");
+  return *peer;
+}
+
 std::optional<Error> sum_up(const std::vector<NodeOutcome>& outcomes, const std::string& failure) {
   std::vector<std::string> reasons;
   const Error* first = nullptr;

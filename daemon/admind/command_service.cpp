@@ -96,8 +96,10 @@ void CommandService::frame(ipc::ConnectionId connection, Bytes bytes) {
 
 void CommandService::carry_out(Caller caller, const std::string& author, SetupRequestBody request) {
   const std::string what = fmt::format("{}: {}", author, name_of(request));
+  // Questions that are repeated and change nothing stay out of the log.
+  const auto* reboot = std::get_if<ControlRebootOn>(&request);
   const bool told =
-      !std::holds_alternative<AskDuetdOn>(request);  // which is asked again and again, and changes nothing
+      reboot != nullptr ? changes_something(reboot->control) : !std::holds_alternative<AskDuetdOn>(request);
   if (told) log::audit(what);
   const auto work = [this, caller, author, what, told, life = std::weak_ptr{life_},
                      request = std::move(request)]() mutable {

@@ -5,6 +5,7 @@
 #include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/patience.hpp"
+#include "daemon/admind/roll_out.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/corosync/control.hpp"
 
@@ -43,6 +44,23 @@ SetupResult control_sbd_on(const Tools& tools, const ControlSbdOn& wanted) {
   return result;
 }
 
+SetupResult control_reboot_on(const Tools& tools, const ControlRebootOn& wanted) {
+  const Duration limit = wanted.control.verb == RebootVerb::check ? 5 * question_limit : question_limit;
+  auto job = part_of<RebootJob>(tools.nodes.ask(wanted.node, wanted.control, limit), wanted.node);
+  if (!job) return failed(job.error());
+  SetupResult result;
+  result.reboot = std::move(*job);
+  return result;
+}
+
+SetupResult read_report_on(const Tools& tools, const ReadReportOn& wanted) {
+  const auto part = part_of<FileState>(tools.nodes.ask(wanted.node, wanted.read, report_limit), wanted.node);
+  if (!part) return failed(part.error());
+  SetupResult result;
+  result.answer = part->content.view();
+  return result;
+}
+
 SetupResult answered_at_once() {
   return failed({Errc::invalid_argument, "this request is not a long-running command"});
 }
@@ -63,6 +81,9 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
                                },
                                [&](const AskDuetdOn& wanted) { return ask_duetd_on(tools, wanted); },
                                [&](const ControlSbdOn& wanted) { return control_sbd_on(tools, wanted); },
+                               [&](const ControlRebootOn& wanted) { return control_reboot_on(tools, wanted); },
+                               [&](const RollOutFile& wanted) { return roll_out(tools.nodes, tools.progress, wanted); },
+                               [&](const ReadReportOn& wanted) { return read_report_on(tools, wanted); },
                                [&](const DescribeNodes& wanted) { return describe_nodes(tools, wanted); },
                                [&](const ReloadCorosync&) { return reload_own_file(tools); },
                                [](const UnblockQuorum&) { return ask_corosync(corosync::cancel_wait_for_all); },

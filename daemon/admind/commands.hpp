@@ -57,6 +57,8 @@ struct Tools {
 /// `names`; with `all` those of this machine's corosync.conf; else this machine.
 [[nodiscard]] Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vector<std::string>& names,
                                                                 bool all);
+/// The other node of this machine's corosync.conf.
+[[nodiscard]] Result<std::string> peer_of(Nodes& nodes);
 
 /// Nothing if every node has done it. Else the code of the first error, and in words which nodes and why: "1 of 2 nodes
 /// could not be started". `failure` goes on after "nodes ".

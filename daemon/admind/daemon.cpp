@@ -3,12 +3,14 @@
 #include "daemon/admind/daemon.hpp"
 
 #include <csignal>
+#include <filesystem>
 #include <utility>
 
 #include "core/setup/host_change.hpp"
 #include "daemon/admind/connected_nodes.hpp"
 #include "daemon/admind/facts.hpp"
 #include "daemon/admind/peer_supply.hpp"
+#include "daemon/admind/roll_out.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
@@ -27,6 +29,16 @@ WorkerPool& upkeep() {
 WorkerPool& supplier() {
   static WorkerPool& pool = *new WorkerPool{1, 1};
   return pool;
+}
+
+/// Apart from the others, which may be waiting for the lost node just when its address arrives here.
+WorkerPool& takeover_worker() {
+  static WorkerPool& pool = *new WorkerPool{1, 1};
+  return pool;
+}
+
+std::string beside_executor(const Options& options, const char* file) {
+  return std::filesystem::path{options.exec_socket}.replace_filename(file);
 }
 
 constexpr Duration supply_retry = 1s;  ///< duet-execd waits only briefly for a missing secret
@@ -59,13 +71,35 @@ Daemon::Daemon(std::unique_ptr<Loop> loop, const Options& options, tls::Identity
               .changes = changes_,
               .state_directory = options.state_directory,
               .cluster_changed = [this] { loop_->post([this] { listen_again(); }); },
-              .supply_due = [this](bool announce) { loop_->post([this, announce] { supply_in(0s, announce); }); }}},
+              .supply_due = [this](bool announce) { loop_->post([this, announce] { supply_in(0s, announce); }); },
+              .background =
+                  [this](auto work) {
+                    return start_detached([this, work] {
+                      ConnectedNodes nodes = own_nodes();
+                      work(nodes);
+                    });
+                  },
+              .audit = [this](const std::string& line) { loop_->post([line] { log::audit(line); }); }}},
       desk_{machine_, *memory_, local_node_name()},
       keys_{local_node_name()},
       introducer_{identity_, options.listen.port},
       notifier_{*loop_},
       catch_up_again_{*loop_, [this] { catch_up(); }},
-      supply_{*loop_, [this] { supply(); }} {}
+      supply_{*loop_, [this] { supply(); }},
+      share_clients_{*loop_, beside_executor(options, tickled_addresses_file), "tell the other node about the clients",
+                     [this](const std::string& tickled) {
+                       ConnectedNodes nodes = own_nodes();
+                       return local_.clients().share(nodes, tickled);
+                     }},
+      finish_rollout_{*loop_, beside_executor(options, unfinished_rollout_file), "finish a roll-out yet",
+                      [this](const std::string& marker) {
+                        ConnectedNodes nodes = own_nodes();
+                        return finish_rollout(nodes, marker);
+                      }} {}
+
+ConnectedNodes Daemon::own_nodes() {
+  return {identity_, *memory_, local_, "duet-admind@" + local_node_name()};
+}
 
 Result<void> Daemon::open() {
   if (auto done = watch_signals(); !done) return done;
@@ -106,7 +140,7 @@ Result<void> Daemon::watch_addresses() {
   if (!addresses) return tl::unexpected{addresses.error()};
   addresses_ = std::move(*addresses);
   auto ready = loop_->watch(addresses_->fd(), POLLIN, [this](short) {
-    if (addresses_->read_events()) return listen_again();
+    if (addresses_->read_events()) return addresses_changed();
     log::write(log::Level::error, "cannot monitor this machine's addresses any longer");
     addresses_ready_.reset();
   });
@@ -125,6 +159,13 @@ void Daemon::run() {
   if (!CommandService::finish(20s)) log::write(log::Level::warning, "exiting while a command is still running");
 }
 
+void Daemon::addresses_changed() {
+  // If the queue is full, the work that waits there sees this change too.
+  static_cast<void>(takeover_worker().run([this] { local_.clients().use_for_held_addresses(); }));
+  share_clients_.hasten();
+  listen_again();
+}
+
 void Daemon::listen_again() {
   const auto network = net::read_network();
   if (!network) return log::write(log::Level::error, network.error().what + ": " + network.error().why);
@@ -141,7 +182,7 @@ void Daemon::supply() {
   const bool announce = std::exchange(announce_, false);
   if (memory_->nodes().empty()) return;
   const bool taken = supplier().run([this, announce] {
-    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + local_node_name()};
+    ConnectedNodes nodes = own_nodes();
     nodes.follow_cluster();
     loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, announce)] {
       if (done) return supply_fault_.clear();
@@ -162,7 +203,7 @@ void Daemon::catch_up() {
   const AdmindState state = memory_->state();
   if (!state.record.staged && state.decision.change.empty()) return;
   static_cast<void>(upkeep().run([this] {
-    ConnectedNodes nodes{identity_, *memory_, local_, "duet-admind@" + local_node_name()};
+    ConnectedNodes nodes = own_nodes();
     nodes.follow_cluster();
     changes_.catch_up(nodes);
     loop_->post([this] { listen_again(); });

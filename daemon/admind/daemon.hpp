@@ -7,6 +7,8 @@
 
 #include "daemon/admind/changes.hpp"
 #include "daemon/admind/command_service.hpp"
+#include "daemon/admind/connected_nodes.hpp"
+#include "daemon/admind/errand.hpp"
 #include "daemon/admind/key_desk.hpp"
 #include "daemon/admind/local_node.hpp"
 #include "daemon/admind/machine.hpp"
@@ -41,6 +43,9 @@ class Daemon {
   void catch_up();
   void supply_in(Duration delay, bool announce);
   void supply();
+  void addresses_changed();
+  /// For work that no administrator has asked for.
+  [[nodiscard]] ConnectedNodes own_nodes();
 
   std::unique_ptr<Loop> loop_;
   Options options_;
@@ -59,6 +64,8 @@ class Daemon {
   FdWatch addresses_ready_;
   Timer catch_up_again_;
   Timer supply_;
+  Errand share_clients_;
+  Errand finish_rollout_;
   bool announce_ = false;     ///< of the next supply()
   std::string supply_fault_;  ///< the one that was logged last
   std::vector<SignalWatch> signals_;

@@ -20,6 +20,12 @@ NodeAnswer done(const Result<void>& result) {
   return NodeReplyBody{};
 }
 
+template <class Part>
+NodeAnswer answer_with(Result<Part> result) {
+  if (!result) return tl::unexpected{std::move(result.error())};
+  return NodeReplyBody{std::move(*result)};
+}
+
 }  // namespace
 
 NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
@@ -29,9 +35,13 @@ NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
                  [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
                  [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
                  [&](const AskChange& change) {
-                   if (change.change == return_notice) parts_.supply_due(false);
+                   if (change.change == return_notice) {
+                     parts_.supply_due(false);
+                     clients_.peer_returned();
+                   }
                    return NodeAnswer{changes.fate(nodes, change.change)};
                  },
+                 [&](const ControlReboot& control) { return answer_with(reboots_.control(nodes, control)); },
                  [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const FetchFenceKey&) {
@@ -60,9 +70,7 @@ NodeAnswer LocalNode::serve(const ForgetNode& request) {
 }
 
 NodeAnswer LocalNode::serve(const ReadFile& request) {
-  auto file = parts_.machine.order(request, file_limit);
-  if (!file) return tl::unexpected{file.error()};
-  return std::move(*file);
+  return answer_with(parts_.machine.order(request, file_limit));
 }
 
 NodeAnswer LocalNode::serve(const AddSecrets& request) {
@@ -78,6 +86,7 @@ NodeAnswer LocalNode::serve(const ControlCluster& request) {
 }
 
 NodeAnswer LocalNode::serve(const CauseFault& request) {
+  if (const auto idle = reboots_.check_idle(); !idle) return done(idle);
   if (boot_now() < spared_until_.load()) {
     return fail(Errc::busy, "a crash test has just started on the other node", "this node must stay up to take over",
                 "when it has finished: duet crash-test");
@@ -94,9 +103,25 @@ NodeAnswer LocalNode::serve(const AskDuetd& request) {
 }
 
 NodeAnswer LocalNode::serve(const ControlSbd& request) {
-  auto file = parts_.machine.order(request, file_limit);
-  if (!file) return tl::unexpected{file.error()};
-  return std::move(*file);
+  return answer_with(parts_.machine.order(request, file_limit));
+}
+
+NodeAnswer LocalNode::serve(const ShareClients& request) {
+  clients_.receive(request);
+  return NodeReplyBody{};
+}
+
+NodeAnswer LocalNode::serve(const RebootMachine& request) {
+  if (const auto idle = reboots_.check_idle(); !idle && request.step != RebootStep::check) return done(idle);
+  return answer_with(parts_.machine.order(request, limit_of(request)));
+}
+
+NodeAnswer LocalNode::serve(const ChangeFile& request) {
+  return answer_with(parts_.machine.order(request, file_step_limit));
+}
+
+NodeAnswer LocalNode::serve(const ReadReport& request) {
+  return answer_with(parts_.machine.order(request, report_limit));
 }
 
 Result<void> check_own_place(const StageChange& change, const std::string& name, const std::string& fingerprint) {
@@ -117,6 +142,7 @@ Result<void> check_own_place(const StageChange& change, const std::string& name,
 
 bool changes_something(const NodeRequestBody& request) {
   if (const auto* control = std::get_if<ControlSbd>(&request)) return changes_sbd(control->verb);
+  if (name_of(request).empty()) return false;
   return !std::holds_alternative<DescribeNode>(request) && !std::holds_alternative<AskChange>(request) &&
          !std::holds_alternative<ReadFile>(request) && !std::holds_alternative<AskDuetd>(request);
 }
@@ -176,6 +202,11 @@ std::string name_of(const NodeRequestBody& request) {
                                                        : "crash test: inject a fault on this node"};
                  },
                  [](const ControlSbd& control) { return std::string{word_for(control.verb)}; },
+                 [](const ShareClients&) { return std::string{}; },
+                 [](const RebootMachine& order) { return change_text(order); },
+                 [](const ControlReboot& control) { return change_text(control); },
+                 [](const ChangeFile& order) { return change_text(order); },
+                 [](const ReadReport& read) { return std::string{read.offset == 0 ? "make a report" : ""}; },
                  [](const AskDuetd&) { return std::string{"query duetd"}; },
                  [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
       request);

@@ -7,9 +7,11 @@
 #include <string>
 
 #include "daemon/admind/changes.hpp"
+#include "daemon/admind/client_lists.hpp"
 #include "daemon/admind/machine.hpp"
 #include "daemon/admind/memory.hpp"
 #include "daemon/admind/nodes.hpp"
+#include "daemon/admind/reboot_desk.hpp"
 
 namespace duet::admind {
 
@@ -26,6 +28,8 @@ class LocalNode {
     std::string duetd_socket = "/run/duet/duetd-read.sock";
     /// Has supply_peer() called until it succeeds. Any thread.
     std::function<void(bool announce)> supply_due = [](bool) {};
+    RebootDesk::Background background = [](const auto&) { return false; };
+    RebootDesk::Log audit = [](const std::string&) {};  ///< any thread
   };
   explicit LocalNode(Parts parts) : parts_{std::move(parts)} {}
 
@@ -36,6 +40,7 @@ class LocalNode {
   void spare();
   /// Either node may lack secrets that the other one has.
   void exchange_secrets() const { parts_.supply_due(true); }
+  [[nodiscard]] ClientLists& clients() { return clients_; }
 
  private:
   NodeAnswer serve(const DescribeNode& request);
@@ -46,8 +51,14 @@ class LocalNode {
   NodeAnswer serve(const CauseFault& request);
   NodeAnswer serve(const AskDuetd& request);
   NodeAnswer serve(const ControlSbd& request);
+  NodeAnswer serve(const ShareClients& request);
+  NodeAnswer serve(const RebootMachine& request);
+  NodeAnswer serve(const ChangeFile& request);
+  NodeAnswer serve(const ReadReport& request);
 
   Parts parts_;
+  ClientLists clients_{parts_.machine};
+  RebootDesk reboots_{parts_.background, parts_.audit};
   std::atomic<Instant> spared_until_{Instant{}};
 };
 
@@ -60,7 +71,7 @@ class LocalNode {
 /// "start the cluster", "stop Pacemaker", ...
 [[nodiscard]] const char* word_for(ClusterVerb verb);
 [[nodiscard]] const char* word_for(SbdVerb verb);
-/// What it is, for that line; without contents.
+/// What it is, for that line; without contents. May be empty for a request that changes nothing.
 [[nodiscard]] std::string name_of(const NodeRequestBody& request);
 
 }  // namespace duet::admind

@@ -41,6 +41,12 @@ std::vector<NodeAnswer> ask_all(Nodes& nodes, const std::vector<std::string>& na
                                 Duration limit,
                                 const std::function<void(const std::string& name, const NodeAnswer&)>& answered = {});
 
+/// The error with the name of the node that has reported it.
+[[nodiscard]] inline Error on_node(const std::string& node, Error error) {
+  if (!error.what.starts_with(node)) error.what = node + ": " + error.what;
+  return error;
+}
+
 /// The part of an answer that was asked for. Error: malformed if the node answered something else.
 template <class Part>
 [[nodiscard]] Result<Part> part_of(NodeAnswer answer, const std::string& node) {

@@ -18,6 +18,9 @@ inline constexpr Duration duetd_limit = 30s + question_limit;
 inline constexpr Duration spared_for{5s};  ///< see LocalNode::spare(); corosync usually notices a loss after 3 s
 /// Resources leave first: TimeoutStopSec of duetd.service, and corosync's own.
 inline constexpr Duration stop_limit = 21min + 2min;
+inline constexpr Duration client_list_limit{3s};  ///< a later list replaces it
+inline constexpr Duration file_step_limit{4min};  ///< two reloads and a check, of up to a minute each
+inline constexpr Duration report_limit = 2min + question_limit;
 
 [[nodiscard]] constexpr Duration limit_of(ClusterVerb verb) {
   switch (verb) {
@@ -44,6 +47,8 @@ inline constexpr Duration stop_limit = 21min + 2min;
   if (const auto* describe = std::get_if<DescribeNode>(&request); describe != nullptr && describe->examine) {
     return examination_limit;
   }
+  if (const auto* reboot = std::get_if<RebootMachine>(&request); reboot != nullptr && reboot->step == RebootStep::leave)
+    return stop_limit;
   if (std::holds_alternative<AskDuetd>(request)) return duetd_limit;
   if (std::holds_alternative<StageChange>(request)) return file_limit + question_limit;
   // It may destroy another cluster first.

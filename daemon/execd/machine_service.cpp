@@ -12,6 +12,8 @@
 #include "core/codec/machine_codec.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/setup/corosync_format.hpp"
+#include "daemon/execd/machine_reboot.hpp"
+#include "daemon/execd/own_report.hpp"
 #include "daemon/execd/sbd_setup.hpp"
 #include "daemon/execd/service_test.hpp"
 #include "platform/ipc/client.hpp"
@@ -35,6 +37,12 @@ WorkerPool& disk_worker() {
 /// Apart from the disk: a configuration with many certificates is read for seconds.
 WorkerPool& test_worker() {
   static WorkerPool* const worker = new WorkerPool{1, 4};
+  return *worker;
+}
+
+/// Apart from the tests, because a report runs `duet doctor`, which asks for one.
+WorkerPool& report_worker() {
+  static WorkerPool* const worker = new WorkerPool{1, 2};
   return *worker;
 }
 
@@ -93,6 +101,8 @@ std::string describe(const MachineOrderBody& body) {
   if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && changes_sbd(control->verb)) {
     return control->verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
   }
+  if (const auto* step = std::get_if<RebootMachine>(&body)) return change_text(*step);
+  if (const auto* step = std::get_if<ChangeFile>(&body)) return change_text(*step);
   if (std::holds_alternative<ReadKey>(body)) return "hand over a key for the other node";
   if (std::holds_alternative<AddSecrets>(body)) return "store agent secrets";
   if (const auto* cause = std::get_if<CauseFault>(&body); cause != nullptr && !cause->only_check) {
@@ -104,9 +114,8 @@ std::string describe(const MachineOrderBody& body) {
 }  // namespace
 
 Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const Settings& settings,
-                                                               units::UnitManager& units, const Watches& watches,
-                                                               const SbdWatch& sbd) {
-  std::unique_ptr<MachineService> service{new MachineService{loop, settings, units, watches, sbd}};
+                                                               Service& executor) {
+  std::unique_ptr<MachineService> service{new MachineService{loop, settings, executor}};
   service->drills_.undo_left_over();
   // Here, not in the worker: corosync is started after us and must find the files complete.
   if (auto finished = service->files_.finish(); !finished) {
@@ -116,16 +125,17 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
   return service;
 }
 
-MachineService::MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches,
-                               const SbdWatch& sbd)
+MachineService::MachineService(Loop& loop, const Settings& settings, Service& executor)
     : loop_{loop},
       settings_{settings},
-      units_{units},
-      sbd_{sbd},
+      units_{executor.units()},
+      sbd_{executor.sbd()},
+      tickler_{executor.tickler()},
+      rollouts_{loop, settings, executor.readiness(), executor.watches()},
       files_{settings.etc_directory, settings.lib_directory},
       disk_{disk_worker()},
       control_{loop,
-               units,
+               units_,
                {.remove_files =
                     [this](ClusterControl::Done done) {
                       on_disk<void>([](const NodeFiles& files) { return files.destroy(); }, std::move(done));
@@ -141,9 +151,9 @@ MachineService::MachineService(Loop& loop, const Settings& settings, units::Unit
                       on_disk<void>([](const NodeFiles& files) { return files.retire_state(); }, std::move(done));
                     },
                 .check_conf = [this](ClusterControl::Done done) { on_disk<void>(check_own_conf, std::move(done)); }}},
-      drills_{loop, settings, units, watches, control_},
+      drills_{loop, settings, units_, executor.watches(), control_},
       passwords_{loop, settings.password_checker} {
-  if (settings.is_service) corosync_.emplace(loop, units, [this] { return drills_.under_way(); });
+  if (settings.is_service) corosync_.emplace(loop, units_, [this] { return drills_.under_way(); });
   if (auto user = ipc::user_id(settings_.client_user)) client_user_ = *user;
 }
 
@@ -223,10 +233,7 @@ void MachineService::take(const Order& order, ReadKey& body) {
 
 void MachineService::read(const Order& order, FileKind kind, bool with_key) {
   on_disk<FileState>([=](const NodeFiles& files) { return files.read(kind, with_key); },
-                     [this, order](const Result<FileState>& file) {
-                       if (!file) return answer(order, tl::unexpected{file.error()});
-                       answer(order, {}, *file);
-                     });
+                     [this, order](const Result<FileState>& file) { answer_with(order, file); });
 }
 
 void MachineService::take(const Order& order, ControlCluster& body) {
@@ -266,6 +273,30 @@ void MachineService::take(const Order& order, ControlSbd& body) {
     });
   });
   if (!taken) answer(order, fail(Errc::busy, "earlier requests are still waiting for a disk", "", "try again"));
+}
+
+void MachineService::take(const Order& order, ClientList& body) {
+  answer(order, tickler_.take(std::move(body)));
+}
+
+void MachineService::take(const Order& order, RebootMachine& body) {
+  take_reboot_step(body, settings_, units_, control_,
+                   [this, order](const Result<void>& result) { answer(order, result); });
+}
+
+void MachineService::take(const Order& order, ChangeFile& body) {
+  rollouts_.take(std::move(body), [this, order](const Result<FileState>& file) { answer_with(order, file); });
+}
+
+void MachineService::take(const Order& order, ReadReport& body) {
+  const bool taken = report_worker().run([this, order, body] {
+    loop_.post([this, order, part = read_own_report(body, settings_)] { answer_with(order, part); });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "other reports are still being made", "", "try again"));
+}
+
+void MachineService::answer_with(const Order& order, const Result<FileState>& file) {
+  file ? answer(order, {}, *file) : answer(order, tl::unexpected{file.error()});
 }
 
 void MachineService::switch_sbd(const Order& order, SbdVerb verb) {

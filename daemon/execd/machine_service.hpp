@@ -14,7 +14,9 @@
 #include "daemon/execd/drill_faults.hpp"
 #include "daemon/execd/node_files.hpp"
 #include "daemon/execd/password_check.hpp"
+#include "daemon/execd/rollout/rollouts.hpp"
 #include "daemon/execd/sbd_watch.hpp"
+#include "daemon/execd/service.hpp"
 #include "daemon/execd/settings.hpp"
 #include "platform/ipc/server.hpp"
 #include "platform/loop/loop.hpp"
@@ -29,8 +31,7 @@ class MachineService {
  public:
   /// Ends first what an earlier process had begun to switch, and undoes its drill. What is given must outlive the
   /// object. Errors: not_found (no listening socket was passed), backend.
-  static Result<std::unique_ptr<MachineService>> create(Loop& loop, const Settings& settings, units::UnitManager& units,
-                                                        const Watches& watches, const SbdWatch& sbd);
+  static Result<std::unique_ptr<MachineService>> create(Loop& loop, const Settings& settings, Service& executor);
   MachineService(const MachineService&) = delete;
   MachineService& operator=(const MachineService&) = delete;
 
@@ -41,8 +42,7 @@ class MachineService {
     std::uint64_t number = 0;
     std::string what;  ///< for the log; empty: changes nothing
   };
-  MachineService(Loop& loop, const Settings& settings, units::UnitManager& units, const Watches& watches,
-                 const SbdWatch& sbd);
+  MachineService(Loop& loop, const Settings& settings, Service& executor);
   Result<void> listen();
   std::size_t admit(const ipc::PeerCredentials& peer) const;
   void take_frame(ipc::ConnectionId client, Bytes frame);
@@ -58,6 +58,10 @@ class MachineService {
   void take(const Order& order, TestHaproxy& body);
   void take(const Order& order, CauseFault& body);
   void take(const Order& order, ControlSbd& body);
+  void take(const Order& order, ClientList& body);
+  void take(const Order& order, RebootMachine& body);
+  void take(const Order& order, ChangeFile& body);
+  void take(const Order& order, ReadReport& body);
   void switch_sbd(const Order& order, SbdVerb verb);
 
   /// Runs `work` where it may block, one after the other, and hands its result over in the loop.
@@ -65,12 +69,15 @@ class MachineService {
   void on_disk(std::function<Result<T>(const NodeFiles&)> work, std::function<void(const Result<T>&)> done);
   void change_files(const Order& order, std::function<Result<void>(const NodeFiles&)> work);
   void read(const Order& order, FileKind kind, bool with_key);
+  void answer_with(const Order& order, const Result<FileState>& file);
   void answer(const Order& order, const Result<void>& result, std::optional<FileState> file = {});
 
   Loop& loop_;
   const Settings& settings_;
   units::UnitManager& units_;
   const SbdWatch& sbd_;
+  Tickler& tickler_;
+  Rollouts rollouts_;
   NodeFiles files_;
   WorkerPool& disk_;
   ClusterControl control_;

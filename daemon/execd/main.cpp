@@ -101,8 +101,7 @@ int serve(const Settings& settings) {
     duet::log::write(duet::log::Level::error, error.what + (error.why.empty() ? "" : ": " + error.why));
     return 1;
   }
-  const auto machine = duet::execd::MachineService::create(**loop, settings, (*service)->units(), (*service)->watches(),
-                                                           (*service)->sbd());
+  const auto machine = duet::execd::MachineService::create(**loop, settings, **service);
   if (!machine) {
     // duetd is served all the same.
     duet::log::write(duet::log::Level::warning, "cannot accept administration requests: " + machine.error().what);

@@ -78,9 +78,13 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                          [this](const RunAgent& order) {
                            watches_->operation_began(order);
                            readiness_->operation_began(order);
+                           tickler_.operation_began(order);
                          },
-                     .ended = [this](const RunAgent& order,
-                                     const OpOutcome& outcome) { watches_->operation_ended(order, outcome); },
+                     .ended =
+                         [this](const RunAgent& order, const OpOutcome& outcome) {
+                           watches_->operation_ended(order, outcome);
+                           tickler_.operation_ended(order, outcome);
+                         },
                      .overrule = [this](const RunAgent& order,
                                         OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
   sbd_ = std::make_unique<SbdWatch>(loop_, settings_, [this](const auto& report) { fitness_->set_sbd(report); });
@@ -276,6 +280,7 @@ void Service::take(const RelyOnSbd& order) {
 
 void Service::take(const ExamineReadiness& order) {
   readiness_->set(order);
+  tickler_.configure(order.subjects);
 }
 
 void Service::take(const QueryMetadata& order) {

@@ -18,6 +18,7 @@
 #include "daemon/execd/sbd_calls.hpp"
 #include "daemon/execd/sbd_reliance.hpp"
 #include "daemon/execd/settings.hpp"
+#include "daemon/execd/tickler.hpp"
 #include "daemon/execd/transient.hpp"
 #include "daemon/execd/watches.hpp"
 #include "platform/ipc/server.hpp"
@@ -37,6 +38,8 @@ class Service {
   [[nodiscard]] units::UnitManager& units() { return *units_; }
   [[nodiscard]] const Watches& watches() const { return *watches_; }
   [[nodiscard]] const SbdWatch& sbd() const { return *sbd_; }
+  [[nodiscard]] ReadinessWatch& readiness() { return *readiness_; }
+  [[nodiscard]] Tickler& tickler() { return tickler_; }
 
  private:
   Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> places, BootId boot);
@@ -71,6 +74,7 @@ class Service {
   std::optional<RunTrace> trace_;
   std::unique_ptr<Places> places_;
   LastStarts last_starts_;
+  Tickler tickler_{loop_, settings_.run_directory};
   std::unique_ptr<units::UnitManager> units_;
   std::unique_ptr<FitnessWatch> fitness_;
   std::unique_ptr<Watches> watches_;

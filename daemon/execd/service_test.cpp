@@ -22,7 +22,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr Duration test_limit = 10s;  // a configuration with some thousand certificates takes 3 s
 constexpr int test_end_wait_ms = 1000;
 constexpr std::size_t output_max = 16 * 1024;
 
@@ -82,8 +81,8 @@ std::string shortened(Software software, std::string_view line) {
 }
 
 /// Reads until the process ends; false if it has not by the limit. The beginning of the output is kept.
-bool collect_output(const Child& child, const UniqueFd& pipe, std::string& output) {
-  const Instant deadline = boot_now() + test_limit;
+bool collect_output(const Child& child, const UniqueFd& pipe, Duration limit, std::string& output) {
+  const Instant deadline = boot_now() + limit;
   std::array<pollfd, 2> watched{{{pipe.get(), POLLIN, 0}, {child.pidfd.get(), POLLIN, 0}}};
   while (boot_now() < deadline) {
     poll(watched.data(), watched.size(), static_cast<int>((deadline - boot_now()) / 1ms) + 1);
@@ -130,7 +129,9 @@ std::optional<std::string> first_complaint(Software software, std::string_view o
 Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
   static auto* const undead = new UndeadTests;  // never taken down, as the threads that use it
   const std::filesystem::path path = test.command.front();
-  const auto timed_out = [&] { return fail(Errc::timeout, path.string() + " has not ended within 10 s"); };
+  const auto timed_out = [&] {
+    return fail(Errc::timeout, fmt::format("{} has not ended within {} s", path.string(), test.limit / 1s));
+  };
   if (undead->has(test.command)) return timed_out();
   const auto program = open_agent(path.parent_path(), path.filename());
   if (!program) return tl::unexpected{program.error()};
@@ -144,7 +145,7 @@ Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
   if (!child) return tl::unexpected{child.error()};
   input.reset();
   std::string output;
-  const bool in_time = collect_output(*child, pipe, output);
+  const bool in_time = collect_output(*child, pipe, test.limit, output);
   kill(-child->pid, SIGKILL);  // before the reaping, while the id is still its own
   pollfd ended{child->pidfd.get(), POLLIN, 0};
   poll(&ended, 1, test_end_wait_ms);

@@ -21,6 +21,7 @@ struct ServiceTest {
   Software software = Software::other;
   std::vector<std::string> command;  ///< the program's absolute path, and its arguments
   Attributes variables = {};
+  Duration limit = 10s;  ///< a configuration with some thousand certificates takes 3 s
 };
 
 /// Whether a complaint, as the program has printed it, is no fault of this node.
@@ -31,8 +32,8 @@ using Excuse = std::function<bool(std::string_view)>;
 [[nodiscard]] std::optional<std::string> first_complaint(Software software, std::string_view output,
                                                          const Excuse& excuse);
 
-/// Blocks for about 10 s at most, and kills what the test leaves behind. Errors: invalid_config with the complaint,
-/// not_found (not installed), not_permitted (as open_agent()), timeout, backend.
+/// Blocks for about its limit at most, and kills what the test leaves behind. Errors: invalid_config with the
+/// complaint, not_found (not installed), not_permitted (as open_agent()), timeout, backend.
 [[nodiscard]] Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse);
 
 }  // namespace duet::execd

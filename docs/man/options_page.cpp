@@ -12,6 +12,7 @@
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
 
 namespace {
 
@@ -73,6 +74,7 @@ int main() {
         "Meta attributes of a single resource; they are not inherited. A node that is not ready for a resource is a "
         "warning of the health, and a failover goes there all the same.",
         duet::readiness_options());
+  table("FLOATING ADDRESSES", "A meta attribute of a single resource; it is not inherited.", {&duet::tickle_option, 1});
   table("META ATTRIBUTES OF CLONES",
         "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
         "also takes the meta attributes of resources, and passes them on to what it contains.",

@@ -44,15 +44,15 @@ MacAddress get_mac(ByteView data, std::size_t at) {
 }
 
 /// Ones' complement sum over the pseudo header of RFC 8200 8.1 and the message. `message` has zero in its checksum
-/// field to compute it; over a correct received one the result is 0.
-std::uint16_t icmpv6_checksum(ByteView source, ByteView destination, ByteView message) {
+/// field to compute it; over a correct received one the result is 0. The pseudo header of IPv4 has the same sum.
+std::uint16_t transport_checksum(std::uint8_t protocol, ByteView source, ByteView destination, ByteView message) {
   Bytes data;
   put(data, source);
   put(data, destination);
   put_be16(data, 0);
   put_be16(data, message.size());
   put_be16(data, 0);
-  put_be16(data, protocol_icmpv6);
+  put_be16(data, protocol);
   put(data, message);
   if (data.size() % 2 != 0) data.push_back(0);
   std::uint32_t sum = 0;
@@ -62,7 +62,7 @@ std::uint16_t icmpv6_checksum(ByteView source, ByteView destination, ByteView me
 }
 
 Bytes encode_ipv6(const IpAddress& source, const IpAddress& destination, Bytes message) {
-  const std::uint16_t checksum = icmpv6_checksum(source.bytes(), destination.bytes(), message);
+  const std::uint16_t checksum = transport_checksum(protocol_icmpv6, source.bytes(), destination.bytes(), message);
   message[2] = static_cast<std::uint8_t>(checksum >> 8);
   message[3] = static_cast<std::uint8_t>(checksum);
   Bytes packet{0x60, 0, 0, 0};  // version 6, no traffic class, no flow label
@@ -164,8 +164,33 @@ std::optional<NeighbourMessage> decode_neighbour(ByteView packet) {
   }
   const ByteView message = packet.subspan(ipv6_header, length);
   const bool known = (message[0] == solicitation_type || message[0] == advertisement_type) && message[1] == 0;
-  if (!known || icmpv6_checksum(packet.subspan(8, 16), packet.subspan(24, 16), message) != 0) return std::nullopt;
+  if (!known || transport_checksum(protocol_icmpv6, packet.subspan(8, 16), packet.subspan(24, 16), message) != 0)
+    return std::nullopt;
   return NeighbourMessage{message[0] == advertisement_type, address_at(packet, 8, 16), address_at(message, 8, 16)};
+}
+
+Bytes encode_tickle(const IpAddress& source, std::uint16_t source_port, const IpAddress& destination,
+                    std::uint16_t destination_port) {
+  constexpr std::uint8_t protocol_tcp = 6;
+  constexpr std::uint8_t hops = 64;
+  constexpr std::uint8_t segment_size = 20;
+  Bytes segment;
+  put_be16(segment, source_port);
+  put_be16(segment, destination_port);
+  segment.resize(12);         // both sequence numbers are 0
+  put_be16(segment, 0x5010);  // a header without options; ACK
+  put_be16(segment, 1024);    // the window
+  segment.resize(segment_size);
+  const std::uint16_t checksum = transport_checksum(protocol_tcp, source.bytes(), destination.bytes(), segment);
+  segment[16] = static_cast<std::uint8_t>(checksum >> 8);
+  segment[17] = static_cast<std::uint8_t>(checksum);
+  // The kernel fills in the checksum of the IPv4 header.
+  Bytes packet = source.family() == Family::ipv4 ? Bytes{0x45, 0, 0, 40, 0, 0, 0, 0, hops, protocol_tcp, 0, 0}
+                                                 : Bytes{0x60, 0, 0, 0, 0, segment_size, protocol_tcp, hops};
+  put(packet, source.bytes());
+  put(packet, destination.bytes());
+  put(packet, segment);
+  return packet;
 }
 
 }  // namespace duet::net

@@ -64,4 +64,9 @@ struct NeighbourMessage {
 /// Nothing for what is no such message, came through a router (hop limit) or has a wrong checksum.
 [[nodiscard]] std::optional<NeighbourMessage> decode_neighbour(ByteView packet);
 
+/// An IP packet with a TCP acknowledgement outside the connection's window. The client answers with its true sequence
+/// numbers, and a machine that does not know the connection answers that with a valid reset.
+[[nodiscard]] Bytes encode_tickle(const IpAddress& source, std::uint16_t source_port, const IpAddress& destination,
+                                  std::uint16_t destination_port);
+
 }  // namespace duet::net

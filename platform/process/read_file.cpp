@@ -3,6 +3,7 @@
 #include "platform/process/read_file.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -32,7 +33,7 @@ Result<std::string> read_file(const std::string& path, std::size_t limit) {
   return read_file(AT_FDCWD, path, limit);
 }
 
-Result<void> replace_file(int directory, const std::string& path, std::string_view content) {
+Result<void> replace_file(int directory, const std::string& path, std::string_view content, unsigned mode) {
   const std::string fresh = path + ".new";
   const auto failed = [&](const char* call) {
     const int error = errno;
@@ -40,7 +41,7 @@ Result<void> replace_file(int directory, const std::string& path, std::string_vi
     return fail(Errc::storage, std::string{call} + ' ' + path + ": " + std::strerror(error));
   };
   UniqueFd fd{openat(directory, fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!fd) return failed("open");
+  if (!fd || fchmod(fd.get(), mode) != 0) return failed("open");
   while (!content.empty()) {
     const ssize_t written = write(fd.get(), content.data(), content.size());
     if (written < 0 && errno == EINTR) continue;

@@ -15,8 +15,9 @@ namespace duet {
                                             std::size_t limit = 4 * 1024 * 1024);
 [[nodiscard]] Result<std::string> read_file(const std::string& path, std::size_t limit = 4 * 1024 * 1024);
 
-/// Replaces `path` (relative to `directory`) by a new file, mode 0600, that appears whole. Not synced: for /run only.
+/// Replaces `path` (relative to `directory`) by a new file that appears whole. Not synced: for /run only.
 /// Error: storage.
-[[nodiscard]] Result<void> replace_file(int directory, const std::string& path, std::string_view content);
+[[nodiscard]] Result<void> replace_file(int directory, const std::string& path, std::string_view content,
+                                        unsigned mode = 0600);
 
 }  // namespace duet

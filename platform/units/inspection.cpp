@@ -103,10 +103,12 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   // Mount, socket and swap units call the property TimeoutUSec.
   if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
     return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
-  if (name == "RemainAfterExit" || name == "DynamicUser") {
+  if (name == "RemainAfterExit" || name == "DynamicUser" || name == "CanReload") {
     int value = 0;
     const int rc = sd_bus_message_read(message, "v", "b", &value);
-    (name == "DynamicUser" ? into.has_dynamic_user : into.remains_after_exit) = value != 0;
+    (name == "DynamicUser" ? into.has_dynamic_user
+     : name == "CanReload" ? into.can_reload
+                           : into.remains_after_exit) = value != 0;
     return rc;
   }
   return sd_bus_message_skip(message, "v");

@@ -47,6 +47,7 @@ struct UnitDescription {
   std::string root_directory = {};
   std::string root_image = {};
   std::uint64_t start_timeout_us = 0;  ///< services only; UINT64_MAX: infinity
+  bool can_reload = false;
 };
 
 class UnitInspector {

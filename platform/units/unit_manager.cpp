@@ -282,8 +282,11 @@ void UnitManager::has_remains(const std::string& unit, const std::string& path,
 
 void UnitManager::begin_job(JobKind kind, const std::string& unit,
                             std::function<void(const Result<std::string>&)> done) {
-  Call call = manager_call(kind == JobKind::start ? "StartUnit" : "StopUnit");
-  const char* const mode = kind == JobKind::stop_now ? "ignore-dependencies" : "replace";
+  const bool for_good = kind == JobKind::start_for_good;
+  Call call = manager_call(kind == JobKind::start || for_good ? "StartUnit" : "StopUnit");
+  const char* const mode = kind == JobKind::stop_now ? "ignore-dependencies"
+                           : for_good                ? "replace-irreversibly"
+                                                     : "replace";
   call.append = [&unit, mode](sd_bus_message* message) {
     return sd_bus_message_append(message, "ss", unit.c_str(), mode);
   };

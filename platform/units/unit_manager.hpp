@@ -27,7 +27,8 @@ struct ServiceEnd {
 };
 
 /// `stop_now`: as stop, but neither waits for what the unit is ordered behind nor stops what needs it.
-enum class JobKind : std::uint8_t { start, stop, stop_now };
+/// `start_for_good`: as start, but no later job can cancel it; only for begin_job().
+enum class JobKind : std::uint8_t { start, stop, stop_now, start_for_good };
 
 /// Errors of the callbacks as in `Answer` of bus.hpp. Belongs to the loop's thread.
 class UnitManager {

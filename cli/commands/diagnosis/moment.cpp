@@ -54,7 +54,7 @@ Outcome<std::int64_t> to_moment(std::string_view option, const std::string& text
     if (const auto seconds = read(rest, form, true, today)) return *seconds * 1000 + fraction;
   }
   for (const char* form :
-       {"%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d", "%H:%M:%S", "%H:%M"}) {
+       {"%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d", "%H:%M:%S", "%H:%M", "@%s"}) {
     if (const auto seconds = read(rest, form, false, today)) return *seconds * 1000 + fraction;
   }
   return usage_failure(fmt::format("--{}={} is not a valid time", option, cited(text)),

@@ -91,11 +91,12 @@ std::string address_fault(const ReadinessSubject& subject, const net::Network& n
 class Examiner {
  public:
   Examiner(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine)
-      : subjects_{subjects}, machine_{machine} {}
-
-  Readiness run() {
+      : subjects_{subjects}, machine_{machine} {
     later_.add("/run");
     for (const ReadinessSubject& subject : subjects_) survey(subject);
+  }
+
+  Readiness run() {
     for (const ReadinessSubject& subject : subjects_) {
       machine_.turns_to(subject.resource);
       if (is_switched_on(subject, readiness_name)) examine(subject);
@@ -103,6 +104,17 @@ class Examiner {
       digest_listed_files(subject);
     }
     return std::move(found_);
+  }
+
+  std::vector<ServiceNote> test_users_of(const std::string& file) {
+    for (ReadinessSubject subject : subjects_) {
+      if (!names_file(subject.settings, file)) continue;
+      subject.active = subject.active && !subject.on_both;  // a listed test may need the service to be stopped
+      run_listed_tests(subject);
+      subject.active = false;
+      if (is_switched_on(subject, readiness_name)) examine_configuration(subject);
+    }
+    return std::move(found_.faults);
   }
 
  private:
@@ -171,8 +183,7 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.on_both) examine_boot(subject);
-    examine_configuration(
-        subject, unit != nullptr ? config_test_of(*unit) : config_test_of(subject, machine_.program_directory));
+    examine_configuration(subject);
     if (subject.active) return;
     examine_ports(subject);
     if (subject.agent.address_parameter() != nullptr && machine_.network)
@@ -204,7 +215,9 @@ class Examiner {
     }
   }
 
-  void examine_configuration(const ReadinessSubject& subject, const std::optional<ConfigTest>& config) {
+  void examine_configuration(const ReadinessSubject& subject) {
+    const units::UnitDescription* unit = unit_of(subject);
+    const auto config = unit != nullptr ? config_test_of(*unit) : config_test_of(subject, machine_.program_directory);
     if (!config || std::ranges::any_of(config->files, [this](const auto& file) { return later_.contain(file); }))
       return;
     if (config->test.software == Software::haproxy) add_digest(subject, "", content_of_configuration(config->files));
@@ -264,6 +277,8 @@ class Examiner {
 
   void digest_listed_files(const ReadinessSubject& subject) {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
+      if (name == machine_.unfinished_rollout)
+        fault(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer", name));
       const std::string* path = listed(subject, &ReadinessList::files, "file", name);
       if (path == nullptr || (later_.contain(*path) && !subject.active)) continue;
       const auto content = read_without_links(*path);
@@ -285,6 +300,11 @@ class Examiner {
 
 Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine) {
   return Examiner{subjects, machine}.run();
+}
+
+std::vector<ServiceNote> test_users_of_file(const std::vector<ReadinessSubject>& subjects, const std::string& name,
+                                            const ReadinessMachine& machine) {
+  return Examiner{subjects, machine}.test_users_of(name);
 }
 
 }  // namespace duet::execd

@@ -27,10 +27,15 @@ struct ReadinessMachine {
   std::string root_directory = {};  ///< prefix for the paths that units need
   std::string cgroup_mount = "/sys/fs/cgroup";
   std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< progress callback, to locate a hang
+  std::string unfinished_rollout = {};                                     ///< the name of its file
 };
 
 /// Finds the faults, listeners and file digests. The caller sets `round`.
 [[nodiscard]] Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects,
                                           const ReadinessMachine& machine);
+
+/// Runs the tests of the resources that name this file, also where they are active. Returns their faults.
+[[nodiscard]] std::vector<ServiceNote> test_users_of_file(const std::vector<ReadinessSubject>& subjects,
+                                                          const std::string& name, const ReadinessMachine& machine);
 
 }  // namespace duet::execd

@@ -19,8 +19,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr std::size_t listed_file_max = 16UL * 1024 * 1024;
-
 /// Splits a line into words at blanks outside quotes, up to a comment. Absent if a quote is not closed.
 std::optional<std::vector<std::string>> words_of_entry(std::string_view line) {
   std::vector<std::string> words;
@@ -46,38 +44,25 @@ std::optional<std::vector<std::string>> words_of_entry(std::string_view line) {
 
 /// What is wrong with the entry; empty if it was added.
 std::string_view add_entry(const std::vector<std::string>& words, ReadinessList& list) {
-  if (words.size() < 3 || (words[0] != "test" && words[0] != "file"))
-    return "it is neither 'test NAME PROGRAM [ARGUMENT...]' nor 'file NAME PATH'";
+  if (words.size() < 3 || (words[0] != "test" && words[0] != "file" && words[0] != "reload"))
+    return "it is neither 'test|reload NAME PROGRAM [ARGUMENT...]' nor 'file NAME PATH [replaceable]'";
   if (!is_list_name(words[1])) return "a name has up to 64 letters, digits, dots, dashes and underscores";
   if (!words[2].starts_with('/')) return "the path must be absolute";
-  if (words[0] == "file" && words.size() > 3) return "a file has one path; quote a path with blanks";
+  if (words[0] == "file" && words.size() > 3) {
+    if (words.size() > 4 || words[3] != "replaceable")
+      return "a file has one path, and perhaps the word replaceable; quote a path with blanks";
+    list.replaceable.insert(words[1]);
+  }
+  if (words[0] == "reload" && !list.replaceable.contains(words[1]))
+    return "a reload needs an earlier line 'file NAME PATH replaceable' with its name";
   const auto needs_shell = [](const std::string& word) {
     return word == "|" || word == "||" || word == "&&" || word == ">";
   };
   if (std::ranges::any_of(words, needs_shell)) return "a test runs without a shell; put these commands into a script";
+  auto& programs = words[0] == "test" ? list.tests : list.reloads;
   const bool is_new = words[0] == "file" ? list.files.emplace(words[1], words[2]).second
-                                         : list.tests.try_emplace(words[1], words.begin() + 2, words.end()).second;
+                                         : programs.try_emplace(words[1], words.begin() + 2, words.end()).second;
   return is_new ? "" : "an earlier line has that name";
-}
-
-Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
-  UniqueFd at{open("/", O_PATH | O_CLOEXEC)};
-  std::filesystem::path walked = "/";
-  for (const std::filesystem::path& part : path.relative_path()) {
-    walked /= part;
-    UniqueFd next{openat(at.get(), part.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)};
-    struct stat found {};
-    if (!next || fstat(next.get(), &found) != 0) {
-      const int number = errno;
-      return fail(number == ENOENT ? Errc::not_found : Errc::backend,
-                  fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
-    }
-    if (S_ISLNK(found.st_mode)) {
-      return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed");
-    }
-    at = std::move(next);
-  }
-  return at;
 }
 
 bool is_roots_alone(const std::filesystem::path& path) {
@@ -112,6 +97,26 @@ Result<ReadinessList> read_readiness_list(const std::string& path) {
   auto list = parse_readiness_list(*text);
   if (!list) list.error().what = fmt::format("{}, {}", path, list.error().what);
   return list;
+}
+
+Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
+  UniqueFd at{open("/", O_PATH | O_CLOEXEC)};
+  std::filesystem::path walked = "/";
+  for (const std::filesystem::path& part : path.relative_path()) {
+    walked /= part;
+    UniqueFd next{openat(at.get(), part.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)};
+    struct stat found {};
+    if (!next || fstat(next.get(), &found) != 0) {
+      const int number = errno;
+      return fail(number == ENOENT ? Errc::not_found : Errc::backend,
+                  fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
+    }
+    if (S_ISLNK(found.st_mode)) {
+      return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed");
+    }
+    at = std::move(next);
+  }
+  return at;
 }
 
 Result<std::string> read_without_links(const std::string& path) {

@@ -1,20 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node's list of tests and files (docs/readiness.md). The configuration and the peer can only choose among its
-// names, so neither can have root run or read anything else.
+// names, so neither can have root run, read or write anything else.
 #pragma once
 
+#include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "platform/loop/unique_fd.hpp"
 
 namespace duet::execd {
 
+inline constexpr std::size_t listed_file_max = 16UL * 1024 * 1024;
+
 struct ReadinessList {
-  std::map<std::string, std::vector<std::string>> tests;  ///< the program's absolute path, and its arguments
-  std::map<std::string, std::string> files;               ///< absolute paths
+  std::map<std::string, std::vector<std::string>> tests;    ///< the program's absolute path, and its arguments
+  std::map<std::string, std::string> files;                 ///< absolute paths
+  std::set<std::string> replaceable;                        ///< the files that a roll-out may replace
+  std::map<std::string, std::vector<std::string>> reloads;  ///< by file; replaces the reload of the unit
 };
 
 /// Pure. Error: invalid_config, with the number of the line.
@@ -25,5 +32,7 @@ struct ReadinessList {
 /// Reads a regular file of at most 16 MiB. No part of the path may be a symbolic link, or a user who can write to a
 /// directory on the path could choose what root reads. Errors: not_found, not_permitted, limit, backend.
 [[nodiscard]] Result<std::string> read_without_links(const std::string& path);
+/// An O_PATH descriptor of any kind of file, under the same rule.
+[[nodiscard]] Result<UniqueFd> open_without_links(const std::filesystem::path& path);
 
 }  // namespace duet::execd

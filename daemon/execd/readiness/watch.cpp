@@ -8,9 +8,11 @@
 #include <algorithm>
 #include <mutex>
 
+#include "core/message/planned_work.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/worker_pool.hpp"
+#include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
@@ -48,8 +50,19 @@ ReadinessWatch::ReadinessWatch(Loop& loop, const Settings& settings, const LastS
 
 void ReadinessWatch::set(ExamineReadiness order) {
   order_ = std::move(order);
+  renew();
+}
+
+void ReadinessWatch::renew() {
   is_outdated_ = true;
   begin();
+}
+
+std::vector<ReadinessSubject> ReadinessWatch::subjects() const {
+  std::vector<ReadinessSubject> all = order_ ? order_->subjects : std::vector<ReadinessSubject>{};
+  // duetd reports a start only a second later.
+  for (ReadinessSubject& subject : all) subject.active = subject.active || starts_.find(subject.resource) != nullptr;
+  return all;
 }
 
 void ReadinessWatch::clear() {
@@ -70,10 +83,11 @@ void ReadinessWatch::begin() {
                            .test = run_service_test,
                            .etc_directory = settings_.etc_directory,
                            .program_directory = settings_.fence_directory};
-  ExamineReadiness order = *order_;
-  for (ReadinessSubject& subject : order.subjects) {
+  const std::string rollout = read_file(settings_.run_directory + '/' + unfinished_rollout_file).value_or("");
+  machine.unfinished_rollout = rollout.substr(rollout.rfind(' ') + 1);
+  const ExamineReadiness order{order_->round, subjects()};
+  for (const ReadinessSubject& subject : order.subjects) {
     const LastStarts::Start* const start = starts_.find(subject.resource);
-    subject.active = subject.active || start != nullptr;  // duetd reports a start only a second later
     if (start != nullptr) machine.agent_cgroups.emplace(subject.resource, start->cgroup);
   }
   const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });

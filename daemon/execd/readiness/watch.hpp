@@ -20,6 +20,10 @@ class ReadinessWatch {
   ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report);
 
   void set(ExamineReadiness order);
+  /// Examines the node now, because a file has changed.
+  void renew();
+  /// The enabled resources; none while duetd is away.
+  [[nodiscard]] std::vector<ReadinessSubject> subjects() const;
   /// Call when duetd has disconnected; it repeats its request when it returns.
   void clear();
   /// A start invalidates the running examination, which could report the resource's own port as taken.

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Converts the requests of core/message/planned_work.hpp to and from the generated messages.
+#pragma once
+
+#include "core/codec/parts.hpp"
+#include "core/message/planned_work.hpp"
+#include "proto/planned_work.pb.h"
+
+namespace duet::v1 {
+
+void put(ClientList& wire, const duet::ClientList& value);
+void take(Check& check, const ClientList& wire, duet::ClientList& value);
+void put(ShareClients& wire, const duet::ShareClients& value);
+void take(Check& check, const ShareClients& wire, duet::ShareClients& value);
+void put(RebootMachine& wire, const duet::RebootMachine& value);
+void take(Check& check, const RebootMachine& wire, duet::RebootMachine& value);
+void put(RebootJob& wire, const duet::RebootJob& value);
+void take(Check& check, const RebootJob& wire, duet::RebootJob& value);
+void put(ControlReboot& wire, const duet::ControlReboot& value);
+void take(Check& check, const ControlReboot& wire, duet::ControlReboot& value);
+void put(ChangeFile& wire, const duet::ChangeFile& value);
+void take(Check& check, const ChangeFile& wire, duet::ChangeFile& value);
+void put(RollOutFile& wire, const duet::RollOutFile& value);
+void take(Check& check, const RollOutFile& wire, duet::RollOutFile& value);
+void put(ReadReport& wire, const duet::ReadReport& value);
+void take(Check& check, const ReadReport& wire, duet::ReadReport& value);
+
+}  // namespace duet::v1

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// The requests for client lists, reboots, roll-outs and reports. They pass from the command line through duet-admind to
+// duet-execd of either node (docs/protocol/administration.md).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/error.hpp"
+#include "core/base/secret_text.hpp"
+#include "core/base/time.hpp"
+#include "core/model/ids.hpp"
+
+namespace duet {
+
+/// Files in /run/duet that duet-execd writes for duet-admind, which would start duet-execd by asking.
+inline constexpr const char* tickled_addresses_file = "tickled-addresses";    ///< one address per line
+inline constexpr const char* unfinished_rollout_file = "unfinished-rollout";  ///< "CHANGE SHA256 NAME"
+
+/// The largest file of a roll-out, and the largest part of a report. A frame between the nodes has 1 MiB.
+inline constexpr std::size_t transfer_size_max = 512UL * 1024;
+
+// ---- the clients of floating addresses
+
+/// The established TCP connections of one address. As an order to duet-execd: make these clients notice the takeover.
+struct ClientList {
+  static constexpr std::size_t connections_max = 20'000;  ///< also of all lists in one ShareClients
+  static constexpr std::size_t ports_size = 4;
+
+  std::string address;      ///< 4 or 16 bytes
+  std::string connections;  ///< for each: the client's address, this node's port, the client's port; in network order
+  [[nodiscard]] std::size_t count() const { return connections.size() / (address.size() + ports_size); }
+  friend bool operator==(const ClientList&, const ClientList&) = default;
+};
+/// Each list replaces the receiver's list for that address.
+struct ShareClients {
+  static constexpr std::size_t lists_max = 1000;
+  std::vector<ClientList> lists;
+};
+
+// ---- reboots
+
+/// The numbers of these enumerations are on the wire.
+enum class RebootStep : std::uint8_t {
+  check,   ///< changes nothing
+  leave,   ///< stops the cluster on this node
+  reboot,  ///< refused while duetd runs
+};
+/// Each step is refused by any other boot, and unless the cluster starts at boot.
+struct RebootMachine {
+  RebootStep step{};
+  BootId boot;
+};
+
+enum class RebootState : std::uint8_t { none, running, handed_over, ended };
+/// One `duet node reboot`. The node that stays up runs the job, and hands it to the rebooted node if it is next itself.
+struct RebootJob {
+  static constexpr std::size_t lines_max = 64;
+
+  RebootState state = RebootState::none;
+  std::string id = {};
+  BootId runner_boot = {};
+  BootId target_boot = {};
+  bool both = false;  ///< the node that runs the job is rebooted afterwards
+  Duration time_left{0};
+  std::vector<std::string> lines = {};  ///< the progress so far, for people
+  std::optional<Error> error = {};      ///< why the job has ended early
+  Duration age{0};                      ///< in a reply: the time since the job last changed on that node
+};
+enum class RebootVerb : std::uint8_t { query, check, begin, cancel };
+/// The reply has the node's current or last job.
+struct ControlReboot {
+  RebootVerb verb{};
+  RebootJob job = {};  ///< for `check` and `begin`
+};
+
+// ---- roll-outs
+
+enum class FileStep : std::uint8_t {
+  test,           ///< tests the content without touching the file, and keeps it in memory
+  install_first,  ///< replaces the file, reloads and checks the service; the old file is kept until `keep` or `restore`
+  install_last,   ///< likewise, but its success decides the roll-out
+  drop,           ///< forgets the content, so that the digest in the reply is final
+  keep,
+  restore,
+};
+/// The reply has the digest of the file in force, and a line for people as its content.
+struct ChangeFile {
+  FileStep step{};
+  std::string change;       ///< id: 32 hexadecimal digits
+  std::string name;         ///< in the node's readiness.conf
+  SecretText content = {};  ///< only for `test`
+};
+/// `duet rollout`
+struct RollOutFile {
+  std::string name;
+  SecretText content;
+  std::string first;  ///< the node on which the service tries the file first
+  std::string last;
+  bool dry_run = false;
+};
+
+// ---- reports
+
+/// A part of the node's `duet report --local`. Offset 0 makes the report, and a short part is the last.
+struct ReadReport {
+  std::int64_t from_ms = 0;
+  std::int64_t to_ms = 0;  ///< 0: now
+  std::uint32_t offset = 0;
+};
+
+/// What a request does, for the log; empty if it changes nothing.
+[[nodiscard]] inline std::string change_text(const RebootMachine& order) {
+  if (order.step == RebootStep::check) return {};
+  return order.step == RebootStep::leave ? "stop the cluster for a reboot" : "reboot this machine";
+}
+[[nodiscard]] inline std::string change_text(const ControlReboot& control) {
+  if (control.verb == RebootVerb::cancel) return "cancel the reboots";
+  if (control.verb != RebootVerb::begin) return {};
+  return control.job.both ? "reboot both nodes in turn" : "reboot the other node";
+}
+[[nodiscard]] inline std::string change_text(const ChangeFile& order) {
+  if (order.step == FileStep::test || order.step == FileStep::drop) return {};
+  if (order.step == FileStep::restore) return "restore the old " + order.name;
+  return (order.step == FileStep::keep ? "keep the new " : "install a new ") + order.name;
+}
+
+}  // namespace duet

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// RebootDesk: this node's current or last job of `duet node reboot`. A job exists only in memory, so that no restart of
+// a daemon or a machine can bring an old one back.
+#pragma once
+
+#include <functional>
+#include <mutex>
+
+#include "daemon/admind/nodes.hpp"
+
+namespace duet::admind {
+
+/// Any thread. It must outlive its job.
+class RebootDesk {
+ public:
+  /// Runs the work in another thread, which may ask the nodes. False if there is no thread.
+  using Background = std::function<bool(std::function<void(Nodes&)>)>;
+  using Log = std::function<void(const std::string&)>;
+  RebootDesk(Background background, Log log) : background_{std::move(background)}, log_{std::move(log)} {}
+
+  [[nodiscard]] Result<RebootJob> control(Nodes& nodes, const ControlReboot& request);
+  /// Error: busy while this node runs a job. Otherwise two administrators could have both nodes leave at once.
+  [[nodiscard]] Result<void> check_idle() const;
+
+ private:
+  [[nodiscard]] Result<void> begin(RebootJob job);
+  [[nodiscard]] Result<void> run(Nodes& nodes, const RebootJob& job, bool only_check);
+  RebootJob update(const std::function<void(RebootJob&)>& edit);
+
+  Background background_;
+  Log log_;
+  mutable std::mutex mutex_;
+  RebootJob job_;
+  Instant changed_;
+  bool is_cancelled_ = false;
+};
+
+}  // namespace duet::admind

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// See reboot_run.hpp.
+#include "daemon/admind/reboot_run.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/codec/ipc_codec.hpp"
+#include "daemon/admind/time_limits.hpp"
+#include "status/serving.hpp"
+
+namespace duet::admind {
+
+namespace {
+
+constexpr Duration look_again = 250ms;
+/// A condition must hold in so many looks in a row, which span a heartbeat with the other node's reports.
+constexpr int steady_looks = 6;
+
+const NodeState& target_in(const ClusterView& view) {
+  const auto other = std::ranges::find_if(view.effective.nodes, [&](const Node& one) { return one.id != view.self; });
+  return view.state.node(other == view.effective.nodes.end() ? NodeId{} : other->id);
+}
+
+std::string health_fault(const ClusterView& view) {
+  const Plan plan = cli::plan_of(view);
+  const cli::StatusModel status = cli::status_model(view, plan);
+  if (!status.reasons.empty()) return status.reasons.front().text;
+  return plan.operations.empty() ? "" : plan.operations.front().resource + " is being started or stopped";
+}
+
+bool is_working(const ClusterView& view, const Plan& plan) {
+  return std::ranges::any_of(plan.operations, &PlannedOp::ready) ||
+         std::ranges::any_of(view.state.resources, [&](const auto& resource) {
+           const ResourceOnNode* on = view.state.find(resource.first, view.self);
+           return on != nullptr && on->pending;
+         });
+}
+
+/// The reason for the end of a job becomes the `why` of the state in which the job leaves the nodes.
+tl::unexpected<Error> standing(const Error& reason, std::string state, const std::string& fix) {
+  return fail(reason.code, std::move(state), reason.what + (reason.why.empty() ? "" : ": " + reason.why),
+              reason.fix.empty() ? fix : reason.fix);
+}
+
+}  // namespace
+
+RebootRun::RebootRun(Nodes& nodes, std::string target, const RebootJob& job, Hooks hooks)
+    : nodes_{nodes},
+      self_{nodes.self()},
+      target_{std::move(target)},
+      job_{job},
+      hooks_{std::move(hooks)},
+      deadline_{hooks_.now() + job.time_left} {}
+
+Result<ClusterView> RebootRun::view_on(const std::string& node) {
+  const Bytes question = encode(IpcRequest{1, GetCluster{}});
+  const auto answer =
+      part_of<DuetdAnswer>(nodes_.ask(node, AskDuetd{{question.begin(), question.end()}}, question_limit), node);
+  auto reply = answer ? decode_ipc_reply(as_bytes(answer->answer)) : tl::unexpected{answer.error()};
+  if (auto* view = reply ? std::get_if<ClusterView>(&reply->body) : nullptr) return std::move(*view);
+  return fail(Errc::refused, fmt::format("the status of {} cannot be read", node), reply ? "" : reply.error().what);
+}
+
+Result<void> RebootRun::order(const std::string& node, RebootStep step, const BootId& boot) {
+  const NodeRequestBody request = RebootMachine{step, boot};
+  const auto done = nodes_.ask(node, request, limit_of(request));
+  return done ? Result<void>{} : tl::unexpected{on_node(node, done.error())};
+}
+
+Result<void> RebootRun::reason_to_end(const ClusterView& view) const {
+  const auto is_new = [this](const FenceEvent& event) { return !fencings_.contains(event.id); };
+  if (!view.fencing.empty() || target_in(view).unclean || std::ranges::any_of(view.state.fencing, is_new))
+    return fail(Errc::refused, "a node was lost or fenced", "", "duet events");
+  if (view.state.node(view.self).incarnation.boot != job_.runner_boot)
+    return fail(Errc::refused, self_ + " has rebooted since the command");
+  if (hooks_.is_cancelled()) return fail(Errc::refused, "an administrator has cancelled the job");
+  return {};
+}
+
+Result<void> RebootRun::await(const Condition& condition) {
+  for (int held = 0;; hooks_.sleep(look_again)) {
+    const auto view = view_on(self_);
+    if (!view) return tl::unexpected{view.error()};
+    if (auto goes_on = reason_to_end(*view); !goes_on) return goes_on;
+    const auto awaited = condition(*view);
+    if (!awaited) return tl::unexpected{awaited.error()};
+    if (hooks_.now() >= deadline_) return fail(Errc::timeout, "the job has expired", *awaited);
+    held = awaited->empty() ? held + 1 : 0;
+    if (held == steady_looks) return {};
+  }
+}
+
+/// Each node has warnings of its own, so both are asked.
+std::string RebootRun::unhealthy(const ClusterView& view) {
+  if (std::string fault = health_fault(view); !fault.empty()) return fault;
+  const auto other = view_on(target_);
+  return other ? health_fault(*other) : other.error().what;
+}
+
+Result<void> RebootRun::check() {
+  const auto refuse = [this](const Error& reason) {
+    return standing(reason, target_ + " is not rebooted", "duet why");
+  };
+  const auto view = view_on(self_);
+  if (!view) return refuse(view.error());
+  if (job_.time_left <= Duration{0}) return refuse({Errc::timeout, "the job has expired"});
+  if (const std::string fault = health_fault(*view); !fault.empty())
+    return refuse({Errc::refused, "the health is not OK", fault});
+  for (const FenceEvent& event : view->state.fencing) fencings_.insert(event.id);
+  Result<void> good = order(target_, RebootStep::check, job_.target_boot);
+  if (good && job_.both) good = order(self_, RebootStep::check, job_.runner_boot);
+  if (good) good = reason_to_end(*view);
+  if (!good) return refuse(good.error());
+  if (const std::string fault = unhealthy(*view); !fault.empty())
+    return refuse({Errc::refused, "the health is not OK", fault});
+  return {};
+}
+
+Result<std::string> RebootRun::takeover(const ClusterView& view) const {
+  const auto& evidence = target_in(view).evidence;
+  if (!evidence || evidence->kind != EvidenceKind::clean_leave || evidence->boot != job_.target_boot)
+    return fmt::format("{} has not recorded that {} has left", self_, target_);
+  if (!evidence->left_running.empty())
+    return fail(Errc::refused, fmt::format("{} still runs on {}", evidence->left_running.front(), target_));
+  const Plan plan = cli::plan_of(view);
+  if (is_working(view, plan)) return "the services are still starting";
+  const cli::StatusModel status = cli::status_model(view, plan);
+  if (status.health == cli::Health::down || status.health == cli::Health::unknown) {
+    // Without a failure, a promotion or a rule may only be waiting for an agent's next monitor.
+    const bool has_failed = std::ranges::count(status.failed_actions, view.node_name, &cli::FailedAction::node) > 0;
+    if (has_failed) return fail(Errc::refused, status.reasons.front().text);
+    return status.reasons.front().text;
+  }
+  const auto unserved = cli::unserved_reasons(view, status);
+  return unserved.empty() ? "" : unserved.front().text;
+}
+
+Result<void> RebootRun::move_services() {
+  hooks_.say(fmt::format("{}: leaving the cluster; its services move to {}", target_, self_));
+  if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left)
+    return standing(left.error(), target_ + " is not rebooted, and may have left the cluster", "duet status");
+  const auto served = await([this](const ClusterView& view) { return takeover(view); });
+  if (served) return {};
+  // The node has served until now, so it can take the services back.
+  const bool is_back = order(target_, RebootStep::check, job_.target_boot) &&
+                       nodes_.ask(target_, ControlCluster{ClusterVerb::start}, limit_of(ClusterVerb::start));
+  return standing(served.error(),
+                  fmt::format("{} is not rebooted, and {}", target_,
+                              is_back ? "the cluster was started there again" : "has left the cluster"),
+                  "duet status");
+}
+
+Result<BootId> RebootRun::run() {
+  if (const auto moved = move_services(); !moved) return tl::unexpected{moved.error()};
+  hooks_.say(fmt::format("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
+  const Instant began = hooks_.now();
+  // The shutdown may cut off the reply.
+  if (const auto sent = order(target_, RebootStep::reboot, job_.target_boot);
+      !sent && sent.error().code != Errc::unknown_result)
+    return standing(sent.error(), target_ + " is not rebooted, and has left the cluster",
+                    "duet cluster start " + target_);
+  BootId boot;
+  const auto back = await([&](const ClusterView& view) -> Result<std::string> {
+    const NodeState& target = target_in(view);
+    if (target.membership != Membership::joined) return target_ + " has not joined the cluster";
+    if (target.incarnation.boot == job_.target_boot) return fail(Errc::refused, "it has joined without a reboot");
+    if (boot == BootId{}) {
+      boot = target.incarnation.boot;
+      hooks_.say(fmt::format("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
+    }
+    if (target.incarnation.boot != boot) return fail(Errc::refused, "it has rebooted once more");
+    return unhealthy(view);
+  });
+  if (!back) {
+    return standing(
+        back.error(),
+        fmt::format("{} {}; {} is left as it is", target_,
+                    boot == BootId{} ? "is not back from its reboot" : "has rebooted without reaching Health OK",
+                    self_),
+        "duet status");
+  }
+  hooks_.say(target_ + ": rebooted; Health OK");
+  return boot;
+}
+
+}  // namespace duet::admind

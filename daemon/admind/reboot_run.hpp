@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// RebootRun: reboots the other node, and watches the cluster from this one, which stays up.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+
+#include "core/message/ipc.hpp"
+#include "daemon/admind/nodes.hpp"
+
+namespace duet::admind {
+
+class RebootRun {
+ public:
+  struct Hooks {
+    std::function<Instant()> now;
+    std::function<void(Duration)> sleep;
+    std::function<void(const std::string&)> say;
+    std::function<bool()> is_cancelled;
+  };
+  RebootRun(Nodes& nodes, std::string target, const RebootJob& job, Hooks hooks);
+
+  /// Whether the job may begin; changes nothing.
+  [[nodiscard]] Result<void> check();
+  /// Returns the target's new boot once the health is OK again. An error says where things stand.
+  [[nodiscard]] Result<BootId> run();
+
+ private:
+  /// Returns what is still awaited; empty if nothing is.
+  using Condition = std::function<Result<std::string>(const ClusterView&)>;
+
+  [[nodiscard]] Result<ClusterView> view_on(const std::string& node);
+  [[nodiscard]] Result<void> order(const std::string& node, RebootStep step, const BootId& boot);
+  [[nodiscard]] Result<void> reason_to_end(const ClusterView& view) const;
+  [[nodiscard]] Result<void> await(const Condition& condition);
+  [[nodiscard]] Result<std::string> takeover(const ClusterView& view) const;
+  [[nodiscard]] std::string unhealthy(const ClusterView& view);
+  [[nodiscard]] Result<void> move_services();
+
+  Nodes& nodes_;
+  std::string self_;
+  std::string target_;
+  RebootJob job_;
+  Hooks hooks_;
+  Instant deadline_;
+  std::set<std::string> fencings_;  ///< those from before the job
+};
+
+}  // namespace duet::admind

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// The steps of `duet node reboot` on the machine that is rebooted.
+#pragma once
+
+#include "daemon/execd/cluster_control.hpp"
+#include "daemon/execd/settings.hpp"
+
+namespace duet::execd {
+
+/// Errors: refused, and those of systemd. The reply to the last step may be lost in the shutdown.
+void take_reboot_step(const RebootMachine& order, const Settings& settings, units::UnitManager& units,
+                      ClusterControl& control, const ClusterControl::Done& done);
+
+}  // namespace duet::execd

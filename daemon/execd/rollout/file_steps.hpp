@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// FileSteps: one node's part in the roll-out of a file (docs/adr/0050-planned-work.md).
+//
+//   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep or restore
+//                       `-> the service fails, or the process ends -> the old file is restored
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/message/machine.hpp"
+#include "daemon/execd/readiness/list.hpp"
+
+namespace duet::execd {
+
+/// The services that read a listed file. A success has a few words for people.
+class FileUsers {
+ public:
+  virtual ~FileUsers() = default;
+  virtual Result<std::string> test(const ReadinessList& list, const std::string& name, std::string_view content) = 0;
+  /// Reloads the services that run here; with `checked`, also waits until they have proven to answer.
+  virtual Result<std::string> reload(const ReadinessList& list, const std::string& name, bool checked) = 0;
+};
+
+/// Every call blocks; one thread at a time.
+class FileSteps {
+ public:
+  FileSteps(std::string list_path, std::string lib_directory, FileUsers& users)
+      : list_path_{std::move(list_path)}, lib_directory_{std::move(lib_directory)}, users_{users} {}
+
+  [[nodiscard]] Result<FileState> take(const ChangeFile& order);
+  /// Restores a file that was on trial when the last process ended. Call it before any service starts.
+  [[nodiscard]] Result<void> restore_untried();
+  /// Also reloads that file's services, which ends the trial.
+  [[nodiscard]] Result<void> end_untried();
+  /// The content for unfinished_rollout_file; empty if no roll-out is unfinished here.
+  [[nodiscard]] std::string unfinished() const;
+
+ private:
+  struct Record {
+    std::string change = {};
+    std::string sha256 = {};  ///< of the new content
+    std::string name = {};
+    std::string path = {};
+    SecretText old = {};
+  };
+  [[nodiscard]] Result<std::string> step(const ChangeFile& order, const ReadinessList& list);
+  [[nodiscard]] Result<std::string> install(const ChangeFile& order, const ReadinessList& list);
+  [[nodiscard]] Result<void> undo(const char* stage);
+  [[nodiscard]] static Result<void> put_back(const Record& record);
+  [[nodiscard]] std::optional<Record> record_of(const char* stage) const;
+
+  std::string list_path_;
+  std::string lib_directory_;
+  FileUsers& users_;
+  std::optional<ChangeFile> tested_;
+};
+
+}  // namespace duet::execd

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives a listed file another content, for good or only for a test. Owner, mode and extended attributes, which include
+// the ACL and the SELinux label, stay. No part of the path may be a symbolic link. Both functions block.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "core/base/result.hpp"
+
+namespace duet::execd {
+
+/// A power cut leaves the old file or the new one. Errors: storage, and those of read_without_links().
+[[nodiscard]] Result<void> swap_file(const std::string& path, std::string_view content);
+
+/// Runs `work` in a thread with its own mounts, in which the file has `content`. Only the programs that `work` starts
+/// see that too. `scratch` is any directory that `path` is not below; nothing is written there.
+[[nodiscard]] Result<void> with_file_swapped(const std::string& path, std::string_view content,
+                                             const std::string& scratch, const std::function<void()>& work);
+
+}  // namespace duet::execd

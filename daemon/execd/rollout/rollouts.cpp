@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// See rollouts.hpp.
+#include "daemon/execd/rollout/rollouts.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <future>
+
+#include "platform/log/log.hpp"
+#include "platform/loop/worker_pool.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+/// The time that a command has for its next step, before its roll-out counts as unfinished.
+constexpr Duration next_step_within = 5s;
+
+/// One thread, so that a `drop` is answered only after the installation that it asks about.
+WorkerPool& rollout_worker() {
+  static auto* const worker = new WorkerPool{1, 8};
+  return *worker;
+}
+
+void log_restoration(const Result<void>& restored) {
+  if (!restored) log::write(log::Level::error, "cannot undo an interrupted roll-out: " + restored.error().what);
+}
+
+}  // namespace
+
+Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness, const Watches& watches)
+    : loop_{loop},
+      readiness_{readiness},
+      watches_{watches},
+      marker_{settings.run_directory + '/' + unfinished_rollout_file},
+      users_{settings, [this] { return ask_loop(); }},
+      steps_{settings.etc_directory + "/duet/readiness.conf", settings.lib_directory, users_},
+      follow_up_{loop, [this] { follow_up(); }} {
+  log_restoration(steps_.restore_untried());
+  publish(steps_.unfinished());
+}
+
+void Rollouts::take(ChangeFile order, const Done& done) {
+  const bool taken = rollout_worker().run([this, order = std::move(order), done] {
+    const Result<FileState> result = steps_.take(order);
+    loop_.post([this, done, result, step = order.step, has_ended = steps_.unfinished().empty()] {
+      if (has_ended) publish("");
+      if (!has_ended && !follow_up_.armed()) follow_up_.arm_in(next_step_within);
+      if (step != FileStep::test) readiness_.renew();
+      done(result);
+    });
+  });
+  if (!taken) done(fail(Errc::busy, "earlier roll-outs are still running", "", "try again"));
+}
+
+ManagedServices Rollouts::ask_loop() {
+  const auto services = std::make_shared<std::promise<ManagedServices>>();
+  auto answer = services->get_future();
+  loop_.post([this, services] { services->set_value({readiness_.subjects(), watches_.wanted_checks()}); });
+  return answer.get();
+}
+
+void Rollouts::follow_up() {
+  const bool taken = rollout_worker().run([this, knows_services = !readiness_.subjects().empty()] {
+    const Result<void> ended = knows_services ? steps_.end_untried() : Result<void>{};
+    loop_.post([this, ended, unfinished = steps_.unfinished()] {
+      log_restoration(ended);
+      publish(unfinished);
+    });
+  });
+  if (!taken) follow_up_.arm_in(next_step_within);
+}
+
+/// The marker has duet-admind settle the roll-out with the other node, and is a fault of this node's readiness.
+void Rollouts::publish(const std::string& unfinished) {
+  unfinished.empty() ? follow_up_.cancel() : follow_up_.arm_in(next_step_within);
+  if (read_file(marker_).value_or("") == unfinished) return;
+  if (unfinished.empty()) {
+    unlink(marker_.c_str());
+  } else if (const auto written = replace_file(AT_FDCWD, marker_, unfinished, 0644); !written) {
+    log::write(log::Level::error, written.error().what);
+  }
+  readiness_.renew();
+}
+
+}  // namespace duet::execd

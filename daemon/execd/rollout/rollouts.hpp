@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Rollouts: runs the steps of roll-outs in a worker thread, and makes an unfinished one known.
+#pragma once
+
+#include <functional>
+
+#include "daemon/execd/readiness/watch.hpp"
+#include "daemon/execd/rollout/managed_users.hpp"
+#include "daemon/execd/watches.hpp"
+
+namespace duet::execd {
+
+/// Its worker uses it, so it ends only with the process. All arguments must live as long.
+class Rollouts {
+ public:
+  using Done = std::function<void(const Result<FileState>&)>;
+  Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness, const Watches& watches);
+
+  void take(ChangeFile order, const Done& done);
+
+ private:
+  [[nodiscard]] ManagedServices ask_loop();
+  void follow_up();
+  void publish(const std::string& unfinished);
+
+  Loop& loop_;
+  ReadinessWatch& readiness_;
+  const Watches& watches_;
+  std::string marker_;
+  ManagedUsers users_;
+  FileSteps steps_;
+  Timer follow_up_;
+};
+
+}  // namespace duet::execd
