@@ -2,6 +2,7 @@
 // One pass over the text: valid UTF-8 sequences are copied, everything else is written as an escape.
 #include "core/base/escape.hpp"
 
+#include <algorithm>
 #include <cstdint>
 
 namespace duet {
@@ -53,13 +54,13 @@ void append_escaped(std::string& out, std::uint8_t byte) {
   out.push_back(digits[byte & 0x0FU]);
 }
 
-}  // namespace
+enum class Backslashes : std::uint8_t { kept, doubled };
 
-std::string escape_line(std::string_view text, std::size_t limit) {
+/// Stops as soon as the result is longer than `enough`.
+std::string escaped_prefix(std::string_view text, std::size_t enough, Backslashes backslashes) {
   std::string out;
   std::size_t pos = 0;
-  while (pos < text.size()) {
-    if (out.size() >= limit) return out + "...";
+  while (pos < text.size() && out.size() <= enough) {
     const auto byte = static_cast<std::uint8_t>(text[pos]);
     const std::size_t length = sequence_length(text, pos);
     // U+0080 .. U+009F: a terminal takes U+009B for the beginning of a sequence, as ESC [.
@@ -67,7 +68,7 @@ std::string escape_line(std::string_view text, std::size_t limit) {
     if (c1 || is_foreign_to_xml(text.substr(pos, length))) {
       for (const char part : text.substr(pos, length)) append_escaped(out, static_cast<std::uint8_t>(part));
       pos += length;
-    } else if (length == 0 || byte < 0x20 || byte == 0x7F || byte == '\\') {
+    } else if (length == 0 || byte < 0x20 || byte == 0x7F || (byte == '\\' && backslashes == Backslashes::doubled)) {
       append_escaped(out, byte);
       ++pos;
     } else {
@@ -76,6 +77,34 @@ std::string escape_line(std::string_view text, std::size_t limit) {
     }
   }
   return out;
+}
+
+/// How many bytes to keep of an escaped line that is longer than `limit`.
+std::size_t cut_position(std::string_view line, std::size_t limit) {
+  constexpr std::size_t longest_word = 100;  // enough for a path; the beginning of a longer word says more than nothing
+  const std::size_t blank = line.rfind(' ', limit);
+  if (blank != std::string_view::npos && blank > 0 && limit - blank <= longest_word) return blank;
+  std::size_t end = limit;
+  while (end > 0 && (static_cast<std::uint8_t>(line[end]) & 0xC0U) == 0x80U) --end;
+  const std::size_t escape = line.substr(0, end).rfind('\\');
+  if (escape == std::string_view::npos) return end;
+  return escape + (line[escape + 1] == 'x' ? 4U : 2U) > end ? escape : end;
+}
+
+}  // namespace
+
+std::string escape_line(std::string_view text, std::size_t limit) {
+  constexpr std::string_view mark = "...";
+  const std::size_t with_mark = std::max(limit, limit + mark.size());  // the sum wraps around for npos
+  std::string line = escaped_prefix(text, with_mark, Backslashes::kept);
+  if (line.size() <= (line.ends_with(mark) ? with_mark : limit)) return line;
+  line.resize(cut_position(line, limit));
+  if (!line.ends_with(mark)) line += mark;
+  return line;
+}
+
+std::string escape_reversibly(std::string_view text) {
+  return escaped_prefix(text, std::string::npos, Backslashes::doubled);
 }
 
 std::size_t printable_length(std::string_view text, std::string_view also) {

@@ -13,7 +13,7 @@
 namespace duet {
 
 /// XML has no form for most control characters. This processing instruction, which other readers skip, names an
-/// attribute of the next element that is written as by escape_line().
+/// attribute of the next element that is written as by escape_reversibly().
 inline constexpr std::string_view escaped_attribute_mark = "duet-escaped";
 
 struct XmlElement {

@@ -56,7 +56,7 @@ class Exposition {
       if (printable_length(content, "\t\n") == content.size()) {
         quote(content);
       } else {
-        quote(escape_line(content));
+        quote(escape_reversibly(content));
       }
       text_ += '"';
     }

@@ -24,7 +24,7 @@ std::string attribute_text(const std::string& value) {
   const auto is_blank = [](char c) { return c == '\t' || c == '\n' || c == '\r'; };
   // A parser would turn these into spaces.
   std::string text;
-  for (const char c : escape_xml(fits_xml(value) ? value : escape_line(value, std::string::npos))) {
+  for (const char c : escape_xml(fits_xml(value) ? value : escape_reversibly(value))) {
     text += is_blank(c) ? fmt::format("&#{};", static_cast<int>(c)) : std::string{c};
   }
   return text;

@@ -31,7 +31,7 @@ TEST_CASE("trace: quotes, line feeds and broken UTF-8 in a text leave one valid 
   const std::string line = to_json_line(event, 0);
   CHECK(line.find('\n') == std::string::npos);
   const auto parsed = nlohmann::json::parse(line);
-  CHECK(parsed["why"] == "a \"b\"\\n\\\\c \\xff ü");  // escaped as in logs
+  CHECK(parsed["why"] == "a \"b\"\\n\\c \\xff ü");  // escaped as in logs
 }
 
 TEST_CASE("trace: a key that is not there reads as empty", "[trace]") {
