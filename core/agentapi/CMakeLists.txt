@@ -9,6 +9,7 @@ duet_library(agentapi LAYER 1
     kept_secrets.cpp
     metadata_scan.cpp
     secrets.cpp
+    service_log.cpp
   DEPENDS base)
 
 # Apart from the rest, so that an agent, which starts for each monitor, does not load libxml2.

@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/agentapi/service_log.hpp"
 #include "core/base/escape.hpp"
 
 namespace duet {
@@ -67,15 +68,17 @@ std::vector<AgentLine> agent_lines(std::string_view output) {
 
 std::string last_error(std::string_view output) {
   std::string_view error;
-  std::string_view plain;
+  std::vector<ServiceLine> printed;
   std::string_view warning;
   for (const AgentLine& line : agent_lines(output)) {
     if (line.severity == LineSeverity::warning) warning = line.text;
-    if (line.severity == LineSeverity::plain) plain = line.text;
+    if (line.severity == LineSeverity::plain) printed.push_back({std::string{line.text}});
     if (line.severity != LineSeverity::error) continue;
     error = line.text;
-    plain = {};
+    printed.clear();
   }
+  std::string plain = printed.empty() ? "" : printed.back().text;
+  if (is_failure_summary(plain)) plain = line_naming_error(printed);
   if (error.empty() && plain.empty()) return escape_line(warning, error_line_limit);
   return escape_line(error, error_line_limit) + (error.empty() || plain.empty() ? "" : "; ") +
          escape_line(plain, error_line_limit);

@@ -19,6 +19,7 @@ struct AgentLine {
 [[nodiscard]] std::vector<AgentLine> agent_lines(std::string_view output);
 
 /// The reason of a failure for an agent that gave none: its last error, and the last plain line if that came later.
+/// A service's closing summary gives way to the line that names the error.
 /// Without either, its last warning. Escaped, at most 360 bytes; may be empty.
 [[nodiscard]] std::string last_error(std::string_view output);
 

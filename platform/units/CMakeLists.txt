@@ -3,5 +3,5 @@
 duet_library(units LAYER 3
   SOURCES boot_start.cpp bus.cpp inspection.cpp journal.cpp own_job.cpp unit_job.cpp unit_manager.cpp
           direct_manager.cpp
-  DEPENDS base loop
+  DEPENDS agentapi base loop
   LINKS PkgConfig::SYSTEMD)

@@ -9,13 +9,17 @@
 #include <memory>
 #include <string_view>
 #include <thread>
+#include <vector>
+
+#include "core/agentapi/service_log.hpp"
 
 namespace duet::units {
 
 namespace {
 
 constexpr std::size_t told = 3;
-constexpr int looked_at = 2000;  ///< a service that floods the journal must not hold us for long
+constexpr std::size_t own_lines_max = 200;  ///< enough to reach the error above a stack trace
+constexpr int looked_at = 2000;             ///< a service that floods the journal must not hold us for long
 
 struct Close {
   void operator()(sd_journal* journal) const { sd_journal_close(journal); }
@@ -29,7 +33,7 @@ std::string field(sd_journal* journal, const std::string& name) {
 }
 
 struct UnitEnd {
-  std::string own_line;
+  std::vector<ServiceLine> own_lines;  ///< oldest first
   std::string complaint;
   bool failure_seen = false;
 };
@@ -42,14 +46,16 @@ UnitEnd read_unit_end(sd_journal* journal, const std::string& unit, WallTime sin
   for (int i = 0; i < looked_at && sd_journal_previous(journal) > 0; ++i) {
     std::uint64_t at = 0;
     if (sd_journal_get_realtime_usec(journal, &at) < 0 || static_cast<std::int64_t>(at / 1000) < since.unix_ms) break;
+    const std::string priority = field(journal, "PRIORITY");
     if (field(journal, "UNIT") != unit) {
-      if (end.own_line.empty()) end.own_line = field(journal, "MESSAGE");
+      const bool is_error = !priority.empty() && priority <= "3";
+      if (end.own_lines.size() < own_lines_max) end.own_lines.push_back({field(journal, "MESSAGE"), is_error});
       continue;
     }
     end.failure_seen = end.failure_seen || field(journal, "MESSAGE_ID") == unit_failed;
-    const std::string priority = field(journal, "PRIORITY");
     if (!priority.empty() && priority <= "5") end.complaint = field(journal, "MESSAGE");  // 5 is a notice
   }
+  std::ranges::reverse(end.own_lines);
   if (end.complaint.starts_with(unit + ": ")) end.complaint.erase(0, unit.size() + 2);
   return end;
 }
@@ -73,7 +79,8 @@ std::string last_words_of(const std::string& unit, WallTime since) {
     std::this_thread::sleep_for(10ms);
     end = read_unit_end(raw, unit, since);
   }
-  return end.own_line + (end.own_line.empty() || end.complaint.empty() ? "" : "; ") + end.complaint;
+  const std::string named = line_naming_error(end.own_lines);
+  return named + (named.empty() || end.complaint.empty() ? "" : "; ") + end.complaint;
 }
 
 std::string complaints_of(const std::string& service, WallTime since) {

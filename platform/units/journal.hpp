@@ -12,7 +12,7 @@ namespace duet::units {
 /// Blocks as long as the disk does. From any thread.
 [[nodiscard]] std::string complaints_of(const std::string& service, WallTime since);
 
-/// Why a unit failed: its own last line since then, and systemd's first complaint about it. Empty if there is neither.
+/// Why a unit failed: its line since then that names the error, and systemd's first complaint. Empty without either.
 /// Blocks as complaints_of() does, and for up to 0.1 s more while the journal does not show the failure yet.
 [[nodiscard]] std::string last_words_of(const std::string& unit, WallTime since);
 

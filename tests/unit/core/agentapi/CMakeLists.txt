@@ -10,4 +10,5 @@ duet_test(agentapi_test LABEL unit
     ocf_agent_test.cpp
     ocf_call_test.cpp
     secrets_test.cpp
+    service_log_test.cpp
   DEPENDS base agentapi agentmeta)
