@@ -5,9 +5,11 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/clones.hpp"
 #include "status/join.hpp"
+#include "status/quotes.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"
 
@@ -71,7 +73,7 @@ std::string failed_text(const StatusModel& model) {
                         done                                           ? "complete"
                         : action.outcome.status == OpStatus::timed_out ? "Timed Out"
                                                                        : "Error",
-                        escape_line(action.outcome.reason, 300));
+                        shown_reason(action.outcome));
     text += fmt::format("    last-rc-change='{}', queued=0ms, exec={}ms\n", classic_time(action.outcome.unix_ms),
                         action.outcome.took_ms);
   }
@@ -121,7 +123,7 @@ std::string classic_status_text(const StatusModel& model, const StatusOptions& o
   }
   // One more blank line than elsewhere, as the original prints it.
   if (!options.daemons.empty()) text += "\n\n" + daemons_text(options);
-  return text;
+  return without_repeated_quotes(text, model.failed_actions);
 }
 
 }  // namespace duet::cli

@@ -22,6 +22,7 @@ namespace duet::cli {
 namespace {
 
 constexpr std::size_t clause_length = 160;
+constexpr std::size_t quoting_clause_length = 300;  ///< a service's log line names its error only after a long prefix
 
 Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) {
   const auto step = std::find_if(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
@@ -185,7 +186,7 @@ class Judge {
     const std::string what = item.role == "FAILED"    ? fmt::format("{} failed{}", name, where)
                              : item.role == "UNKNOWN" ? fmt::format("{} is in an unknown state{}", name, where)
                                                       : fmt::format("{} is not running", name);
-    return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, clause_length));
+    return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, quoting_clause_length));
   }
 
   /// One of two nodes gives way; the only one that is left needs the word that the other one is down.
@@ -337,7 +338,7 @@ class Judge {
     add(Health::warning,
         fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
                     is_last_resort ? "runs only as the last resort" : "cannot run", node->name,
-                    escape_line(verdict.why.front().text, clause_length)),
+                    escape_line(verdict.why.front().text, quoting_clause_length)),
         fmt::format("duet why-not {} {}", item.id, node->name));
     return true;
   }

@@ -160,7 +160,7 @@ std::string failed_action_text(const FailedAction& action) {
   const std::string interval =
       action.interval.count() > 0 ? fmt::format("{}-interval ", operation_time(action.interval)) : "";
   std::string text = fmt::format("{} {}{} on {}", action.resource, interval, action.action, action.node);
-  const std::string reason = escape_line(action.outcome.reason, 300);
+  const std::string reason = shown_reason(action.outcome);
   const std::string status = not_executed(action.outcome);
   if (status.empty()) {
     text += fmt::format(" returned '{}'{}", returned_text(action.outcome.exit_code),

@@ -10,6 +10,7 @@
 #include "core/model/text.hpp"
 #include "status/clones.hpp"
 #include "status/join.hpp"
+#include "status/quotes.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
 #include "status/time_text.hpp"
@@ -214,7 +215,7 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
   if (options.shows("fencing", true)) text += fencing_sections(model, options);
   if (!options.last_fail_over.empty()) text += "\nLast Failover:\n  * " + options.last_fail_over + "\n";
   if (!options.daemons.empty() && options.shows("summary", true)) text += "\n" + daemons_text(options);
-  return text;
+  return without_repeated_quotes(text, model.failed_actions);
 }
 
 std::string check_line(const StatusModel& model) {

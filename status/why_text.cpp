@@ -12,12 +12,14 @@
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
 #include "core/model/options.hpp"
+#include "core/model/outcome_text.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "status/advice.hpp"
 #include "status/clones.hpp"
 #include "status/join.hpp"
+#include "status/quotes.hpp"
 #include "status/status_lines.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
@@ -25,6 +27,8 @@
 namespace duet::cli {
 
 namespace {
+
+constexpr std::size_t sentence_length = 1000;  ///< a sentence of the policy may quote a failure of each node
 
 std::string_view evidence_text(EvidenceKind kind) {
   switch (kind) {
@@ -66,7 +70,7 @@ std::string places(const ItemStatus& item) {
 std::string blocked_text(const Plan& plan, const std::string& id) {
   const auto block = plan.blocked.find(id);
   if (block == plan.blocked.end()) return "";
-  std::string text = fmt::format("  blocked: {}\n", escape_line(block->second.text, 400));
+  std::string text = fmt::format("  blocked: {}\n", escape_line(block->second.text, sentence_length));
   if (block->second.reason != Reason::multiple_active) return text;
   return text + fmt::format("  to resolve: duet resource disable {0} --wait && duet resource enable {0}\n", id);
 }
@@ -111,29 +115,37 @@ std::string running_text(const ItemStatus& item) {
   return fmt::format("but has failed there (fail count {})", count_text(count->second));
 }
 
+std::string failure_lines(const ClusterView& view, const std::string& id, NodeId node, std::size_t indent) {
+  const ResourceOnNode* on = view.state.find(id, node);
+  if (on == nullptr) return "";
+  std::string text;
+  for (const FailureRecord& record : on->failures) {
+    const FailedAction action{id,
+                              std::string{agent_action(record.action)},
+                              record.interval,
+                              view.effective.node_name(node),
+                              record.last,
+                              record.count};
+    text += std::string(indent, ' ') + failed_action_text(action) + "\n";
+  }
+  return text;
+}
+
+/// Lists the failures of `id` on that node too, unless `id` is empty.
 std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId node, const NodeVerdict& verdict) {
   std::string text;
   const std::string name = view.effective.node_name(node);
+  const std::string failures = failure_lines(view, id, node, name.size() + 6);
   if (verdict.allowed) {
-    return fmt::format("  {}: possible, score {}\n", name, verdict.score.text());
+    return fmt::format("  {}: possible, score {}\n", name, verdict.score.text()) + failures;
   }
   for (const auto& why : verdict.why) {
-    text += text.empty() ? fmt::format("  {}: no - {}\n", name, escape_line(why.text, 400))
-                         : fmt::format("  {:>{}}    also: {}\n", "", name.size(), escape_line(why.text, 400));
+    text += text.empty()
+                ? fmt::format("  {}: no - {}\n", name, escape_line(why.text, sentence_length))
+                : fmt::format("  {:>{}}    also: {}\n", "", name.size(), escape_line(why.text, sentence_length));
   }
   if (verdict.why.empty()) text = fmt::format("  {}: no\n", name);
-  const ResourceOnNode* on = view.state.find(id, node);
-  if (on != nullptr) {
-    for (const auto& record : on->failures) {
-      FailedAction action;
-      action.resource = id;
-      action.action = record.action == Action::probe ? "monitor" : std::string{to_string(record.action)};
-      action.interval = record.interval;
-      action.node = name;
-      action.outcome = record.last;
-      text += fmt::format("  {:>{}}    {}\n", "", name.size(), failed_action_text(action));
-    }
-  }
+  text += failures;
   const std::vector<std::string> advice = missing_node_advice(view, node);
   for (const auto& line : advice) text += fmt::format("  {:>{}}    {}\n", "", name.size(), line);
   if (!advice.empty() || is_being_fenced(view, node)) return text;
@@ -203,12 +215,13 @@ Explanation why_role(const ClusterView& view, const ObjectId& id, const Placemen
   out.text = promoted.empty() ? fmt::format("No instance of {} is promoted.\n", id)
                               : fmt::format("{} is promoted on {}{}.\n", id, join(names, " and "),
                                             out.as_wanted ? "" : ", but should not stay so");
-  if (role.node || is_unwanted) out.text += fmt::format("  {}\n", escape_line(role.why.text, 400));
+  if (role.node || is_unwanted) out.text += fmt::format("  {}\n", escape_line(role.why.text, sentence_length));
   if (const auto moved = view.state.resources.find(id);
       role.node && moved != view.state.resources.end() && holds_moved_role(moved->second, *role.node))
     out.text += "  it was moved there, so its agent's score counts as at least that of the other node\n";
   if (is_unwanted) return out;
-  for (const auto& [node, verdict] : role.verdicts) out.text += verdict_lines(view, id, node, verdict);
+  // Failures are listed with the instances.
+  for (const auto& [node, verdict] : role.verdicts) out.text += verdict_lines(view, "", node, verdict);
   return out;
 }
 
@@ -226,9 +239,10 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
       out.text += verdict_lines(view, item.id, node.id, there);
     } else if (!placed.includes(node.id)) {
       const auto own = placed.instances.find(node.id);
-      out.text +=
-          fmt::format("  {}\n", escape_line((own != placed.instances.end() ? own->second : placed.why).text, 400));
+      out.text += fmt::format(
+          "  {}\n", escape_line((own != placed.instances.end() ? own->second : placed.why).text, sentence_length));
     }
+    if (placed.verdicts.at(node.id).allowed) out.text += failure_lines(view, item.id, node.id, 2);
   }
   out.text += blocked_text(plan, primitive.id);
   if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
@@ -260,8 +274,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
       const bool by_group = group != nullptr && is_disabled(*group);
       out.text += fmt::format("  to resolve: duet resource enable {}\n", by_group ? group->id : item.id);
     } else if (!item.managed) {
-      out.text +=
-          placed == plan.placement.end() ? "" : fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
+      out.text += placed == plan.placement.end()
+                      ? ""
+                      : fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
     if (!item.disabled) out.text += fmt::format("  to resolve: {}\n", command_to_resume(view, primitive, item));
     return out;
@@ -271,11 +286,13 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
                        view.effective.node_name(*placed->second.node) == item.nodes.front();
     out.as_wanted = right;
     out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
-    if (placed != plan.placement.end()) out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
+    if (placed != plan.placement.end())
+      out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
     out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (placed != plan.placement.end()) {
       for (const auto& [node, verdict] : placed->second.verdicts) {
-        if (!verdict.allowed) out.text += verdict_lines(view, item.id, node, verdict);
+        out.text +=
+            verdict.allowed ? failure_lines(view, item.id, node, 2) : verdict_lines(view, item.id, node, verdict);
       }
     }
     return out;
@@ -290,7 +307,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
         placed->second.node || placed->second.verdicts.empty() ||
         std::ranges::any_of(placed->second.verdicts, [](const auto& one) { return one.second.allowed; });
     if (somewhere && !placed->second.why.text.empty()) {
-      out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, 400));
+      out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
     for (const auto& [node, verdict] : placed->second.verdicts) {
       out.text += verdict_lines(view, item.id, node, verdict_in_group(view, plan, item.id, node, verdict));
@@ -303,9 +320,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   return out;
 }
 
-}  // namespace
-
-Explanation why_resource(const ClusterView& view, const Plan& plan, const std::string& id) {
+Explanation why_members(const ClusterView& view, const Plan& plan, const std::string& id) {
   Explanation out;
   out.as_wanted = true;
   if (view.effective.clone_around(id) != nullptr) {
@@ -342,7 +357,7 @@ Explanation why_resource(const ClusterView& view, const Plan& plan, const std::s
   return out;
 }
 
-Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::string& id, NodeId node) {
+Explanation why_not_there(const ClusterView& view, const Plan& plan, const std::string& id, NodeId node) {
   const std::vector<ObjectId> members = primitives_of(view.effective, id);
   const std::string first = members.empty() ? id : members.front();
   const std::string name = view.effective.node_name(node);
@@ -355,9 +370,10 @@ Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::str
   if (placed->second.includes(node)) {
     const auto own = placed->second.instances.find(node);
     out.as_wanted = true;
-    out.text =
-        fmt::format("{} should be on {}: {}\n", id, name,
-                    escape_line((own != placed->second.instances.end() ? own->second : placed->second.why).text, 400));
+    out.text = fmt::format(
+        "{} should be on {}: {}\n", id, name,
+        escape_line((own != placed->second.instances.end() ? own->second : placed->second.why).text, sentence_length));
+    out.text += failure_lines(view, first, node, 2);
     if (const auto role = plan.promotion.find(first); role != plan.promotion.end())
       out.text += why_role(view, first, role->second).text;
     return out;
@@ -368,10 +384,25 @@ Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::str
   out.text = verdict_lines(view, first, node, there);
   if (there.allowed && placed->second.node) {
     out.text += fmt::format("  {} is better: {}\n  to move it once: duet resource move {} {}\n",
-                            view.effective.node_name(*placed->second.node), escape_line(placed->second.why.text, 400),
-                            id, name);
+                            view.effective.node_name(*placed->second.node),
+                            escape_line(placed->second.why.text, sentence_length), id, name);
   }
   return out;
+}
+
+Explanation quoting_once(const ClusterView& view, Explanation out) {
+  out.text = without_repeated_quotes(out.text, failed_actions(view));
+  return out;
+}
+
+}  // namespace
+
+Explanation why_resource(const ClusterView& view, const Plan& plan, const std::string& id) {
+  return quoting_once(view, why_members(view, plan, id));
+}
+
+Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::string& id, NodeId node) {
+  return quoting_once(view, why_not_there(view, plan, id, node));
 }
 
 Explanation why_node(const ClusterView& view, NodeId node) {
@@ -439,6 +470,7 @@ Explanation why_health_text(const StatusModel& model) {
     out.text += fmt::format("  {}: {}\n", to_string(reason.level), reason.text);
     if (!reason.next.empty()) out.text += fmt::format("    next: {}\n", reason.next);
   }
+  out.text = without_repeated_quotes(out.text, model.failed_actions);
   return out;
 }
 

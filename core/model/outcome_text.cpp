@@ -2,6 +2,7 @@
 // See outcome_text.hpp.
 #include "core/model/outcome_text.hpp"
 
+#include "core/base/escape.hpp"
 #include "core/model/text.hpp"
 
 namespace duet {
@@ -39,6 +40,10 @@ std::optional<std::string_view> exit_code_text(std::int32_t code) {
 
 std::string_view agent_action(Action action) {
   return to_string(action == Action::probe ? Action::monitor : action);
+}
+
+std::string shown_reason(const OpOutcome& outcome) {
+  return escape_line(outcome.reason, 300);
 }
 
 }  // namespace duet

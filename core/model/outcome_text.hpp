@@ -17,4 +17,7 @@ namespace duet {
 /// The word of agents and of `op` for an action: they know no probe, it is a monitor to them.
 [[nodiscard]] std::string_view agent_action(Action action);
 
+/// The reason of a failure as every text quotes it: escaped, and cut after 300 bytes.
+[[nodiscard]] std::string shown_reason(const OpOutcome& outcome);
+
 }  // namespace duet

@@ -8,7 +8,6 @@
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
@@ -322,7 +321,7 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
       break;
   }
   if (!node.empty()) text += fmt::format(" on {}", node);
-  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", escape_line(failure.last.reason, 200));
+  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", shown_reason(failure.last));
   return text;
 }
 

@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
+#include "status/quotes.hpp"
 #include "status/status_json.hpp"
 #include "status/style.hpp"
 
@@ -52,7 +53,7 @@ std::string items_text(const StatusModel& model, bool color) {
       }
     }
   }
-  return text + failures;
+  return without_repeated_quotes(text + failures, model.failed_actions);
 }
 
 }  // namespace
