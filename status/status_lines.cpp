@@ -56,7 +56,7 @@ std::string_view fence_cause_text(CauseKind cause) {
     case CauseKind::lost:
       return "it was unreachable";
     case CauseKind::stop_failed:
-      return "a resource failed to stop (stop_failed)";
+      return "a resource failed to stop";
     case CauseKind::silent:
       return "its duetd did not respond";
     case CauseKind::resource_rule:

@@ -422,7 +422,7 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {
     const Evidence& evidence = *state->second.evidence;
-    out.text += fmt::format("  considered down: {} ({}){}\n", evidence_text(evidence.kind), evidence.id,
+    out.text += fmt::format("  considered down: {}{}\n", evidence_text(evidence.kind),
                             evidence.detail.empty() ? "" : ": " + escape_line(evidence.detail, 200));
   }
   if (status.unclean) {

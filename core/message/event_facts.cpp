@@ -28,8 +28,7 @@ constexpr std::int32_t running_promoted = 8;
 
 std::string failure_text(const EventFacts& facts) {
   const std::string reason = facts.detail.empty() ? "" : fmt::format(" ({})", facts.detail);
-  if (facts.status == OpStatus::timed_out) return "timed out" + reason;
-  if (facts.status != OpStatus::done) return fmt::format("{}{}", to_string(facts.status), reason);
+  if (facts.status != OpStatus::done) return fmt::format("{}{}", status_words(facts.status), reason);
   const auto words = exit_code_text(facts.exit_code);
   return (words ? std::string{*words} : fmt::format("exit code {}", facts.exit_code)) + reason;
 }

@@ -3,6 +3,7 @@
 #include "core/model/outcome_text.hpp"
 
 #include "core/base/escape.hpp"
+#include "core/base/invariant.hpp"
 #include "core/model/text.hpp"
 
 namespace duet {
@@ -44,6 +45,42 @@ std::string_view agent_action(Action action) {
 
 std::string shown_reason(const OpOutcome& outcome) {
   return escape_line(outcome.reason, 300);
+}
+
+std::string_view status_words(OpStatus status) {
+  switch (status) {
+    case OpStatus::done:
+      return "done";
+    case OpStatus::timed_out:
+      return "timed out";
+    case OpStatus::error:
+      return "error";
+    case OpStatus::not_supported:
+      return "not supported";
+    case OpStatus::not_installed:
+      return "not installed";
+    case OpStatus::cancelled:
+      return "cancelled";
+    case OpStatus::voided:
+      return "not begun";
+  }
+  invariant_failed("OpStatus out of range", __FILE__, __LINE__);
+}
+
+std::string_view evidence_words(EvidenceKind kind) {
+  switch (kind) {
+    case EvidenceKind::fenced:
+      return "fenced";
+    case EvidenceKind::new_boot:
+      return "rebooted";
+    case EvidenceKind::clean_leave:
+      return "left cleanly";
+    case EvidenceKind::administrator:
+      return "according to an administrator";
+    case EvidenceKind::fencing_disabled:
+      return "assumed, because fencing is disabled";
+  }
+  invariant_failed("EvidenceKind out of range", __FILE__, __LINE__);
 }
 
 }  // namespace duet

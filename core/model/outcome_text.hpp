@@ -20,4 +20,10 @@ namespace duet {
 /// The reason of a failure as every text quotes it: escaped, and cut after 300 bytes.
 [[nodiscard]] std::string shown_reason(const OpOutcome& outcome);
 
+/// For people: "timed out". to_string() gives the word for programs.
+[[nodiscard]] std::string_view status_words(OpStatus status);
+
+/// For people, why a node counts as down: "left cleanly".
+[[nodiscard]] std::string_view evidence_words(EvidenceKind kind);
+
 }  // namespace duet

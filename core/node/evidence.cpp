@@ -8,6 +8,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/outcome_text.hpp"
 
 namespace duet::node {
 
@@ -144,7 +145,7 @@ void EvidenceLog::commit_alone() {
 }
 
 void EvidenceLog::record_ended_boot(NodeId node, const BootId& boot) {
-  Evidence ended = create(EvidenceKind::new_boot, node, boot, "it said hello with a new boot");
+  Evidence ended = create(EvidenceKind::new_boot, node, boot, "it is back with a new boot id");
   trace(ended);
   may_be_on_disk_ = true;
   events_.record_trigger({.kind = EventKind::node, .node = node}, {EventAction::boot, EventResult::ok});
@@ -166,7 +167,7 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   trace(evidence);
   turns_.claim_first_slot();
   step_.log(Level::notice,
-            fmt::format("{} is down: {} ({})", name_of(evidence.node), to_string(evidence.kind), evidence.detail));
+            fmt::format("{} is down: {} ({})", name_of(evidence.node), evidence_words(evidence.kind), evidence.detail));
   events_.evidence(evidence);
   // While corosync still has the dead node, or forms its ring anew, this node does not wait for it.
   const bool was_solo = channel_.is_solo();

@@ -81,7 +81,7 @@ void JoinProtocol::apply(StateWriter& writer, const StreamMessage& message, cons
     if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == step_.incarnation().boot &&
         !mutant::active("M28")) {
       return self_fence_.begin(
-          fmt::format("{} recorded this node as fenced ({}), but it is still running", name_of(sender), evidence->id));
+          fmt::format("{} recorded this node as fenced, but it is still running", name_of(sender)));
     }
   }
   hellos_.insert_or_assign(sender, Greeting{message.incarnation, hello});
@@ -162,8 +162,8 @@ void JoinProtocol::welcome(StateWriter& writer, NodeId node, const Greeting& gre
   const auto& evidence = state_.node(node).evidence;
   if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == incarnation.boot) {
     step_.log(Level::error,
-              fmt::format("{} is alive although {} records it as fenced: the fence device reported a false success",
-                          name_of(node), evidence->id));
+              fmt::format("{} is alive although it is recorded as fenced: the fence device reported a false success",
+                          name_of(node)));
     writer.withdraw_evidence(node);
   }
   if (state_.node(node).incarnation.boot != incarnation.boot) causes_.mark(writer, node);

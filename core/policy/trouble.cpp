@@ -26,7 +26,7 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
   };
   if (state.membership == Membership::absent) {
     if (state.evidence) {
-      set(Reason::node_down, fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
+      set(Reason::node_down, fmt::format("{} is down ({})", node.name, evidence_words(state.evidence->kind)));
     } else if (state.unclean) {
       set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
           fmt::format("duet why {}", node.name));

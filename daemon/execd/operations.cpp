@@ -12,6 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/codec/exec_codec.hpp"
+#include "core/model/outcome_text.hpp"
 #include "daemon/execd/agent_limits.hpp"
 #include "daemon/execd/run_protocol.hpp"
 #include "platform/clock/clock.hpp"
@@ -95,8 +96,8 @@ void log_end(const RunAgent& order, const OpOutcome& outcome) {
   const bool expected = !has_failed(order.action, outcome);
   const bool quiet = expected && order.interval > Duration{0};
   log::write(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
-             fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), to_string(outcome.status), outcome.exit_code,
-                         outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
+             fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), status_words(outcome.status),
+                         outcome.exit_code, outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/outcome_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 
@@ -136,7 +137,7 @@ void TransientRuns::run(const RunFenceAgent& order) {
     agent_log_.write({kept.agent, kept.action, kept.action == "monitor", !outcome.reason.empty()},
                      hide_secrets(result.err, secrets), boot_now());
     log::write(log::Level::info,
-               fmt::format("{} {}: {}, exit code {}, {} ms{}{}", kept.agent, kept.action, to_string(outcome.status),
+               fmt::format("{} {}: {}, exit code {}, {} ms{}{}", kept.agent, kept.action, status_words(outcome.status),
                            outcome.exit_code, outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
     return outcome;
   });

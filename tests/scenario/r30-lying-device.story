@@ -17,12 +17,12 @@ n1 has fenced n2
 n2 has fenced n1
 n2 r1 is up
 n1 reboots itself: it was declared off, and is alive
-n1 goes down: self-fence: n2 recorded this node as fenced (2-d8039aa2-1-F1), but it is still running
+n1 goes down: self-fence: n2 recorded this node as fenced, but it is still running
 n1 r1 is down
 n1 boots
 n1 has joined
 n2 reboots itself: it was declared off, and is alive
-n2 goes down: self-fence: n1 recorded this node as fenced (1-23680d33-1-F1), but it is still running
+n2 goes down: self-fence: n1 recorded this node as fenced, but it is still running
 n2 r1 is down
 n2 boots
 n1 wants to fence n2: peer is no longer part of the cluster

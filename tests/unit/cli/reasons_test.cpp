@@ -31,4 +31,15 @@ TEST_CASE("reasons: why quotes the failure of a resource that runs again", "[cli
   CHECK_THAT(duet(daemon, "why haproxy").out, Contains("disk is full"));
 }
 
+TEST_CASE("reasons: a node that is down is explained without internal words", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("took-over")();
+  daemon.view.state.nodes[server1].evidence->kind =
+      GENERATE(EvidenceKind::new_boot, EvidenceKind::clean_leave, EvidenceKind::fencing_disabled);
+  daemon.view.state.fencing.at(0).cause = CauseKind::stop_failed;
+  for (const char* command : {"why server1", "why VIP"}) {
+    CHECK_THAT(duet(daemon, command).out, Contains("down") && !Contains("_") && !Contains("E3-"));
+  }
+}
+
 }  // namespace duet::cli::test

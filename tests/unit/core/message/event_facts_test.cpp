@@ -18,6 +18,7 @@ TEST_CASE("event facts: the text is rendered from the fields", "[message]") {
       {{A::probe, R::ok}, "found running"},
       {{A::start, R::failed, "no nic", OpStatus::done, 6}, "start failed: not configured (no nic)"},
       {{A::stop, R::failed, "", OpStatus::timed_out, 1}, "stop failed: timed out"},
+      {{A::start, R::failed, "", OpStatus::not_installed, 5}, "start failed: not installed"},
       {{A::monitor, R::failed, "", OpStatus::done, 42}, "monitor failed: exit code 42"},
       {{A::probe, R::unavailable, "", OpStatus::done, 5}, "cannot run there: not installed"},
       {{A::check, R::requested, "unit failed"}, "unit failed: checking"},
