@@ -108,7 +108,10 @@ std::string clone_text(std::span<const GroupStatus> instances, bool color, bool 
                              : fmt::format("  * Clone Set: {} [{}]{}{}:\n", first.clone, child,
                                            first.promotable ? " (promotable)" : "", flag);
   const std::string_view indent = classic ? "     " : "    * ";
-  for (const GroupStatus& instance : instances) {
+  for (GroupStatus instance : instances) {
+    for (ItemStatus& item : instance.items) {
+      if (classic) item.note.clear();
+    }
     if (plain_state(instance).empty()) text += own_lines(instance, indent, color);
   }
   for (const std::string_view role : {"Promoted", "Unpromoted", "Started", "Stopped"}) {

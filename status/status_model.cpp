@@ -12,6 +12,7 @@
 #include "core/model/options.hpp"
 #include "core/policy/plan.hpp"
 #include "status/clones.hpp"
+#include "status/slow_stops.hpp"
 #include "status/status_parts.hpp"
 
 namespace duet::cli {
@@ -55,6 +56,18 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
     model.resources.push_back({"", false, false, {device_status(view, device)}});
   for (const auto& group : model.resources) {
     for (const auto& item : group.items) count(model, item);
+  }
+}
+
+/// A slow stop is no reason of the health: the stop may be wanted, and a change of health sends alerts.
+void note_slow_stops(const ClusterView& view, StatusModel& model) {
+  for (const SlowStop& stop : slow_stops(view)) {
+    for (GroupStatus& group : model.resources) {
+      for (ItemStatus& item : group.items) {
+        if (item.id != stop.resource || std::ranges::count(item.nodes, stop.node) == 0) continue;
+        item.note += (item.note.empty() ? "" : "; ") + stop.outlook;
+      }
+    }
   }
 }
 
@@ -124,6 +137,7 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
   if (const auto dc = view.state.coordinator()) model.dc = view.effective.node_name(*dc);
   for (const auto& node : view.effective.nodes) model.nodes.push_back(node_status(view, node));
   add_resources(view, plan, model);
+  note_slow_stops(view, model);
   model.failed_actions = failed_actions(view);
   for (const auto& location : view.effective.locations) {
     if (!location.score.is_minus_infinity()) continue;

@@ -52,7 +52,7 @@ struct ItemStatus {
   std::string role;                       ///< Started, Stopped, Starting, Stopping, FAILED, UNKNOWN
   std::vector<std::string> nodes;         ///< where; several if it is active twice
   std::vector<std::string> flags;         ///< in the order of the originals: UNCLEAN, disabled, blocked, unmanaged, ...
-  std::string note;                       ///< of a fence device: "checked 12s ago: server1"
+  std::string note;                       ///< of a fence device: "checked 12s ago: server1"; or SlowStop::outlook
   std::optional<std::int64_t> proven_ms;  ///< of a fence device that works: age of its last proof
   std::string reason;                     ///< why it is there, or why it does not run
   bool managed = true;

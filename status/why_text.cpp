@@ -20,6 +20,7 @@
 #include "status/clones.hpp"
 #include "status/join.hpp"
 #include "status/quotes.hpp"
+#include "status/slow_stops.hpp"
 #include "status/status_lines.hpp"
 #include "status/status_parts.hpp"
 #include "status/time_text.hpp"
@@ -200,6 +201,8 @@ std::string pending_text(const ClusterView& view, const std::string& id) {
     text += fmt::format("  in progress: {} on {}{}\n", to_string(on->pending->action), node.name,
                         on->pending->why.empty() ? "" : ": " + escape_line(on->pending->why, 300));
   }
+  for (const SlowStop& stop : slow_stops(view, id))
+    text += fmt::format("  the stop on {} {}\n", stop.node, stop.outlook);
   return text;
 }
 
@@ -339,7 +342,7 @@ Explanation why_members(const ClusterView& view, const Plan& plan, const std::st
     const Primitive* primitive = view.effective.primitive(member);
     if (primitive == nullptr) continue;
     if (waiting) {  // its reasons would only repeat those of the member that it waits for
-      out.text += fmt::format("{} waits for the members before it.\n", member);
+      out.text += fmt::format("{} waits for the members before it.\n", member) + pending_text(view, member);
       continue;
     }
     const Explanation one = why_primitive(view, plan, *primitive);

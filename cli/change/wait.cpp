@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/lookup.hpp"
@@ -143,6 +144,14 @@ std::string where_text(const ClusterView& view, const Goal& goal) {
                      names.size() > 1 ? "s" : "", join(names, ", "));
 }
 
+/// A goal that has no step of its own under way is waiting for the steps of other resources.
+std::vector<SlowStop> awaited_slow_stops(const ClusterView& view, const Goal& goal) {
+  std::vector<SlowStop> slow = slow_stops(view);
+  if (slow.empty() || steps_under_way(view, goal).empty()) return slow;
+  std::erase_if(slow, [&](const SlowStop& stop) { return !awaits_steps_of(goal, stop.resource); });
+  return slow;
+}
+
 /// What has changed since the last view, one line per step.
 class StepLog {
  public:
@@ -150,20 +159,15 @@ class StepLog {
       : shell_{shell}, goal_{goal}, start_{start}, limit_{limit} {}
 
   void show(const ClusterView& view) {
+    if (!shell_.err_terminal()) return printer_.print(shell_, view, goal_);
     const auto steps = steps_under_way(view, goal_);
-    if (shell_.err_terminal()) {
-      const auto now = shell_.machine().now();
-      std::string line = steps.empty() ? "waiting" : steps.front();
-      if (steps.size() > 1) line += fmt::format(" (+{})", steps.size() - 1);
-      const auto tenths = (now - start_) / 100ms;
-      const std::string limit = limit_ == wait_default ? "" : fmt::format(" (limit {})", format_duration(limit_));
-      shell_.live(fmt::format("{} ... {}.{} s{}", line, tenths / 10, tenths % 10, limit));
-      return;
-    }
-    for (const auto& step : steps) {
-      if (std::find(before_.begin(), before_.end(), step) == before_.end()) shell_.note(step + "\n");
-    }
-    before_ = steps;
+    const auto slow = awaited_slow_stops(view, goal_);
+    std::string line = steps.empty() ? "waiting" : steps.front();
+    if (!slow.empty()) line = slow.front().text();
+    if (steps.size() > 1) line += fmt::format(" (+{})", steps.size() - 1);
+    const auto tenths = (shell_.machine().now() - start_) / 100ms;
+    const std::string limit = limit_ == wait_default ? "" : fmt::format(" (limit {})", format_duration(limit_));
+    shell_.live(fmt::format("{} ... {}.{} s{}", line, tenths / 10, tenths % 10, limit));
   }
 
  private:
@@ -171,7 +175,7 @@ class StepLog {
   const Goal& goal_;
   Instant start_;
   Duration limit_;
-  std::vector<std::string> before_;
+  StepPrinter printer_;
 };
 
 Failure unreachable(const ClusterView& view, const Goal& goal, const std::string& why) {
@@ -254,6 +258,18 @@ std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& go
   return steps;
 }
 
+void StepPrinter::print(Shell& shell, const ClusterView& view, const Goal& goal) {
+  const auto steps_before = std::exchange(steps_, steps_under_way(view, goal));
+  for (const std::string& step : steps_) {
+    if (std::ranges::count(steps_before, step) == 0) shell.note(step + "\n");
+  }
+  const auto slow_before = std::exchange(slow_, awaited_slow_stops(view, goal));
+  for (const SlowStop& stop : slow_) {
+    const auto is_same = [&](const SlowStop& old) { return old.resource == stop.resource && old.node == stop.node; };
+    if (std::ranges::none_of(slow_before, is_same)) shell.note(stop.text() + "\n");
+  }
+}
+
 Outcome<Duration> wait_limit(const Invocation& call) {
   const auto text = call.value("wait");
   if (!text || text->empty()) return wait_default;
@@ -297,6 +313,7 @@ Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
       Failure late{.code = Exit::timeout, .what = fmt::format("not done after {}", format_duration(limit))};
       const auto steps = steps_under_way(**view, goal);
       if (!steps.empty()) late.why = "still " + join(steps, "; ");
+      for (const SlowStop& stop : awaited_slow_stops(**view, goal)) late.detail.push_back(stop.text());
       late.fix = "the cluster is still working on it; see duet status";
       return failure(std::move(late));
     }

@@ -8,6 +8,7 @@
 
 #include "cli/change/change.hpp"
 #include "core/model/plan.hpp"
+#include "status/slow_stops.hpp"
 
 namespace duet::cli {
 
@@ -26,6 +27,16 @@ struct Standing {
 
 /// Steps under way ("haproxy: stopping on server1"), in the order of the configuration. Pure.
 [[nodiscard]] std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& goal);
+
+/// Prints each step once when it begins, and the outlook of a stop once when it turns out to be slow.
+class StepPrinter {
+ public:
+  void print(Shell& shell, const ClusterView& view, const Goal& goal);
+
+ private:
+  std::vector<std::string> steps_;
+  std::vector<SlowStop> slow_;
+};
 
 /// Waits at most `limit`. Exit ok, failed (unreachable; the reason is printed) or timeout.
 [[nodiscard]] Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit);

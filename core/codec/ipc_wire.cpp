@@ -58,6 +58,20 @@ void take(Check& check, const Finding& wire, duet::Finding& value) {
   check.text("fix", wire.fix(), limits::text_length, value.fix);
 }
 
+void put(StopProgress& wire, const duet::StopProgress& value) {
+  wire.set_resource(value.resource);
+  wire.set_node(value.node.get());
+  wire.set_elapsed_ms(value.elapsed_ms);
+  wire.set_timeout_ms(value.timeout_ms);
+}
+
+void take(Check& check, const StopProgress& wire, duet::StopProgress& value) {
+  check.id("resource", wire.resource(), value.resource);
+  check.node("node", wire.node(), value.node);
+  check.milliseconds("elapsed_ms", wire.elapsed_ms(), value.elapsed_ms);
+  check.milliseconds("timeout_ms", wire.timeout_ms(), value.timeout_ms);
+}
+
 void put(LinkFault& wire, const duet::LinkFault& value) {
   wire.set_node(value.node.get());
   wire.set_link(value.link);
@@ -182,6 +196,7 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   put_texts(*wire.mutable_warnings(), value.warnings, limits::text_length);
   put_list(*wire.mutable_unsafe(), value.unsafe);
   put_list(*wire.mutable_links_down(), value.links_down);
+  put_list(*wire.mutable_stops(), value.stops);
 }
 
 void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
@@ -209,6 +224,7 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   take_texts(check, "warnings", wire.warnings(), warnings_max, limits::text_length, value.warnings);
   take_list(check, "unsafe", wire.unsafe(), limits::nodes, value.unsafe);
   take_list(check, "links_down", wire.links_down(), limits::links * limits::nodes, value.links_down);
+  take_list(check, "stops", wire.stops(), limits::resources * limits::nodes, value.stops);
 }
 
 void take(Check& check, const GetCluster& wire, duet::GetCluster& value) {

@@ -69,6 +69,15 @@ struct LinkFault {
   std::string to;
 };
 
+/// A stop under way on either node, timed from the delivery of its order to this one. For display only: the agent's own
+/// timeout begins later if the stop has to wait for another operation.
+struct StopProgress {
+  ObjectId resource;
+  NodeId node;
+  std::int64_t elapsed_ms = 0;
+  std::int64_t timeout_ms = 0;
+};
+
 struct ClusterView {
   std::uint64_t generation = 0;  ///< grows with each change of what is in here
   NodeId self;
@@ -92,6 +101,7 @@ struct ClusterView {
   std::vector<std::string> warnings;  ///< damaged store, lying device, disk full, ...
   std::uint16_t own_minor = 0;        ///< of the stream; 0 from a duetd before 0.3.0
   std::uint16_t peer_minor = 0;       ///< likewise, and 0 while the peer is not a member
+  std::vector<StopProgress> stops;    ///< without those ordered before this duetd joined; empty from an older duetd
 };
 
 struct HistoryItem {

@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
@@ -35,7 +37,12 @@ RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const 
 
 void OperationRunner::run(const Order& order) {
   const Primitive* primitive = config_.effective().primitive(order.resource);
-  if (order.node != self() || primitive == nullptr) return;
+  if (primitive == nullptr) return;
+  if (order.action == Action::stop) {
+    const Duration timeout = operation_timeout(config_.effective(), primitive->operations, "stop", Duration{0});
+    ordered_stops_[{order.resource, order.node}] = {order.id, now(), timeout};
+  }
+  if (order.node != self()) return;
   RunAgent job = job_for(config_.effective(), *primitive, step_.identity(), order.action, Duration{0},
                          order.step ? &*order.step : nullptr);
   const bool start = activates(order.action);
@@ -48,6 +55,17 @@ void OperationRunner::run(const Order& order) {
   if (start && !heartbeat_.allows_starts()) {
     executor_.void_unbegun(true, "this node was paused and has not confirmed its membership since");
   }
+}
+
+std::vector<StopProgress> OperationRunner::stops_under_way(Instant at) const {
+  std::vector<StopProgress> stops;
+  for (const auto& [place, stop] : ordered_stops_) {
+    const ResourceOnNode* on = state_.find(place.first, place.second);
+    if (on == nullptr || !on->pending || on->pending->id != stop.id) continue;
+    const auto elapsed = std::clamp<Duration>(at - stop.delivered, Duration{0}, limits::duration_max);
+    stops.push_back({place.first, place.second, elapsed / 1ms, stop.timeout / 1ms});
+  }
+  return stops;
 }
 
 /// By an emergency command on this node, of which the coordinator knows nothing before it is committed (S3b).

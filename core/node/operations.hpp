@@ -2,6 +2,9 @@
 // OperationRunner: runs this node's operations in the executor, sends the results, and applies those of both nodes.
 #pragma once
 
+#include <map>
+
+#include "core/message/ipc.hpp"
 #include "core/node/failed_stops.hpp"
 #include "core/node/retries.hpp"
 #include "core/node/sbd_guard.hpp"
@@ -30,6 +33,7 @@ class OperationRunner : public Component {
   void apply(StateWriter& writer, NodeId sender, const OpResult& result);
   void hinted(const ResourceHint& hint);
   void poll();
+  [[nodiscard]] std::vector<StopProgress> stops_under_way(Instant at) const;
 
   void on_executor_connected(const ExecWelcome& welcome) override { executor_.connected(welcome, now()); }
   void on_executor_lost() override { executor_.lost(); }
@@ -38,10 +42,17 @@ class OperationRunner : public Component {
   /// The orders were decided under the old configuration (S9), and maintenance may have begun.
   void on_config_changed() override {
     executor_.void_unbegun(false, "the configuration was changed before it could begin");
+    std::erase_if(ordered_stops_, [this](const auto& item) { return !state_.resources.contains(item.first.first); });
   }
   void add_use(ResourceUse& use) const override;
 
  private:
+  struct OrderedStop {
+    OpId id;
+    Instant delivered;
+    Duration timeout{0};
+  };
+
   [[nodiscard]] bool is_overridden(const Primitive& primitive, Action action) const;
   void trace(const ExecutorNote& note);
   [[nodiscard]] std::string evidence_ids() const;
@@ -52,6 +63,7 @@ class OperationRunner : public Component {
   const UnfenceController& unfencing_;
   const SbdGuard& sbd_;
   RetryTimers& retries_;
+  std::map<std::pair<ObjectId, NodeId>, OrderedStop> ordered_stops_;  ///< the latest of each copy; display only
 };
 
 }  // namespace duet::node

@@ -120,17 +120,13 @@ class StepNotes {
     const auto view = shell_.refresh(Duration{0});
     gone_ = !view;  // this node's own duetd has stopped
     if (gone_) return;
-    const auto steps = steps_under_way(**view, {});
-    for (const auto& step : steps) {
-      if (std::find(shown_.begin(), shown_.end(), step) == shown_.end()) shell_.note(step + "\n");
-    }
-    shown_ = steps;
+    printer_.print(shell_, **view, {});
   }
 
  private:
   Shell& shell_;
   bool gone_ = false;
-  std::vector<std::string> shown_;
+  StepPrinter printer_;
 };
 
 }  // namespace

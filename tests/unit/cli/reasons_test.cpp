@@ -42,4 +42,58 @@ TEST_CASE("reasons: a node that is down is explained without internal words", "[
   }
 }
 
+TEST_CASE("reasons: a slow stop announces a fencing only if one would follow", "[cli][why]") {
+  FakeDaemon daemon;
+  ClusterView& view = daemon.view = states().at("standby-moving")();
+  view.stops = {{"haproxy", server1, 100, 60'000}};
+  CHECK_THAT(duet(daemon, "status").out, !Contains("times out"));
+  view.stops[0].elapsed_ms = 13'000;
+  ResourceState& resource = view.state.resources["haproxy"];
+  std::string expected = "times out in 47s, then it counts as failed";
+  SECTION("by default") {
+    expected = "times out in 47s, then server1 is fenced";
+  }
+  SECTION("overdue") {
+    view.stops[0].elapsed_ms = 61'000;
+    expected = "is about to time out, then server1 is fenced";
+  }
+  SECTION("fencing is disabled") {
+    view.effective.properties["stonith-enabled"] = "false";
+  }
+  SECTION("the other node is absent") {
+    view.state.nodes[server4].membership = Membership::absent;
+  }
+  SECTION("the node was fenced for it before") {
+    resource.on[server1].caused_fencing = true;
+  }
+  SECTION("on-fail=block") {
+    Operation stop;
+    stop.action = "stop";
+    stop.on_fail = OnFail::block;
+    for (Primitive& primitive : view.effective.primitives) primitive.operations = {stop};
+  }
+  SECTION("it has never run") {
+    resource.unproven = true;
+    resource.on[server1].failures = {failure(Action::start, 0s, Score::infinite, 1, "")};
+  }
+  for (const char* command : {"status", "why haproxy", "why hagroup"})
+    CHECK_THAT(duet(daemon, command).out, Contains(expected));
+  CHECK_THAT(duet(daemon, "status --output-format=classic").out, !Contains(expected));
+}
+
+TEST_CASE("reasons: --wait announces the timeout of a slow stop once", "[cli][wait]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  std::int64_t turn = 0;
+  daemon.later = [&](ClusterView& view) {
+    view.state.resources["haproxy"].on[server1].pending = PendingOp{{1, 9, server1}, Action::stop, ""};
+    view.stops = {{"haproxy", server1, ++turn * 1000, 60'000}};
+    if (turn < 6) return;
+    view.stops.clear();
+    for (const char* id : {"VIP", "haproxy"}) run_on(view, id, server4);
+  };
+  CHECK(duet(daemon, "resource move hagroup server4 --wait").err ==
+        "haproxy: stopping on server1\nhaproxy: stop on server1 times out in 57s, then server1 is fenced\n");
+}
+
 }  // namespace duet::cli::test

@@ -175,7 +175,8 @@ DUET_FIELDS(FencingProgress, 6);
 DUET_FIELDS(DeviceHealth, 6);
 DUET_FIELDS(Finding, 4);
 DUET_FIELDS(LinkFault, 4);
-DUET_FIELDS(ClusterView, 20);
+DUET_FIELDS(StopProgress, 4);
+DUET_FIELDS(ClusterView, 21);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 2);
 DUET_FIELDS(GetEvents, 1);
@@ -248,7 +249,7 @@ DUET_FIELDS(SetupReply, 2);
 template <class T>
 auto fields(const T& value) {
   constexpr std::size_t n = field_count<T>;
-  static_assert(n >= 1 && n <= 20, "not in the list above");
+  static_assert(n >= 1 && n <= 21, "not in the list above");
   if constexpr (n == 1) {
     const auto& [a] = value;
     return std::tie(a);
@@ -306,9 +307,12 @@ auto fields(const T& value) {
   } else if constexpr (n == 19) {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t);
-  } else {
+  } else if constexpr (n == 20) {
     const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u] = value;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u);
+  } else {
+    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u, v] = value;
+    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u, v);
   }
 }
 

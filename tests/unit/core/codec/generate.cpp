@@ -726,6 +726,7 @@ ClusterView Generator::view() {
   out.devices =
       list<DeviceHealth>(2, [this] { return DeviceHealth{id(), node(), flip(), flip(), text(), milliseconds()}; });
   out.unsafe = list<Finding>(2, [this] { return Finding{flip(), text(), text(), text()}; });
+  out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
   out.links_down = list<LinkFault>(2, [this] {
     return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
   });

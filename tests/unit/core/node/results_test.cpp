@@ -83,3 +83,22 @@ TEST_CASE("results: beside a node of the first release, its rules and its digest
   for (const NodeId id : {n1, n4}) CHECK(pair.state(id).level == stream_minor);
   CHECK_FALSE(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
 }
+
+TEST_CASE("results: both nodes time a stop until its result arrives", "[node]") {
+  Serving pair;
+  pair.node(pair.active).hanging.insert("haproxy stop");
+  pair.node(pair.active).next_exit["haproxy monitor"] = 1;
+  pair.advance(11s);
+  REQUIRE(pair.node(pair.active).last_hanging);
+  for (const NodeId id : {n1, n4}) {
+    const auto stops = pair.node(id).core->view(pair.now, {}).stops;
+    REQUIRE(stops.size() == 1);
+    CHECK(stops[0].resource == "haproxy");
+    CHECK(stops[0].node == pair.active);
+    CHECK(stops[0].timeout_ms == pair.node(pair.active).last_hanging->timeout / 1ms);
+    CHECK(pair.node(id).core->view(pair.now + 2s, {}).stops.at(0).elapsed_ms == stops[0].elapsed_ms + 2000);
+  }
+  pair.let_go(pair.active);
+  pair.advance(1s);
+  CHECK(pair.node(n1).core->view(pair.now, {}).stops.empty());
+}
