@@ -10,6 +10,7 @@
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"
+#include "core/policy/rule_ban.hpp"
 #include "core/policy/trouble.hpp"
 #include "core/policy/unfit_nodes.hpp"
 
@@ -86,18 +87,22 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
   }
 }
 
-std::string end_of_constraint(const LocationConstraint& constraint, const std::string& node) {
-  const bool by_command = constraint.id.rfind("cli-ban-", 0) == 0 || constraint.id.rfind("cli-prefer-", 0) == 0;
-  if (by_command) return fmt::format("duet resource clear {} {}", constraint.resource, node);
-  return fmt::format("duet constraint delete {}", constraint.id);
-}
-
-std::string ban_text(const Picture& picture, const LocationConstraint& constraint, const std::string& node) {
-  const std::vector<LocationRule>& rules = picture.input.config.rules;
-  const auto rule = std::ranges::find(rules, constraint.id, &LocationRule::id);
-  return fmt::format("constraint {} keeps {}{} away from {}{}", constraint.id,
-                     constraint.role == ResourceRole::promoted ? "the promoted " : "", constraint.resource, node,
-                     rule == rules.end() ? "" : fmt::format(" ({})", escape_line(rule->expression, 200)));
+void forbid_by_location(const Picture& picture, const LocationConstraint& constraint, const std::string& node,
+                        NodeVerdict& verdict) {
+  const ClusterConfig& config = picture.input.config;
+  std::string text =
+      fmt::format("constraint {} keeps {}{} away from {}", constraint.id,
+                  constraint.role == ResourceRole::promoted ? "the promoted " : "", constraint.resource, node);
+  std::string fix = fmt::format("duet constraint delete {}", constraint.id);
+  if (const auto rule = std::ranges::find(config.rules, constraint.id, &LocationRule::id); rule != config.rules.end()) {
+    RuleBan ban = explain_rule_ban(picture.input, *rule, *config.node(constraint.node));
+    text += fmt::format(" ({}): {}", escape_line(rule->expression, 200), ban.values);
+    fix = std::move(ban.advice);
+  }
+  if (constraint.id.starts_with("cli-ban-") || constraint.id.starts_with("cli-prefer-")) {
+    fix = fmt::format("duet resource clear {} {}", constraint.resource, node);
+  }
+  forbid(verdict, {Reason::location, std::move(text)}, std::move(fix));
 }
 
 /// A wish for a group counts once, with its first member; stickiness adds up over the members.
@@ -124,8 +129,7 @@ void locations(const Picture& picture, const Resource& resource, std::size_t nod
     if (constraint->node != info.id) continue;
     named = true;
     if (constraint->score.is_minus_infinity()) {
-      forbid(verdict, {Reason::location, ban_text(picture, *constraint, info.name)},
-             end_of_constraint(*constraint, info.name));
+      forbid_by_location(picture, *constraint, info.name, verdict);
     } else if (counts_here(resource, *constraint)) {
       verdict.score = verdict.score + constraint->score;
     }

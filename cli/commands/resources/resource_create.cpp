@@ -50,12 +50,16 @@ bool bound(const ClusterConfig& config, const std::string& a, const std::string&
 }
 
 /// W03: an address and a service without a bond are usually a slip.
-void warn_if_alone(Shell& shell, const ClusterConfig& config, const std::string& id) {
+void warn_if_alone(Shell& shell, const ClusterConfig& config, const Primitive& created) {
+  const ObjectId& id = created.id;
   for (const auto& other : config.primitives) {
     if (other.id == id || outermost(config, other.id) != other.id || bound(config, other.id, id)) continue;
+    // Members start in their order, and a service may bind to the address.
+    const bool goes_first = created.agent.address_parameter() != nullptr && other.agent.address_parameter() == nullptr;
     shell.warn(
         fmt::format("{} and {} have no common group or constraint: they may run on different nodes", other.id, id),
-        fmt::format("duet resource group add GROUP {} {}", other.id, id), "W03");
+        fmt::format("duet resource group add GROUP {} {}", goes_first ? id : other.id, goes_first ? other.id : id),
+        "W03");
     return;
   }
 }
@@ -211,7 +215,7 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
     return tl::unexpected(good.error());
   }
   warn_if_enabled(shell, primitive->agent, (*view)->node_name);
-  if (!*place && !*clone) warn_if_alone(shell, config, primitive->id);
+  if (!*place && !*clone) warn_if_alone(shell, config, *primitive);
   Goal goal = goal_of(config, primitive->id);
   goal.stopped = call.has("disabled");
   std::vector<ConfigEdit> edits{CreateResource{std::move(*primitive), std::move(*place)}};

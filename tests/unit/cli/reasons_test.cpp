@@ -96,4 +96,37 @@ TEST_CASE("reasons: --wait announces the timeout of a slow stop once", "[cli][wa
         "haproxy: stopping on server1\nhaproxy: stop on server1 times out in 57s, then server1 is fenced\n");
 }
 
+TEST_CASE("reasons: a rule that bans a node shows its attribute, and is not to be deleted", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  ClusterConfig& config = daemon.view.effective;
+  config.rules = {{"uplink", "hagroup", "pingd lt 1 or not_defined pingd", Score::minus_infinity()}};
+  const auto says = [&](const char* value, const char* advice) {
+    CHECK_THAT(duet(daemon, "why-not VIP server4").out, Contains(value) && Contains(advice) && !Contains("delete"));
+  };
+  says("): pingd is not set\n", "check what sets pingd on server4");
+  Primitive& ping = config.primitives.emplace_back();
+  ping.id = "reach";
+  ping.agent = {"ocf", "pacemaker", "ping"};
+  ping.parameters["host_list"] = "192.0.2.1";
+  stop_everywhere(daemon.view, "reach");
+  says("pingd is not set", "duet why reach");
+  config.nodes.at(1).attributes = {{"pingd", "0"}, {"rack", "b"}, {"password", "sesame"}};
+  says("pingd is 0", "restore the connection from server4 to 192.0.2.1");
+  config.rules[0].expression = "rack ne a or pingd gt 5";
+  says("): rack is b\n", "duet node attribute server4 rack=VALUE");
+  config.rules[0].expression = "defined password";
+  says("password is <hidden>", "password=VALUE");
+  config.rules[0].expression = "#uname eq server4";
+  says("#uname is server4", "always excludes");
+}
+
+TEST_CASE("reasons: the proposed group starts the address before the service", "[cli][messages]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  REQUIRE(duet(daemon, "resource create web Dummy").code == 0);
+  CHECK_THAT(duet(daemon, "resource create ip ocf:heartbeat:IPaddr2 ip=192.168.122.101 cidr_netmask=24").err,
+             Contains("group add GROUP ip web\n"));
+}
+
 }  // namespace duet::cli::test
