@@ -69,4 +69,18 @@ std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId nod
   return lines;
 }
 
+std::string doubt_about_fencing(const ClusterView& view, NodeId node) {
+  const Node* target = view.effective.node(node);
+  std::string doubt;
+  for (const DeviceHealth& health : view.devices) {
+    if (health.node != view.self || (health.known && health.healthy)) continue;
+    const FenceDevice* device = view.effective.device(health.device);
+    if (device == nullptr || target == nullptr || !device_enabled(*device) || !device_covers(*device, *target))
+      continue;
+    if (health.known) return fmt::format("Fence device {0} is failing and needs repair: duet why {0}", device->id);
+    doubt = fmt::format("Fence device {} has not answered yet, so the fencing may fail.", device->id);
+  }
+  return doubt;
+}
+
 }  // namespace duet::cli

@@ -16,4 +16,8 @@ namespace duet::cli {
 /// is in the cluster.
 [[nodiscard]] std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId node);
 
+/// A sentence on why the first attempt to fence the node may fail; empty if nothing suggests that. A new duetd counts
+/// its attempts from zero, so the count alone is no reason for confidence.
+[[nodiscard]] std::string doubt_about_fencing(const ClusterView& view, NodeId node);
+
 }  // namespace duet::cli

@@ -172,6 +172,9 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
     status.unclean = state != nullptr && state->unclean;
     status.state = offline_state(state, options);
     if (state != nullptr) status.why = state->why;
+    // The state describes how the process left corosync's group, which looks the same after a crash.
+    if (state != nullptr && state->evidence && state->evidence->kind == EvidenceKind::clean_leave)
+      status.why = left_cleanly_text;
     if (state != nullptr) status.boot = state->incarnation.boot.get();
     return status;
   }

@@ -6,6 +6,8 @@
 
 namespace duet::cli {
 
+inline constexpr std::string_view left_cleanly_text = "it left the cluster cleanly";
+
 /// State of a node in the words of the originals, in their order of test (cluster-semantics 13.2).
 [[nodiscard]] NodeStatus node_status(const ClusterView& view, const Node& node);
 /// With `only`, of the instance for that node.

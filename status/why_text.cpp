@@ -8,6 +8,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
@@ -38,7 +39,7 @@ std::string_view evidence_text(EvidenceKind kind) {
     case EvidenceKind::new_boot:
       return "it has rebooted since";
     case EvidenceKind::clean_leave:
-      return "it left the cluster cleanly";
+      return left_cleanly_text;
     case EvidenceKind::administrator:
       return "an administrator confirmed that it is off";
     case EvidenceKind::fencing_disabled:
@@ -101,6 +102,9 @@ std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std
   if (!is_being_fenced(view, progress.target)) return fmt::format("Fencing of {} is being retried.\n", target);
   const std::string when =
       progress.next_try_ms > 0 ? "starts in " + age_text(progress.next_try_ms + 999) : "is in progress";
+  if (const std::string doubt = doubt_about_fencing(view, progress.target); !doubt.empty()) {
+    return fmt::format("Fencing of {} {}. {}\n", target, when, doubt);
+  }
   const auto placed = plan.placement.find(id);
   const bool can_run_elsewhere =
       placed != plan.placement.end() &&
@@ -415,7 +419,9 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const NodeStatus status = node_status(view, *config);
   out.as_wanted = status.state == "online" && !status.leaving && status.is_fit();
   out.text = fmt::format("Node {} is {}.\n", status.name, status.state);
-  if (!status.why.empty()) out.text += fmt::format("  {}\n", escape_line(status.why, 400));
+  // A clean leave is told below, with what it left running.
+  if (!status.why.empty() && status.why != left_cleanly_text)
+    out.text += fmt::format("  {}\n", escape_line(status.why, 400));
   for (const Impairment& one : status.fitness.impairments) {
     out.text += fmt::format("  {}\n", escape_line(impairment_text(status.name, one), 400));
   }
@@ -432,7 +438,14 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
   }
-  if (status.unclean && is_being_fenced(view, node)) out.text += "  No action is needed.\n";
+  if (status.unclean && is_being_fenced(view, node)) {
+    const std::string doubt = doubt_about_fencing(view, node);
+    out.text += fmt::format("  {}\n", doubt.empty() ? "No action is needed." : doubt);
+  }
+  if (view.fencing.empty() && !view.state.node(node).evidence &&
+      std::ranges::count(view.warnings, cancelled_fencing_warning(status.name)) > 0) {
+    out.text += "  An administrator has cancelled its fencing (stonith cancel), so no further attempt is made.\n";
+  }
   for (const std::string& line : missing_node_advice(view, node)) out.text += fmt::format("  {}\n", line);
   for (const auto& event : view.state.fencing) {
     if (event.target != node) continue;

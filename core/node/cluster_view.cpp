@@ -2,8 +2,6 @@
 // See cluster_view.hpp.
 #include "core/node/cluster_view.hpp"
 
-#include <fmt/core.h>
-
 #include "core/message/ipc_compat.hpp"
 
 namespace duet::node {
@@ -28,10 +26,7 @@ std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view
   if (const std::string& lone = parts.members.lone_start.warning(); !lone.empty()) all.push_back(lone);
   if (view.state.fork) all.push_back(*view.state.fork);
   if (const auto other = config.peer(); other && config.fencing_is_cancelled(*other)) {
-    all.push_back(
-        fmt::format("fencing of {0} was cancelled by an administrator; its resources stay blocked. To resume: duet "
-                    "stonith fence {0}",
-                    view.effective.node_name(*other)));
+    all.push_back(cancelled_fencing_warning(view.effective.node_name(*other)));
   }
   if (!view.overrides.empty() && !config.gave_up_branch()) all.push_back(overrides_warning(view));
   if (!parts.services.step.knows_boot()) {

@@ -129,4 +129,35 @@ TEST_CASE("reasons: the proposed group starts the address before the service", "
              Contains("group add GROUP ip web\n"));
 }
 
+TEST_CASE("reasons: why names a cancelled fencing", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("down-unfenced")();
+  daemon.view.fencing.clear();
+  daemon.view.warnings = {cancelled_fencing_warning("server1")};
+  CHECK_THAT(duet(daemon, "why server1").out, Contains("has cancelled its fencing"));
+  CHECK_THAT(duet(daemon, "why server4").out, !Contains("cancelled"));
+}
+
+TEST_CASE("reasons: a new duetd does not reassure beside a fence device that does not answer", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("down-unfenced")();
+  daemon.view.fencing = {{server1, CauseKind::lost, "", 0, "", 0}};
+  const bool known = GENERATE(false, true);
+  daemon.view.devices = {{"vmfence", server4, known, false, "", 0}};
+  for (const char* command : {"why server1", "why VIP"}) {
+    CHECK_THAT(duet(daemon, command).out,
+               Contains(known ? "vmfence is failing" : "vmfence has not answered") && !Contains("No action"));
+  }
+}
+
+TEST_CASE("reasons: a clean leave is not described as a crash", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("took-over")();
+  daemon.view.state.nodes[server1].evidence->kind = EvidenceKind::clean_leave;
+  daemon.view.state.nodes[server1].why = "its duetd is gone; the machine is still there";
+  for (const char* command : {"why server1", "status --full"}) {
+    CHECK_THAT(duet(daemon, command).out, Contains("left the cluster cleanly") && !Contains("is gone"));
+  }
+}
+
 }  // namespace duet::cli::test
