@@ -28,7 +28,7 @@ constexpr std::int32_t running_promoted = 8;
 
 std::string failure_text(const EventFacts& facts) {
   const std::string reason = facts.detail.empty() ? "" : fmt::format(" ({})", facts.detail);
-  if (facts.status != OpStatus::done) return fmt::format("{}{}", status_words(facts.status), reason);
+  if (facts.status != OpStatus::done) return fmt::format("{}{}", op_status_words(facts.status), reason);
   const auto words = exit_code_text(facts.exit_code);
   return (words ? std::string{*words} : fmt::format("exit code {}", facts.exit_code)) + reason;
 }

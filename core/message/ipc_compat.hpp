@@ -32,7 +32,7 @@ inline constexpr const char* to_be_fenced_event_prefix = "is to be fenced: ";
          " only and not committed yet";
 }
 
-/// The warning about `stonith cancel`. `duet why` recognizes the cancellation by it, in the view of any version.
+/// The warning about `stonith cancel`. `duet why` looks for it, because a reader's view hides the override itself.
 [[nodiscard]] inline std::string cancelled_fencing_warning(const std::string& node) {
   return "fencing of " + node +
          " was cancelled by an administrator; its resources stay blocked. To resume: duet stonith fence " + node;

@@ -47,7 +47,7 @@ std::string shown_reason(const OpOutcome& outcome) {
   return escape_line(outcome.reason, 300);
 }
 
-std::string_view status_words(OpStatus status) {
+std::string_view op_status_words(OpStatus status) {
   switch (status) {
     case OpStatus::done:
       return "done";

@@ -21,7 +21,7 @@ namespace duet {
 [[nodiscard]] std::string shown_reason(const OpOutcome& outcome);
 
 /// For people: "timed out". to_string() gives the word for programs.
-[[nodiscard]] std::string_view status_words(OpStatus status);
+[[nodiscard]] std::string_view op_status_words(OpStatus status);
 
 /// For people, why a node counts as down: "left cleanly".
 [[nodiscard]] std::string_view evidence_words(EvidenceKind kind);

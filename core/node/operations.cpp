@@ -89,13 +89,13 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
       const OpOutcome& outcome = result.outcome;
       step_.log(Level::warning,
                 fmt::format("{} {} on {}: {} ({}) {}", result.resource, to_string(result.action), name_of(sender),
-                            status_words(outcome.status), outcome.exit_code, outcome.reason));
+                            op_status_words(outcome.status), outcome.exit_code, outcome.reason));
     }
   }
   if (result.action == Action::notify && result.outcome.status != OpStatus::voided && !exited_with(result.outcome, 0)) {
     step_.log(Level::warning,
               fmt::format("{} notify on {} failed, which is ignored: {} ({}) {}", result.resource, name_of(sender),
-                          status_words(result.outcome.status), result.outcome.exit_code, result.outcome.reason));
+                          op_status_words(result.outcome.status), result.outcome.exit_code, result.outcome.reason));
   }
   // With a corrupt store the resource is unknown, but its stop has failed all the same (S2).
   if (own && !config_.is_usable() && is_failed_stop(result.action, result.outcome)) {

@@ -96,7 +96,7 @@ void log_end(const RunAgent& order, const OpOutcome& outcome) {
   const bool expected = !has_failed(order.action, outcome);
   const bool quiet = expected && order.interval > Duration{0};
   log::write(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
-             fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), status_words(outcome.status),
+             fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), op_status_words(outcome.status),
                          outcome.exit_code, outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
 }
 

@@ -98,6 +98,7 @@ TEST_CASE("results: both nodes time a stop until its result arrives", "[node]") 
     CHECK(stops[0].timeout_ms == pair.node(pair.active).last_hanging->timeout / 1ms);
     CHECK(pair.node(id).core->view(pair.now + 2s, {}).stops.at(0).elapsed_ms == stops[0].elapsed_ms + 2000);
   }
+  pair.node(pair.active).hanging.clear();
   pair.let_go(pair.active);
   pair.advance(1s);
   CHECK(pair.node(n1).core->view(pair.now, {}).stops.empty());
