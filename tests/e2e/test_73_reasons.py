@@ -63,8 +63,10 @@ def test_slow_stop_announces_its_fencing(c):
 def test_a_rule_at_work_is_not_to_be_deleted(c):
     """When a ping rule moves a resource, `why` shows the attribute's value and advises repairing the connection."""
     c.ready("server1")
-    # The test writes the attribute in place of the agent, so no uplink is needed.
-    c.duet("server1", "resource create reach ocf:pacemaker:ping host_list=127.0.0.1 --disabled")
+    # The base nodes lack ocf:pacemaker:ping, so the test agent takes its name, and the test writes the attribute.
+    for node in c.nodes:
+        c.sh(node, "cd /usr/lib/ocf/resource.d && install -D labtest/Puppet site/ping")
+    c.duet("server1", "resource create reach ocf:site:ping host_list=127.0.0.1 --force")
     c.duet("server1", "resource create app ocf:labtest:Puppet --wait=20")
     c.duet("server1", "constraint location app rule score=-INFINITY pingd lt 1")
     active = c.where("app")
