@@ -56,7 +56,7 @@ std::string_view fence_cause_text(CauseKind cause) {
     case CauseKind::lost:
       return "it was unreachable";
     case CauseKind::stop_failed:
-      return "a resource failed to stop (stop_failed)";
+      return "a resource failed to stop";
     case CauseKind::silent:
       return "its duetd did not respond";
     case CauseKind::resource_rule:
@@ -160,7 +160,7 @@ std::string failed_action_text(const FailedAction& action) {
   const std::string interval =
       action.interval.count() > 0 ? fmt::format("{}-interval ", operation_time(action.interval)) : "";
   std::string text = fmt::format("{} {}{} on {}", action.resource, interval, action.action, action.node);
-  const std::string reason = escape_line(action.outcome.reason, 300);
+  const std::string reason = shown_reason(action.outcome);
   const std::string status = not_executed(action.outcome);
   if (status.empty()) {
     text += fmt::format(" returned '{}'{}", returned_text(action.outcome.exit_code),

@@ -17,4 +17,13 @@ namespace duet {
 /// The word of agents and of `op` for an action: they know no probe, it is a monitor to them.
 [[nodiscard]] std::string_view agent_action(Action action);
 
+/// The reason of a failure as every text quotes it: escaped, and cut after 300 bytes.
+[[nodiscard]] std::string shown_reason(const OpOutcome& outcome);
+
+/// For people: "timed out". to_string() gives the word for programs.
+[[nodiscard]] std::string_view op_status_words(OpStatus status);
+
+/// For people, why a node counts as down: "left cleanly".
+[[nodiscard]] std::string_view evidence_words(EvidenceKind kind);
+
 }  // namespace duet

@@ -8,7 +8,6 @@
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
@@ -27,7 +26,7 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
   };
   if (state.membership == Membership::absent) {
     if (state.evidence) {
-      set(Reason::node_down, fmt::format("{} is down ({})", node.name, to_string(state.evidence->kind)));
+      set(Reason::node_down, fmt::format("{} is down ({})", node.name, evidence_words(state.evidence->kind)));
     } else if (state.unclean) {
       set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
           fmt::format("duet why {}", node.name));
@@ -322,7 +321,7 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
       break;
   }
   if (!node.empty()) text += fmt::format(" on {}", node);
-  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", escape_line(failure.last.reason, 200));
+  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", shown_reason(failure.last));
   return text;
 }
 
