@@ -77,7 +77,7 @@ Outcome<Exit> help(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   if (call.args.empty()) {
-    shell.out(top_help(command_table()));
+    shell.out(top_help(command_table(), topic_names()));
     return Exit::ok;
   }
   if (const auto topic = topic_text(call.args[0]); !topic.empty() && call.args.size() == 1) {

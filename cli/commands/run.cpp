@@ -11,6 +11,7 @@
 #include "cli/change/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
+#include "cli/commands/topics.hpp"
 #include "cli/grammar/help.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/config_file.hpp"
@@ -201,7 +202,7 @@ Outcome<Exit> show_help(Shell& shell, const Invocation& call) {
   } else if (!call.args.empty()) {
     shell.out(group_help(command_table(), join(call.args, " ")));
   } else {
-    shell.out(top_help(command_table()));
+    shell.out(top_help(command_table(), topic_names()));
   }
   return Exit::ok;
 }
@@ -238,7 +239,7 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
   if (call->has("version")) return finish(shell, version(shell, *call));
   if (call->command == nullptr) {
     // Like a wrong command: the caller learns what there is, a script that forgot its words fails.
-    shell.out(top_help(command_table()));
+    shell.out(top_help(command_table(), topic_names()));
     return arguments.empty() ? 0 : static_cast<int>(Exit::usage);
   }
   return finish(shell, call->command->run(shell, *call));

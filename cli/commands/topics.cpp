@@ -2,6 +2,8 @@
 // Help topics.
 #include "cli/commands/topics.hpp"
 
+#include <array>
+
 namespace duet::cli {
 
 namespace {
@@ -172,19 +174,37 @@ constexpr std::string_view differences = R"(Differences from pcs
   A cluster has exactly two nodes.
 )";
 
+struct HelpTopic {
+  std::string_view name;
+  std::string_view text;
+};
+
+constexpr auto help_topics = std::to_array<HelpTopic>({
+    {"tutorial", tutorial},
+    {"exit-codes", exit_codes},
+    {"status-words", status_words},
+    {"scores", scores},
+    {"fencing", fencing},
+    {"two-node", two_node},
+    {"formats", formats_topic},
+    {"alerts", alerts_topic},
+    {"pcs-differences", differences},
+});
+
 }  // namespace
 
 std::string topic_text(std::string_view topic) {
-  if (topic == "tutorial") return std::string{tutorial};
-  if (topic == "exit-codes") return std::string{exit_codes};
-  if (topic == "status-words") return std::string{status_words};
-  if (topic == "scores") return std::string{scores};
-  if (topic == "fencing") return std::string{fencing};
-  if (topic == "two-node") return std::string{two_node};
-  if (topic == "formats") return std::string{formats_topic};
-  if (topic == "alerts") return std::string{alerts_topic};
-  if (topic == "pcs-differences") return std::string{differences};
+  for (const HelpTopic& known : help_topics) {
+    if (known.name == topic) return std::string{known.text};
+  }
   return {};
+}
+
+std::vector<std::string> topic_names() {
+  std::vector<std::string> names;
+  names.reserve(help_topics.size());
+  for (const HelpTopic& known : help_topics) names.emplace_back(known.name);
+  return names;
 }
 
 }  // namespace duet::cli

@@ -79,13 +79,44 @@ std::string first_word(std::string_view words) {
   return std::string{words.substr(0, words.find(' '))};
 }
 
-const Command* exact(CommandTable table, std::string_view words) {
-  for (const auto& part : table) {
-    for (const auto& command : part) {
-      if (command.words == words) return &command;
-    }
+/// A row of `duet help`, and the manual page that describes its commands.
+struct HelpSubject {
+  std::string_view title;
+  std::string_view page;
+  std::string_view words;  ///< the first words of its commands
+};
+
+/// The last subject takes every command that no other lists.
+constexpr std::array help_subjects{
+    HelpSubject{"Diagnosis", "duet-status", "status watch events why why-not doctor report"},
+    HelpSubject{"Tests", "duet-status", "verify simulate crash-test"},
+    HelpSubject{"Resources", "duet-resource", "resource constraint tag"},
+    HelpSubject{"Fencing", "duet-stonith", "stonith"},
+    HelpSubject{"Cluster", "duet-cluster", "init cluster node quorum token host pcsd"},
+    HelpSubject{"Configuration", "duet-config", "config property alert export apply import"},
+    HelpSubject{"History", "duet-config", "history show diff rollback confirm"},
+    HelpSubject{"Other", "duet", ""},
+};
+
+const HelpSubject& help_subject_of(std::string_view word) {
+  for (const HelpSubject& subject : help_subjects) {
+    if (std::ranges::count(split(subject.words, ' '), word) > 0) return subject;
   }
-  return nullptr;
+  return help_subjects.back();
+}
+
+/// A row of `duet help`, wrapped at 80 columns.
+std::string help_row(std::string_view title, const std::vector<std::string>& words) {
+  std::string text;
+  std::string line = fmt::format("  {:<14}", title);
+  for (const std::string& word : words) {
+    if (line.size() + word.size() >= 80) {
+      text += line + "\n";
+      line.assign(16, ' ');
+    }
+    line += " " + word;
+  }
+  return text + line + "\n";
 }
 
 std::string json_string(std::string_view text) {
@@ -109,6 +140,10 @@ std::string json_list(const std::vector<std::string_view>& texts) {
 
 }  // namespace
 
+std::string_view manual_page(const Command& command) {
+  return help_subject_of(first_word(command.words)).page;
+}
+
 std::string command_help(CommandTable table, const Command& command) {
   std::string text = fmt::format("{}\n\nUsage: {}\n", command.summary, usage_line(command));
   if (!command.also.empty()) {
@@ -125,7 +160,7 @@ std::string command_help(CommandTable table, const Command& command) {
   text += fmt::format("\nExamples:\n{}", examples(command));
   text += fmt::format("\nOptions:\n{}  {:<38} {}\n", options_text(command), "-h, --help", "show this help");
   if (!command.exits.empty()) text += fmt::format("Exit:  {}\n", command.exits);
-  const std::string page = fmt::format("duet(8)");
+  const std::string page = fmt::format("{}(8)", manual_page(command));
   text += command.see.empty() ? fmt::format("See:   {}\n", page) : fmt::format("See:   {}, {}\n", command.see, page);
   if (!next_words(table, command.words).empty()) text += "\n" + group_help(table, command.words);
   return text;
@@ -143,27 +178,31 @@ std::string group_help(CommandTable table, std::string_view prefix) {
   return text + fmt::format("Help for a command: duet {} VERB --help\n", prefix);
 }
 
-std::string top_help(CommandTable table) {
-  constexpr std::array<std::string_view, 10> most_used{
-      "status",       "why",    "resource create", "resource move",  "resource cleanup",
-      "node standby", "verify", "property set",    "stonith create", "config"};
-  std::string text =
-      "Duet keeps a group of services running on one of two nodes.\n\nUsage: duet [options] GROUP VERB"
-      " [arguments] [options]\n\nMost used:\n";
-  for (const auto words : most_used) {
-    if (const auto* command = exact(table, words)) text += fmt::format("  {:<22} {}\n", words, command->summary);
-  }
-  text += "\nGroups:";
-  std::vector<std::string> seen;
-  for (const auto& part : table) {
-    for (const auto& command : part) {
-      const std::string word = first_word(command.words);
-      if (command.kind == Kind::later || word.starts_with("__")) continue;
-      if (std::find(seen.begin(), seen.end(), word) == seen.end()) seen.push_back(word);
+std::string top_help(CommandTable table, const std::vector<std::string>& topics) {
+  std::string text = R"(Duet keeps a group of services running on one of two nodes.
+Usage: duet [options] COMMAND [VERB] [arguments] [options]
+
+Start here:
+  init           Create a cluster from this node and a peer.
+  status         Show the health, the nodes and the resources.
+  doctor         Check both nodes for common problems, and show their fixes.
+  events         Show the last failover step by step.
+
+Commands by subject:
+)";
+  for (const HelpSubject& subject : help_subjects) {
+    const auto listed = split(subject.words, ' ');
+    std::vector<std::string> words(listed.begin(), listed.end());
+    for (const auto& part : table) {
+      for (const auto& command : part) {
+        const std::string word = first_word(command.words);
+        if (command.kind == Kind::later || word.starts_with("__") || std::ranges::count(words, word) > 0) continue;
+        if (&help_subject_of(word) == &subject) words.push_back(word);
+      }
     }
+    text += help_row(subject.title, words);
   }
-  text += " " + join(seen, " ");
-  return text + "\n\nHelp: duet GROUP --help, duet GROUP VERB --help, duet help tutorial\n";
+  return text + "\nMore: duet help COMMAND [VERB], duet help TOPIC, man duet\n" + help_row("Topics", topics);
 }
 
 std::string help_json(CommandTable table) {

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "cli/grammar/command.hpp"
 
@@ -13,8 +14,10 @@ namespace duet::cli {
 [[nodiscard]] std::string command_help(CommandTable table, const Command& command);
 /// The commands of a group such as "resource group", one line each.
 [[nodiscard]] std::string group_help(CommandTable table, std::string_view prefix);
-/// `duet` alone: the ten most used commands and the groups.
-[[nodiscard]] std::string top_help(CommandTable table);
+/// `duet` alone: the commands to start with, all commands by subject, and the help topics.
+[[nodiscard]] std::string top_help(CommandTable table, const std::vector<std::string>& topics);
+/// The name of the page in section 8 that describes the command.
+[[nodiscard]] std::string_view manual_page(const Command& command);
 /// Names and synopses of everything as JSON (schema duet.help/1).
 [[nodiscard]] std::string help_json(CommandTable table);
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Manual pages: a page for each program, made by scdoc from NAME.SECTION.scd. A page with an error stops the build.
+# Manual pages, made by scdoc from NAME.SECTION.scd. A page with an error stops the build.
 find_program(SCDOC scdoc REQUIRED)
 
 # The page of all options is written by a program from the tables in core/model.
@@ -10,7 +10,8 @@ add_custom_command(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/duet-options.7.scd"
 
 set(pages)
 foreach(page duet.8 duet-admind.8 duetd.8 duet-execd.8 duet-virtd.8 fence_virt.conf.5 fence_xvm.8 IPaddr2.7
-             duet-webd.8 duet-options.7 duet-alertd.8)
+             duet-webd.8 duet-options.7 duet-alertd.8
+             duet-status.8 duet-resource.8 duet-stonith.8 duet-cluster.8 duet-config.8)
   string(REGEX REPLACE "^.*[.]" "" section "${page}")
   set(source "${CMAKE_CURRENT_SOURCE_DIR}/${page}.scd")
   if(page STREQUAL "duet-options.7")

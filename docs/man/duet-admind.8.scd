@@ -15,8 +15,8 @@ duet-admind - daemon that pairs nodes and sets up, starts and stops clusters
 
 # DESCRIPTION
 
-*duet-admind* runs the *duet*(8) commands that create a cluster or change it as a whole: *cluster auth*, *cluster
-setup*, *cluster start*, *stop*, *enable*, *destroy*, and changes to _corosync.conf_ and to keys. It runs on every node
+*duet-admind* runs the *duet-cluster*(8) commands that create a cluster or change it as a whole: *cluster auth*,
+*cluster setup*, *cluster start*, *stop*, *enable*, *destroy*, and changes to _corosync.conf_ and to keys. It runs on every node
 from boot, even before a cluster exists. A command runs to completion even if its terminal is closed.
 
 It runs as user _duet_ without capabilities. For work that needs root it uses *duet-execd*(8), which checks passwords,

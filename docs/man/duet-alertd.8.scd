@@ -73,4 +73,4 @@ _/etc/default/duet-alertd_, _/etc/sysconfig/duet-alertd_
 
 # SEE ALSO
 
-*duet*(8), *duetd*(8)
+*duet*(8), *duet-config*(8), *duetd*(8)

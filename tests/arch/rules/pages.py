@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A page for users stays short enough to cover one task.
 
-These are the README and the pages that cmake/InstallManual.cmake installs. Words are counted as by `wc -w`.
+These are the README, the manual pages and the pages that cmake/InstallManual.cmake installs.
+Words are counted as by `wc -w`.
 """
 import re
 
@@ -10,7 +11,7 @@ from .tree import Tree
 MAX_WORDS = 3000
 INTERNALS = "docs/internals.md"
 
-_PAGE = re.compile(r"README\.md|docs/[^/]+\.md|examples/[^/]+/README\.md")
+_PAGE = re.compile(r"README\.md|docs/[^/]+\.md|docs/man/[^/]+\.scd|examples/[^/]+/README\.md")
 _FULL = "word\n" * MAX_WORDS
 _LONG = _FULL + "more\n"
 
@@ -25,6 +26,7 @@ class Pages:
     BAD = [
         ({"README.md": _LONG}, "README.md: 3001 words"),
         ({"docs/a.md": _LONG, INTERNALS: "[B](b.md)\n"}, "docs/a.md: 3001 words"),
+        ({"docs/man/a.8.scd": _LONG}, "docs/man/a.8.scd: 3001 words"),
         ({"examples/a/README.md": _LONG}, "examples/a/README.md: 3001 words"),
     ]
     GOOD = [

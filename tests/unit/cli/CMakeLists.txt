@@ -15,7 +15,7 @@ duet_test(cli_test LABEL unit
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE
   DUET_GOLDEN_CLI="${PROJECT_SOURCE_DIR}/tests/golden/cli" DUET_SCHEMAS="${PROJECT_SOURCE_DIR}/docs/schema"
-  DUET_MANUAL="${PROJECT_SOURCE_DIR}/docs/man/duet.8.scd")
+  DUET_MANUAL="${PROJECT_SOURCE_DIR}/docs/man")
 # The page of all options is made by the build.
 set_source_files_properties(manual_test.cpp PROPERTIES
   COMPILE_DEFINITIONS DUET_OPTIONS_PAGE="${PROJECT_BINARY_DIR}/docs/man/duet-options.7.scd")

@@ -1,0 +1,197 @@
+duet-cluster(8) "Duet" "System administration"
+
+; SPDX-License-Identifier: Apache-2.0
+; Manual page of the commands that set up a cluster and manage its nodes.
+
+# NAME
+
+duet-cluster - set up a cluster and manage its nodes
+
+# DESCRIPTION
+
+These are commands of *duet*(8). That page describes their options, the handling of secrets and the exit codes. For
+examples, add *--help* to a command.
+
+# NODES
+
+*duet cluster status*
+	Show health, summary and nodes.
+
+*duet node standby* [--all | _NODE_...]
+	Move all resources off a node (default: this node) and keep them off.
+
+*duet node unstandby* [--all | _NODE_...]
+	Allow a node to run resources again. With stickiness set, they do not move back.
+
+*duet node maintenance* [--all | _NODE_...]
+	Put a node in maintenance: its resources are not started, stopped or monitored.
+
+*duet node unmaintenance* [--all | _NODE_...]
+	Take a node out of maintenance.
+
+*duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
+	Show or set node attributes. An empty value removes the attribute.
+
+*duet node utilization* [_NODE_] [--name _N_] | _NODE_ name=value...
+	Show or set the capacity of nodes, as integers. Does not affect placement.
+
+# CLUSTER SETUP AND COROSYNC
+
+duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
+
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_]] [--group=_G_] [--no-start]
+	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
+	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
+	on both nodes and creates the fence device. It puts the address and the unit in one group. If a step fails, the
+	completed steps are kept, and repeating the command resumes at the failed step.
+
+*duet token*
+	Print a one-time code, valid for 10 minutes, that another node uses to pair with this node.
+
+*duet cluster auth* [_NODE_[:_PORT_] [addr=_ADDRESS_[:_PORT_]]]... [--token=_CODE_ | -u _USER_ -p -]
+	Pair this node with other nodes, in both directions. The code that *duet token* prints on the other node is
+	sufficient. With a user name (such as _hacluster_) and password, which are prompted for unless given, you must first
+	confirm the fingerprint of an unknown node, as with ssh: the password is never sent to an unverified key. A
+	script gives the fingerprint with *--fingerprint*, or as a line of _/etc/duet/trusted-keys_.
+
+*duet host deauth* [_NODE_]...
+	Remove the keys of paired nodes (default: all) and refuse their connections.
+
+*duet pcsd status* [_NODE_]... [--full], also *duet cluster pcsd-status*
+	Show whether duet-admind responds on each node; *--full* adds its fingerprint and version.
+
+*duet pcsd certkey*, *duet pcsd sync-certificates*, *duet client local-auth*, *duet cluster cib-upgrade*
+	Accepted for pcs compatibility; not needed.
+
+*duet cluster setup* _NAME_ _NODE_ [addr=_ADDRESS_]... _NODE_ [addr=_ADDRESS_]... [_OPTIONS_] [--enable] [--start [--wait]] [--overwrite]
+	Create a cluster from two paired nodes. Each *addr* defines one link, at most 8; the default is the address that the
+	node name resolves to. _OPTIONS_ are keywords followed by name=value pairs: *transport* knet, *link*, *compression*,
+	*crypto*, *totem*, *quorum*. *totem token=fast* detects a node failure after 1.3 s, *token=default* after 3.3 s:
+	unless they are given, *consensus*, *hold* and the links' ping options are set to suit a pair. Both nodes are checked
+	before anything is changed.
+
+*duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
+	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.
+
+*duet cluster stop* [--all | _NODE_...] [--yes]
+	Move the node's resources to the other node or stop them, then stop duetd and corosync. Shows the effects first.
+
+*duet cluster kill*
+	Kill corosync and duetd on this node. Its resources keep running, and the other node will fence this node.
+
+*duet cluster enable* [--all | _NODE_...]
+	Start the cluster when the node boots.
+
+*duet cluster disable* [--all | _NODE_...]
+	Do not start the cluster when the node boots.
+
+*duet cluster destroy* [--all] [--yes]
+	Stop the cluster on this node and remove its configuration. A backup is kept.
+
+*duet cluster take-over* [--yes]
+	Replace the running Pacemaker on both nodes, without restarting a resource. The nodes must be paired. If a step
+	fails, Pacemaker gets the resources back. *--dry-run* only makes the checks.
+
+*duet cluster hand-back* [--yes]
+	Give the resources back to the Pacemaker that they were taken over from. It continues with the configuration that
+	it had then.
+
+*duet cluster node remove* _NODE_ [--yes]
+	Retire a node permanently. Its entry stays in the configuration for the replacement machine.
+
+*duet cluster node replace* _NODE_ [addr=_ADDRESS_] [--token=_CODE_] [--enable] [--wait=_N_]
+	Put a freshly installed machine in the place of a node that is fenced, confirmed off or has left cleanly. The
+	one-node ring of its corosync package is stopped, and the units of the managed resources are disabled and stopped.
+	It gets corosync.conf, the keys of corosync and of fencing, and the secrets. It starts the cluster at boot if this
+	node does, or with *--enable*. The command starts the node and waits for it to join, by default for 2 minutes. A
+	machine that runs any other ring is refused.
+
+*duet cluster node add* _NODE_ [--token=_CODE_] [--enable] [--start]
+	Like *cluster node replace*, but start the node only with *--start*, and wait only with *--wait*.
+
+*duet cluster node clear* _NODE_
+	Clear the record of a removed machine that no longer responds.
+
+*duet cluster config*
+	Show the cluster name, nodes, links and options from corosync.conf.
+
+*duet cluster config update* [transport|compression|crypto|totem name=value...]...
+	Change corosync options on both nodes. An empty value removes the option.
+
+*duet cluster config uuid generate*
+	Generate a new cluster UUID.
+
+*duet cluster rename* _NAME_
+	Rename the cluster.
+
+*duet cluster node rename* _NODE_ _NAME_ [*--no-proof*]
+	Rename a node of the running pair, and test its fence devices again. Its plugs and sbd slots stay.
+	*cluster node rename-cib* is the same command.
+
+*duet cluster node rename-corosync* _NODE_ _NAME_
+	Rename a node only in corosync.conf, also while the cluster is stopped. *cluster node rename* does the rest.
+
+*duet cluster link add* _NODE_=_ADDRESS_ _NODE_=_ADDRESS_ [options name=value...]
+	Add a corosync link (at most 8) without interrupting the cluster.
+
+*duet cluster link delete* _NUMBER_...
+	Remove corosync links. At least one must remain.
+
+*duet cluster link update* _NUMBER_ [_NODE_=_ADDRESS_]... [options name=value...]
+	Move a corosync link to new addresses, or change its options. A running pair needs the old and the new
+	addresses during a move.
+
+*duet cluster corosync* [_NODE_]
+	Print corosync.conf.
+
+*duet cluster cib* [_FILE_] [scope=_PART_]
+	Print the configuration as Pacemaker CIB XML, or write it to a file, which *-f* can change. _PART_ is one of
+	configuration (or *--config*), crm_config, nodes, resources, constraints, fencing-topology, rsc_defaults,
+	op_defaults, alerts.
+
+*duet cluster cib-query* [_PART_|_XPATH_]
+	Query the CIB with its status section and what agents have written, as *cibadmin --query* does. _PART_ may also be
+	status. Several matches are wrapped in <xpath-query>; without a match the exit code is 105. An XPath that needs
+	more than 1 s of processor time is refused with 64.
+
+*duet cluster cib-push* _FILE_ [scope=_PART_ | diff-against=_ORIGINAL_] [--config]
+	Replace the configuration, or one part of it, by that of a CIB, in one commit. With *diff-against* only the
+	difference between the two files is applied. A file that is not a copy of the present configuration deletes nothing
+	without *--yes*.
+
+*duet cluster sync*
+	Copy corosync.conf, its key and the secrets from this node to the other node, and the fence key if that node has none.
+
+*duet cluster reload corosync*
+	Reload the corosync configuration on both nodes.
+
+*duet cluster authkey corosync*
+	Replace the corosync authentication key on both nodes.
+
+*duet cluster uidgid*
+	Show the users and groups that may connect to corosync on this node.
+
+*duet cluster uidgid add* [uid=_USER_] [gid=_GROUP_]
+	Allow a user or group to connect to corosync on this node. Takes effect when corosync starts, or after *duet cluster
+	reload corosync*.
+
+*duet cluster uidgid delete* [uid=_USER_] [gid=_GROUP_]
+	Revoke the access of a user or group to corosync on this node.
+
+*duet quorum*
+	Show the quorum options.
+
+*duet quorum update* wait\_for\_all=0|1
+	Set whether a node that starts alone waits for the other node.
+
+*duet quorum unblock* [--yes]
+	Stop waiting for the other node, until the next start. This does not declare that node down: it must be fenced, or
+	confirmed to be off, before any resource starts. With the property *lone-start*, a node does this by itself.
+
+*duet quorum device*
+	Explain why Duet does not set up quorum devices: it resolves a split by fencing, not by a third vote. A device that
+	corosync.conf already has keeps working.
+
+# SEE ALSO
+
+*duet*(8), *duet-admind*(8), *corosync.conf*(5)

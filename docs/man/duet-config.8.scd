@@ -1,0 +1,126 @@
+duet-config(8) "Duet" "System administration"
+
+; SPDX-License-Identifier: Apache-2.0
+; Manual page of the commands that manage properties, alerts and the configuration history.
+
+# NAME
+
+duet-config - manage properties, alerts and the configuration history
+
+# DESCRIPTION
+
+These are commands of *duet*(8). That page describes their options, the handling of secrets and the exit codes. For
+examples, add *--help* to a command.
+
+# PROPERTIES
+
+*duet property* [--all] [--defaults]
+	Show cluster properties.
+
+*duet property config* [_NAME_...] [--all] [--defaults]
+	Show cluster properties.
+
+*duet property set* name=value...
+	Set cluster properties. An empty value restores the default.
+
+*duet property unset* _NAME_...
+	Reset properties to their defaults.
+
+*duet property describe* [_NAME_...]
+	Describe the cluster properties.
+
+*duet property defaults* [_NAME_...]
+	Show the default values of the cluster properties.
+
+# CONFIGURATION AND HISTORY
+
+*duet config*
+	Show the whole configuration.
+
+*duet export* [json|cmd]
+	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>.
+
+*duet apply* -f _FILE_|- [--prune]
+	Apply a configuration file in one commit. First shows what will be added (+), changed (~) and deleted (-). Applying
+	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
+	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
+	keep their values. A running resource is stopped before it is deleted.
+
+	The file needs _"schema": "duet.config/1"_ or _"duet.config/2"_; empty sections, the cluster's name and its nodes may
+	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
+	looks misspelt is an error, and any other unknown key is ignored with a warning.
+
+	New and changed resources and fence devices are checked, and the devices tested, as by *create* and *update*;
+	*--skip-check*, *--no-proof* and *--force* apply. The same holds for *config restore* and *rollback*.
+
+*duet config backup* [_FILE_]
+	Save the configuration, without its secrets. _FILE_ is replaced atomically. A node that is not in the cluster saves the
+	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
+
+*duet config restore* _FILE_
+	Restore a saved configuration. Same as *duet apply --prune*. _/usr/share/doc/duet/backup.md_ explains how to
+	rebuild both nodes.
+
+*duet confirm*
+	Confirm changes made with *--confirm-within* so that they are not rolled back. See OPTIONS in *duet*(8).
+
+*duet rollback* _N_
+	Restore the configuration of commit _N_ as a new commit.
+
+*duet config adopt* [--yes]
+	Resolve a fork, in which each node has commits that the other lacks: discard this node's configuration and adopt the
+	other node's. If the other node is permanently off, *duet stonith confirm* resolves the fork instead.
+
+*duet history* [-n _N_]
+	List the configuration commits with time, author and command.
+
+*duet show* _N_
+	Show one commit and what it changed.
+
+*duet diff* [_N_ [_M_]] | -f _FILE_
+	Show, as commands, how two commits differ or what *duet apply --prune* would change for a file. The exit code is 0
+	if there is no difference, otherwise 1. If an identical line appears with both - and +, it differs in a secret.
+
+*duet import* _CIB-FILE_|- [_NEW-FILE_]
+	List what of Pacemaker's CIB carries over, what has no effect, and what cannot be carried over; the exit code is 1 if
+	there is anything of the last kind. _NEW-FILE_ gets the configuration as JSON. No cluster is needed or changed.
+	_/usr/share/doc/duet/from-pacemaker.md_ has the details, and describes the names *pcs*, *crm_mon*, *crm_verify* and
+	*stonith_admin* of the package duet-pcs.
+
+# ALERTS
+
+Alerts report failovers, failures and changes of health. *duet-alertd*(8) delivers them, and describes their options.
+
+*duet alert* [config | show]
+	Show the alerts and their recipients.
+
+*duet alert create* path=_AGENT_ [id=_ID_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Have an alert agent, such as one of Pacemaker's, called for each event. An agent that the user duet-alert cannot run
+	on both nodes is refused, unless *--skip-check=agent* is given.
+
+*duet alert create* type=webhook url=_URL_ [format=_NAME_] [secret=@_FILE_] [token=@_FILE_] [ca-file=_PATH_] [id=_ID_] [meta _NAME_=_VALUE_...]
+	Have each event posted to _URL_ as JSON.
+
+*duet alert update* _ID_ [path=_AGENT_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Change an alert. An empty value removes an option.
+
+*duet alert delete* _ID_... [--if-exists]
+	Delete alerts, with their recipients and queued notifications.
+
+*duet alert recipient add* _ALERT_ value=_VALUE_ [id=_ID_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Add a recipient, whose options override those of the alert. An agent is called once for each recipient. For a
+	webhook, _VALUE_ is another URL. The same value twice needs *--force*.
+
+*duet alert recipient update* _ID_ [value=_VALUE_] [description=_TEXT_] [options _NAME_=_VALUE_...] [meta _NAME_=_VALUE_...]
+	Change a recipient.
+
+*duet alert recipient delete* _ID_... [--if-exists]
+	Delete recipients.
+
+*duet alert test* [_ALERT_ | _RECIPIENT_]
+	Send a test notification from this node, and show the result for each recipient. The exit code is 1 if a delivery
+	fails. A success clears that recipient's warning in the status and retries its queue immediately.
+
+# SEE ALSO
+
+*duet*(8), *duet-options*(7), *duet-alertd*(8)
