@@ -19,6 +19,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/option_tables.hpp"
+#include "core/model/options.hpp"
 
 namespace duet::cli {
 
@@ -50,11 +51,39 @@ bool given_by_manager(std::string_view agent, std::string_view name) {
   return name == "port" || name == "plug" || name == "action" || name == "nodename";
 }
 
-std::vector<std::string> names_of(const ParameterCheck& check) {
-  std::vector<std::string> names;
-  for (const auto& parameter : check.metadata.parameters) names.push_back(parameter.name);
-  if (check.fence) names.insert(names.end(), manager_parameters().begin(), manager_parameters().end());
-  return names;
+/// The shell library of resource-agents reads these parameters, so agents do not declare them.
+constexpr std::array<std::string_view, 3> trace_parameters{"trace_ra", "trace_file", "trace_dir"};
+
+bool may_be_traced(std::string_view agent) {
+  return agent.starts_with("ocf:") && !agent.starts_with("ocf:duet:");
+}
+
+Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::string& name, const std::string& value,
+                                    std::vector<std::string>& warnings) {
+  if (value.empty()) return {};
+  if (!may_be_traced(check.agent)) {
+    return failure({.id = "E03",
+                    .what = fmt::format("{} is not a parameter of {}", cited(name), check.agent),
+                    .why = "only OCF agents that are shell scripts can be traced",
+                    .fix = fmt::format("duet resource debug-monitor {} --full", check.id),
+                    .subject = check.id});
+  }
+  if (name != "trace_ra") {
+    // The library splits a path at blanks, and ignores a file in the root directory.
+    const bool has_directory = name == "trace_dir" || value.rfind('/') != 0;
+    if (value.starts_with('/') && has_directory && value.find_first_of(" \t") == std::string::npos) return {};
+    return usage_failure(fmt::format("{} {} cannot be used for a trace", name, cited(value)),
+                         "an absolute path without blanks, such as /root/trace");
+  }
+  const auto traced = parse_bool(value);
+  if (!traced) return usage_failure(fmt::format("trace_ra {} is neither true nor false", cited(value)), "1 or 0");
+  if (*traced) {
+    warnings.push_back(
+        fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters "
+                    "and are never deleted; their default directory is /var/lib/heartbeat/trace_ra",
+                    check.id));
+  }
+  return {};
 }
 
 std::string short_agent(const std::string& agent) {
@@ -65,7 +94,7 @@ std::string short_agent(const std::string& agent) {
 tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name) {
   const std::string describe =
       fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource", short_agent(check.agent));
-  const std::string guess = did_you_mean(name, names_of(check));
+  const std::string guess = did_you_mean(name, parameter_names(check));
   std::string fix = fmt::format("all {}: {}", check.metadata.parameters.size(), describe);
   if (check.metadata.parameters.empty()) fix = fmt::format("{} has no parameters", check.agent);
   if (!guess.empty()) fix = guess + "  " + fix;
@@ -109,6 +138,9 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
     return {};
   }
   const AgentParameter* parameter = check.metadata.parameter(name);
+  if (parameter == nullptr && !check.fence && std::ranges::count(trace_parameters, name) > 0) {
+    return check_trace_parameter(check, name, value, warnings);
+  }
   if (parameter == nullptr) return unknown_parameter(check, name);
   if (parameter->deprecated) {
     const std::string newer = replacement(check.metadata, *parameter);
@@ -194,6 +226,14 @@ std::optional<Duration> time_of(const std::string& text) {
 }
 
 }  // namespace
+
+std::vector<std::string> parameter_names(const ParameterCheck& check) {
+  std::vector<std::string> names;
+  for (const auto& parameter : check.metadata.parameters) names.push_back(parameter.name);
+  if (check.fence) names.insert(names.end(), manager_parameters().begin(), manager_parameters().end());
+  if (may_be_traced(check.agent)) names.insert(names.end(), trace_parameters.begin(), trace_parameters.end());
+  return names;
+}
 
 Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& parameters,
                                std::vector<std::string>& warnings) {

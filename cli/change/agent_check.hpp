@@ -23,6 +23,9 @@ struct ParameterCheck {
   bool complete = true;  ///< all required ones must be there (create); false: only those that are given (update)
 };
 
+/// The parameters that the agent declares, and those that every agent of its kind takes.
+[[nodiscard]] std::vector<std::string> parameter_names(const ParameterCheck& check);
+
 /// Errors E03, E05, wrong values (64). `warnings` gets deprecated parameters.
 [[nodiscard]] Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& parameters,
                                              std::vector<std::string>& warnings);

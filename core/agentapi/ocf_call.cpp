@@ -70,6 +70,10 @@ Result<std::vector<std::string>> ocf_environment(const OcfCall& call) {
   environment.set("OCF_EXIT_REASON_PREFIX", reason_prefix);
   environment.set("HA_debug", "0");  // without it, PAF logs every step
   environment.set("OCF_OUTPUT_FORMAT", "text");
+  // ocf-shellfuncs reads trace_ra and trace_dir as parameters, but takes the file only from this variable.
+  if (call.parameters.contains("trace_ra") && call.parameters.contains("trace_file")) {
+    environment.set("OCF_TRACE_FILE", call.parameters.at("trace_file"));
+  }
   if (!call.tool_directory.empty()) {
     environment.set("PATH", call.tool_directory + ':' + std::string{agent_search_path});
     environment.set("HA_SBIN_DIR", call.tool_directory);

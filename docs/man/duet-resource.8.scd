@@ -172,6 +172,9 @@ An _AGENT_ is one of these:
 *service:*_NAME_
 	That init script if it exists, otherwise the systemd unit.
 
+OCF agents that use ocf-shellfuncs also take *trace_ra=1*, which records their commands in *trace_dir* (default:
+_/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parameters.
+
 *duet resource list* [_FILTER_] [--nodesc]
 	List the resource agents installed on this node.
 

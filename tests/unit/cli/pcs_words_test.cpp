@@ -132,4 +132,17 @@ TEST_CASE_METHOD(PcsCaller, "tags: one name stands for several resources, and en
   CHECK(config() == untagged);
 }
 
+TEST_CASE_METHOD(PcsCaller, "tracing: OCF scripts take its parameters, and other agents refuse them", "[cli]") {
+  pcs("resource create one ocf:heartbeat:Dummy trace_dir=/traces");
+  CHECK_THAT(pcs("resource update one trace_ra=1 trace_file=/root/trace").err, Catch::Contains("secret parameters"));
+  CHECK(config().primitive("one")->parameters.size() == 3);
+  for (const char* bad : {"trace_ra=perhaps", "trace_file=trace", "trace_file=/trace", "'trace_dir=/a b'"}) {
+    pcs(std::string{"resource update one "} + bad, 64);
+  }
+  pcs("resource update one trace_ra= trace_file= trace_dir=");
+  CHECK(config().primitive("one")->parameters.empty());
+  CHECK_THAT(pcs("resource update haproxy trace_ra=1", 1).err, Catch::Contains("shell scripts"));
+  pcs("resource create own ocf:duet:IPaddr2 ip=192.168.122.7 trace_ra=1", 1);
+}
+
 }  // namespace duet::cli::test

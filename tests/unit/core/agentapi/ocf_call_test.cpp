@@ -129,4 +129,12 @@ TEST_CASE("ocf call: fence agents get lines, and no value can become a second on
   CHECK_FALSE(stonith_input("off", {{"po rt", "x"}}));
 }
 
+TEST_CASE("ocf call: a traced agent is told its trace file", "[agentapi]") {
+  OcfCall call = sample_call();
+  call.parameters["trace_file"] = "/root/trace";
+  CHECK_FALSE(has(ocf_environment(call).value(), "OCF_TRACE_FILE=/root/trace"));
+  call.parameters["trace_ra"] = "1";
+  CHECK(has(ocf_environment(call).value(), "OCF_TRACE_FILE=/root/trace"));
+}
+
 }  // namespace duet
