@@ -12,6 +12,8 @@ using HandlerType = Outcome<Exit>(Shell&, const Invocation&);
 HandlerType resource_create, resource_update, resource_meta, resource_op_add, resource_op_delete;
 // clone.cpp
 HandlerType resource_clone, resource_promotable, resource_master, resource_unclone;
+/// Translates the syntax that --future selects, and calls resource_create.
+HandlerType resource_create_by_syntax;
 // defaults.cpp
 HandlerType resource_defaults, resource_op_defaults;
 // resource_change.cpp

@@ -68,6 +68,8 @@ constexpr std::array known_options{
     OptionInfo{"promoted", "master", 0, Arity::none, if_listed, "",
                "the promoted role; for create: same as 'promotable'"},
     OptionInfo{"clone", "", 0, Arity::none, if_listed, "", "same as the word 'clone'"},
+    OptionInfo{"future", "", 0, Arity::none, if_listed, "",
+               "as in pcs: 'meta' after 'clone' or 'promotable' is for the clone"},
     OptionInfo{"no-default-ops", "", 0, Arity::none, if_listed, "",
                "add only the monitor operations from the agent's metadata"},
     OptionInfo{"no-proof", "", 0, Arity::none, if_listed, "", "do not test the device first"},

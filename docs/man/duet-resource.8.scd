@@ -21,7 +21,8 @@ examples, add *--help* to a command.
 	Show resource status ('show ID', 'show --full': configuration, as in pcs 0.9).
 
 *duet resource create* _ID_ _AGENT_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--group _G_ [--before|--after _ID_]] [clone|promotable [_CLONE-ID_] [name=value]...] [--disabled]
-	Create a resource. The cluster starts it as soon as it is allowed to run.
+	Create a resource. The cluster starts it as soon as it is allowed to run. The words
+	*group* _G_ [*before*|*after* _ID_] mean the same as those options, with or without *--future*.
 
 *duet resource update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...]
 	Change parameters, operations or meta attributes. An empty value unsets a setting.

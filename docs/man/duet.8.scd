@@ -181,6 +181,10 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *--clone*
 	For *resource create*: same as the word *clone*.
 
+*--future*
+	For *resource create*, as in pcs: *meta* after *clone* or *promotable* sets attributes of the clone instead of the
+	resource, and *op* must come before those words.
+
 *--no-default-ops*
 	Add only the monitor operations from the agent's metadata.
 

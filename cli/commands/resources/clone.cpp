@@ -111,6 +111,25 @@ Outcome<void> check_promotable(const Primitive& primitive, const AgentMetadata& 
                   .subject = primitive.id});
 }
 
+Outcome<Exit> resource_create_by_syntax(Shell& shell, const Invocation& call) {
+  if (!call.has("future")) return resource_create(shell, call);
+  // The keyword `group` needs no translation. A clone's meta attributes become the options that follow its keyword.
+  Invocation translated = call;
+  translated.args.resize(2);
+  bool in_clone = false;
+  bool is_name = false;
+  for (const std::string& word : call.args_from(2)) {
+    if (in_clone && (word == "op" || word == "group" || word == "params")) {
+      return usage_failure(fmt::format("with --future, '{}' cannot follow 'clone' or 'promotable'", word),
+                           "put the clone and its meta attributes last");
+    }
+    if (!in_clone || word != "meta") translated.args.push_back(word);
+    in_clone = in_clone || (!is_name && (word == "clone" || word == "promotable" || word == "master"));
+    is_name = !is_name && (word == "group" || word == "before" || word == "after");
+  }
+  return resource_create(shell, translated);
+}
+
 Outcome<Exit> resource_clone(Shell& shell, const Invocation& call) {
   return clone_by_keyword(shell, call, "clone");
 }

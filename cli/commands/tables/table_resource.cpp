@@ -34,7 +34,7 @@ constexpr std::array resource_table{
         .synopsis = "ID AGENT [name=value]... [op ACTION name=value...]... [meta name=value...] "
                     "[--group G [--before|--after ID]] [clone|promotable [CLONE-ID] [name=value]...] [--disabled]",
         .summary = "Create a resource. The cluster starts it as soon as it is allowed to run.",
-        .options = "group before after disabled agent-validation no-default-ops clone promoted",
+        .options = "group before after disabled agent-validation no-default-ops clone promoted future",
         .examples =
             "resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.122.100 cidr_netmask=24 op monitor interval=30s\n"
             "resource create haproxy systemd:haproxy op monitor interval=60s\n"
@@ -43,7 +43,7 @@ constexpr std::array resource_table{
         .see = "duet resource describe, duet resource group add",
         .kind = Kind::change,
         .min_args = 2,
-        .run = resource_create},
+        .run = resource_create_by_syntax},
     Command{.words = "resource update",
             .synopsis = "ID [name=value]... [op ACTION name=value...]... [meta name=value...]",
             .summary = "Change parameters, operations or meta attributes. An empty value unsets a setting.",

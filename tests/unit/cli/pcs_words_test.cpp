@@ -145,4 +145,17 @@ TEST_CASE_METHOD(PcsCaller, "tracing: OCF scripts take its parameters, and other
   pcs("resource create own ocf:duet:IPaddr2 ip=192.168.122.7 trace_ra=1", 1);
 }
 
+TEST_CASE_METHOD(PcsCaller, "--future: group is a keyword, and meta after clone is for the clone", "[cli]") {
+  pcs("resource create one Dummy group master meta priority=1 --future");
+  pcs("resource create two Dummy group master before one --future");
+  CHECK(config().group("master")->members == std::vector<ObjectId>{"two", "one"});
+  CHECK(config().primitive("one")->meta.at("priority") == "1");
+  pcs("resource create newer Dummy meta priority=1 clone meta priority=2 --future");
+  CHECK(config().primitive("newer")->meta.at("priority") == "1");
+  CHECK(config().clone("newer-clone")->meta.at("priority") == "2");
+  pcs("resource create older Dummy clone meta priority=2");
+  CHECK(config().primitive("older")->meta.at("priority") == "2");
+  pcs("resource create late Dummy clone op monitor interval=5s --future", 64);
+}
+
 }  // namespace duet::cli::test
