@@ -235,14 +235,20 @@ _/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parame
 *duet constraint colocation* [--full]
 	Show colocation constraints.
 
-*duet constraint colocation add* [_ROLE_] _A_ with [_ROLE_] _B_ [_SCORE_] [id=_ID_]
+*duet constraint colocation add* [_ROLE_] _A_ with [_ROLE_] _B_ [[score=]_SCORE_] [influence=true|false] [id=_ID_]
 	Run A on the same node as B. A negative score keeps them apart.
+
+	With *influence=false*, B does not move because A cannot run on its node; the location scores of A still count. The
+	value is stored as the meta attribute *critical* of A or its members, which stays when the constraint is deleted. It
+	is refused if that would change another colocation of A, or the group that A is in. With a score other than
+	INFINITY it has no effect, and a warning says so.
 
 *duet constraint colocation set* _A_ _B_... [sequential=_B_] [role=_ROLE_] [set _C_...]... [setoptions name=value...]
 	Colocate each resource with the one before it, and each set with the next.
 
 *duet constraint colocation delete* _A_ _B_ | _ID_
-	Delete the colocation of two resources.
+	Delete the colocation of two resources. Here and in *order delete*, a clone's name also stands for the resource or
+	group in it.
 
 # SEE ALSO
 

@@ -14,6 +14,8 @@
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "core/model/options.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -91,6 +93,61 @@ Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& 
   return {};
 }
 
+/// Whether `typed` means the resource `stored` of a constraint. When pcs clones a resource, it gives the constraints to
+/// the clone, so scripts use the clone's name from then on.
+bool means_constrained(const ClusterConfig& config, const std::string& typed, const ObjectId& stored) {
+  const Clone* clone = config.clone(typed);
+  return stored == typed || (clone != nullptr && clone->child == stored);
+}
+
+/// The group or other mandatory colocation on which `critical` of the dependent resource acts too; empty if none.
+std::string other_use_of_critical(const ClusterConfig& config, const ColocationConstraint& constraint) {
+  const Group* group = config.group_of(constraint.resource);
+  if (group != nullptr && group->members.front() != constraint.resource) return "group " + group->id;
+  const std::vector<ObjectId> members = primitives_of(config, constraint.resource);
+  for (const ColocationConstraint& other : config.colocations) {
+    if (!other.score.is_infinity() || other.with == constraint.with) continue;
+    for (const ObjectId& id : primitives_of(config, other.resource)) {
+      if (std::ranges::count(members, id) > 0) return "constraint " + other.id;
+    }
+  }
+  return {};
+}
+
+/// The edits that give influence= its effect. In Pacemaker it overrides the dependent resource's `critical` for one
+/// colocation; Duet has only that meta attribute.
+Outcome<std::vector<ConfigEdit>> influence_edits(Shell& shell, const ClusterConfig& config,
+                                                 const ColocationConstraint& constraint, const std::string& value) {
+  const auto wanted = parse_bool(value);
+  if (!wanted) return usage_failure(fmt::format("influence {} is neither true nor false", cited(value)));
+  const ObjectId& id = constraint.resource;
+  std::vector<ConfigEdit> edits;
+  if (!constraint.score.is_infinity()) {
+    shell.warn(fmt::format("influence has no effect unless the score is INFINITY: {} is placed as without it",
+                           constraint.with));
+    return edits;
+  }
+  std::vector<ObjectId> differing = primitives_of(config, id);
+  std::erase_if(differing, [&](const ObjectId& member) {
+    return resource_options(config, *config.primitive(member)).critical == *wanted;
+  });
+  if (differing.empty()) return edits;
+  if (const std::string other = other_use_of_critical(config, constraint); !other.empty()) {
+    return failure({.what = fmt::format("influence={} would also apply to {}", *wanted, other),
+                    .why = fmt::format("duet stores it as the meta attribute critical of {}", id),
+                    .fix = fmt::format("omit it, or first: duet resource meta {} critical={}", id, *wanted),
+                    .subject = id});
+  }
+  // The primitives get the attribute, because their own values override those of a group or clone.
+  const Attributes meta{{"critical", *wanted ? "true" : "false"}};
+  for (const ObjectId& member : differing) edits.emplace_back(UpdateResource{member, {}, meta, {}});
+  shell.warn(
+      fmt::format("influence={0} is stored as the meta attribute critical={0} of {1}. It also applies to later "
+                  "colocations, and stays if this one is deleted",
+                  *wanted, join(differing, ", ")));
+  return edits;
+}
+
 }  // namespace
 
 Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
@@ -149,9 +206,13 @@ Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   std::vector<std::string> ids;
-  for (const auto& order : (*view)->effective.orders) {
+  const ClusterConfig& config = (*view)->effective;
+  for (const auto& order : config.orders) {
     for (const auto& name : call.args) {
-      if (order.id == name || order.first == name || order.then == name) ids.push_back(order.id);
+      if (order.id == name || means_constrained(config, name, order.first) ||
+          means_constrained(config, name, order.then)) {
+        ids.push_back(order.id);
+      }
     }
   }
   if (ids.empty()) {
@@ -181,11 +242,16 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   }
   constraint.resource = words[0];
   constraint.with = words[2];
+  std::optional<std::string> influence;
   for (std::size_t i = 3; i < words.size(); ++i) {
     std::string text = words[i];
     if (text.starts_with("id=")) {
       constraint.id = text.substr(3);
       if (auto good = check_id(constraint.id, "constraint"); !good) return tl::unexpected(good.error());
+      continue;
+    }
+    if (text.starts_with("influence=")) {
+      influence = text.substr(text.find('=') + 1);
       continue;
     }
     if (text.starts_with("score=")) text = text.substr(6);
@@ -197,14 +263,16 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     constraint.id = fmt::format("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
     constraint.id = free_constraint_id(config, constraint.id);
   }
-  for (const auto& known : config.colocations) {
-    if (known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score &&
-        known.role == constraint.role && known.with_role == constraint.with_role) {
-      return unchanged(shell);
-    }
-  }
-  std::vector<ConfigEdit> edits{AddColocation{std::move(constraint)}};
-  return submit(shell, call, {.body = std::move(edits)});
+  Outcome<std::vector<ConfigEdit>> edits = std::vector<ConfigEdit>{};
+  if (influence) edits = influence_edits(shell, config, constraint, *influence);
+  if (!edits) return tl::unexpected(edits.error());
+  const auto is_same = [&](const ColocationConstraint& known) {
+    return known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score &&
+           known.role == constraint.role && known.with_role == constraint.with_role;
+  };
+  if (std::ranges::none_of(config.colocations, is_same)) edits->emplace_back(AddColocation{std::move(constraint)});
+  if (edits->empty()) return unchanged(shell);
+  return submit(shell, call, {.body = std::move(*edits)});
 }
 
 Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
@@ -213,9 +281,13 @@ Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
   std::vector<std::string> ids;
   const bool with = call.args.size() == 3 && call.args[1] == "with";
   const std::string& second = call.args.size() > 1 ? call.args.back() : call.args[0];
-  for (const auto& item : (*view)->effective.colocations) {
-    const bool pair = (with || call.args.size() == 2) && ((item.resource == call.args[0] && item.with == second) ||
-                                                          (item.with == call.args[0] && item.resource == second));
+  const ClusterConfig& config = (*view)->effective;
+  const auto are_named = [&](const ObjectId& one, const ObjectId& other) {
+    return means_constrained(config, call.args[0], one) && means_constrained(config, second, other);
+  };
+  for (const auto& item : config.colocations) {
+    const bool pair =
+        (with || call.args.size() == 2) && (are_named(item.resource, item.with) || are_named(item.with, item.resource));
     if (pair || (call.args.size() == 1 && item.id == call.args[0])) ids.push_back(item.id);
   }
   if (ids.empty()) {

@@ -117,7 +117,7 @@ constexpr std::array constraint_table{
             .max_args = 0,
             .run = colocation_show},
     Command{.words = "constraint colocation add",
-            .synopsis = "[ROLE] A with [ROLE] B [SCORE] [id=ID]",
+            .synopsis = "[ROLE] A with [ROLE] B [[score=]SCORE] [influence=true|false] [id=ID]",
             .summary = "Run A on the same node as B. A negative score keeps them apart.",
             .examples = "constraint colocation add haproxy with VIP\nconstraint colocation add app with db -INFINITY\n"
                         "constraint colocation add VIP with Promoted db-clone",

@@ -158,4 +158,43 @@ TEST_CASE_METHOD(PcsCaller, "--future: group is a keyword, and meta after clone 
   pcs("resource create late Dummy clone op monitor interval=5s --future", 64);
 }
 
+TEST_CASE_METHOD(PcsCaller, "influence: it sets critical, unless that would change another bond", "[cli]") {
+  pcs("resource create one Dummy");
+  pcs("resource create two Dummy");
+  const std::string add = "constraint colocation add ";
+  pcs(add + "two with one influence=perhaps", 64);
+  SECTION("a mandatory colocation") {
+    CHECK_THAT(pcs(add + "two with one score=INFINITY influence=false").err, Catch::Contains("critical=false of two"));
+    CHECK(config().primitive("two")->meta.at("critical") == "false");
+    CHECK_THAT(pcs(add + "two with one influence=false").err, Catch::Contains("unchanged"));
+    pcs(add + "two with one influence=true");
+    CHECK(config().primitive("two")->meta.at("critical") == "true");
+    CHECK(config().colocations.size() == 1);
+  }
+  SECTION("a preference") {
+    CHECK_THAT(pcs(add + "two with one influence=false score=50").err, Catch::Contains("no effect"));
+    CHECK_FALSE(config().primitive("two")->meta.contains("critical"));
+  }
+  SECTION("other bonds") {
+    CHECK_THAT(pcs(add + "haproxy with one influence=false", 1).err, Catch::Contains("group hagroup"));
+    pcs(add + "two with hagroup id=first");
+    CHECK_THAT(pcs(add + "two with one influence=false", 1).err, Catch::Contains("constraint first"));
+    pcs("resource meta two critical=false");
+    pcs(add + "two with one influence=false");
+  }
+}
+
+TEST_CASE_METHOD(PcsCaller, "constraints: those of a resource that is cloned later go by either name", "[cli]") {
+  const std::string name = GENERATE(as<std::string>{}, "one", "one-clone");
+  pcs("resource create one Dummy");
+  pcs("constraint colocation add one with hagroup");
+  pcs("constraint order hagroup then one");
+  pcs("resource clone one");
+  pcs("constraint colocation delete VIP " + name, 105);
+  pcs("constraint colocation delete hagroup " + name);
+  pcs("constraint order delete " + name);
+  CHECK(config().colocations.empty());
+  CHECK(config().orders.empty());
+}
+
 }  // namespace duet::cli::test
