@@ -42,7 +42,12 @@ examples, add *--help* to a command.
 
 *duet status query resource* _ID_ exists|is-stonith|is-type _TYPE_|is-in-group [_GROUP_]|is-in-clone [_CLONE_]|is-state _STATE_ [on-node _NODE_] [members all|any|none] [instances all|any|none]
 	Test a condition on a resource and report the result in the exit code. By default a group is in a state if all its
-	members are, and a clone if one instance is; a clone is stopped if all instances are.
+	members are, and a clone if one instance is; a clone is stopped if all instances are. *is-in-bundle* is always false.
+
+*duet status query resource* _ID_ get-nodes|get-members|get-type|get-index-in-group
+	Print one value on each line: the nodes on which any member or instance runs or may still run; the members of a group,
+	or the resource of a clone; _primitive_ (also for a fence device), _group_, _clone_ or _clone promotable_; or the
+	position in its group, from 0. Asking for members or a position that the resource cannot have fails with 1.
 
 *duet why* [_ID_ [_NODE_] | _NODE_ | health | --last-move _ID_]
 	Explain where a resource runs, why it does not run, or why a node or the cluster is in its current state, and what

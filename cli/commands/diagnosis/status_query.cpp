@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// status query resource: the questions of pcs 0.12 that have a yes or a no for an answer.
+// status query resource: the questions of pcs 0.12 about one resource, for scripts.
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <span>
 
 #include "cli/commands/handlers.hpp"
+#include "cli/grammar/parse.hpp"
 #include "cli/render/simple_json.hpp"
+#include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
@@ -132,14 +135,66 @@ Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, Que
   return yes;
 }
 
+tl::unexpected<Failure> bad_query(const std::string& query) {
+  const std::vector<std::string> queries{"exists",      "is-type",      "is-state",          "is-in-group",
+                                         "is-in-clone", "is-in-bundle", "is-stonith",        "get-type",
+                                         "get-members", "get-nodes",    "get-index-in-group"};
+  return usage_failure(std::ranges::count(queries, query) == 0 ? fmt::format("unknown query {}", cited(query))
+                                                               : fmt::format("wrong number of words after '{}'", query),
+                       "exists, is-stonith, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP], "
+                       "is-in-clone [CLONE], get-type, get-members, get-nodes, get-index-in-group");
+}
+
+Outcome<void> need_queried(const ClusterConfig& config, const std::string& id) {
+  if (!primitives_of(config, id).empty() || config.device(id) != nullptr) return {};
+  if (auto found = need(config, id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
+}
+
+/// The nodes that the status shows for any member or instance, sorted by name.
+std::vector<std::string> queried_nodes(const ClusterView& view, const std::string& id) {
+  const std::vector<ObjectId> members = primitives_of(view.effective, id);
+  const StatusModel model = status_model(view, plan_of(view));
+  std::set<std::string> nodes;
+  for (const GroupStatus& instance : model.resources) {
+    for (const ItemStatus& item : instance.items) {
+      if (item.id == id || std::ranges::count(members, item.id) > 0) nodes.insert(item.nodes.begin(), item.nodes.end());
+    }
+  }
+  return {nodes.begin(), nodes.end()};
+}
+
+/// The lines that answer a query whose name begins with "get-".
+Outcome<std::vector<std::string>> queried_values(const ClusterView& view, const std::string& id,
+                                                 const std::string& query) {
+  const ClusterConfig& config = view.effective;
+  if (auto found = need_queried(config, id); !found) return tl::unexpected(found.error());
+  const auto one_value = [](const std::string& value) { return std::vector<std::string>{value}; };
+  const Clone* clone = config.clone(id);
+  const Group* group = config.group(id);
+  if (query == "get-nodes") return queried_nodes(view, id);
+  if (query == "get-type") {
+    if (clone != nullptr) return one_value(is_promotable(config, id) ? "clone promotable" : "clone");
+    return one_value(group != nullptr ? "group" : "primitive");
+  }
+  if (query == "get-members") {
+    if (clone != nullptr) return one_value(clone->child);
+    if (group != nullptr) return group->members;
+    return failure({.what = fmt::format("{} has no members", id), .fix = "name a group or a clone", .subject = id});
+  }
+  if (query != "get-index-in-group") return bad_query(query);
+  const Group* owner = config.group_of(id);
+  if (owner == nullptr) {
+    return failure({.what = fmt::format("{} is not in a group", id), .fix = "duet resource group", .subject = id});
+  }
+  return one_value(std::to_string(std::ranges::find(owner->members, id) - owner->members.begin()));
+}
+
 Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const std::string& query, QueryWords rest) {
   const ClusterConfig& config = view.effective;
-  const bool exists = !primitives_of(config, id).empty() || config.device(id) != nullptr;
-  if (query == "exists" && rest.empty()) return exists;
-  if (!exists) {
-    if (auto found = need(config, id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
-    return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
-  }
+  const auto found = need_queried(config, id);
+  if (query == "exists" && rest.empty()) return found.has_value();
+  if (!found) return tl::unexpected(found.error());
   const auto is_in = [&](const auto* owner) {
     return owner != nullptr && owner->id != id && (rest.empty() || owner->id == rest.front());
   };
@@ -148,11 +203,8 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
   if (query == "is-in-group" && rest.size() < 2) return is_in(config.group_of(id));
   if (query == "is-in-clone" && rest.size() < 2) return is_in(config.clone_around(id));
   if (query == "is-stonith" && rest.empty()) return config.device(id) != nullptr;
-  const std::vector<std::string> queries{"exists", "is-type", "is-state", "is-in-group", "is-in-clone", "is-stonith"};
-  return usage_failure(std::ranges::count(queries, query) == 0 ? fmt::format("unknown query {}", cited(query))
-                                                               : fmt::format("wrong number of words after '{}'", query),
-                       "exists, is-stonith, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP], "
-                       "is-in-clone [CLONE]");
+  if (query == "is-in-bundle" && rest.size() < 2) return false;  // Duet has no bundles
+  return bad_query(query);
 }
 
 }  // namespace
@@ -160,6 +212,12 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
 Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
+  if (call.args.size() == 2 && call.args[1].starts_with("get-")) {
+    const auto values = queried_values(**view, call.args[0], call.args[1]);
+    if (!values) return tl::unexpected(values.error());
+    shell.out(shell.format == Format::json ? list_json("duet.query/1", "values", *values) : join(*values, "\n") + "\n");
+    return Exit::ok;
+  }
   const auto yes = ask_query(**view, call.args[0], call.args[1], QueryWords{call.args}.subspan(2));
   if (!yes) return tl::unexpected(yes.error());
   if (shell.format == Format::json) shell.out(answer_json(*yes));

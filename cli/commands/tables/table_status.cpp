@@ -77,12 +77,14 @@ constexpr std::array status_table{
             .max_args = 1,
             .run = status_wait},
     Command{.words = "status query resource",
-            .synopsis = "ID exists|is-stonith|is-type TYPE|is-in-group [GROUP]|is-in-clone [CLONE]|is-state STATE "
+            .synopsis = "ID get-nodes|get-members|get-type|get-index-in-group|"
+                        "exists|is-stonith|is-type TYPE|is-in-group [GROUP]|is-in-clone [CLONE]|is-state STATE "
                         "[on-node NODE] [members all|any|none] [instances all|any|none]",
-            .summary = "Test a condition on a resource and report the result in the exit code.",
+            .summary = "Print a fact about a resource, or test a condition and answer by the exit code.",
             .examples = "status query resource VIP is-state started\n"
                         "status query resource VIP is-state started on-node server1\n"
                         "status query resource hagroup is-state failed members any\n"
+                        "status query resource hagroup get-nodes\n"
                         "status query resource VIP is-in-group hagroup --quiet",
             .exits = "0 yes   1 no   105 no such resource",
             .json = true,

@@ -197,4 +197,24 @@ TEST_CASE_METHOD(PcsCaller, "constraints: those of a resource that is cloned lat
   CHECK(config().orders.empty());
 }
 
+TEST_CASE_METHOD(PcsCaller, "status query: nodes, members, type and index are printed for scripts", "[cli]") {
+  const auto query = [&](const std::string& words, int code = 0) {
+    return pcs("status query resource " + words, code).out;
+  };
+  CHECK(query("VIP get-nodes") == "server1\n");
+  CHECK(query("hagroup get-nodes") == "server1\n");
+  CHECK(query("hagroup get-members") == "VIP\nhaproxy\n");
+  CHECK(query("hagroup get-type") == "group\n");
+  CHECK(query("vmfence get-type") == "primitive\n");
+  CHECK(query("haproxy get-index-in-group") == "1\n");
+  stop_everywhere(daemon.view, "haproxy");
+  CHECK(query("haproxy get-nodes") == "\n");
+  pcs("resource create db ocf:heartbeat:Dummy promotable --force");
+  CHECK(query("db-clone get-type") == "clone promotable\n");
+  CHECK(query("db-clone get-members") == "db\n");
+  for (const char* words : {"VIP get-members", "db get-index-in-group", "VIP is-in-bundle"}) query(words, 1);
+  for (const char* words : {"VIP get-node", "VIP get-nodes server1"}) query(words, 64);
+  query("gone get-nodes", 105);
+}
+
 }  // namespace duet::cli::test

@@ -63,6 +63,7 @@ TEST_CASE("schema: every command that shows something does so in JSON, as docs/s
       if (command.json) check(line_of(command, fence_key.path(), report.path()), std::string{command.words});
     }
   }
+  check("status query resource VIP get-nodes", "");
   check("cluster enable --all", "");
   check("cluster enable --dry-run", "");
   for (const char* id : {"server1", "VIP", "hagroup", "vmfence"}) check(std::string{"status "} + id, "");
