@@ -75,9 +75,12 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
     return usage_failure(fmt::format("{} {} cannot be used for a trace", name, cited(value)),
                          "an absolute path without blanks, such as /root/trace");
   }
-  const auto traced = parse_bool(value);
-  if (!traced) return usage_failure(fmt::format("trace_ra {} is neither true nor false", cited(value)), "1 or 0");
-  if (*traced) {
+  // The library takes other spellings of true, such as y, for false.
+  const bool traced = value == "1" || value == "true" || value == "yes" || value == "on";
+  if (!traced && parse_bool(value) != false) {
+    return usage_failure(fmt::format("{} is not a value of trace_ra", cited(value)), "1 or 0");
+  }
+  if (traced) {
     warnings.push_back(
         fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters "
                     "and are never deleted; their default directory is /var/lib/heartbeat/trace_ra",

@@ -136,7 +136,7 @@ TEST_CASE_METHOD(PcsCaller, "tracing: OCF scripts take its parameters, and other
   pcs("resource create one ocf:heartbeat:Dummy trace_dir=/traces");
   CHECK_THAT(pcs("resource update one trace_ra=1 trace_file=/root/trace").err, Catch::Contains("secret parameters"));
   CHECK(config().primitive("one")->parameters.size() == 3);
-  for (const char* bad : {"trace_ra=perhaps", "trace_file=trace", "trace_file=/trace", "'trace_dir=/a b'"}) {
+  for (const char* bad : {"trace_ra=y", "trace_file=trace", "trace_file=/trace", "'trace_dir=/a b'"}) {
     pcs(std::string{"resource update one "} + bad, 64);
   }
   pcs("resource update one trace_ra= trace_file= trace_dir=");
