@@ -198,6 +198,13 @@ std::vector<std::string> Invocation::args_from(std::size_t from) const {
   return {args.begin() + static_cast<std::ptrdiff_t>(from), args.end()};
 }
 
+const Command* find_command(CommandTable table, const std::vector<std::string>& words) {
+  const std::string line = join(words, " ");  // one argument may hold several words
+  const auto parts = split(line, ' ');
+  const Match found = longest_match(table, std::vector<std::string>(parts.begin(), parts.end()));
+  return found.length == parts.size() ? found.command : nullptr;
+}
+
 std::vector<std::string> next_words(CommandTable table, std::string_view prefix, Words which) {
   std::vector<std::string> found;
   const auto before = split(prefix, ' ');

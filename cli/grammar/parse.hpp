@@ -34,6 +34,9 @@ inline constexpr std::size_t longest_argument = 64UL * 1024;
 /// With --help or --version the checks of the arguments are left out.
 [[nodiscard]] Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& arguments);
 
+/// The command that has exactly these words in one of its spellings, or null.
+[[nodiscard]] const Command* find_command(CommandTable table, const std::vector<std::string>& words);
+
 enum class Words : std::uint8_t { all, that_work };  ///< the latter without what comes in a later version
 
 /// The words that may follow `prefix` ("" or "resource group"), sorted as in the table, each once.

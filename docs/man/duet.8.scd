@@ -58,7 +58,9 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	Show the version.
 
 *duet completion* bash|zsh
-	Print the shell completion script. The package already installs it.
+	Print the shell completion script. The package already installs it, and duet-pcs does so for *pcs*. It completes
+	commands, options, ids, nodes, agents, their parameters and operations, meta attributes, properties and help topics.
+	bash needs the package bash-completion.
 
 # OPTIONS
 

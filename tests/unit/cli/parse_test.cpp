@@ -434,7 +434,7 @@ TEST_CASE("completion: words, ids and options, nothing when the daemon is down",
   CHECK(duet(daemon, {"__complete", "resource", "move", "--w"}).out == "--wait\n");
   CHECK(duet(daemon, {"__complete", "resource", "cl"}).out == "cleanup\nclear\nclone\n");
   CHECK(duet(daemon, "completion bash").out.find("duet __complete") != std::string::npos);
-  CHECK(duet(daemon, "completion zsh").out.starts_with("#compdef duet\n"));
+  CHECK(duet(daemon, "completion zsh").out.starts_with("#compdef duet pcs\n"));
   CHECK(duet(daemon, "completion csh").code == 64);
   daemon.down = true;
   const auto silent = duet(daemon, {"__complete", "resource", "move", "h"});
@@ -442,6 +442,51 @@ TEST_CASE("completion: words, ids and options, nothing when the daemon is down",
   CHECK(silent.err.empty());
   const Call call{.corosync_conf = "nodelist {\n  node {\n    name: server4\n    ring0_addr: 10.0.0.4\n  }\n}\n"};
   CHECK(duet(daemon, {"__complete", "cluster", "start", "s"}, call).out == "server4\n");
+}
+
+TEST_CASE("completion: agents, parameters, meta attributes, properties and topics", "[cli][complete]") {
+  struct Row {
+    const char* line;
+    const char* candidates;
+    bool needs_daemon = false;
+  };
+  const auto row = GENERATE(values<Row>({
+      {"resource create web ocf:h", "ocf:heartbeat:Dummy\nocf:heartbeat:IPaddr2\n"},
+      {"-q resource create --group G web s", "systemd:haproxy\nsystemd:nginx\n"},
+      {"resource describe IP", "IPaddr2\n"},
+      {"resource describe fence", ""},
+      {"stonith create power f", "fence_xvm\n"},
+      {"resource create web IPaddr2 ip=10.0.0.1 c", "cidr_netmask=\nclone\n"},
+      {"resource create web IPaddr2 lvs_support=", "lvs_support=false\nlvs_support=true\n"},
+      {"resource create web IPaddr2 ip=", ""},
+      {"resource create web missing i", ""},
+      {"resource create web Dummy trace_r", "trace_ra=\n"},
+      {"resource create web Dummy op m", "monitor\n"},
+      {"resource create web Dummy op monitor t", "timeout=\n"},
+      {"resource create web Dummy op monitor timeout=5s meta mig", "migration-threshold=\n"},
+      {"resource create web Dummy clone inter", "interleave=\n"},
+      {"resource create web Dummy group h", "hagroup\n", true},
+      {"resource update V", "VIP\n", true},
+      {"resource update VIP n", "nic=\n", true},
+      {"resource meta VIP check-u", "check-url=\n"},
+      {"resource meta hagroup check-u", "", true},
+      {"resource defaults update resource-s", "resource-stickiness=\n"},
+      {"stonith create power fence_xvm po", ""},  // port is deprecated
+      {"stonith create power fence_xvm auth=s", "auth=sha256\n"},
+      {"stonith update vmfence pcmk_host_m", "pcmk_host_map=\n", true},
+      {"property set maint", "maintenance-mode=\n"},
+      {"property set no-quorum-policy=f", "no-quorum-policy=freeze\n"},
+      {"property unset maint", "maintenance-mode\n"},
+      {"help ex", "exit-codes\nexport\n"},
+      {"help resource cre", "create\n"},
+  }));
+  CAPTURE(row.line);
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.down = !row.needs_daemon;
+  const auto done = duet(daemon, std::string{"__complete "} + row.line);
+  CHECK(done.out == row.candidates);
+  CHECK(done.err.empty());
 }
 
 TEST_CASE("parse: what is typed is kept as a shell would take it", "[cli][parse]") {
