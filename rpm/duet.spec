@@ -71,12 +71,14 @@ line accepts the syntax of pcs. This package is for the two nodes.
 Summary:        Names of Pacemaker's commands for Duet
 BuildArch:      noarch
 Requires:       duet = %{version}-%{release}
+Requires(post): systemd
+Requires(preun): systemd
 Conflicts:      pacemaker-cli
 Conflicts:      pcs
 
 %description pcs
 This package lets scripts that were written for Pacemaker call Duet as pcs,
-crm_mon and Pacemaker's other commands.
+crm_mon and Pacemaker's other commands. Its unit pcsd starts duet-admind.
 
 %package fence-virt
 Summary:        Names of fence-virt's commands for Duet
@@ -145,6 +147,17 @@ if [ "$1" -eq 0 ]; then
         systemctl stop $(%{list_units}) || :
     fi
     systemctl --no-reload --quiet disable duetd.service $(%{list_units}) || :
+fi
+
+%post pcs
+if [ -d /run/systemd/system ]; then
+    systemctl daemon-reload || :
+fi
+
+%preun pcs
+if [ "$1" -eq 0 ]; then
+    [ ! -d /run/systemd/system ] || systemctl stop pcsd.service || :
+    systemctl --no-reload --quiet disable pcsd.service || :
 fi
 
 %post virtd

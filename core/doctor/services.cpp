@@ -99,6 +99,11 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
     report.passed(Area::foreign, machine.name, fmt::format("{} is not running", unit.name));
     return;
   }
+  // The package duet-pcs has a unit of this name, without a process.
+  if (unit.name == "pcsd.service" && unit.wrapper) {
+    report.passed(Area::foreign, machine.name, "pcsd.service only starts duet-admind");
+    return;
+  }
   const std::string text = fmt::format("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);
   const std::string fix = fmt::format("systemctl disable --now {}", unit.name);
   if (known.fatal && unit.active) report.error(Area::foreign, machine.name, text, fix);

@@ -91,6 +91,9 @@ _/var/lib/duet-admind_
 _/run/duet/admind.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660.
 
+_pcsd.service_
+	A unit of the package duet-pcs that starts duet-admind. Stopping or restarting it does not affect duet-admind.
+
 # SEE ALSO
 
 *duet*(8), *duetd*(8), *duet-execd*(8), *corosync.conf*(5)

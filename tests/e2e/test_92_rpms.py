@@ -131,6 +131,7 @@ def test_classic_sequence(c):
     _form(c)
     for name in c.nodes:
         c.sh(name, "test -s /var/log/cluster/corosync.log && test ! -e /var/log/corosync")
+        c.sh(name, "systemctl enable --now pcsd && systemctl is-active pcsd && systemctl is-active duet-admind")
         expect("Node4" in c.sh(name, "fence_xvm -o list"), "the host does not list the machines")
     first, active = _serving(c)
     c.sh(first, f"pcs cluster standby {first} --wait=30")
@@ -255,6 +256,7 @@ def test_removal_moves_the_group_first(c):
     expect(c.boots() == boots, "a node was fenced")
     left = c.sh(active, "pgrep -a duet; find /usr /etc/systemd/system/*.wants /etc/pam.d -name '*duet*'", check=False)
     expect(not left, f"still there: {left}")
+    c.sh(active, "test ! -L /etc/systemd/system/multi-user.target.wants/pcsd.service")
     c.sh(active, "test -e /var/lib/duet/store.db")
 
 

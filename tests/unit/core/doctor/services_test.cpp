@@ -99,4 +99,11 @@ TEST_CASE("services: another cluster manager", "[doctor]") {
             "disable --now pcsd.service"});
 }
 
+TEST_CASE("services: the pcsd of the package duet-pcs is no other cluster manager", "[doctor]") {
+  Facts facts = healthy_pair();
+  UnitFact& pcsd = unit(facts, 0, "pcsd.service");
+  pcsd.active = pcsd.enabled = pcsd.wrapper = true;
+  CHECK(findings(facts, check_services).empty());
+}
+
 }  // namespace duet::doctor
