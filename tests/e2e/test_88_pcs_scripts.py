@@ -2,9 +2,12 @@
 """Scripts that were written for pcs, run under its name from the package duet-pcs."""
 
 import json
+import shlex
+import tempfile
+from pathlib import Path
 
 from harness.runner import expect
-from lab import debs
+from lab import debs, procs
 
 SCRIPT = """set -e
 cd /root
@@ -22,6 +25,24 @@ pcs cluster cib-push work.xml --config --wait=30
 crm_verify -LV
 stonith_admin -L
 """
+NEWER_WORDS = """set -e
+for id in one two three; do pcs resource create $id ocf:heartbeat:Dummy; done
+pcs constraint colocation add three with one
+pcs resource clone three
+pcs resource update one trace_ra=1
+pcs resource create four ocf:heartbeat:Dummy group extra --future
+pcs constraint colocation add two with one score=INFINITY influence=false
+pcs constraint colocation delete three-clone one
+pcs status wait 30
+"""
+# Maps the keys that are typed after "pcs" to the arguments that result.
+COMPLETED = {
+    "resource create a ocf:heartbeat:IPsr\tcidr\t24": "resource create a ocf:heartbeat:IPsrcaddr cidr_netmask=24",
+    "resource update VI\tni\teth0 meta is-m\tf\t": "resource update VIP nic=eth0 meta is-managed=false",
+    "stonith describe fence_xv\t": "stonith describe fence_xvm",
+    "property set maint\tt\t": "property set maintenance-mode=true",
+    "help exit\t": "help exit-codes",
+}
 
 
 def _install_names(c, node):
@@ -58,5 +79,52 @@ def test_host_auth_from_a_script(c):
     c.server1.run(status)
 
 
+def test_newer_words(c):
+    """Tracing, --future, influence, a clone's name for its resource's constraint, and the queries have their effect."""
+    c.ready("server1")
+    _install_names(c, "server1")
+    c.sh("server1", NEWER_WORDS)
+    for query, answer in (("VIP get-nodes", "server1"), ("hagroup get-members", "VIP\nhaproxy"),
+                          ("extra get-members", "four"), ("three-clone get-nodes", "server1\nserver4")):
+        printed = c.sh("server1", f"pcs status query resource {query}")
+        expect(printed == answer, f"{query}: {printed}")
+    node = c.where("one")
+    c.sh("server1", f"pcs resource ban two {node} && pcs status wait 30")
+    expect(c.where("one") == node and not c.where("two"), c.text_status("server1"))
+    for words, trace in (("trace_ra=1", "/var/lib/heartbeat/trace_ra/Dummy/one.*"),
+                         ("trace_dir=/var/log/traces", "/var/log/traces/Dummy/one.*"),
+                         ("trace_file=/var/log/one.trace", "/var/log/one.trace")):
+        c.sh("server1", f"pcs resource update one {words}")
+        c.wait(lambda trace=trace: any(c.sh(name, f"grep -l dummy_ {trace}", check=False) for name in c.nodes), 30,
+               f"the agent has written {trace}")
+
+
+def test_completion_as_pcs(c):
+    """An interactive bash loads the completion for pcs, and Tab completes agents, settings and topics."""
+    c.ready("server1")
+    _install_names(c, "server1")
+    with tempfile.TemporaryDirectory() as folder:
+        procs.run(["apt-get", "download", "bash-completion"], cwd=folder, timeout=180)
+        c.install("server1", str(next(Path(folder).glob("*.deb"))))
+    keys = '. /usr/share/bash-completion/bash_completion\npcs() { echo "$*"; }\n'
+    keys += "".join(f"pcs {typed}\n" for typed in COMPLETED)
+    printed = c.sh("server1", f"printf %s {shlex.quote(keys)} | TERM=dumb setsid --wait bash --norc -i")
+    expect(printed.splitlines() == list(COMPLETED.values()), printed)
+
+
+def test_pcsd(c):
+    """The unit pcsd can be enabled and starts duet-admind. The doctor accepts it, and its removal stops nothing."""
+    c.ready("server1")
+    _install_names(c, "server1")
+    for verb in ("start", "enable --now"):
+        c.sh("server1", "systemctl stop duet-admind.socket duet-admind && ! systemctl is-active pcsd")
+        c.sh("server1", f"systemctl {verb} pcsd && systemctl is-active pcsd && systemctl is-active duet-admind")
+    c.sh("server1", "systemctl is-enabled pcsd && systemctl --no-pager status pcsd")
+    findings = c.duet("server1", "doctor foreign -v", check=False).stdout
+    expect("pcsd.service only starts duet-admind" in findings, findings)
+    c.sh("server1", "dpkg --purge duet-pcs && ! systemctl is-active pcsd && systemctl is-active duet-admind")
+
+
+test_newer_words.fresh = test_completion_as_pcs.fresh = test_pcsd.fresh = True
 test_copy_change_push.fresh = True
 test_host_auth_from_a_script.fresh = True
