@@ -132,4 +132,89 @@ TEST_CASE_METHOD(PcsCaller, "tags: one name stands for several resources, and en
   CHECK(config() == untagged);
 }
 
+TEST_CASE_METHOD(PcsCaller, "tracing: OCF scripts take its parameters, and other agents refuse them", "[cli]") {
+  pcs("resource create one ocf:heartbeat:Dummy trace_dir=/traces");
+  CHECK_THAT(pcs("resource update one trace_ra=1 trace_file=/root/trace").err, Catch::Contains("secret parameters"));
+  CHECK(config().primitive("one")->parameters.size() == 3);
+  for (const char* bad : {"trace_ra=y", "trace_file=trace", "trace_file=/trace", "'trace_dir=/a b'"}) {
+    pcs(std::string{"resource update one "} + bad, 64);
+  }
+  pcs("resource update one trace_ra= trace_file= trace_dir=");
+  CHECK(config().primitive("one")->parameters.empty());
+  CHECK_THAT(pcs("resource update haproxy trace_ra=1", 1).err, Catch::Contains("shell scripts"));
+  pcs("resource create own ocf:duet:IPaddr2 ip=192.168.122.7 trace_ra=1", 1);
+}
+
+TEST_CASE_METHOD(PcsCaller, "--future: group is a keyword, and meta after clone is for the clone", "[cli]") {
+  pcs("resource create one Dummy group master meta priority=1 --future");
+  pcs("resource create two Dummy group master before one --future");
+  CHECK(config().group("master")->members == std::vector<ObjectId>{"two", "one"});
+  CHECK(config().primitive("one")->meta.at("priority") == "1");
+  pcs("resource create newer Dummy meta priority=1 clone meta priority=2 --future");
+  CHECK(config().primitive("newer")->meta.at("priority") == "1");
+  CHECK(config().clone("newer-clone")->meta.at("priority") == "2");
+  pcs("resource create older Dummy clone meta priority=2");
+  CHECK(config().primitive("older")->meta.at("priority") == "2");
+  pcs("resource create late Dummy clone op monitor interval=5s --future", 64);
+}
+
+TEST_CASE_METHOD(PcsCaller, "influence: it sets critical, unless that would change another bond", "[cli]") {
+  pcs("resource create one Dummy");
+  pcs("resource create two Dummy");
+  const std::string add = "constraint colocation add ";
+  pcs(add + "two with one influence=perhaps", 64);
+  SECTION("a mandatory colocation") {
+    CHECK_THAT(pcs(add + "two with one score=INFINITY influence=false").err, Catch::Contains("critical=false of two"));
+    CHECK(config().primitive("two")->meta.at("critical") == "false");
+    CHECK_THAT(pcs(add + "two with one influence=false").err, Catch::Contains("unchanged"));
+    pcs(add + "two with one influence=true");
+    CHECK(config().primitive("two")->meta.at("critical") == "true");
+    CHECK(config().colocations.size() == 1);
+  }
+  SECTION("a preference") {
+    CHECK_THAT(pcs(add + "two with one influence=false score=50").err, Catch::Contains("no effect"));
+    CHECK_FALSE(config().primitive("two")->meta.contains("critical"));
+  }
+  SECTION("other bonds") {
+    CHECK_THAT(pcs(add + "haproxy with one influence=false", 1).err, Catch::Contains("group hagroup"));
+    pcs(add + "two with hagroup id=first");
+    CHECK_THAT(pcs(add + "two with one influence=false", 1).err, Catch::Contains("constraint first"));
+    pcs("resource meta two critical=false");
+    pcs(add + "two with one influence=false");
+  }
+}
+
+TEST_CASE_METHOD(PcsCaller, "constraints: those of a resource that is cloned later go by either name", "[cli]") {
+  const std::string name = GENERATE(as<std::string>{}, "one", "one-clone");
+  pcs("resource create one Dummy");
+  pcs("constraint colocation add one with hagroup");
+  pcs("constraint order hagroup then one");
+  pcs("resource clone one");
+  pcs("constraint colocation delete VIP " + name, 105);
+  pcs("constraint colocation delete hagroup " + name);
+  pcs("constraint order delete " + name);
+  CHECK(config().colocations.empty());
+  CHECK(config().orders.empty());
+}
+
+TEST_CASE_METHOD(PcsCaller, "status query: nodes, members, type and index are printed for scripts", "[cli]") {
+  const auto query = [&](const std::string& words, int code = 0) {
+    return pcs("status query resource " + words, code).out;
+  };
+  CHECK(query("VIP get-nodes") == "server1\n");
+  CHECK(query("hagroup get-nodes") == "server1\n");
+  CHECK(query("hagroup get-members") == "VIP\nhaproxy\n");
+  CHECK(query("hagroup get-type") == "group\n");
+  CHECK(query("vmfence get-type") == "primitive\n");
+  CHECK(query("haproxy get-index-in-group") == "1\n");
+  stop_everywhere(daemon.view, "haproxy");
+  CHECK(query("haproxy get-nodes") == "\n");
+  pcs("resource create db ocf:heartbeat:Dummy promotable --force");
+  CHECK(query("db-clone get-type") == "clone promotable\n");
+  CHECK(query("db-clone get-members") == "db\n");
+  for (const char* words : {"VIP get-members", "db get-index-in-group", "VIP is-in-bundle"}) query(words, 1);
+  for (const char* words : {"VIP get-node", "VIP get-nodes server1"}) query(words, 64);
+  query("gone get-nodes", 105);
+}
+
 }  // namespace duet::cli::test
